@@ -8,11 +8,13 @@ import type { Scene } from '../../../engine/contract/scene.ts';
 import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import { Memo } from '../drawing/draw/memo.ts';
-import { blankSurface, contains, type Point, type Size } from '../drawing/draw/surface.ts';
+import { blankSurface, type Point, type Size } from '../drawing/draw/surface.ts';
 import { measureMinHeight } from './draw/arrange.ts';
 import { dropGenericTitle } from './draw/heading.ts';
 import { alignWithFigures, HeldScenes } from './draw/heldScenes.ts';
 import { drawPanels, overviewPanels } from './draw/layout.ts';
+import { findArea } from './draw/live/layer.ts';
+import { Motion } from './draw/live/motion.ts';
 import type { HitArea, Panel, RunFigures } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
 import { environmentPanels, playbackSecondsShown } from './draw/panels.ts';
@@ -21,6 +23,8 @@ import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { explanationPanels } from '../failure/panels.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { formatQuantity } from '../../common/format.ts';
+import { prefersReducedMotion } from '../../common/store/motion.ts';
+import { NetworkRunState } from '../network/draw/runState.ts';
 import { selectedAgent } from '../network/draw/selection.ts';
 import { FigureFrame } from '../drawing/FigureFrame.tsx';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
@@ -85,6 +89,9 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const [heldScenes] = useState(() => new Memo<HeldScenes>());
   const [figureScenes] = useState(() => new Memo<readonly Scene[]>());
   const [legend] = useState(() => new Memo<SteadyLegend>());
+  const [samplers] = useState(() => new Memo<NetworkRunState>());
+  const [motions] = useState(() => new Memo<Motion | undefined>());
+  const lastPlayedTime = useRef(Number.NaN);
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
 
@@ -96,18 +103,22 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   // their last update, so that the picture can show the same values.
   const scenesAtFigures = figureScenes.get([figures, data, clock], () => (figures ? currentScenes : []));
 
-  const allPanels = (): Panel[] => {
+  const allPanels = (motion?: Motion): Panel[] => {
+    const { playing, pace, speed } = clock.status.getState();
+    const sampler = samplers.get([data], () => new NetworkRunState(data));
+    const isExact = !playing && clock.time !== lastPlayedTime.current;
     const context = {
       ...timeWindow.read(),
       data,
       peers,
       figures,
       palette,
+      motion,
+      playback: { rate: pace * speed, isPlaying: playing, isExact, sampler },
       agent: selectedAgent(selection, data.n),
     };
     if (failure) return explanationPanels(context, failure, size);
     const held = heldScenes.get([data, context.agent], () => new HeldScenes());
-    const { playing } = clock.status.getState();
     const scenes = held.update(data.scenesAt(context.time), context.time, playing);
     return environmentPanels(context, playing ? alignWithFigures(scenes, scenesAtFigures) : scenes);
   };
@@ -130,7 +141,12 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     clock,
     size,
     paint(element, ratio) {
-      const all = allPanels();
+      const { playing } = clock.status.getState();
+      if (playing) lastPlayedTime.current = clock.time;
+      const motion = motions.get([data, size.width, size.height, playing], () =>
+        playing && !prefersReducedMotion() ? new Motion() : undefined,
+      );
+      const all = allPanels(motion?.startFrame(performance.now()));
       const isCompared = (peers?.length ?? 0) > 1;
       const panels = isCompared ? dropGenericTitle(shownPanels(all)) : shownPanels(all);
       const { areas: drawn, ...rest } = drawPanels(
@@ -158,7 +174,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     if (figures && followsFigures) scheduler.run();
   }, [figures, followsFigures, scheduler]);
 
-  const indexAt = (point: Point): number => areas.current.findLastIndex(({ rect }) => contains(rect, point));
+  const indexAt = (point: Point): number => findArea(areas.current, point);
   const explain = (next: Failure | undefined): void => {
     explainFailure(data, clock, next ?? null);
     setCursor(null);

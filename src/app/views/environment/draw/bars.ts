@@ -121,7 +121,7 @@ function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: Ba
     const layout = { row, track, hasTextAbove, labelWidth, fullValue: scaleEnd(everyBar, bar.unit) };
     drawBar(surface, context, bar, layout);
     drawLabelAndValue(surface, context, bar, layout);
-    return { rect: row, agent: bar.agent, describe: () => describeBar(bar) };
+    return { rect: row, agent: bar.agent, shape: 'box' as const, describe: () => describeBar(bar) };
   });
   return {
     areas,

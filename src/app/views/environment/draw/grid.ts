@@ -83,15 +83,18 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   const titledArea = scene.steps ? grid : { ...rect, y: grid.y };
   drawTitles(surface, palette, scene, titledArea, titleFont);
   drawValueCaption(surface, palette, scene, grid, titleFont);
+  const occupants = new Map(Array.from(scene.places, (cell, agent) => [cell, agent]));
+  const occupiedCells = boxes.filter((_, cell) => occupants.has(cell)).length;
   const painter = new ScenePainter(surface, palette);
   const agents = drawAgents(surface, context, scene, boxes, painter);
-  legend.push(...listAgentLegend(palette, scene, painter, legend, agents.length));
+  legend.push(...listAgentLegend(palette, scene, painter, legend, occupiedCells));
   return {
     legend,
-    description: describeGrid(scene, agents.length),
+    description: describeGrid(scene, occupiedCells),
     areas: [
       ...boxes.map((box, cell) => ({
         rect: box,
+        agent: occupants.get(cell),
         describe: () => describeCell(scene, cell),
         editable:
           scene.placeable.length > 0

@@ -8,16 +8,19 @@ import { formatCount } from '../../../common/format.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
 import { circle } from '../../drawing/draw/shapes.ts';
-import type { Rect, Surface } from '../../drawing/draw/surface.ts';
+import type { Point, Rect, Surface } from '../../drawing/draw/surface.ts';
 import { NAMED_KINDS } from './gridCells.ts';
 import { describeCell } from './gridDescriptions.ts';
-import type { HitArea, PanelContext } from './panel.ts';
+import { distance } from './live/motion.ts';
+import { boxAround, type HitArea, type PanelContext } from './panel.ts';
 import type { ScenePainter } from './scenePainter.ts';
 
 /** The radius of a disc, as a share of its cell's width. */
-const RADIUS = { besideArrow: 0.17, besideName: 0.22, plain: 0.24, large: 0.38, styled: 0.4 };
+const RADIUS = { besideArrow: 0.17, besideName: 0.22, plain: 0.24, large: 0.38, styled: 0.4, crashed: 0.28 };
 /** Where a disc's centre lies on the cell's diagonal, from 0 at the top left to 1 at the bottom right. */
-const OFFSET = { centre: 0.5, besideArrow: 0.82, besideName: 0.94 };
+const OFFSET = { centre: 0.5, besideArrow: 0.82, besideName: 0.94, crashed: 0.28 };
+/** The longest move that is drawn as a walk, in cells. */
+const MAX_WALK = 1.7;
 /** A plain disc grows by this factor to hold a count. */
 const COUNT_ENLARGEMENT = 1.3;
 /** In pixels. A smaller plain disc has no room for its count. */
@@ -42,7 +45,25 @@ function placeDisc(
   return { radiusShare: agents.length > 1 ? radiusShare * COUNT_ENLARGEMENT : radiusShare, offset };
 }
 
-/** One disc per occupied cell, with a count if several agents share it. */
+/** Where an agent is drawn. It walks to a neighbouring cell, but does not cross others, as to a new start. */
+function locateAgent(
+  { motion }: PanelContext,
+  scene: GridScene,
+  boxes: readonly Rect[],
+  agent: number,
+  isAlive: boolean,
+): Point {
+  const cell = scene.places[agent];
+  const { x, y, width } = boxes[cell];
+  const offset = isAlive ? placeDisc(scene, cell, [agent]).offset : OFFSET.crashed;
+  const place = { x: x + width * offset, y: y + width * offset };
+  return (
+    motion?.place(`${scene.label} ${agent}`, place, (from) => distance(from, place) < MAX_WALK * width) ??
+    place
+  );
+}
+
+/** One disc per occupied place, with a count if several agents share it. */
 export function drawAgents(
   surface: Surface,
   context: PanelContext,
@@ -52,15 +73,17 @@ export function drawAgents(
 ): HitArea[] {
   const { data, palette } = context;
   const alive = data.aliveAt(context.time);
-  const present = range(scene.places.length).filter((agent) => alive[agent] && boxes[scene.places[agent]]);
-  return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
-    const size = boxes[cell].width;
-    const style = scene.agentStyles?.[agents[0]];
-    const { radiusShare, offset } = placeDisc(scene, cell, agents);
-    const radius = Math.max(2, size * radiusShare);
-    const [x, y] = [boxes[cell].x + size * offset, boxes[cell].y + size * offset];
-    const isSelected = agents.includes(context.agent);
-    const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1.5 };
+  const present = range(scene.places.length)
+    .filter((agent) => boxes[scene.places[agent]])
+    .map((agent) => ({ agent, ...locateAgent(context, scene, boxes, agent, alive[agent] === 1) }));
+  return groups(present, ({ agent, x, y }) => `${x} ${y} ${alive[agent]}`).map(([, members]): HitArea => {
+    const [{ x, y, agent: first }] = members;
+    const agents = members.map(({ agent }) => agent);
+    const cell = scene.places[first];
+    const style = scene.agentStyles?.[first];
+    const radiusShare = alive[first] ? placeDisc(scene, cell, agents).radiusShare : RADIUS.crashed;
+    const radius = Math.max(2, boxes[cell].width * radiusShare);
+    const outline = { stroke: palette.paper, width: 1.5 };
     if (style)
       painter.drawDisc({ x, y }, radius, style, agents.length > 1 ? String(agents.length) : style.glyph);
     surface.path({ ...outline, fill: style ? undefined : palette.series[BLUE] }, (path) =>
@@ -73,7 +96,13 @@ export function drawAgents(
         anchor: 'middle',
       });
     const name = agents.length > 1 ? formatCount(agents.length, 'agent') : data.agentName(agents[0]);
-    return { rect: boxes[cell], agent: agents[0], describe: () => [name, ...describeCell(scene, cell)] };
+    return {
+      rect: boxAround({ x, y, radius }),
+      shape: 'disc',
+      agent: agents.includes(context.agent) ? context.agent : first,
+      agents,
+      describe: () => [name, ...describeCell(scene, cell)],
+    };
   });
 }
 

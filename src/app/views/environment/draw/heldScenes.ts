@@ -31,11 +31,14 @@ export class HeldScenes {
 
 /**
  * Keeps a picture consistent with the numbers on the page, which update less often. A scene that declares
- * `showsFigure` is replaced by its version in `atFigures`, from when they were read. Agents on a grid keep moving.
+ * `showsFigure` is replaced by its version in `atFigures`, from when they were read. Agents on a grid and
+ * flows keep moving.
  */
 export const alignWithFigures = (scenes: readonly Scene[], atFigures: readonly Scene[]): Scene[] =>
   scenes.map((scene) => {
     const earlier = scene.showsFigure && atFigures.find(({ label }) => label === scene.label);
     if (!earlier) return scene;
+    if (scene.kind === 'plot' && earlier.kind === 'plot' && scene.flows)
+      return { ...earlier, flows: scene.flows };
     return scene.kind === 'grid' && earlier.kind === 'grid' ? { ...earlier, places: scene.places } : earlier;
   });

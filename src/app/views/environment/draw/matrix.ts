@@ -12,7 +12,7 @@ import { textWidth } from '../../drawing/draw/text.ts';
 import { fitLabel, writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
-import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import {
   counterparts,
   countStyles,
@@ -281,8 +281,11 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
     markLabels,
     (label): LegendItem => ({ label, mark: 'outline', symbol: 'square', colour: palette.ink }),
   );
+  const rowAreas = rows.flatMap(({ row, box }) =>
+    agentArea(context, row.agent, { ...box, width: cellWidth * scene.columns.length }),
+  );
   return {
-    areas,
+    areas: [...rowAreas, ...areas],
     legend: scene.hidesLegend ? [] : [...painter.legend, ...legend, ...markLegend],
     description: rows.map(({ row }) => describeRow(row, scene.columns)).join(' '),
     note:

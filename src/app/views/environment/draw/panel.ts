@@ -8,7 +8,10 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import type { DataTable } from '../../export/draw/figure.ts';
 import { formatCount } from '../../../common/format.ts';
+import type { NetworkRunState } from '../../network/draw/runState.ts';
 import type { TimeRange } from '../../timeline/window.ts';
+import type { Motion } from './live/motion.ts';
+import type { Circle } from './queueLayout.ts';
 
 /** The compared runs' metrics, at the instant and over the window of the result on the screen. */
 export interface RunFigures {
@@ -16,6 +19,16 @@ export interface RunFigures {
   run: number;
   runCount: number;
   read(run: number, metric: string): { value: number; isStale: boolean };
+}
+
+/** How the run is being played, which decides where its messages are drawn. */
+interface Playback {
+  /** Simulated seconds per second of playback. */
+  rate: number;
+  isPlaying: boolean;
+  /** After a step or a seek, fast messages are not slowed down. */
+  isExact: boolean;
+  sampler: Pick<NetworkRunState, 'sampleMarks'>;
 }
 
 export interface PanelContext {
@@ -28,6 +41,10 @@ export interface PanelContext {
   /** Nothing later is drawn: the playhead in a simulation, the end in a trace. */
   until: number;
   range: TimeRange;
+  /** Without it, nothing travels. */
+  playback?: Playback;
+  /** Without it, as in a paused or exported picture, every mark is at its place. */
+  motion?: Motion;
   /** The selected agent, or -1. */
   agent: number;
   /** The failed task whose causes are highlighted. */
@@ -45,11 +62,35 @@ export interface EditableCell {
 export interface HitArea {
   rect: Rect;
   agent?: number;
+  /** Given if the area stands for the agent itself, and not for something that it did. The live layer marks these. */
+  shape?: 'disc' | 'box';
+  /** All the agents of a disc that several share. */
+  agents?: readonly number[];
   /** Picking the area explains this failure, in place of selecting the agent. */
   failure?: Failure;
   editable?: EditableCell;
   /** A heading followed by details. */
   describe(): string[];
+}
+
+export const boxAround = ({ x, y, radius }: Circle): Rect => ({
+  x: x - radius,
+  y: y - radius,
+  width: 2 * radius,
+  height: 2 * radius,
+});
+
+/** The area of an agent's disc or box, or none without an agent. */
+export function agentArea(
+  { data }: PanelContext,
+  agent: number | undefined,
+  place: Circle | Rect,
+  ...details: string[]
+): HitArea[] {
+  if (agent === undefined) return [];
+  const describe = (): string[] => [data.agentName(agent), ...details.filter(Boolean)];
+  if ('radius' in place) return [{ rect: boxAround(place), shape: 'disc', agent, describe }];
+  return [{ rect: place, shape: 'box', agent, describe }];
 }
 
 export interface DrawnPanel extends PictureSummary {

@@ -5,6 +5,7 @@ import { activityChannel } from './availability.ts';
 import { barsPanel } from './bars.ts';
 import { ganttPanel, hasMultiStepTasks } from './gantt.ts';
 import { gridPanel } from './grid.ts';
+import { addLiveLayer } from './live/layer.ts';
 import { matrixPanel } from './matrix.ts';
 import { outcomesPanel } from './outcomes.ts';
 import type { Panel, PanelContext } from './panel.ts';
@@ -66,7 +67,7 @@ export function environmentPanels(
   const isCompared = (context.peers?.length ?? 0) > 1;
   const panels = scenes.map(
     (scene): Panel => ({
-      ...addTotals(context, scenePanel(context, scene), scene.totals),
+      ...addTotals(context, addLiveLayer(context, scenePanel(context, scene), scene), scene.totals),
       ...(scene.isLabelled && isCompared && { isUntitled: true }),
       caption: scene.caption,
       main: scene.main,

@@ -1,5 +1,5 @@
 /** Draws a module's plot scene: coloured regions, axes, lines, points and text labels, in that order. */
-import { max } from 'd3';
+import { group, max } from 'd3';
 import type { PlotAxis, PlotPoint, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { layOutTicks, type Ticks } from '../../charts/draw/axis.ts';
@@ -16,7 +16,8 @@ import {
   TICK_PADDING,
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { drawFlow } from './live/traffic.ts';
+import { boxAround, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { drawLine } from './plotLines.ts';
 import { MARGIN, measureRadius, measureRoom, type PlotLayout } from './plotSizes.ts';
 import { stacksPanel } from './plotStacks.ts';
@@ -176,19 +177,24 @@ function drawIcon(surface: Surface, palette: Palette, icon: PlotPoint['icon'], b
 
 function drawPoints(
   surface: Surface,
-  { palette, agent: selectedAgent }: PanelContext,
+  { palette, motion }: PanelContext,
   scene: PlotScene,
   layout: PlotLayout,
 ): Pick<DrawnPanel, 'areas' | 'legend'> {
   const { plot, x } = layout;
   const painter = new ScenePainter(surface, palette);
   const rings = new Map<string, LegendItem>();
+  const pointsByAgent = group(scene.points, ({ agent }) => agent);
   const areas = scene.points.map((point): HitArea => {
     const { at, agent, size = 'medium' } = point;
-    const centre = { x: clamp(x.scale(at[0]), plot.x, plot.x + plot.width), y: toPixelY(layout, at[1]) };
+    const place = { x: clamp(x.scale(at[0]), plot.x, plot.x + plot.width), y: toPixelY(layout, at[1]) };
     const describe = (): string[] => describePoint(scene, point);
-    if (size === 'tile') return { rect: drawTilePoint(painter, point, centre, layout), agent, describe };
+    if (size === 'tile')
+      return { rect: drawTilePoint(painter, point, place, layout), agent, shape: 'box', describe };
 
+    // The several points of one agent cannot be told apart from frame to frame.
+    const glides = motion && agent !== undefined && pointsByAgent.get(agent)?.length === 1;
+    const centre = glides ? motion.place(`${scene.label} ${agent}`, place) : place;
     const radius = measureRadius(point, size, layout);
     if (point.interval) {
       const [low, high] = point.interval.map((end) => toPixelY(layout, end));
@@ -198,10 +204,12 @@ function drawPoints(
     }
     painter.drawDisc(centre, radius, point.style, point.text);
     if (point.ring) rings.set(point.ring.label, drawRing(surface, palette, point.ring, centre, radius));
-    if (agent === selectedAgent)
-      surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, centre.x, centre.y, radius + 1));
-    const rect = { x: centre.x - radius, y: centre.y - radius, width: 2 * radius, height: 2 * radius };
-    return { rect, agent, describe };
+    return {
+      rect: boxAround({ ...centre, radius }),
+      agent,
+      shape: agent === undefined ? undefined : 'disc',
+      describe,
+    };
   });
   for (const [index, { icon }] of scene.points.entries())
     if (icon) drawIcon(surface, palette, icon, areas[index].rect);
@@ -258,6 +266,10 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
     for (const line of scene.lines)
       lineLegend.set(line.style.label, drawLine(surface, palette, scene, line, layout));
   });
+  for (const flow of scene.flows ?? []) {
+    const item = drawFlow(surface, context, flow, layout);
+    lineLegend.set(item.label, item);
+  }
   lineLegend.delete('');
   const { areas, legend } = drawPoints(surface, context, scene, layout);
   drawLandmarks(surface, palette, scene, layout);

@@ -9,7 +9,7 @@ import { formatCount, formatReading } from '../../../common/format.ts';
 import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
-import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
+import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { counterparts } from './scenePainter.ts';
 
 /** The angle of the wedge above the source that is kept free for the milestones' labels. */
@@ -27,7 +27,9 @@ interface Dial {
   pixelsPerSecond: number;
 }
 
-function drawTree(surface: Surface, palette: Palette, crowd: PlotCrowd, dial: Dial): void {
+/** Returns the areas of the agents that have a dot, and of the selected one. */
+function drawTree(surface: Surface, context: PanelContext, crowd: PlotCrowd, dial: Dial): HitArea[] {
+  const { palette } = context;
   const { centre, pixelsPerSecond } = dial;
   const blue = palette.series[BLUE];
   const dotRadius = clamp(0.38 * pixelsPerSecond, 1, 4);
@@ -51,6 +53,12 @@ function drawTree(surface: Surface, palette: Palette, crowd: PlotCrowd, dial: Di
     });
   }
   surface.path({ fill: palette.ink }, (path) => circle(path, centre.x, centre.y, 4));
+  return points.flatMap(({ x, y }, node) => {
+    const agent = crowd.ids?.[node];
+    return node < MAX_DOTS || agent === context.agent
+      ? agentArea(context, agent, { x, y, radius: dotRadius })
+      : [];
+  });
 }
 
 /** From the outside in. A label that would touch the previous one is left out. */
@@ -89,12 +97,12 @@ function drawCrowd(
     pixelsPerSecond: Math.max(1, Math.min(rect.width, rect.height - LABEL_HEIGHT) / 2 - 2) / longest,
   };
   drawMilestones(surface, palette, crowd, dial);
-  drawTree(surface, palette, crowd, dial);
+  const agents = drawTree(surface, context, crowd, dial);
   const steps = crowd.milestones.map(
     ({ informed, seconds }) => `${formatCount(informed, 'agent')} after ${formatReading(seconds, 's')}`,
   );
   return {
-    areas: [{ rect, describe: () => [scene.label, ...steps] }],
+    areas: [{ rect, describe: () => [scene.label, ...steps] }, ...agents],
     legend: [
       { label: 'Source', mark: 'symbol', colour: palette.ink },
       { label: 'Who told whom; further out is later', mark: 'line', colour: palette.series[BLUE] },

@@ -9,8 +9,8 @@ import { numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import type { Rect, Size, Surface } from '../../drawing/draw/surface.ts';
-import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
+import { contains, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
+import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 
 const LINE_HEIGHT = 17;
 const GAP = 3;
@@ -50,33 +50,43 @@ function colourGroup(palette: Palette, { style, isHollow }: Group): string {
   return isHollow ? palette.soft : resolveColour(palette, hueColours[style.colour]);
 }
 
-/** Returns the top of the pile. */
-function drawPile(surface: Surface, palette: Palette, stack: PlotStack, box: Rect, dots: DotLayout): number {
+/** Returns the top of the pile and the areas of its agents. A dot that stands for several agents is the first of them. */
+function drawPile(
+  surface: Surface,
+  context: PanelContext,
+  stack: PlotStack,
+  box: Rect,
+  dots: DotLayout,
+): { top: number; areas: HitArea[] } {
+  const { palette, motion } = context;
   const { pitch, perRow, agentsPerDot } = dots;
   const [left, bottom] = [box.x + (box.width - perRow * pitch) / 2, box.y + box.height - PADDING];
+  const radius = RADIUS_SHARE * pitch;
+  const areas: HitArea[] = [];
   let [agents, drawn] = [0, 0];
   for (const group of stack.groups) {
-    agents += group.count;
-    const places = range(drawn, Math.ceil(agents / agentsPerDot));
+    const centres = range(drawn, Math.ceil((agents + group.count) / agentsPerDot)).map((place) => {
+      const [column, row] = [place % perRow, Math.floor(place / perRow)];
+      const seat = { x: left + (column + 0.5) * pitch, y: bottom - (row + 0.5) * pitch };
+      const agent = group.agents?.[place * agentsPerDot - agents];
+      if (agent === undefined) return seat;
+      // Only a change of stack means something. Within one, dots just close up.
+      const centre = motion?.place(`stack ${agent}`, seat, (from) => !contains(box, from)) ?? seat;
+      areas.push(...agentArea(context, agent, { ...centre, radius }, stack.label, group.style.label));
+      return centre;
+    });
     const colour = colourGroup(palette, group);
     const outlineWidth = group.isHollow ? Math.min(1.5, pitch / 8) : 0;
     surface.path(
       outlineWidth ? { fill: palette.paper, stroke: colour, width: outlineWidth } : { fill: colour },
       (path) => {
-        for (const place of places) {
-          const [column, row] = [place % perRow, Math.floor(place / perRow)];
-          circle(
-            path,
-            left + (column + 0.5) * pitch,
-            bottom - (row + 0.5) * pitch,
-            RADIUS_SHARE * pitch - outlineWidth / 2,
-          );
-        }
+        for (const { x, y } of centres) circle(path, x, y, radius - outlineWidth / 2);
       },
     );
-    drawn += places.length;
+    agents += group.count;
+    drawn += centres.length;
   }
-  return bottom - Math.ceil(drawn / perRow) * pitch;
+  return { top: bottom - Math.ceil(drawn / perRow) * pitch, areas };
 }
 
 function drawLabel(surface: Surface, palette: Palette, stack: PlotStack, box: Rect, top: number): void {
@@ -132,10 +142,11 @@ const describeStack = (stack: PlotStack): string[] => [
 function drawStacks(
   surface: Surface,
   rect: Rect,
-  { palette, data, peers = [] }: PanelContext,
+  context: PanelContext,
   { bracket }: PlotScene,
   stacks: readonly PlotStack[],
 ): DrawnPanel {
+  const { palette, data, peers = [] } = context;
   const sharesLabels = rect.height < MIN_LABELLED_HEIGHT;
   const isFirstOrOnlyRun = peers.indexOf(data) <= 0;
   const hasLabels = !sharesLabels || isFirstOrOnlyRun;
@@ -147,21 +158,25 @@ function drawStacks(
   const boxes = stacks.map((_, index) => ({ x: rect.x + index * step, y: boxesTop, ...size }));
   const room = { width: size.width - 2 * PADDING, height: size.height - 2 * PADDING };
   const dots = layOutDots(sum(stacks, countAgents), room);
-  const tops = stacks.map((stack, index) => {
+  for (const [index, stack] of stacks.entries()) {
     const fill = stack.colour
       ? mix(palette.paper, resolveColour(palette, hueColours[stack.colour]), 0.09)
       : mix(palette.paper, palette.grid, 0.55);
     surface.path({ fill }, (path) => roundedRect(path, boxes[index], 4));
     if (hasLabels) drawLabel(surface, palette, stack, boxes[index], labelsTop);
-    return drawPile(surface, palette, stack, boxes[index], dots);
-  });
+  }
+  const piles = stacks.map((stack, index) => drawPile(surface, context, stack, boxes[index], dots));
+  const tops = piles.map(({ top }) => top);
   if (bracket) {
     const { from, to, text } = bracket;
     const span = { ...boxes[from], width: (to - from + 1) * step - GAP };
     drawBracket(surface, palette, text, span, Math.min(...tops.slice(from, to + 1)));
   }
   return {
-    areas: stacks.map((stack, index) => ({ rect: boxes[index], describe: () => describeStack(stack) })),
+    areas: [
+      ...stacks.map((stack, index) => ({ rect: boxes[index], describe: () => describeStack(stack) })),
+      ...piles.flatMap(({ areas }) => areas),
+    ],
     legend: [...listLegend(palette, stacks), ...explainDots(palette, dots)],
     description: [
       ...stacks.map((stack) => describeStack(stack).join(', ')),

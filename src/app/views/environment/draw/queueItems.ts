@@ -2,7 +2,7 @@
  * A panel with one row for each queue. Each waiting item is a disc, placed along an axis such as its age. Dashed lines
  * mark values on that axis: the scene's limit crosses several rows, and a queue's target only its own.
  */
-import { max, sort } from 'd3';
+import { max, range, sort } from 'd3';
 import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
@@ -14,7 +14,14 @@ import { textWidth, wrapText } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber, formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { timeTicks } from '../../timeline/lanes.ts';
-import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import {
+  agentArea,
+  boxAround,
+  type DrawnPanel,
+  type HitArea,
+  type Panel,
+  type PanelContext,
+} from './panel.ts';
 import { counterparts, countStyles, ScenePainter } from './scenePainter.ts';
 
 type Axis = NonNullable<QueuesScene['axis']>;
@@ -221,25 +228,29 @@ function drawLimit(
   });
 }
 
-/** A disc for each server that is busy with an item of a queue, in a column after its row. */
+/** A disc for each server of a queue, in a column after its row. An idle one is hollow. */
 function drawServers(
   surface: Surface,
-  { palette }: PanelContext,
+  context: PanelContext,
   { rows, plot }: QueueLayout,
   width: number,
   label: string,
-): void {
+): HitArea[] {
+  const { palette } = context;
   const left = plot.x + plot.width + SERVERS_GAP;
   const room = width - SERVERS_GAP;
   writeWithin(surface, room, `Busy ${label}s`, left, plot.y - LINE_HEIGHT / 2 - 1, { fill: palette.ink });
-  const most = Math.max(MIN_SERVER_PLACES, ...rows.map(({ queue }) => queue.busy ?? 0));
-  surface.path({ fill: palette.series[BLUE] }, (path) => {
-    for (const { queue, row } of rows) {
+  const countServers = ({ agents, busy = 0 }: Queue): number => agents?.length ?? busy;
+  const most = Math.max(MIN_SERVER_PLACES, ...rows.map(({ queue }) => countServers(queue)));
+  return rows.flatMap(({ queue, row }) =>
+    range(countServers(queue)).flatMap((server) => {
       const pitch = Math.min(row.height, room / most);
-      for (let server = 0; server < (queue.busy ?? 0); server++)
-        circle(path, left + (server + 0.5) * pitch, row.y + row.height / 2, 0.44 * pitch);
-    }
-  });
+      const seat = { x: left + (server + 0.5) * pitch, y: row.y + row.height / 2, radius: 0.44 * pitch };
+      const look = server < (queue.busy ?? 0) ? { fill: palette.series[BLUE] } : { stroke: palette.soft };
+      surface.path(look, (path) => circle(path, seat.x, seat.y, seat.radius));
+      return agentArea(context, queue.agents?.[server], seat);
+    }),
+  );
 }
 
 /** A dashed line across each row whose queue has a target of at most `end`. */
@@ -291,7 +302,9 @@ function drawQueueItems(
     for (const { row } of rows) roundedRect(path, row, 4);
   });
   drawLabels(surface, queuesRect, palette.ink, layout);
-  if (scene.serverLabel) drawServers(surface, context, layout, serversWidth, scene.serverLabel);
+  const servers = scene.serverLabel
+    ? drawServers(surface, context, layout, serversWidth, scene.serverLabel)
+    : [];
   drawXAxis(surface, palette, track, ticks, ticks.title);
 
   const scales: DiscScales = {
@@ -304,9 +317,9 @@ function drawQueueItems(
     const discs = inDrawingOrder(queue.items).map((item) => placeDisc(item, row, scales));
     surface.clip(row, () => drawDiscs(surface, painter, discs, palette.ink));
     return [
-      { rect: row, agent: queue.agent, describe: () => [queue.name, noteOf(queue)] },
+      { rect: row, agent: queue.agent, shape: 'box', describe: () => [queue.name, noteOf(queue)] },
       ...discs.map(({ item, x, y, radius }) => ({
-        rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
+        rect: boxAround({ x, y, radius }),
         describe: () => describeItem(scene, axis, item),
       })),
     ];
@@ -323,7 +336,7 @@ function drawQueueItems(
   if (size) legend.push({ label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft });
   const hidden = scene.queues.length - rows.length;
   return {
-    areas,
+    areas: [...areas, ...servers],
     legend,
     description: rows.map(({ queue }) => describeQueue(queue, axis)).join(' '),
     note: hidden > 0 ? `Showing ${rows.length} of ${formatCount(scene.queues.length, 'queue')}.` : '',

@@ -172,7 +172,7 @@ function drawQueues(surface: Surface, rect: Rect, context: PanelContext, scene: 
       { ...track, x: track.x + track.width + GAP, width: columns.serversWidth },
       queue,
     );
-    areas.push({ rect: row, agent: queue.agent, describe: () => describeQueue(queue) });
+    areas.push({ rect: row, agent: queue.agent, shape: 'box', describe: () => describeQueue(queue) });
   }
   if (jobsPerTile > 1) {
     const right = rect.x + rect.width - columns.serversWidth - GAP;

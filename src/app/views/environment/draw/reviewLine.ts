@@ -7,7 +7,14 @@ import { BLUE, hueColours, type Palette, resolveColour } from '../../drawing/dra
 import { arrow, circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import {
+  agentArea,
+  boxAround,
+  type DrawnPanel,
+  type HitArea,
+  type Panel,
+  type PanelContext,
+} from './panel.ts';
 import {
   type Circle,
   type Disc,
@@ -137,7 +144,7 @@ function drawMedicalCross(surface: Surface, { x, y, radius }: Circle, stroke: st
   });
 }
 
-/** The servers under their title, each a disc that is hollow while idle. Returns the discs of the items that they hold. */
+/** The servers under their title, each a disc that is hollow while idle. Returns it and that of the item held. */
 function drawServers(
   surface: Surface,
   palette: Palette,
@@ -146,7 +153,7 @@ function drawServers(
   serving: NonNullable<Queue['serving']>,
   { radiusOf }: Scale,
   isMedical = false,
-): Disc[] {
+): { seat: Circle; held: Disc | null }[] {
   surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, area, 8));
   writeWithin(surface, area.width, title, area.x + area.width / 2, area.y + HEADER_HEIGHT / 2 + 1, {
     ...FONT,
@@ -159,7 +166,7 @@ function drawServers(
     width: Math.max(1, area.width - 1.5 * GAP),
     height: Math.max(1, area.height - HEADER_HEIGHT - GAP),
   };
-  return listDesks(serving.length, floor).flatMap((cell, server) => {
+  return listDesks(serving.length, floor).map((cell, server) => {
     const item = serving[server];
     const desk = isMedical ? fitPair(cell) : cell;
     const seat = placeServer(desk, isMedical ? MEDICAL_RADIUS_SHARE : undefined);
@@ -167,7 +174,7 @@ function drawServers(
       circle(path, seat.x, seat.y, seat.radius),
     );
     if (isMedical) drawMedicalCross(surface, seat, item ? palette.paper : palette.soft);
-    return item ? placeHeld(item, radiusOf, desk, seat) : [];
+    return { seat, held: item && placeHeld(item, radiusOf, desk, seat) };
   });
 }
 
@@ -186,7 +193,7 @@ const textInside = ({ item: { style }, radius }: Disc): string =>
 
 function toHitArea({ item, x, y, radius }: Disc, { label, unit }: Measure): HitArea {
   return {
-    rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
+    rect: boxAround({ x, y, radius }),
     describe: () => [item.name, item.style.label, `${label}: ${formatQuantity(sizeOf(item), unit)}`],
   };
 }
@@ -199,7 +206,7 @@ function drawReviewLine(
   size: Measure,
 ): DrawnPanel {
   const { palette } = context;
-  const [{ items = [], serving = [], servers = serving.length, length, overtaking }] = scene.queues;
+  const [{ items = [], serving = [], servers = serving.length, length, overtaking, agents }] = scene.queues;
   const serversWidth = SERVER_SHARE * rect.width;
   const serverArea = { ...rect, x: rect.x + rect.width - serversWidth, width: serversWidth };
   const lane = {
@@ -218,8 +225,13 @@ function drawReviewLine(
 
   const serversText = formatCount(servers, scene.serverLabel ?? 'server');
   const waitingText = `${formatNumber(length)} waiting`;
-  const held = drawServers(surface, palette, serverArea, serversText, serving, scale, scene.isMedical);
-  const waiting = placeWaiting(items, scale.radiusOf, scale.pitch, lane);
+  const desks = drawServers(surface, palette, serverArea, serversText, serving, scale, scene.isMedical);
+  const glide = (disc: Disc): Disc => ({
+    ...disc,
+    ...context.motion?.place(`${scene.label} ${disc.item.id}`, disc),
+  });
+  const held = desks.flatMap((desk) => desk.held ?? []).map(glide);
+  const waiting = placeWaiting(items, scale.radiusOf, scale.pitch, lane).map(glide);
   const named = greatest(
     waiting.filter(({ item }) => item.text),
     ({ item }) => sizeOf(item),
@@ -237,7 +249,10 @@ function drawReviewLine(
   const shown = countStyles(items.map(({ style }) => style));
   const inOrder = [...held, ...sort(waiting, ({ item }) => item.at)];
   return {
-    areas: inOrder.map((disc) => toHitArea(disc, size)),
+    areas: [
+      ...desks.flatMap(({ seat }, server) => agentArea(context, agents?.[server], seat)),
+      ...inOrder.map((disc) => toHitArea(disc, size)),
+    ],
     legend: [
       ...sort(painter.discLegend, ({ label }) => label),
       { label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft },

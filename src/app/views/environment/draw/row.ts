@@ -158,7 +158,7 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
     painter.drawTile({ x: x - tileWidth / 2, y: tileTop, width: tileWidth, height: tileHeight }, item.below);
     if (scene.isLinked && index > 0) drawLink(surface, context, layout, x);
     const box = { x: x - pitch / 2, y: rect.y, width: pitch, height: tileTop + tileHeight - rect.y };
-    return { rect: box, agent: item.agent, describe: () => describeItem(scene, item) };
+    return { rect: box, agent: item.agent, shape: 'box' as const, describe: () => describeItem(scene, item) };
   });
   drawSpans(surface, rect, context, scene, layout, tileTop + tileHeight + 2);
   drawResults(surface, context, painter, scene, layout);

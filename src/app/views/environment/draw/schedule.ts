@@ -14,7 +14,7 @@ import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
 import { formatCount, formatQuantity } from '../../../common/format.ts';
 import { barOf, type Lanes, timeTicks } from '../../timeline/lanes.ts';
-import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { counterparts, keepNumber, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
 
 /** The line above each schedule, for its label and that of its finish line. */
@@ -258,6 +258,8 @@ function drawSchedules(
     });
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     drawLaneNames(surface, palette, lanes, schedule);
+    for (const [lane, { agent }] of schedule.lanes.entries())
+      areas.push(agentArea(context, agent, { ...plot, y: top + lane * laneHeight, height: laneHeight }));
     areas.push(drawBars(surface, painter, palette, lanes, schedule));
     drawRoute(surface, palette, lanes, schedule);
     drawBracket(surface, palette, lanes, schedule);

@@ -1,0 +1,96 @@
+/** The layer over every scene that shows which agents are down or selected, and their messages. */
+import { leastIndex } from 'd3';
+import type { Scene } from '../../../../../engine/contract/scene.ts';
+import type { LegendItem } from '../../../drawing/draw/legend.ts';
+import type { Palette } from '../../../drawing/draw/palette.ts';
+import { circle, cross, roundedRect } from '../../../drawing/draw/shapes.ts';
+import { contains, type Point, type Surface } from '../../../drawing/draw/surface.ts';
+import type { HitArea, Panel, PanelContext } from '../panel.ts';
+import type { Circle } from '../queueLayout.ts';
+import { distance } from './motion.ts';
+import { drawMessages } from './traffic.ts';
+
+const MIN_CRASH_RADIUS = 3.5;
+const MAX_BADGE_RADIUS = 11;
+/** A smaller disc can still be picked from this far away. */
+const PICK_RADIUS = 10;
+
+/** A disc itself, or the place of a badge: at the end of a row, and in the middle of any other box. */
+function findDisc({ rect: { x, y, width, height }, shape }: HitArea): Circle {
+  const radius = Math.min(width / 2, height / 2, shape === 'disc' ? Infinity : MAX_BADGE_RADIUS);
+  return { x: width > 3 * height ? x + width - radius - 1 : x + width / 2, y: y + height / 2, radius };
+}
+
+/** The index of the area at a point, or -1. */
+export function findArea(areas: readonly HitArea[], point: Point): number {
+  const index = areas.findLastIndex(({ rect }) => contains(rect, point));
+  if (areas[index]?.shape === 'disc') return index;
+  const gaps = areas.map((area) => (area.shape === 'disc' ? distance(findDisc(area), point) : Infinity));
+  const nearest = leastIndex(gaps) ?? -1;
+  return gaps[nearest] <= PICK_RADIUS ? nearest : index;
+}
+
+/** The crossed circle of the network view. It replaces a disc, and a box fades behind it. */
+function drawCrash(surface: Surface, { paper, soft }: Palette, area: HitArea): void {
+  if (area.shape === 'box')
+    surface.path({ fill: paper, opacity: 0.55 }, (path) => roundedRect(path, area.rect, 0));
+  const disc = findDisc(area);
+  const radius = Math.max(MIN_CRASH_RADIUS, disc.radius);
+  surface.path({ fill: paper, stroke: soft, width: radius > 6 ? 1.5 : 1 }, (path) => {
+    circle(path, disc.x, disc.y, radius);
+    cross(path, disc.x, disc.y, 0.42 * radius);
+  });
+}
+
+function drawSelection(surface: Surface, { ink }: Palette, area: HitArea): void {
+  const { x, y, radius } = findDisc(area);
+  if (area.shape === 'box') surface.path({ stroke: ink }, (path) => roundedRect(path, area.rect, 3));
+  else
+    surface.path({ stroke: ink, width: 2 }, (path) =>
+      circle(path, x, y, Math.max(MIN_CRASH_RADIUS, radius) + 2),
+    );
+}
+
+/** The agents that a scene crosses out itself, as when it shows them both before and after their crash. */
+const listCrossedOut = (scene: Scene): Set<number | undefined> =>
+  new Set(
+    scene.kind === 'plot'
+      ? scene.points.filter(({ icon }) => icon === 'cross').map(({ agent }) => agent)
+      : [],
+  );
+
+export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene): Panel => ({
+  ...panel,
+  draw(surface, rect) {
+    const { data, palette, time } = context;
+    const drawn = panel.draw(surface, rect);
+    const alive = data.aliveAt(time);
+    const crossedOut = listCrossedOut(scene);
+    const seats = new Map<number, Circle>();
+    const crashed = new Set<number>();
+    const areas = drawn.areas.map((area): HitArea => {
+      const { agent, shape } = area;
+      if (agent === undefined || !shape) return area;
+      if (scene.showsMessages)
+        for (const one of area.agents ?? [agent]) if (!seats.has(one)) seats.set(one, findDisc(area));
+      const isDown = alive[agent] === 0 && !crossedOut.has(agent);
+      if (isDown) drawCrash(surface, palette, area);
+      if (agent === context.agent) drawSelection(surface, palette, area);
+      if (!isDown) return area;
+      for (const one of area.agents ?? [agent]) crashed.add(one);
+      return { ...area, describe: () => [...area.describe(), 'Crashed'] };
+    });
+    const legend: LegendItem[] = [...drawn.legend];
+    if (seats.size > 1) legend.push(...drawMessages(surface, rect, context, seats, scene.kind !== 'grid'));
+    if (crashed.size === 0) return { ...drawn, areas, legend };
+    return {
+      ...drawn,
+      areas,
+      legend: [
+        ...legend.filter(({ label }) => label !== 'Crashed'),
+        { label: 'Crashed', mark: 'crashed', colour: palette.soft },
+      ],
+      description: `${drawn.description} Crashed agents: ${crashed.size}.`,
+    };
+  },
+});
