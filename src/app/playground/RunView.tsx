@@ -125,14 +125,14 @@ export function RunView({
     // A panel that was chosen for a comparison (`view.compared`) is not meant for a single run. The panel of a demo,
     // which has a `subject`, always applies. The degree picture needs a full view.
     const appliesAlone = view.panel === DEGREE_PICTURE ? !appearance.compact : view.subject || !view.compared;
-    const firstPanel = appliesAlone ? view.panel : undefined;
+    const chosen = panel ?? (appliesAlone ? view.panel : undefined);
+    const onPanelChange = (title?: string): void => controller.setView({ panel: title, compared: undefined });
     const editors = canEditScene ? sceneEditors : undefined;
     return (
       <WholeRunContext key={picture} value={showsWholeRun}>
         <Lazy
-          key={firstPanel}
           load={loadEnvironment}
-          props={{ ...shared, run, panel, firstPanel, editTarget, editors }}
+          props={{ ...shared, run, panel: chosen, onPanelChange, editTarget, editors }}
         />
       </WholeRunContext>
     );

@@ -25,6 +25,7 @@ import { useViews, type Views } from './useViews.ts';
 import { ViewTabs } from './ViewTabs.tsx';
 
 const loadCard = async () => (await import('./SelectionCard.tsx')).SelectionCard;
+const loadPictureSwitch = async () => (await import('./PictureSwitch.tsx')).PictureSwitch;
 
 export interface WorkspaceOptions extends ColumnOptions {
   /** The views on offer. Default: all. */
@@ -104,6 +105,8 @@ interface Layout {
   isStatusInBar: boolean;
   /** The example has a large figure that counts its agents. */
   hasTally: boolean;
+  /** The switch between Live and Summary. */
+  hasSummary: boolean;
   /** Where the card about the selection is: in the left column, or in place of the charts under a tally. */
   cardPlace: 'column' | 'side';
 }
@@ -128,6 +131,7 @@ function useLayout(
   const hasTally = exampleOf(document)?.tally !== undefined && main === 'network' && wantsChart;
   return {
     hasTally,
+    hasSummary: exampleOf(document)?.summaryView !== undefined && tabOf(main) === 'run',
     hasColumn: isNarrow || sidebar !== undefined || hasControls,
     hasResult: heading !== undefined && tabOf(main) === 'run',
     hasPicture: isPicture(picture),
@@ -197,6 +201,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
       <div className="playground-bar">
         {!layout.hasColumn && text}
         <Tabs {...views} tabPerView={props.tabPerView} />
+        {layout.hasSummary && <Lazy load={loadPictureSwitch} props={{ offered }} />}
         {layout.isStatusInBar && <div className="playground-status" ref={setStatusSlot} />}
         <div className="playground-toolbar" ref={setToolbar} />
         {!layout.hasColumn && <FaultsMenu canAddModules={false} />}

@@ -73,8 +73,9 @@ export const consensusExamples: Example[] = defineExamples([
     commands: overwriteScript,
     label: 'Newer entry cut off',
     pinned: { 'Newer entry replicated': { commands: commitScript } },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       charts: ['protocol.overwritten', 'protocol.committed'],
       scaling: {
         sizeless:
@@ -126,8 +127,9 @@ export const consensusExamples: Example[] = defineExamples([
     pinned: {
       'Longer, random timeout': { protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 1 } },
     },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       panel: 'Round trip and timeout',
       charts: ['protocol.committed', 'protocol.ballots'],
       scaling: {
@@ -167,8 +169,9 @@ export const consensusExamples: Example[] = defineExamples([
       environment: { ...environment, rate: 25 },
       faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
     },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       charts: ['protocol.committed'],
       events: ['new view'],
       controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
@@ -241,8 +244,9 @@ export const consensusExamples: Example[] = defineExamples([
       faults: [{ id: 'partition', how: 'named', named: '2,3', law: 'once', atSeconds: 1, lastsSeconds: 4 }],
     },
     pinned: { 'Two-phase commit': { protocol: { id: 'two-phase-commit' } } },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       panel: 'Timeline',
       charts: ['protocol.committed'],
       events: ['partition', 'heal'],

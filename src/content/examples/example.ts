@@ -97,6 +97,11 @@ export interface Example {
   hidesLiveChart?: boolean;
   /** Adds a line to a single run's chart: the percentage of the graph's hubs whose value in a channel is not 0. */
   hubLine?: { chart: string; channel: string };
+  /**
+   * Offers the opening picture as Live, and the Environment view as Summary. Where both are panels of that view, this
+   * names the summary's.
+   */
+  summaryView?: { panel?: string };
   /** Opens with the Rules panel. */
   opensRules?: boolean;
   /** Shows what the agents store in a small view beside the network. */

@@ -30,8 +30,9 @@ export const gossipExamples: Example[] = defineExamples([
       protocol: { id: 'gossip', mode: 'push' },
       environment: oneRumour,
     },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       panel: DEGREE_PICTURE,
       charts: ['environment.spread'],
       scaling: { from: 16, to: 256 },
@@ -225,8 +226,9 @@ export const gossipExamples: Example[] = defineExamples([
       protocol: { id: 'push-sum' },
       environment: noUpdates,
     },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       charts: ['protocol.error'],
       ranges: { 'protocol.error': { log: true } },
       controls: ['agents', 'topology.degree', 'network.meanSeconds', 'network.loss'],

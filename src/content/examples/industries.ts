@@ -103,8 +103,10 @@ export const industryExamples: Example[] = defineExamples([
     },
     label: 'Forecasts in sequence',
     pinned: { 'Independent forecasts': { environment: { ...analysts, order: INDEPENDENTLY } } },
+    summaryView: { panel: 'Recent decisions' },
     view: {
       main: 'environment',
+      panel: 'Analysts',
       charts: ['environment.right'],
       controls: ['agents', 'environment.precision', 'network.loss', 'environment.order'],
       pace: 4,

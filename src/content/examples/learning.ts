@@ -201,8 +201,9 @@ export const learningExamples: Example[] = defineExamples([
     },
     label: 'Uneven data',
     pinned: { 'Even data': { environment: { ...clientData, split: 'alike' } } },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       panel: 'Accuracy by class',
       charts: ['learner.accuracy', 'learner.drift'],
       xAxis: 'learner.rounds',

@@ -173,9 +173,10 @@ export const classicLearningExamples: Example[] = defineExamples([
     },
     label: 'Sharing sightings',
     pinned: { 'No communication': { learner: hunting } },
+    summaryView: { panel: 'A typical hunt' },
     view: {
       main: 'environment',
-      panel: 'A typical hunt',
+      panel: 'Pursuit',
       charts: ['environment.meanSteps', 'environment.episodes'],
       controls: ['agents', 'environment.size', 'environment.depth', 'network.loss'],
       scaling: {

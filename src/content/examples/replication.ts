@@ -33,8 +33,9 @@ export const replicationExamples: Example[] = defineExamples([
     },
     label: 'Write to 2, read from 2',
     pinned: { 'Write to 3, read from 3': { protocol: { ...quorum, write: 3, read: 3 } } },
+    summaryView: {},
     view: {
-      main: 'environment',
+      main: 'network',
       panel: 'Quorums',
       charts: ['protocol.stale'],
       controls: ['agents', 'protocol.write', 'protocol.read', 'network.loss', 'protocol.ask'],

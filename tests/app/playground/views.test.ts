@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { listExamplePictures } from '../../../src/app/playground/store/examplePictures.ts';
 import { blankDocument, fewControls } from '../../../src/app/playground/store/presentation.ts';
 import { firstRunView, mainView, viewForChoice } from '../../../src/app/playground/store/views.ts';
 import {
@@ -7,7 +8,6 @@ import {
   viewNames,
 } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { DEGREE_PICTURE } from '../../../src/engine/contract/degreePicture.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 
 const single = (view: ViewSettings): PlaygroundDocument => ({ ...blankDocument, view });
@@ -77,12 +77,23 @@ it('the two controls of a phone include one that Try changes', () => {
   }
 });
 
-it.each(['network', 'environment'] as const)(
-  'a comparison keeps only the degree picture on choosing %s',
-  (choice) => {
-    const panels = [DEGREE_PICTURE, 'Who knows'].map(
-      (panel) => viewForChoice(choice, [], compared({ main: 'compare', panel }), viewNames).panel,
-    );
-    expect(panels).toEqual([DEGREE_PICTURE, undefined]);
-  },
-);
+it.each(['network', 'environment'] as const)('a comparison keeps its panel on choosing %s', (choice) => {
+  const document = compared({ main: 'compare', panel: 'Who knows' });
+  expect({ ...document.view, ...viewForChoice(choice, [], document, viewNames) }.panel).toBe('Who knows');
+});
+
+it('an example with a summary opens on Live, and switches both ways', () => {
+  const summarized = examples.filter(({ summaryView }) => summaryView);
+  expect(summarized.length).toBeGreaterThan(0);
+  for (const { id, document } of summarized) {
+    let { view } = document;
+    for (const expected of ['Live', 'Summary', 'Live']) {
+      const pictures = listExamplePictures([], { ...document, view }, viewNames);
+      expect(
+        pictures.filter(({ isShown }) => isShown),
+        id,
+      ).toMatchObject([{ label: expected }]);
+      view = { ...view, ...pictures.find(({ isShown }) => !isShown)?.view };
+    }
+  }
+});

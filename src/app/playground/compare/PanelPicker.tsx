@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { environmentPanels } from '../../views/environment/draw/panels.ts';
+import { environmentPanels, resolveTitle } from '../../views/environment/draw/panels.ts';
 import { usePalette } from '../../views/drawing/usePalette.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { MenuSelect } from '../../common/MenuItems.tsx';
@@ -9,8 +9,8 @@ import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 /** Chooses the one panel of the environment that compared runs show, if there are several. */
 export function PanelPicker(): ReactNode {
   const controller = useController();
-  const { panel = '' } = usePlayground('document').view;
   const { data } = useSession();
+  const panel = resolveTitle(data, usePlayground('document').view.panel ?? '');
   const palette = usePalette();
   // Joined, so that the options are rendered again only when the list changes.
   const joinedTitles = useStore(controller.clock.status, ({ time }) => {

@@ -96,8 +96,11 @@ export const hasStage = (catalog: Catalog, scenario: Scenario): boolean =>
 /** What Compare shows: the chosen picture, that which the example opens with, or else the scenario's default. */
 export function comparedPicture(catalog: Catalog, document: PlaygroundDocument): ComparedPicture {
   const { scenario, view } = document;
-  const { main, compared, panel } = exampleOf(document)?.document.view ?? {};
-  const examplePicture = main === 'environment' || main === 'sequence' ? main : compared;
+  const example = exampleOf(document);
+  const { main, compared, panel } = example?.document.view ?? {};
+  const opening = main === 'environment' || main === 'sequence' ? main : compared;
+  // A stored comparison that names no picture was saved while showing the summary.
+  const examplePicture = example?.summaryView && view.main === 'compare' ? 'environment' : opening;
   const keepsNetwork = panel === DEGREE_PICTURE && view.panel !== panel;
   const chosen = view.compared ?? (keepsNetwork ? 'network' : examplePicture);
   return chosen && (chosen !== 'stage' || hasStage(catalog, scenario))

@@ -10,7 +10,6 @@ import {
   type ViewName,
   type ViewSettings,
 } from '../../../content/documents/document.ts';
-import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import type { PlaygroundController } from './controller.ts';
 import type { Catalog } from './parameters.ts';
 import { showError } from '../../common/store/errors.ts';
@@ -68,8 +67,7 @@ export function viewForChoice(
   offered: readonly ViewName[],
 ): Partial<ViewSettings> {
   if (choice === 'charts') return { main: choice };
-  const panel = document.view.panel === DEGREE_PICTURE ? DEGREE_PICTURE : undefined;
-  const sideBySide: Partial<ViewSettings> = { main: 'compare', compared: choice, panel };
+  const sideBySide: Partial<ViewSettings> = { main: 'compare', compared: choice };
   if (choice === 'rows') return sideBySide;
   const staysSingle = isOneRun(mainView(catalog, document, offered)) && offered.includes(choice);
   return canCompare(document, offered) && !staysSingle ? sideBySide : { main: choice };
@@ -94,7 +92,7 @@ export function showSideBySide(controller: PlaygroundController): void {
 
 export function showAlone(controller: PlaygroundController): void {
   const { catalog, document } = controller.state;
-  controller.setView({ main: singlePicture(catalog, document) });
+  controller.setView({ main: singlePicture(catalog, document), compared: undefined });
 }
 
 /** Keeps the current run, and shows it beside whatever the user changes it to. */

@@ -17,7 +17,7 @@ import { findArea } from './draw/live/layer.ts';
 import { Motion } from './draw/live/motion.ts';
 import type { HitArea, Panel, RunFigures } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
-import { environmentPanels, playbackSecondsShown } from './draw/panels.ts';
+import { environmentPanels, playbackSecondsShown, resolveTitle } from './draw/panels.ts';
 import { SteadyLegend } from './draw/steadyLegend.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { explanationPanels } from '../failure/panels.ts';
@@ -45,8 +45,8 @@ const MAX_PHONE_HEIGHT = 380;
 interface EnvironmentViewProps extends RunViewProps {
   /** The title of the one panel to show, where the run has it. It replaces the view's own choice. */
   panel?: string;
-  /** The title of the panel to show until the user chooses another. */
-  firstPanel?: string;
+  /** Takes the user's choice of a panel, or none for the overview. Without it, the view keeps the choice itself. */
+  onPanelChange?: (title?: string) => void;
   /** The metrics shown on the page, which a scene's totals then match. Without them, totals are since the start. */
   figures?: RunFigures;
   /** With these, a scene that declares itself editable can be edited. The view must be inside a Playground. */
@@ -81,8 +81,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const areas = useRef<HitArea[]>([]);
   const [selection, select] = useSelection(props);
-  const [ownChoice, setChoice] = useState(props.firstPanel ?? OVERVIEW);
-  const choice = props.panel ?? ownChoice;
+  const [ownChoice, setChoice] = useState<string>();
+  const choice = resolveTitle(data, props.panel ?? ownChoice ?? OVERVIEW);
   const failure = useFailure(data);
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [announcement, announce] = useState('');
@@ -242,7 +242,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
           label="Show"
           value={titles.includes(choice) ? choice : OVERVIEW}
           options={options}
-          onChange={setChoice}
+          onChange={(chosen) => (props.onPanelChange ?? setChoice)(chosen === OVERVIEW ? undefined : chosen)}
         />
       )}
       {!failure && !showsMainScenes && timeWindow.controls}

@@ -88,7 +88,7 @@ export const learning: BuiltInLesson = {
         ...fromExample('fedavg', {
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['learner.participation'],
-          view: { charts: ['learner.accuracy'], pace: 2 },
+          view: { compared: 'environment', charts: ['learner.accuracy'], pace: 2 },
         }),
         prediction: {
           prompt: 'Which split learns faster?',
