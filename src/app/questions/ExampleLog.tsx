@@ -11,6 +11,7 @@ import type { Selection } from '../views/network/draw/selection.ts';
 import { SequenceDiagram } from '../views/sequence/SequenceDiagram.tsx';
 import { Transport } from '../views/transport/Transport.tsx';
 import { useQuestion } from './context.ts';
+import { RunsFrame } from './RunsFrame.tsx';
 
 const LABEL = 'Example log';
 
@@ -37,8 +38,13 @@ export function ExampleLog({ name }: { name: string }): ReactNode {
     if (!prefersReducedMotion()) clock.play();
     return clock.attach(log);
   }, [log, clock, question.run.pace]);
+  const card = log && selection && (
+    <div className="inspector-card">
+      <RunInspector source={log} {...{ clock, selection, onSelect }} />
+    </div>
+  );
   return (
-    <div className="question-runs">
+    <RunsFrame card={card}>
       <div className="playground-compare">
         <SideBySide count={1} picture="sequence" note={<a href="#traces">Open your own log in Traces</a>}>
           <Pane label={LABEL} header={<h2 className="playground-run-name">{LABEL}</h2>} error={error}>
@@ -55,12 +61,7 @@ export function ExampleLog({ name }: { name: string }): ReactNode {
           </Pane>
         </SideBySide>
       </div>
-      {log && selection && (
-        <div className="inspector-card">
-          <RunInspector source={log} {...{ clock, selection, onSelect }} />
-        </div>
-      )}
-    </div>
+    </RunsFrame>
   );
 }
 

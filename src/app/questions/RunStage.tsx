@@ -29,6 +29,7 @@ import { useHasEnvironment } from '../playground/RunView.tsx';
 import { SelectionCard } from '../playground/SelectionCard.tsx';
 import { type Picture, runChoiceLabels } from '../playground/store/views.ts';
 import { FaultMenu } from './FaultMenu.tsx';
+import { RunsFrame } from './RunsFrame.tsx';
 import '../playground/playground.css';
 import '../playground/panels.css';
 import { useHasEnded } from './useRuns.ts';
@@ -95,7 +96,7 @@ export function RunPanes(): ReactNode {
   const isAtBaseline = setting.at === question.axis.baselineAt;
   const maxPanes = isAtBaseline ? undefined : designsWithPane.length;
   return (
-    <div className="question-runs">
+    <RunsFrame card={selection && <SelectionCard selection={selection} />}>
       <ViewMenuItems slot="pictures">
         <PictureItems />
       </ViewMenuItems>
@@ -104,8 +105,7 @@ export function RunPanes(): ReactNode {
       </ViewMenuItems>
       <CompareView toolbarTarget={null} editable={false} maxPanes={maxPanes} />
       <HealButton />
-      {selection && <SelectionCard selection={selection} />}
-    </div>
+    </RunsFrame>
   );
 }
 

@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import { GLIDE_MS, Motion } from '../../../src/app/views/environment/draw/live/motion.ts';
+
+/** Returns a function that gives one mark a place at a time, and says where it is drawn. */
+function followMark(canGlide = true) {
+  const motion = new Motion();
+  return (now: number, x: number) => motion.startFrame(now).place('mark', { x, y: 0 }, () => canGlide).x;
+}
+
+describe('a mark', () => {
+  it('appears at its place, and glides to the next', () => {
+    const drawAt = followMark();
+    expect(drawAt(0, 10)).toBe(10);
+    expect(drawAt(1000, 110)).toBe(10);
+    const between = drawAt(1000 + GLIDE_MS / 2, 110);
+    expect(between).toBeGreaterThan(10);
+    expect(between).toBeLessThan(110);
+    expect(drawAt(1000 + GLIDE_MS, 110)).toBe(110);
+  });
+
+  it('is drawn at its true place if that changes in every frame', () => {
+    const drawAt = followMark();
+    drawAt(0, 0);
+    drawAt(16, 100);
+    expect([drawAt(32, 200), drawAt(48, 0)]).toEqual([200, 0]);
+  });
+
+  it('jumps where the way between would mislead', () => {
+    const drawAt = followMark(false);
+    drawAt(0, 0);
+    expect(drawAt(1000, 100)).toBe(100);
+  });
+});
