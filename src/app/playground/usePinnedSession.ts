@@ -4,16 +4,16 @@ import { cacheKey } from '../../content/documents/longTexts.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { openSession } from '../session/client.ts';
 import type { PlaybackClock } from '../session/clock.ts';
-import type { LiveSession } from '../session/liveSession.ts';
+import type { LiveSession, OpenOptions } from '../session/liveSession.ts';
 import { useController } from './context.ts';
 
 /** Opens a session, and resolves once it has been simulated up to the clock's time. */
-async function openAtClock(spec: RunSpec, clock: PlaybackClock, signal: AbortSignal): Promise<LiveSession> {
-  const session = await openSession(spec, { signal });
+async function openAtClock(spec: RunSpec, clock: PlaybackClock, options: OpenOptions): Promise<LiveSession> {
+  const session = await openSession(spec, options);
   const close = (): void => session.close();
-  signal.addEventListener('abort', close);
+  options.signal?.addEventListener('abort', close);
   await session.seek(clock.time);
-  signal.removeEventListener('abort', close);
+  options.signal?.removeEventListener('abort', close);
   return session;
 }
 
@@ -29,7 +29,7 @@ export interface PinnedResult {
  * After a change, the old session stays until the new one has caught up.
  */
 export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult {
-  const { clock } = useController();
+  const { clock, store } = useController();
   const [result, setResult] = useState<{ session?: LiveSession; scenarioKey?: string; error?: string }>({});
   // Keeps one object for as long as the contents are equal, so that the effect does not open the run again.
   const [spec, setSpec] = useState({ scenario, commands });
@@ -39,7 +39,8 @@ export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult 
   useEffect(() => {
     const request = new AbortController();
     const { signal } = request;
-    const opening = hasSession.current ? openAtClock(spec, clock, signal) : openSession(spec, { signal });
+    const options = { signal, horizon: store.getState().document.view.duration };
+    const opening = hasSession.current ? openAtClock(spec, clock, options) : openSession(spec, options);
     opening.then(
       (opened) =>
         signal.aborted
@@ -48,7 +49,7 @@ export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult 
       (error) => signal.aborted || setResult({ error: errorText(error) }),
     );
     return () => request.abort();
-  }, [spec, clock]);
+  }, [spec, clock, store]);
   useEffect(() => {
     hasSession.current = session !== undefined;
     const detach = session && clock.attach(session);

@@ -6,6 +6,7 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { FamilyDescription, PartDescription } from '../../engine/contract/description.ts';
 import type { Program } from '../../engine/contract/program.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
+import type { MetricRunOptions } from '../../engine/session/metricRun.ts';
 import { Connection } from '../../worker/session/connection.ts';
 import type { SessionService } from '../../worker/session/service.ts';
 import { startEngineWorker } from '../../worker/startEngineWorker.ts';
@@ -51,7 +52,7 @@ export const sessionPlanner = {
     connect('session').call((service) => service.axisPlan(...args)),
 };
 
-export const openSeries = (spec: RunSpec, options?: { keepsHistory: boolean }): SeriesRun =>
+export const openSeries = (spec: RunSpec, options?: MetricRunOptions): SeriesRun =>
   new SeriesRun(connect('series'), spec, options);
 
 export interface SeriesOptions {

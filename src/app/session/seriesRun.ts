@@ -1,5 +1,6 @@
 import type { RunSpec } from '../../content/documents/document.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
+import type { MetricRunOptions } from '../../engine/session/metricRun.ts';
 import type { Connection } from '../../worker/session/connection.ts';
 
 /** A background run that yields only metric series, for pinned runs and intervals over seeds. */
@@ -9,11 +10,11 @@ export class SeriesRun {
   /** Once a request has failed, every later one fails with the same error. */
   private requests: Promise<unknown>;
 
-  constructor(connection: Connection, { scenario, commands }: RunSpec, { keepsHistory = true } = {}) {
+  constructor(connection: Connection, { scenario, commands }: RunSpec, options?: MetricRunOptions) {
     this.connection = connection;
     this.id = connection.newId();
     this.requests = connection.call((service) =>
-      service.openSeries(this.id, { scenario, commands }, keepsHistory),
+      service.openSeries(this.id, { scenario, commands }, options),
     );
     this.requests.catch(() => this.close());
   }

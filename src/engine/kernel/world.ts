@@ -86,8 +86,8 @@ export class World implements WorldContext {
   /** All commands in time order. The first `acted` have been applied. */
   commands: Command[] = [];
   acted = 0;
-  /** Called at each metric sample event. */
-  onSample: ((time: number) => Resumable) | null = null;
+  /** Called at each metric sample event, with the seconds until the next one. */
+  onSample: ((time: number, seconds: number) => Resumable) | null = null;
   /** Called when a message is delivered or dropped. */
   onArrival: ((message: Message, lost: boolean) => void) | null = null;
   /** `onArrival` is called for one message in this many. */
@@ -288,8 +288,9 @@ export class World implements WorldContext {
     this.now = event.time;
     this.handled += type === COMMAND ? 1 : this.n;
     if (type === SAMPLE) {
-      queue.schedule(SAMPLE, this.now + sampleSeconds(this.layers, this.wire.meanSeconds));
-      if (this.onSample) this.onPause(this.onSample(this.now));
+      const seconds = sampleSeconds(this.layers, this.wire.meanSeconds);
+      queue.schedule(SAMPLE, this.now + seconds);
+      if (this.onSample) this.onPause(this.onSample(this.now, seconds));
       return;
     }
     this.count(event);

@@ -6,22 +6,33 @@ import type { Parts } from '../kernel/parts.ts';
 import { World } from '../kernel/world.ts';
 import { advanceSlice, finishInstant, MAX_MESSAGES_IN_FLIGHT, type Timer } from './advance.ts';
 
+export interface MetricRunOptions {
+  /** Without a history, a series has only the values at its end. Sampling can cost far more than the run itself. */
+  keepsHistory?: boolean;
+  /** As in `SessionOptions`. */
+  horizon?: number | undefined;
+}
+
 /** A run that records only metrics, at the same times as a `Session`. It can be extended later. */
 export class MetricRun {
   private readonly world: World;
   private readonly sampler: MetricSampler;
   private readonly timer: Timer;
 
-  /** Without a history, a series has only the values at its end. Sampling can cost far more than the run itself. */
-  constructor(parts: Parts, commands: readonly Command[], timer: Timer, keepsHistory = true) {
+  constructor(
+    parts: Parts,
+    commands: readonly Command[],
+    timer: Timer,
+    { keepsHistory = true, horizon }: MetricRunOptions = {},
+  ) {
     this.world = new World(parts, commands, {
       samples: true,
       checks: false,
       maxWorkPerEvent: MAX_MESSAGES_IN_FLIGHT,
     });
-    this.sampler = new MetricSampler(this.world);
+    this.sampler = new MetricSampler(this.world, horizon);
     this.timer = timer;
-    if (keepsHistory) this.world.onSample = () => this.sample();
+    if (keepsHistory) this.world.onSample = (_, seconds) => this.sample(seconds);
   }
 
   /** Advances towards `until` for about `budget` milliseconds, and returns the series so far. */
@@ -39,7 +50,7 @@ export class MetricRun {
     return { metrics: sampler.metrics, series, seconds: world.now, finished: isFinished() };
   }
 
-  private *sample(): Resumable {
-    yield* this.sampler.tick();
+  private *sample(seconds: number): Resumable {
+    yield* this.sampler.tick(seconds);
   }
 }

@@ -36,6 +36,8 @@ const MIN_JUMP_MS = 200;
 export interface SessionOptions {
   /** Simulated seconds at which the run ends. Without it, the run continues while events remain. */
   seconds?: number | undefined;
+  /** The simulated seconds that charts span. From time 0, metrics are sampled only as densely as that needs. */
+  horizon?: number | undefined;
   /** Keep a digest of all events in `world.digest`. */
   digest?: boolean;
   /** Leave out commands that are invalid in this scenario, instead of refusing to start. */
@@ -90,6 +92,7 @@ export class Session {
       maxMessagesInFlight: MAX_RECORDED_IN_FLIGHT,
       metricHistory: !this.isMinimal,
       agentHistory: !this.isMinimal && parts.graph.n <= MAX_AGENTS_WITH_HISTORY,
+      horizon: options.horizon,
       denseCategories: true,
       digest: options.digest ?? false,
     });

@@ -26,7 +26,7 @@ import { completing } from '../../engine/scenario/parse.ts';
 import type { ActionInfo, ActionOffer } from '../../engine/contract/action.ts';
 import { describeActions, offerActions } from '../../engine/kernel/actions.ts';
 import { inspectAgent } from '../../engine/session/inspect.ts';
-import { MetricRun } from '../../engine/session/metricRun.ts';
+import { MetricRun, type MetricRunOptions } from '../../engine/session/metricRun.ts';
 import { Session, type SessionOptions } from '../../engine/session/session.ts';
 import { DATA_SLOTS } from '../../input/kinds.ts';
 import { checkStateSize, PAGE_BUDGET } from '../../engine/stateSize.ts';
@@ -159,13 +159,13 @@ export class SessionService {
     return replays.find(world.now, maxSerial);
   }
 
-  async openSeries(id: number, { scenario, commands }: RunSpec, keepsHistory = true): Promise<void> {
+  async openSeries(id: number, { scenario, commands }: RunSpec, options?: MetricRunOptions): Promise<void> {
     const scheduler = new Scheduler();
     this.schedulers.set(id, scheduler);
     const input = await normalize(scenario);
     this.metricRuns.set(
       id,
-      new MetricRun(await scheduler.run(assemble(input.scenario)), commands, scheduler, keepsHistory),
+      new MetricRun(await scheduler.run(assemble(input.scenario)), commands, scheduler, options),
     );
   }
 

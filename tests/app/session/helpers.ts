@@ -36,11 +36,12 @@ export function drive(
   scenario: Scenario,
   commands: readonly Command[] = [],
   parts: Parts = partsOf(scenario),
+  horizon = 0,
 ) {
   const scale = Math.ceil(scenario.agents / 40);
   let calls = 0;
   const timer = { now: () => calls / scale, isLate: () => ++calls % (23 * scale) === 0 };
-  const session = new Session(parts, commands, timer, { digest: true });
+  const session = new Session(parts, commands, timer, { digest: true, horizon });
   const data = new LiveData(atOnce(session.start()));
   const perform = (work: Resumable) => {
     atOnce(work);

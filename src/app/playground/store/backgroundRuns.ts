@@ -54,6 +54,7 @@ export class BackgroundRuns {
   private jobsByRun: Job[][] = [];
   /** The simulated seconds that every job is to reach. */
   private horizon = 0;
+  private duration: number | undefined;
   private active: Job | null = null;
   private startup: Promise<void> | undefined;
 
@@ -69,6 +70,7 @@ export class BackgroundRuns {
     }
     this.jobs = new Map();
     this.horizon = horizon;
+    this.duration = document.view.duration;
     this.jobsByRun = [document, ...document.pinned].map(({ scenario, commands }, run) =>
       Array.from({ length: isNeeded(scenario, run) ? seeds : 0 }, (_, offset) => {
         const spec = { scenario: { ...scenario, seed: scenario.seed + offset }, commands };
@@ -128,7 +130,7 @@ export class BackgroundRuns {
     await this.startup;
     if (this.active !== job) return;
     try {
-      job.simulation ??= openSeries(job.spec);
+      job.simulation ??= openSeries(job.spec, { horizon: this.duration });
       job.result = await job.simulation.extend(horizon, showProgress);
       job.completedHorizon = horizon;
     } catch (error) {

@@ -283,7 +283,10 @@ export class PlaygroundController {
     this.store.setState({ draft: document });
     const [catalog, session] = await Promise.all([
       completeCatalog(this.state.catalog, [document, ...document.pinned]),
-      openSession({ scenario, commands }, { signal, skipsInvalidCommands: carriedFrom !== undefined }),
+      openSession(
+        { scenario, commands },
+        { signal, horizon: document.view.duration, skipsInvalidCommands: carriedFrom !== undefined },
+      ),
     ]);
     if (signal.aborted) session.close();
     signal.throwIfAborted();

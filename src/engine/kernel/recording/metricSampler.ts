@@ -10,13 +10,21 @@ const MAX_SAMPLES = 512;
 
 export interface Sample extends Totals {
   at: number;
+  /** The number of sample events before this sample. */
+  tick: number;
   values: number[];
 }
 
 export interface SavedSampler {
   samples: readonly Sample[];
-  interval: number;
   ticks: number;
+}
+
+/** Once the sample event with this number has passed, one in so many samples remains. */
+function intervalAfter(tick: number): number {
+  let interval = 1;
+  while (tick / interval >= MAX_SAMPLES) interval *= 2;
+  return interval;
 }
 
 /** Keeps a bounded, evenly spaced series of all metrics. */
@@ -24,31 +32,35 @@ export class MetricSampler {
   readonly metrics: readonly MetricInfo[];
   /** Only ever appended to or replaced. */
   samples: Sample[] = [];
+  /** The sample events so far. */
+  ticks = 0;
   private readonly world: World;
   private readonly readers: readonly MetricReader[];
-  /** A sample is kept at one in `interval` sample events. `ticks` counts those events. */
-  private interval = 1;
-  private ticks = 0;
+  private readonly horizon: number;
 
-  constructor(world: World) {
+  /** Samples that would be discarded before the simulated time `horizon` are never taken. */
+  constructor(world: World, horizon = 0) {
+    this.horizon = horizon;
     this.world = world;
     this.readers = metricReaders(world);
     this.metrics = this.readers.map(({ info }) => info);
   }
 
-  /** Handles a sample event. Returns whether a sample was due. */
-  *tick(): Resumable<boolean> {
-    if (this.ticks++ % this.interval !== 0) return false;
-    this.samples.push(yield* this.readWithTotals());
-    if (this.samples.length > MAX_SAMPLES) {
-      this.samples = this.samples.filter((_, i) => i % 2 === 0);
-      this.interval *= 2;
-    }
-    return true;
+  /** Handles a sample event, of which there is one every `seconds`. Returns whether a sample was due. */
+  *tick(seconds: number): Resumable<boolean> {
+    // One is left out, because rounding may put the last event just after the horizon.
+    const ticksToHorizon = Math.max(0, (this.horizon - this.world.now) / seconds - 1);
+    const isDue = this.ticks % intervalAfter(this.ticks + ticksToHorizon) === 0;
+    if (isDue) this.samples.push(yield* this.readWithTotals());
+    const interval = intervalAfter(this.ticks);
+    if (interval > intervalAfter(this.ticks - 1))
+      this.samples = this.samples.filter(({ tick }) => tick % interval === 0);
+    this.ticks += 1;
+    return isDue;
   }
 
   /** The metrics now, without keeping them. */
-  *read(): Resumable<Omit<Sample, keyof Totals>> {
+  *read(): Resumable<Pick<Sample, 'at' | 'values'>> {
     const values: number[] = [];
     for (const { read } of this.readers) {
       const value = read();
@@ -64,17 +76,16 @@ export class MetricSampler {
   }
 
   save(): SavedSampler {
-    return { samples: this.samples.slice(), interval: this.interval, ticks: this.ticks };
+    return { samples: this.samples.slice(), ticks: this.ticks };
   }
 
   load(saved: SavedSampler): void {
     this.samples = saved.samples.slice();
-    this.interval = saved.interval;
     this.ticks = saved.ticks;
   }
 
   private *readWithTotals(): Resumable<Sample> {
-    return { ...(yield* this.read()), ...readTotals(this.readers) };
+    return { ...(yield* this.read()), ...readTotals(this.readers), tick: this.ticks };
   }
 }
 

@@ -19,6 +19,10 @@ import { World } from '../world.ts';
 /** These channels count terms, views or rounds. They are recorded as often as categorical ones. */
 const periodCounterIds = new Set(Object.values(periodCounters).flat());
 
+/** Categorical channels skip sample events if the horizon has more than this many, but never many in a row. */
+const CATEGORY_READINGS = 2000;
+const MAX_CATEGORY_INTERVAL = 16;
+
 /** The length of a recording that is given none and reaches no verdict. */
 const MAX_SECONDS = 3600;
 /**
@@ -33,7 +37,9 @@ export interface RecorderOptions {
   agentHistory?: boolean;
   /** False takes no samples of the metrics. */
   metricHistory?: boolean;
-  /** Record categorical channels, such as roles, at every sample event, however long the run is. */
+  /** See `MetricSampler`. */
+  horizon?: number | undefined;
+  /** Record categorical channels, such as roles, as often late in a run as at its start. */
   denseCategories?: boolean;
   digest?: boolean;
 }
@@ -58,6 +64,7 @@ export class Recorder {
   readonly keepsAgentHistory: boolean;
   private readonly keepsMetricHistory: boolean;
   private readonly denseCategories: boolean;
+  private readonly horizon: number;
   private readonly provides: Parts['provides'];
   /** The last recorded values of each channel. A channel is a quantity with one value per agent. */
   private channelValues: Float32Array[] = [];
@@ -73,6 +80,7 @@ export class Recorder {
       agentHistory = true,
       metricHistory = true,
       denseCategories = false,
+      horizon = 0,
       digest = false,
     } = options;
     const { log } = this;
@@ -82,14 +90,15 @@ export class Recorder {
     this.keepsAgentHistory = agentHistory;
     this.keepsMetricHistory = metricHistory;
     this.denseCategories = denseCategories;
+    this.horizon = horizon;
     this.provides = parts.provides;
     this.messages = new MessageLog(world, maxMessagesInFlight);
-    this.sampler = new MetricSampler(world);
+    this.sampler = new MetricSampler(world, horizon);
     this.rules = new RuleLog(world);
     this.channels = channelReaders(world);
     const states = new Table('channel', 'agent', 'value', 'at');
     this.tables = { ...log.tables, messages: this.messages.table, states };
-    world.onSample = () => this.sample();
+    world.onSample = (_, seconds) => this.sample(seconds);
     world.onArrival = (message, lost) => this.messages.addArrival(message, lost);
     world.links.onChange = () => log.linksChanged();
   }
@@ -191,11 +200,13 @@ export class Recorder {
     this.channelValues = saved.channelValues.slice();
   }
 
-  private *sample(): Resumable {
+  private *sample(seconds: number): Resumable {
     this.messages.adjustSampling();
+    const interval = Math.min(MAX_CATEGORY_INTERVAL, Math.floor(this.horizon / seconds / CATEGORY_READINGS));
+    const areCategoriesDue = this.denseCategories && this.sampler.ticks % Math.max(1, interval) === 0;
     // A long run takes metrics at only some of its sample events.
-    const wasDue = this.keepsMetricHistory && (yield* this.sampler.tick());
-    if (wasDue || this.denseCategories) yield* this.recordChannels({ includeNumeric: wasDue });
+    const wasDue = this.keepsMetricHistory && (yield* this.sampler.tick(seconds));
+    if (wasDue || areCategoriesDue) yield* this.recordChannels({ includeNumeric: wasDue });
   }
 
   private *recordChannels({ includeNumeric }: { includeNumeric: boolean }): Resumable {
