@@ -3,7 +3,7 @@ import { HONEST, type Host } from '../../contract/host.ts';
 import { integer, number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Mechanism } from '../../contract/scaling.ts';
-import { trustScene } from './trustScene.ts';
+import { type JudgedAt, recordJudged, trustScene } from './trustScene.ts';
 
 const params = {
   below: number({
@@ -77,6 +77,8 @@ interface State {
   /** The wrong and correct results that quarantined agents would have given, estimated from their scores. */
   errorsAvoided: number;
   correctForgone: number;
+  /** The latest results, in recorded runs only. */
+  latest: JudgedAt[];
 }
 
 /**
@@ -214,6 +216,7 @@ export const quarantine = defineRemedy<typeof params, State>({
         isHonest: isHonest(host, agent),
         isQuarantined: isQuarantined(state, agent),
       })),
+      state.latest,
     ),
   ],
 
@@ -234,6 +237,7 @@ export const quarantine = defineRemedy<typeof params, State>({
     outnumbered: 0,
     errorsAvoided: 0,
     correctForgone: 0,
+    latest: [],
   }),
   // A task passes through on its way to the team, and is marked with the agents who may not work on it.
   offered(state, host, _values, task) {
@@ -255,6 +259,7 @@ export const quarantine = defineRemedy<typeof params, State>({
       state.right[agent] = decay * state.right[agent] + right;
       state.wrong[agent] = decay * state.wrong[agent] + wrong;
       host.log?.followed(agent, RULES.score);
+      if (host.log) recordJudged(state.latest, { agent, right, wrong, at: host.now });
     }
     // Each quarantine raises the mean score, which can put another agent below the threshold.
     while (quarantineWorst(state, host, values));

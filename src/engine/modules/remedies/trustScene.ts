@@ -4,12 +4,21 @@
  * the rows to the left of 0.
  */
 import { formatFixed, formatShare } from '../../contract/format.ts';
-import { ribbonBetween } from '../../contract/plotLayout.ts';
-import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../contract/scene.ts';
+import { curveBetween, ribbonBetween } from '../../contract/plotLayout.ts';
+import type {
+  PlotFlow,
+  PlotLine,
+  PlotPoint,
+  PlotPosition,
+  PlotScene,
+  SceneStyle,
+} from '../../contract/scene.ts';
 import type { SceneTotals } from '../../contract/sceneTotals.ts';
+import type { Judged } from '../../contract/task.ts';
 import { sum } from '../../math/sum.ts';
 
 const MAX_AGENTS_SHOWN = 100;
+const MAX_RESULTS_KEPT = 200;
 
 /** Widths, as shares of a column. */
 const DISC_SHARE = 0.88;
@@ -27,6 +36,7 @@ const NOTE_MARGIN = 0.2;
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong' };
 const QUARANTINE: SceneStyle = { label: 'Quarantine', colour: 'ink' };
+const RESULT: SceneStyle = { label: 'Result', colour: 'pink' };
 const VERDICTS = ['right', 'wrong'] as const;
 const VERDICT_STYLES = {
   right: { label: '', colour: 'blue' },
@@ -59,6 +69,13 @@ export interface Standing {
 
 type Column = Standing & { x: number };
 
+export type JudgedAt = Judged & { at: number };
+
+export function recordJudged(latest: JudgedAt[], result: JudgedAt): void {
+  if (result.agent < MAX_AGENTS_SHOWN) latest.push(result);
+  if (latest.length > MAX_RESULTS_KEPT) latest.shift();
+}
+
 const drawAgents = (columns: readonly Column[]): PlotPoint[] =>
   columns.map(({ agent, score, isHonest, isQuarantined, x }) => ({
     name: `Agent ${agent}, ${isHonest ? 'honest' : 'dishonest'}${isQuarantined ? ', in quarantine' : ''}`,
@@ -72,12 +89,16 @@ const drawAgents = (columns: readonly Column[]): PlotPoint[] =>
   }));
 
 /** A ribbon for each agent's right results and one for its wrong ones, and the two parts of the bar that they fill. */
-function drawResults(columns: readonly Column[]): { ribbons: PlotLine[]; bar: PlotPoint[] } {
+function drawResults(
+  columns: readonly Column[],
+  latest: readonly JudgedAt[],
+): { ribbons: PlotLine[]; flows: PlotFlow[]; bar: PlotPoint[] } {
   const countResults = ({ right, wrong }: Column): number => right + wrong;
   const widthPerResult = RIBBON_SHARE / columns.length / Math.max(1, ...columns.map(countResults));
   const barWidth =
     widthPerResult * sum(columns.filter(({ isQuarantined }) => !isQuarantined).map(countResults));
   const ribbons: PlotLine[] = [];
+  const flows: PlotFlow[] = [];
   const bar: PlotPoint[] = [];
   let filledTo = (1 - barWidth) / 2;
   for (const verdict of VERDICTS) {
@@ -86,12 +107,14 @@ function drawResults(columns: readonly Column[]): { ribbons: PlotLine[]; bar: Pl
     for (const column of columns.filter((one) => one[verdict] > 0)) {
       const width = widthPerResult * column[verdict];
       const x = column.x + (widthPerResult * (verdict === 'right' ? -column.wrong : column.right)) / 2;
-      const positions = ribbonBetween(
-        [x, AGENTS.y],
-        column.isQuarantined ? [x, FENCE.bottom] : [filledTo + width / 2, RESULTS.y + RESULTS.height / 2],
-        width,
-      );
-      ribbons.push({ positions, style, look: 'area' });
+      const end: PlotPosition = column.isQuarantined
+        ? [x, FENCE.bottom]
+        : [filledTo + width / 2, RESULTS.y + RESULTS.height / 2];
+      ribbons.push({ positions: ribbonBetween([x, AGENTS.y], end, width), style, look: 'area' });
+      const departures = latest
+        .filter((one) => one.agent === column.agent && one[verdict] > 0)
+        .map(({ at }) => at);
+      flows.push({ positions: curveBetween([x, AGENTS.y], end), departures, style: RESULT });
       if (!column.isQuarantined) filledTo += width;
     }
     if (filledTo === start) continue;
@@ -104,7 +127,7 @@ function drawResults(columns: readonly Column[]): { ribbons: PlotLine[]; bar: Pl
       room: [filledTo - start, RESULTS.height],
     });
   }
-  return { ribbons, bar };
+  return { ribbons, flows, bar };
 }
 
 /** One fence for each stretch of neighbouring columns that are in quarantine. */
@@ -149,12 +172,12 @@ const ROW_NAMES = Object.entries({ Trust: AGENTS, Results: RESULTS }).map(
   ([text, { y }]): Landmark => ({ at: [-0.68 * NAMES_WIDTH, y], text, colour: 'ink' }),
 );
 
-export function trustScene(standings: readonly Standing[]): PlotScene {
+export function trustScene(standings: readonly Standing[], latest: readonly JudgedAt[] = []): PlotScene {
   const columns = standings
     .slice(0, MAX_AGENTS_SHOWN)
     .toSorted((a, b) => Number(b.isHonest) - Number(a.isHonest))
     .map((standing, place, all): Column => ({ ...standing, x: (place + 0.5) / all.length }));
-  const { ribbons, bar } = drawResults(columns);
+  const { ribbons, flows, bar } = drawResults(columns, latest);
   return {
     kind: 'plot',
     label: 'Trust',
@@ -164,6 +187,7 @@ export function trustScene(standings: readonly Standing[]): PlotScene {
     x: { range: [-NAMES_WIDTH, 1] },
     y: { range: [0, 1] },
     lines: [...ribbons, ...drawFences(columns)],
+    flows,
     points: [...drawAgents(columns), ...bar],
     landmarks: [...ROW_NAMES, ...(columns.length < standings.length ? [] : noteDishonest(columns))],
   };

@@ -117,6 +117,7 @@ function chooseProjectionOptions(
     labelled: alike.some(hasOuterLabels),
     hasStrips: alike.some((one) => findStrips({ data: one, time: clock.time })),
     sized: Boolean(sizeScale),
+    isCompared: peers.length > 1,
     mayWrap: (layout === 'topology' || layout === 'grid') && !layoutSource.graph.complete,
   };
 }
@@ -211,6 +212,7 @@ export class NetworkModel {
       sized,
       labelled,
       hasStrips,
+      options.isCompared,
       adjustment,
     ];
     return this.projection.get(cacheKey, () => {

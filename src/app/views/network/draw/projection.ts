@@ -27,14 +27,14 @@ export interface Projection extends Size {
   wrapBulge: number;
 }
 
-/** A view that is more than twice as wide as it is high, such as a pane of a comparison, widens any layout by this much. */
+/** A pane of a comparison, or a view more than twice as wide as it is high, widens any layout by up to this much. */
 const STRIP_STRETCH = 1.7;
 /** Below 3 × 3, a link from one side to the other is part of a drawing, and stays straight. */
 const MIN_TORUS_AGENTS = 9;
 /** A smaller view leaves only a narrow margin for captions. */
 const MIN_CAPTIONED_HEIGHT = 250;
 const MIN_CAPTIONED_WIDTH = 400;
-/** The width that a widened layout leaves free for captions at its sides. */
+/** The width that a widened layout leaves free for captions at its sides, unless it then fills less than half. */
 const STRIP_CAPTION_ROOM = 230;
 /** A node this far outside the view still counts as on screen. */
 const OVERSCAN = 20;
@@ -58,6 +58,8 @@ export interface ProjectionOptions {
   sized?: boolean;
   /** The positions are the topology's own, in which links may wrap around. */
   mayWrap?: boolean;
+  /** The view is one of several side by side. */
+  isCompared?: boolean;
 }
 
 /** The largest radius that a node may have. It is larger in a small run, and for nodes with glyphs. */
@@ -150,8 +152,10 @@ export function project(
   // The layout takes the room's shape as far as `stretch` allows, and is then made as large as fits.
   const aspect = clamp(room.width / room.height, placement.aspect / stretch, placement.aspect * stretch);
   const fittedWidth = Math.min(room.width, room.height * aspect);
-  const isStrip = width > 2 * height && !options.mayWrap;
-  const stripWidth = room.width - (options.labelled ? STRIP_CAPTION_ROOM : 0);
+  const isStrip = (options.isCompared || width > 2 * height) && !options.mayWrap;
+  const stripWidth = options.labelled
+    ? clamp(width / 2, room.width - STRIP_CAPTION_ROOM, room.width)
+    : room.width;
   const widening = isStrip ? clamp(stripWidth / fittedWidth, 1, STRIP_STRETCH) : 1;
   const extent = { width: fittedWidth * widening * camera.k, height: (fittedWidth / aspect) * camera.k };
 

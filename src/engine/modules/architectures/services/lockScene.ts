@@ -1,9 +1,10 @@
-/** A monolith's workers in a ring around its locks, grouped by whether they hold one, work or wait. */
+/** A monolith's workers in a ring around its locks, each in a fixed place. */
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import { cos, sin } from '../../../math/trigonometry.ts';
 import { type Deployment, NO_JOB } from './state.ts';
+import { listWorkers, pickEvenly, type Worker } from './workers.ts';
 
-/** With more workers, a disc stands for several. */
+/** Of more workers, a sample is drawn. */
 const MAX_DISCS = 64;
 /** Sizes are in units of the ring's radius. */
 const MAX_DIAMETER = 0.34;
@@ -26,12 +27,6 @@ const LOCK: PlotPoint = {
   room: [0.62, 0.36],
 };
 
-/** A worker, and the lock that it holds, waits for or is drawn beside. */
-interface Worker {
-  style: SceneStyle;
-  lock: number;
-}
-
 /** One lock is in the centre. Several form an inner ring, and are pale while free. */
 function placeLocks(lockedBy: readonly number[]): PlotPoint[] {
   if (lockedBy.length === 1) return [LOCK];
@@ -47,37 +42,30 @@ function placeLocks(lockedBy: readonly number[]): PlotPoint[] {
   }));
 }
 
-/** Lists the workers lock by lock. Those that need none fill each lock's sector of the ring. */
-function listWorkers({ state }: Deployment, busy: number, total: number): Worker[] {
-  const { lockedBy, lockQueue, jobs } = state;
-  let working = Math.max(0, busy - lockQueue.length - lockedBy.filter((id) => id !== NO_JOB).length);
-  let idle = Math.max(0, total - busy);
-  const workers: Worker[] = [];
-  for (const [lock, holder] of lockedBy.entries()) {
-    const waiting = lockQueue.filter((id) => jobs.get(id)?.lock === lock).length;
-    const freeUntil = ((lock + 1) * Math.max(busy, total)) / lockedBy.length - waiting;
-    if (holder !== NO_JOB) workers.push({ style: HOLDING, lock });
-    for (; working > 0 && workers.length < freeUntil; working--) workers.push({ style: WORKING, lock });
-    for (; idle > 0 && workers.length < freeUntil; idle--) workers.push({ style: IDLE, lock });
-    for (let i = 0; i < waiting; i++) workers.push({ style: WAITING, lock });
-  }
-  return workers;
+function styleWorker({ state }: Deployment, { job }: Worker): SceneStyle {
+  if (!job) return IDLE;
+  if (!job.isInCriticalSection) return WORKING;
+  return state.lockedBy[job.lock] === job.id ? HOLDING : WAITING;
 }
 
-/** At most `limit` items, at even intervals. */
-function pickEvenly<T>(items: readonly T[], limit: number): T[] {
-  const length = Math.min(items.length, limit);
-  return Array.from({ length }, (_, i) => items[Math.floor((i * items.length) / length)]);
+/** An even sample, in which a lock's holder takes the nearest place. */
+function sampleWorkers(deployment: Deployment, workers: readonly Worker[]): Worker[] {
+  const shown = pickEvenly(workers, MAX_DISCS);
+  for (const [i, worker] of workers.entries())
+    if (styleWorker(deployment, worker) === HOLDING)
+      shown[Math.ceil(((i + 1) * shown.length) / workers.length) - 1] = worker;
+  return shown;
 }
 
 /** Clockwise from the top. */
-function placeWorkers(workers: readonly Worker[]): PlotPoint[] {
+function placeWorkers(deployment: Deployment, workers: readonly Worker[]): PlotPoint[] {
   const angle = (2 * Math.PI) / workers.length;
   const diameter = Math.min(MAX_DIAMETER, 0.88 * angle);
-  return workers.map(({ style }, i) => ({
-    name: style.label,
+  return workers.map((worker, i) => ({
+    name: `Agent ${worker.agent}`,
+    agent: worker.agent,
     at: [sin(i * angle), cos(i * angle)],
-    style,
+    style: styleWorker(deployment, worker),
     size: 'node',
     room: [diameter, diameter],
   }));
@@ -89,19 +77,21 @@ const lineToLock = ({ at, style }: PlotPoint, lock: PlotPoint): PlotLine => ({
   look: style === HOLDING ? 'thick' : undefined,
 });
 
-/** What the workers of a monolith are doing now. `busy` includes those that hold or wait for a lock. */
-export function lockScene(deployment: Deployment, busy: number, workers: number): PlotScene {
-  const { state, values, host } = deployment;
+/** What the workers of a monolith are doing now. */
+export function lockScene(deployment: Deployment): PlotScene {
+  const { state, values, host, isPooled } = deployment;
   const locks = placeLocks(state.lockedBy);
-  const shown = pickEvenly(listWorkers(deployment, busy, workers), MAX_DISCS);
-  const points = placeWorkers(shown);
-  const lines = shown.flatMap(({ style, lock }, i) =>
-    style === HOLDING || style === WAITING ? [lineToLock(points[i], locks[lock])] : [],
+  const all = listWorkers(deployment);
+  const workers = all.filter(({ agent }) => host.alive[agent]).length;
+  const shown = sampleWorkers(deployment, all);
+  const points = placeWorkers(deployment, shown);
+  const lines = shown.flatMap(({ job }, i) =>
+    job?.isInCriticalSection ? [lineToLock(points[i], locks[job.lock])] : [],
   );
   // Updates go to agents, so they are drawn only where each worker is one.
   if (values.coherency > 0 && workers === host.n - host.down)
     for (const holder of points.filter(({ style }) => style === HOLDING)) {
-      const ring = [holder, ...points.filter((point) => point !== holder)];
+      const ring = [holder, ...points.filter((point, i) => point !== holder && host.alive[shown[i].agent])];
       for (const { at } of pickEvenly(ring, 1 + (values.peers || Infinity)).slice(1))
         lines.push({ positions: [holder.at, at], style: UPDATE, look: 'thin' });
     }
@@ -118,6 +108,10 @@ export function lockScene(deployment: Deployment, busy: number, workers: number)
     y: { range: [-EXTENT, EXTENT] },
     aspect: 1,
     lines,
-    points: hasLock ? [...points, ...locks] : points,
+    points: hasLock && workers > 0 ? [...points, ...locks] : points,
+    landmarks:
+      isPooled && workers === 0
+        ? [{ at: CENTRE, text: 'One process:', note: 'a crash stops all', colour: 'ink' }]
+        : [],
   };
 }

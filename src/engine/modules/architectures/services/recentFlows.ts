@@ -1,8 +1,13 @@
 /** Counts what has lately happened to the clients' requests, for the scenes. Only recorded runs do so. */
+import type { Host } from '../../../contract/host.ts';
 import type { Deployment, Flows } from './state.ts';
 
 const BUCKET_SECONDS = 0.25;
 export const FLOW_WINDOW_SECONDS = 5;
+const MAX_SAMPLES = 32;
+
+/** One request in this many is sampled, which is about one a second at the usual rate. */
+export const sampleStride = ({ demand }: Host): number => Math.ceil(demand?.rate || 1);
 
 const createFlows = (): Flows => ({ arrived: 0, retried: 0, refused: 0, inTime: 0, missed: 0 });
 
@@ -11,6 +16,9 @@ const findWindowStart = (now: number): number => Math.max(0, findBucket(now) - F
 
 export function countFlow({ state, host }: Deployment, flow: keyof Flows, time = host.now): void {
   if (!host.log) return;
+  const sample = (state.flowSamples[flow] ??= { count: 0, times: [] });
+  sample.count += 1;
+  if (sample.count % sampleStride(host) === 0) sample.times = [...sample.times, host.now].slice(-MAX_SAMPLES);
   const from = findBucket(time);
   const bucket = state.recentFlows.findLast((one) => one.from === from);
   if (bucket) bucket[flow] += 1;

@@ -4,6 +4,7 @@
  */
 import { formatFixed, formatNumber } from '../../../contract/format.ts';
 import type {
+  PlotFlow,
   PlotLine,
   PlotPoint,
   PlotPosition,
@@ -12,8 +13,9 @@ import type {
   SceneStyle,
 } from '../../../contract/scene.ts';
 import { sum } from '../../../math/sum.ts';
-import { FLOW_WINDOW_SECONDS, measureFlows } from './recentFlows.ts';
-import type { Deployment } from './state.ts';
+import { FLOW_WINDOW_SECONDS, measureFlows, sampleStride } from './recentFlows.ts';
+import type { Deployment, Flows } from './state.ts';
+import { listWorkers, pickEvenly } from './workers.ts';
 
 const BOX = { left: 0.47, right: 1.53, bottom: 0, top: 0.5 };
 /** The top of the pile and of the workers, and their height. Their labels stand below. */
@@ -25,6 +27,7 @@ const LOOP = { x: 1, radius: 0.33, steps: 16, headAt: 0.5 };
 const GATE = { halfWidth: 0.03, height: 0.11 };
 /** The width of the usual request rate, unless a ribbon would then exceed its limit. */
 const WIDTHS = { usual: 0.12, loop: 0.32, entrance: 0.36, exit: 0.2, thread: 0.008 };
+const RIBBON_Y = { upper: 0.37, lower: 0.16 };
 const HEAD = { length: 0.1, overhang: 0.03 };
 
 const NEW: SceneStyle = { label: '', colour: 'grey' };
@@ -125,21 +128,43 @@ function drawPile(queues: readonly Queue[], callsPerTile: number): PlotPoint[] {
   return tiles;
 }
 
-/** Too many workers are drawn in proportion. Where their number is unlimited, only the busy ones are drawn. */
-function drawWorkers(queues: readonly Queue[]): PlotPoint[] {
-  const busyCount = sum(queues.map(({ busy = 0 }) => busy));
-  const total = sum(queues.map(({ busy = 0, servers = busy }) => servers));
-  const shown = Math.min(WORKERS.max, total);
+/** Of too many workers, an even sample is drawn. */
+function drawWorkers(deployment: Deployment): PlotPoint[] {
+  const all = listWorkers(deployment);
+  const busyCount = all.filter(({ job }) => job).length;
+  const shown = Math.min(WORKERS.max, all.length);
   const rows = Math.ceil(Math.sqrt(shown));
   const pitch = FLOOR.height / rows;
   const left = WORKERS.left + ((rows - Math.ceil(shown / rows)) * pitch) / 2;
-  return Array.from({ length: shown }, (_, index) => ({
-    name: `Busy workers: ${busyCount} of ${total}`,
+  return pickEvenly(all, shown).map(({ agent, job }, index) => ({
+    name: `Busy workers: ${busyCount} of ${all.length}`,
+    agent,
     at: [left + (Math.floor(index / rows) + 0.5) * pitch, FLOOR.top - ((index % rows) + 0.5) * pitch],
-    style: index < (shown * busyCount) / total ? BUSY : FREE,
+    style: job ? BUSY : FREE,
     size: 'node',
     room: [0.92 * pitch, 0.92 * pitch],
   }));
+}
+
+function listFlows({ state, host }: Deployment): PlotFlow[] {
+  const stride = sampleStride(host);
+  const style: SceneStyle = {
+    label: stride > 1 ? `${formatNumber(stride)} requests` : 'Request',
+    colour: 'pink',
+  };
+  const across = (y: number, ...xs: number[]): PlotPosition[] => xs.map((x) => [x, y]);
+  const along = (flow: keyof Flows, positions: PlotPosition[]): PlotFlow => ({
+    positions,
+    departures: state.flowSamples[flow]?.times ?? [],
+    style,
+  });
+  return [
+    along('arrived', across(RIBBON_Y.upper, 0, BOX.left)),
+    along('inTime', across(RIBBON_Y.upper, BOX.right, 2)),
+    along('missed', across(RIBBON_Y.lower, BOX.right, 2)),
+    along('retried', traceLoop(-1, 1, 0)),
+    along('refused', traceLoop(-1, 0, 0)),
+  ];
 }
 
 const labelRate = (name: string, rate: number, at: PlotPosition, colour: Landmark['colour']): Landmark[] =>
@@ -190,13 +215,14 @@ export function retryLoopScene(deployment: Deployment, queues: readonly Queue[])
     y: { range: [0, 1] },
     lines: [
       { positions: listCorners(BOX), style: NEW, look: 'area' },
-      ...drawRibbon(0, BOX.left, 0.37, scale * arrived, NEW),
-      ...drawRibbon(BOX.right, 2, 0.37, scale * inTime, IN_TIME),
-      ...drawRibbon(BOX.right, 2, 0.16, scale * missed, MISSED),
+      ...drawRibbon(0, BOX.left, RIBBON_Y.upper, scale * arrived, NEW),
+      ...drawRibbon(BOX.right, 2, RIBBON_Y.upper, scale * inTime, IN_TIME),
+      ...drawRibbon(BOX.right, 2, RIBBON_Y.lower, scale * missed, MISSED),
       ...(hasLoop ? [drawLoop(scale * (retried + refused), scale * retried)] : []),
       ...(hasGate ? drawGate(scale * retried) : []),
     ],
-    points: [...drawPile(queues, Math.max(1, PILE.tileSeconds * usualRate)), ...drawWorkers(queues)],
+    flows: listFlows(deployment),
+    points: [...drawPile(queues, Math.max(1, PILE.tileSeconds * usualRate)), ...drawWorkers(deployment)],
     landmarks,
   };
 }

@@ -181,8 +181,9 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, queuesScene];
 
   const isSharing = values.discipline === 'sharing';
-  const { busy = 0, servers } = queues[0];
-  const workersScene = isMonolith && !isSharing && servers ? lockScene(deployment, busy, servers) : null;
+  const hasWorkers =
+    isMonolith && !isSharing && state.workersPerReplica[0] > 0 && queues[0].servers !== undefined;
+  const workersScene = hasWorkers ? lockScene(deployment) : null;
   const hasLock = workersScene !== null && values.lockShare + values.coherency > 0;
   const hasTimeouts = values.timeoutSeconds > 0;
   // Under a lock or processor sharing, the time since a job started does not tell how far it has come.

@@ -98,6 +98,8 @@ export interface Station {
   head: number;
   /** The ids of the jobs in service. */
   running: number[];
+  /** The id of each worker's job, or NO_JOB, in recorded runs only. */
+  jobByWorker: number[];
   /**
    * Each running job's completion time in seconds or, under processor sharing, its target attained service.
    */
@@ -227,6 +229,8 @@ export interface DeploymentState {
   endedRequests: RequestTrace[];
   /** Counts in short periods, in recorded runs only. */
   recentFlows: (Flows & { from: number })[];
+  /** For each flow, its total and the latest times of an even sample, in recorded runs only. */
+  flowSamples: Partial<Record<keyof Flows, { count: number; times: number[] }>>;
   /** Jobs that started service, how many of them had to queue, and their total queueing delay. */
   served: number;
   queued: number;
@@ -339,6 +343,7 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
     changedAt: 0,
     endedRequests: [],
     recentFlows: [],
+    flowSamples: {},
     served: 0,
     queued: 0,
     waitSeconds: 0,
@@ -362,6 +367,7 @@ const createStation = (workers: number): Station => ({
   queue: [],
   head: 0,
   running: [],
+  jobByWorker: [],
   endsAt: [],
   attainedService: 0,
   timerAt: Infinity,

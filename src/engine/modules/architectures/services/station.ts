@@ -22,6 +22,7 @@ import {
   type Station,
 } from './state.ts';
 import { sendUpdates } from './updates.ts';
+import { assignWorker, freeWorker } from './workers.ts';
 
 /** A queue is compacted once it starts with more emptied entries than this, and they are over half of it. */
 const MAX_EMPTY_ENTRIES = 1024;
@@ -75,6 +76,7 @@ export function completeJob(deployment: Deployment, stationIndex: number): Job |
     return null;
   }
   removeAt(station, index);
+  freeWorker(station, job.id);
   // The rest of the job's stay counts as queueing, including waits for the lock and slowdown from sharing.
   job.serviceSeconds = Math.min(job.serviceSeconds, host.now - job.arrivedAt);
   job.queueSeconds = host.now - job.arrivedAt - job.serviceSeconds;
@@ -102,6 +104,7 @@ export function dropAllJobs(deployment: Deployment, stationIndex: number): Job[]
   ];
   leaveLock(deployment, station, station.running);
   station.running = [];
+  station.jobByWorker = [];
   station.endsAt = [];
   station.queue = [];
   station.head = 0;
@@ -115,6 +118,7 @@ export function evictJobs(deployment: Deployment, station: Station, count: numbe
   countLostWork(deployment, station, count);
   const ids = station.running.splice(0, count);
   station.endsAt.splice(0, count);
+  for (const id of ids) freeWorker(station, id);
   leaveLock(deployment, station, ids);
   return ids.map((id) => deployment.state.jobs.get(id) as Job);
 }
@@ -179,6 +183,7 @@ function compactQueue(station: Station): void {
 function startJob(deployment: Deployment, station: Station, job: Job): void {
   const parallelFraction = deployment.isMonolith ? 1 - deployment.values.lockShare : 1;
   deployment.state.jobs.set(job.id, job);
+  assignWorker(deployment, station, job.id);
   station.running.push(job.id);
   job.serviceSeconds = serviceSeconds(deployment, job);
   station.endsAt.push(deployment.host.now + job.serviceSeconds * parallelFraction);

@@ -113,6 +113,7 @@ function populationScene({ compartment }: EpidemicState, log: InfectionLog): Plo
     ...(stride > 1 && { caption: `1 in ${stride} agents shown` }),
     isLabelled: stride === 1,
     main: true,
+    showsMessages: true,
     x: { range: [-1, 1] },
     y: { range: [-1, 1] },
     lines: Array.from(linked, (agent) => drawLink(places[firstInfectedBy[agent]], places[agent])),

@@ -21,14 +21,19 @@ const PAN = { width: 0.22, load: 0.44 };
 /** The highest load is at least this many costs, so that equal costs look alike in compared runs. */
 const FULL_LOAD = 4;
 const MIN_LABELLED_LOAD = 0.14;
-const ROW = { left: 0.22, y: 0.09, height: 0.23 };
+const ROW = { left: 0.18, right: 0.84, y: 0.09, height: 0.23 };
 /** A gain with more shares is not drawn share by share. */
 const MAX_SHARES = 12;
 
 const KEPT: SceneStyle = { label: '', colour: 'green' };
+const ORCHESTRATOR: SceneStyle = { label: '', colour: 'ink' };
 const COST: SceneStyle = { label: '', colour: 'wrong' };
 
-type Marks = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
+interface Marks {
+  lines: PlotLine[];
+  points: PlotPoint[];
+  landmarks: NonNullable<PlotScene['landmarks']>[number][];
+}
 
 function describeBalance(gain: number, cost: number): string {
   if (gain === cost) return 'breaks even';
@@ -99,7 +104,7 @@ function drawWorkers(
   workers: readonly number[],
   nameAgent: (agent: number) => string,
 ): PlotPoint[] {
-  const pitch = (2 * (BEAM.x - ROW.left)) / workers.length;
+  const pitch = (ROW.right - ROW.left) / workers.length;
   return workers.flatMap((agent, place): PlotPoint[] => {
     const share = traits.selfishness[agent] === 0 ? 1 : effort.recent[agent];
     const disc = {
@@ -150,19 +155,26 @@ export function effortScenes(
   const workers = Array.from({ length: host.n - firstWorker }, (_, i) => firstWorker + i);
   const payoff = payoffBars(effort, workers);
   const { lines, points, landmarks } = drawBalance(payoff, incentive, host);
+  if (firstWorker > 0) {
+    const name = nameAgent(0);
+    const room = [0.6 * ROW.left, ROW.height] as const;
+    points.push({ name, agent: 0, at: [room[0] / 2, ROW.y], size: 'node', room, style: ORCHESTRATOR });
+    landmarks.push({ at: [0, ROW.y + 0.7 * ROW.height], text: name, colour: 'ink', anchor: 'start' });
+  }
   const balance: PlotScene = {
     kind: 'plot',
     label: 'Each worker’s effort',
     caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
     main: true,
     isLabelled: true,
+    showsMessages: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines,
     points: [...points, ...drawWorkers(effort, host, workers.slice(0, MAX_DISCS), nameAgent)],
     landmarks: [
       ...landmarks,
-      { at: [ROW.left - 0.02, ROW.y], text: 'Effort', colour: 'ink', isLarge: true, anchor: 'end' },
+      { at: [ROW.right + 0.01, ROW.y], text: 'Effort', colour: 'ink', isLarge: true, anchor: 'start' },
     ],
   };
   return [balance, payoff];

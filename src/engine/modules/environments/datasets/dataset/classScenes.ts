@@ -1,6 +1,6 @@
 /**
  * The pictures of a task with many classes. A plot has a bar of the model's accuracy per class, under the clients whose
- * samples flow into it. A matrix shows which agents hold which classes.
+ * updates flow into it. A matrix shows which agents hold which classes.
  */
 import { formatShare } from '../../../../contract/format.ts';
 import { curveBetween } from '../../../../contract/plotLayout.ts';
@@ -36,6 +36,7 @@ const BOTTOM_Y = -0.08;
 const CLASS_NAME_Y = -0.1;
 const NOTE_Y = 1.14;
 const CLIENT_Y = 2;
+const SERVER = { y: 0.7, height: 0.6, labelY: 0.22 };
 const CLIENT_HEIGHT = 0.28;
 /** The ribbons into a class are together this wide if it has an even share of the training, unless a bar is too narrow. */
 const EVEN_FLOW_WIDTH = 0.42;
@@ -181,7 +182,11 @@ function noteRareClasses(columns: readonly ClassColumn[]): Landmark[] {
 }
 
 /** Who has trained each class, above the model's accuracy in it. */
-function accuracyScene(columns: readonly ClassColumn[], clients: readonly Client[]): PlotScene {
+function accuracyScene(
+  columns: readonly ClassColumn[],
+  clients: readonly Client[],
+  hasServer: boolean,
+): PlotScene {
   const placed = placeClients(clients, columns);
   const discs = placed.map(
     ({ agent, rounds, x }): PlotPoint => ({
@@ -198,14 +203,24 @@ function accuracyScene(columns: readonly ClassColumn[], clients: readonly Client
   // The columns start at x = 0. The rows are named to the left of that, near the middle of their margin.
   const namesWidth = (columns.length * NAMES_SHARE) / (1 - NAMES_SHARE);
   const namesX = -0.55 * namesWidth;
+  if (hasServer)
+    discs.push({
+      name: 'Server',
+      text: 'Server',
+      at: [namesX, SERVER.y],
+      size: 'node',
+      room: [0.8 * namesWidth, SERVER.height],
+      style: { label: '', colour: 'ink' },
+      agent: 0,
+    });
   const rowNames: Landmark[] = [
-    { at: [namesX, 0.5], text: 'Accuracy', colour: 'ink' },
+    { at: [namesX, hasServer ? SERVER.labelY : 0.5], text: 'Accuracy', colour: 'ink' },
     { at: [namesX, CLASS_NAME_Y], text: 'Class' },
   ];
   if (hasClients)
     rowNames.push(
       { at: [namesX, CLIENT_Y], text: 'Clients', colour: 'ink' },
-      { at: [namesX, (1 + CLIENT_Y) / 2], text: 'Samples', colour: 'ink' },
+      { at: [namesX, (1 + CLIENT_Y) / 2], text: 'Updates', colour: 'ink' },
     );
   const classNames = columns.map(
     ({ name, x }): Landmark => ({
@@ -262,5 +277,8 @@ export function classScenes(
   const recall = measureRecall(data, seconds, values, models.global);
   const clients = listClients(models, countSamples);
   const columns = listColumns(data, recall, measureTraining(data, clients));
-  return [accuracyScene(columns, clients), holdingsScene(data, models, countSamples)];
+  return [
+    accuracyScene(columns, clients, clients.length > 0 && models.firstTrainer > 0),
+    holdingsScene(data, models, countSamples),
+  ];
 }

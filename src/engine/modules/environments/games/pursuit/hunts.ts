@@ -68,7 +68,7 @@ function findSighting({ hunt: { steps }, captors }: PursuitState): Sighting | un
     told: sources.filter((source) => source === TOLD).length,
     hunters: [...ranked]
       .slice(0, MAX_HUNTERS_DRAWN)
-      .map((hunter) => ({ cell: cells[hunter], source: sources[hunter] })),
+      .map((hunter) => ({ agent: hunter, cell: cells[hunter], source: sources[hunter] })),
   };
 }
 
@@ -90,6 +90,9 @@ function titleSighting(told: number): GridScene['titles'] {
 /** The hunters at a sighting, with an arrow to each that is told of it in this step or the next. */
 function describeSighting(rules: PursuitRules, { preyCell, told, hunters }: Sighting): Partial<GridScene> {
   const scoutCell = hunters[0].cell;
+  const byAgent = Array.from({ length: 1 + Math.max(...hunters.map(({ agent }) => agent)) }, (_, agent) =>
+    hunters.find((hunter) => hunter.agent === agent),
+  );
   const kindOf = (cell: number): string => {
     if (cell === preyCell) return 'prey';
     return canSee(rules, scoutCell, cell) ? 'in sight' : 'floor';
@@ -99,8 +102,8 @@ function describeSighting(rules: PursuitRules, { preyCell, told, hunters }: Sigh
     cells: Uint8Array.from({ length: rules.size * rules.size }, (_, cell) =>
       CELL_KINDS.indexOf(kindOf(cell)),
     ),
-    places: Int32Array.from(hunters, ({ cell }) => cell),
-    agentStyles: hunters.map(({ source }) => (source === BLIND ? SEARCHING : INFORMED)),
+    places: Int32Array.from(byAgent, (hunter) => hunter?.cell ?? -1),
+    agentStyles: byAgent.map((hunter) => hunter && (hunter.source === BLIND ? SEARCHING : INFORMED)),
     arrows: hunters
       .filter(({ source }) => source === TOLD)
       .map(({ cell }) => ({ from: scoutCell, to: cell, style: SIGHTING })),

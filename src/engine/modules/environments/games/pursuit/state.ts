@@ -42,7 +42,7 @@ export interface Sighting {
   /** How many hunters are told of it, including those that are not drawn. */
   told: number;
   /** The hunters that are drawn: the one that saw the prey, then the later captors, then others. */
-  hunters: readonly { cell: number; source: number }[];
+  hunters: readonly { agent: number; cell: number; source: number }[];
 }
 
 /** What the picture needs of a hunt. */

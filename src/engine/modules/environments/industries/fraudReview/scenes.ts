@@ -52,6 +52,7 @@ export function scenes(state: FraudReviewState, { n }: Host, values: Values): Sc
           length: state.waiting,
           items: keepLargest(waiting.map(toItem)),
           servers: n,
+          agents: [...serving.keys()],
           serving: serving.map((alert) => (alert ? toItem(alert, 0) : null)),
         },
       ],

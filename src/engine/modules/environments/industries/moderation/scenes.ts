@@ -75,6 +75,7 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
           length: state.waiting,
           items: keepLargest(listWaitingPosts(state)),
           servers: n,
+          agents: [...serving.keys()],
           serving,
         },
       ],

@@ -56,17 +56,19 @@ function markStuckAgents(means: readonly number[], onWorse: number[]): PlotScene
 export function crowdScene(crowd: Crowd, { n, alive }: Host): PlotScene {
   const { latestArm, choseBest, isExploring, exploration } = crowd;
   const labels = labelArms(crowd);
-  // Numbers of agents, indexed by arm.
-  const onBest = labels.map(() => 0);
-  const onWorse = labels.map(() => 0);
-  const exploring = labels.map(() => 0);
+  // Agents, indexed by arm. A crashed one stays where it was.
+  const onBest = labels.map((): number[] => []);
+  const onWorse = labels.map((): number[] => []);
+  const exploring = labels.map((): number[] => []);
   for (const [agent, arm] of latestArm.entries()) {
-    if (arm < 0 || !alive[agent]) continue;
-    if (isExploring[agent]) exploring[arm] += 1;
-    else if (choseBest[agent]) onBest[arm] += 1;
-    else onWorse[arm] += 1;
+    if (arm < 0) continue;
+    if (isExploring[agent]) exploring[arm].push(agent);
+    else if (choseBest[agent]) onBest[arm].push(agent);
+    else onWorse[arm].push(agent);
   }
-  const isAnyExploring = exploring.some((agents) => agents > 0);
+  const countRunning = (agents: number[]): number => agents.filter((agent) => alive[agent]).length;
+  const toGroup = (style: SceneStyle, agents: number[]) => ({ style, agents, count: agents.length });
+  const isAnyExploring = exploring.some((agents) => countRunning(agents) > 0);
   const isSettled = hasCommonMeans(crowd) && hasStoppedExploring(exploration) && !isAnyExploring;
   return {
     kind: 'plot',
@@ -80,11 +82,11 @@ export function crowdScene(crowd: Crowd, { n, alive }: Host): PlotScene {
     stacks: labels.map((label, arm) => ({
       ...label,
       groups: [
-        { style: ON_BEST, count: onBest[arm] },
-        { style: ON_WORSE, count: onWorse[arm] },
-        ...(n <= MAX_AGENTS_OBSERVED ? [{ style: EXPLORING, count: exploring[arm], isHollow: true }] : []),
+        toGroup(ON_BEST, onBest[arm]),
+        toGroup(ON_WORSE, onWorse[arm]),
+        ...(n <= MAX_AGENTS_OBSERVED ? [{ ...toGroup(EXPLORING, exploring[arm]), isHollow: true }] : []),
       ],
     })),
-    bracket: isSettled ? markStuckAgents(readMeans(crowd, 0), onWorse) : undefined,
+    bracket: isSettled ? markStuckAgents(readMeans(crowd, 0), onWorse.map(countRunning)) : undefined,
   };
 }

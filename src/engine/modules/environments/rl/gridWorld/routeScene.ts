@@ -98,6 +98,7 @@ function describeGroup({ n }: Host, routes: readonly (number[] | null)[]): Parti
   const text = `${knowing} of ${n > MAX_AGENTS_SHOWN ? 'the first ' : ''}${routes.length} agents know the way`;
   return {
     titles: [{ text, colour: knowing > 0 ? 'blue' : 'grey' }],
+    showsMessages: true,
     agentStyles: routes.map((route) => (route ? KNOWING : SEARCHING)),
   };
 }

@@ -55,6 +55,7 @@ function describeCrowd(tree: SpreadTree, agents: number): PlotCrowd {
   return {
     agents,
     milestones,
+    ids: Int32Array.from(nodes, (node) => tree.agents[node]),
     parents: Int32Array.from(nodes, (node) => indexOf.get(parents[node]) ?? -1),
     seconds: Float32Array.from(nodes, (node) => seconds[node]),
     turns: Float32Array.from(nodes, (node) => turns[node]),

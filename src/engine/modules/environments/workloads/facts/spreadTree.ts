@@ -10,6 +10,8 @@ export interface SpreadTree {
   count: number;
   /** By agent: its node, or -1. */
   nodeOf: Int32Array;
+  /** By node: its agent. */
+  agents: Int32Array;
   /** By node: the node that told it, or -1 for a source. */
   parents: Int32Array;
   /** By node: the update's age when it arrived. */
@@ -22,6 +24,7 @@ export function createSpreadTree({ log, n }: Host): SpreadTree | null {
   return {
     count: 0,
     nodeOf: new Int32Array(n).fill(-1),
+    agents: new Int32Array(n),
     parents: new Int32Array(n),
     seconds: new Float64Array(n),
   };
@@ -37,6 +40,7 @@ export function addToSpreadTree(tree: SpreadTree, agent: number, from: number, a
   if (tree.nodeOf[agent] >= 0) return;
   const node = tree.count++;
   tree.parents[node] = from < 0 ? -1 : tree.nodeOf[from];
+  tree.agents[node] = agent;
   tree.seconds[node] = age;
   tree.nodeOf[agent] = node;
 }

@@ -15,17 +15,16 @@ type Bar = Schedule['bars'][number];
 
 const MAX_NAMED_COPIES = 8;
 
-/** The latest complete run, with what held it up. Until a run has ended, the first one so far. */
+/** The run in progress, or between runs the latest, with what has held it up. */
 export function ganttScene(state: WorkflowState, { now, n: width }: Host, slots: number): ScheduleScene {
-  const shown = state.ended ? { ...state, ...state.ended, isRunning: false } : state;
-  const moment = momentOf(shown, now);
+  const moment = momentOf(state, now);
   const { run } = moment;
   const { lanes, firstLanes } = listLanes(state.plan, width);
   const laneOf = (call: number): number => firstLanes[nodeOfCall(run, call)] + run.calls[call].copy;
   return {
     kind: 'schedule',
     label: 'Gantt chart',
-    caption: describeMoment(moment, shown.serial),
+    caption: describeMoment(moment, state.serial),
     isLabelled: true,
     schedules: [
       { label: '', lanes, bars: listBars(moment, laneOf), bracket: markLimit(moment, slots, laneOf) },

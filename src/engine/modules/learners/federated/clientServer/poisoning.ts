@@ -6,6 +6,7 @@ import { formatRounded } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { archBetween, ribbonBetween } from '../../../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { isAlwaysLying } from '../shared/unreliableAgents.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
 import {
@@ -62,6 +63,10 @@ const average = (numbers: Float64Array | number[]): number => {
 
 const summarize = (updates: readonly ReceivedUpdate[]): UpdateGroup => ({
   count: updates.length,
+  agents: updates
+    .map(({ from }) => from)
+    .sort((a, b) => a - b)
+    .slice(0, MAX_DISCS),
   weight: average(updates.map(({ update }) => average(update.model))),
 });
 
@@ -96,7 +101,7 @@ const format = (weight: number): string => formatRounded(weight, 1);
 function drawGroup(kind: keyof typeof GROUPS, group: UpdateGroup, x: number): PlotPoint[] {
   const { name, style } = GROUPS[kind];
   const { y, height } = GROUP;
-  const count = Math.min(group.count, MAX_DISCS);
+  const count = Math.min(group.agents.length, MAX_DISCS);
   const perRow = count <= MIN_ROWS ? 1 : Math.ceil(Math.sqrt(count));
   const rows = Math.ceil(count / perRow);
   const room = [(0.94 * LANE_WIDTH) / perRow, height / Math.max(MIN_ROWS, rows)] as const;
@@ -105,6 +110,7 @@ function drawGroup(kind: keyof typeof GROUPS, group: UpdateGroup, x: number): Pl
     const across = (index % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
     return {
       name,
+      agent: group.agents[index],
       note: `mean weight ${format(group.weight)}`,
       text: kind === 'poisoned' ? '×' : undefined,
       at: [x + across * room[0], y + ((rows - 1) / 2 - row) * room[1]],
@@ -200,7 +206,7 @@ const labelLane = (x: number, y: number, text: string, { colour }: SceneStyle): 
 function drawModel(rounds: readonly PoisonedRound[], xOf: (weight: number) => number): PlotPoint[] {
   return rounds.map(({ round, global }, index) => {
     const disc = {
-      name: `Model after round ${round}`,
+      name: round > 0 ? `Model after round ${round}` : 'Initial model',
       note: `mean weight ${format(global)}`,
       at: [xOf(global), LINE_Y],
       size: 'node',
@@ -209,14 +215,29 @@ function drawModel(rounds: readonly PoisonedRound[], xOf: (weight: number) => nu
     return {
       ...disc,
       style: GLOBAL,
-      text: 'Model',
+      text: 'Server',
+      agent: SERVER,
       room: [0.75 * LANE_WIDTH, MODEL_SIZE],
     };
   });
 }
 
+const listClients = ({ alive }: Host): number[] => [...alive.keys()].filter((agent) => agent !== SERVER);
+
+const isAttacker = (host: Host, agent: number): boolean =>
+  isAlwaysLying(host, agent) || host.traits.honesty[agent] < 1;
+
+/** Before any update has arrived, the honest clients stand at the server's model. */
+function describeStart(state: ClientServerState, host: Host): PoisonedRound {
+  const weight = average(agentModel(state, SERVER));
+  const agents = listClients(host).filter((agent) => !isAttacker(host, agent));
+  const honest = { count: agents.length, agents, weight };
+  return { round: 0, honest, poisoned: summarize([]), globalBefore: weight, global: weight };
+}
+
 function drawPull(
   rounds: readonly PoisonedRound[],
+  host: Host,
   attack: number,
 ): Pick<PlotScene, 'lines' | 'points' | 'landmarks'> {
   const [{ honest, globalBefore }, latest] = [rounds[0], rounds[rounds.length - 1]];
@@ -229,7 +250,14 @@ function drawPull(
   const span = Math.max(MIN_SPAN, Math.max(...weights) - least);
   const xOf = (weight: number): number => LANE_WIDTH / 2 + ((1 - LANE_WIDTH) * (weight - least)) / span;
   const [startX, poisonX, x] = [start, poison, global].map(xOf);
-  const attackers = drawGroup('poisoned', poisoned, poisonX);
+  // An attacker keeps its disc before its first update, and while it is down.
+  const agents = listClients(host).filter(
+    (agent) =>
+      poisoned.agents.includes(agent) ||
+      (isAttacker(host, agent) && (latest.round === 0 || !host.alive[agent])),
+  );
+  const discs = drawGroup('poisoned', { ...poisoned, agents, weight: poison }, poisonX);
+  const attackers = discs.filter((_, index) => poisoned.agents.includes(agents[index]));
   // Where the poison has about the honest mean weight, this line cannot show its effect.
   const isApart = Math.abs(poisonX - startX) > LANE_WIDTH;
   const isPulled = isApart && isPulling(latest);
@@ -262,23 +290,25 @@ function drawPull(
     landmarks.push(labelLane(poisonX, 0, `${poisoned.count} poisoned at ${format(poison)}`, POISONED));
   return {
     lines,
-    points: [...drawGroup('honest', honest, startX), ...attackers, ...drawModel(rounds, xOf)],
+    points: [...drawGroup('honest', honest, startX), ...discs, ...drawModel(rounds, xOf)],
     landmarks,
   };
 }
 
 /** `attack` is the value of every weight in a poisoned update. */
-export function poisoningScene({ poisonedRounds }: ClientServerState, attack: number): PlotScene {
-  const rounds = poisonedRounds.filter(({ global }) => Number.isFinite(global));
+export function poisoningScene(state: ClientServerState, host: Host, attack: number): PlotScene {
+  const recorded = state.poisonedRounds.length > 0 ? state.poisonedRounds : [describeStart(state, host)];
+  const rounds = recorded.filter(({ global }) => Number.isFinite(global));
   return {
     kind: 'plot',
     label: 'Pull of the poison',
     caption: 'mean weights of the updates and the global model',
     isLabelled: true,
+    showsMessages: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     ...(rounds.length > 0
-      ? drawPull(rounds, attack)
-      : { lines: [], points: [], landmarks: [{ at: [0.5, LINE_Y], text: 'No poisoned round yet' }] }),
+      ? drawPull(rounds, host, attack)
+      : { lines: [], points: [], landmarks: [{ at: [0.5, LINE_Y], text: 'The model has diverged' }] }),
   };
 }

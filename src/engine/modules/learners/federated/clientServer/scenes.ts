@@ -54,5 +54,7 @@ export function recordRound(
 export function listScenes(state: ClientServerState, host: Host, values: ClientValues): Scene[] {
   const models = modelScenes(state, host, SERVER, firstClient(host, values), state.roundsTrained);
   const scenes = withTrace(models, state, host, nameTrace(values));
-  return host.training && hasAttackers(host) ? [...scenes, poisoningScene(state, values.attack)] : scenes;
+  return host.training && hasAttackers(host)
+    ? [...scenes, poisoningScene(state, host, values.attack)]
+    : scenes;
 }

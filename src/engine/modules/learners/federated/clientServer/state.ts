@@ -35,6 +35,8 @@ export interface ReceivedUpdate {
 /** The honest or the poisoned updates of a round. */
 export interface UpdateGroup {
   count: number;
+  /** The senders that are drawn. */
+  agents: readonly number[];
   /** The mean of all weights in their models, or NaN if there are none. */
   weight: number;
 }

@@ -39,14 +39,16 @@ interface Stack {
 
 /** The band fills column by column, so that the defectors' width is their share. */
 function drawCrowd(strategies: readonly number[]): PlotPoint[] {
-  const sorted = strategies.toSorted((a, b) => b - a);
+  const sorted = [...strategies.keys()].sort((a, b) => strategies[b] - strategies[a]);
   const count = Math.min(MAX_DISCS, sorted.length);
   const rows = Math.ceil(Math.sqrt(count / CROWD.columnsPerRow));
   const [width, height] = [1 / Math.ceil(count / rows), CROWD.height / rows];
   return Array.from({ length: count }, (_, place) => {
-    const strategy = sorted[Math.floor(((place + 0.5) * sorted.length) / count)];
+    const agent = sorted[Math.floor(((place + 0.5) * sorted.length) / count)];
+    const strategy = strategies[agent];
     return {
       name: STRATEGIES[strategy].label,
+      agent,
       at: [(Math.floor(place / rows) + 0.5) * width, CROWD.bottom + (rows - (place % rows) - 0.5) * height],
       size: 'node',
       room: [width, height],

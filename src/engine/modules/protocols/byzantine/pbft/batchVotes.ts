@@ -45,15 +45,19 @@ export function readBatchVotes(state: State, host: Host): BatchVotes {
 }
 
 /**
- * The sequence number to draw: the latest that every running honest replica has executed, so that a deceived one is
- * seen to catch up, but none whose votes a checkpoint has removed. Without a running quorum, it is the one that is stuck.
+ * The sequence number to draw: the latest executed one, or the one before while a running honest replica lags, but none
+ * whose votes a checkpoint has removed. Without a running quorum, it is the one that is stuck.
  */
 function chooseSequence({ replicas, history }: State, host: Host): number {
   const running = [...replicas.keys()].filter((agent) => host.alive[agent]);
   if (running.length < byzantineQuorum(host.n)) return history.length + 1;
   const honest = running.filter((agent) => host.byzantine[agent] === HONEST);
   const executedByAll = Math.min(history.length, ...honest.map((agent) => replicas[agent].lastExecuted));
-  return Math.max(executedByAll, ...replicas.map(({ stableCheckpoint }) => stableCheckpoint.sequence + 1));
+  return Math.max(
+    executedByAll,
+    history.length - 1,
+    ...replicas.map(({ stableCheckpoint }) => stableCheckpoint.sequence + 1),
+  );
 }
 
 /**

@@ -219,8 +219,11 @@ function describeOutcome(
   // A view change discards the tallies of the old view, so an executed version can seem to lack a quorum.
   const areCountsIncomplete = executed.some((other) => listVoters(batch, other).length < quorum);
   if (executed.includes(version)) {
-    const text = executed.length > 1 ? `Some execute ${version}` : `✓ ${version} is agreed`;
-    return { text, note: areCountsIncomplete ? 'kept by the new view' : note };
+    if (executed.length > 1)
+      return { text: `Some execute ${version}`, note: areCountsIncomplete ? undefined : note };
+    if (areCountsIncomplete)
+      return { text: `✓ A later view chose ${version}`, note: 'its votes are not shown' };
+    return { text: `✓ ${version} is agreed`, note };
   }
   if (count >= quorum) return { text: `${version} has a quorum`, note };
   if (executed.length === 0) return { text: `${version} waits`, note };

@@ -128,12 +128,15 @@ export function phasesScenes(state: State, host: Host): PlotScene[] {
   const votes = rows.filter(({ vote }) => vote === 'voted yes').length;
   const isDecided = state.participants[COORDINATOR].finished.has(transaction);
   const ownStatus = readVote(state, host, COORDINATOR, transaction) === 'voted no' ? 'voted no' : 'running';
+  const voters = rows.map(({ agent, vote, y }) => createDisc(host, agent, vote, X.voter, y));
+  const outcomes = rows.map(({ agent, outcome, y }) => createDisc(host, agent, outcome, X.outcome, y));
   return [
     {
       kind: 'plot',
       label: 'Votes and decision',
       isLabelled: true,
       showsFigure: true,
+      showsMessages: true,
       x: { range: [0, 1] },
       y: { range: [0, 1] },
       lines: rows.flatMap((row) => drawArrows(host, row, isDecided)),
@@ -145,8 +148,8 @@ export function phasesScenes(state: State, host: Host): PlotScene[] {
           X.coordinator,
           Y.coordinator,
         ),
-        ...rows.map(({ agent, vote, y }) => createDisc(host, agent, vote, X.voter, y)),
-        ...rows.map(({ agent, outcome, y }) => createDisc(host, agent, outcome, X.outcome, y)),
+        // Messages use an agent's first disc.
+        ...(isDecided ? [...outcomes, ...voters] : [...voters, ...outcomes]),
       ],
       landmarks: [
         { at: [X.votes, Y.labels], text: `${votes} of ${n - 1} vote yes`, colour: YES.colour, isLarge: true },

@@ -28,7 +28,7 @@ const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale:
 const SILENCE: SceneStyle = { label: '', colour: 'wrong' };
 const UNNOTICED: SceneStyle = { label: '', colour: 'wrong' };
 const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
-const TOLD: SceneStyle = { label: 'Message', colour: 'pink' };
+const TOLD: SceneStyle = { label: 'Who told whom', colour: 'blue', pale: true };
 
 /** A text at a position in the picture. */
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
@@ -71,11 +71,12 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   if (host.n > MAX_MEMBERS) return [];
   const tree = buildTree(state, host);
   const { crashed, delays } = tree;
-  const unaware = [...host.alive.keys()].filter((agent) => host.alive[agent] && !delays.has(agent));
+  const onRim = [...host.alive.keys()].filter((agent) => !delays.has(agent));
+  const unaware = onRim.filter((agent) => host.alive[agent]);
   const elapsed = crashed === NO_AGENT ? 0 : host.now - state.crashedAt[crashed];
   // The rim is the present, or the time by which every running member had heard.
   const end = unaware.length > 0 ? elapsed : Math.max(0, ...delays.values());
-  const places = placeMembers(tree, unaware, end);
+  const places = placeMembers(tree, onRim, end);
   const phases = listPhases(tree, end, unaware.length === 0);
   const diameter = Math.min(MAX_DIAMETER, 0.6 / Math.sqrt(host.n));
   const points = [...places].map(([agent, place]): PlotPoint => {
@@ -84,7 +85,8 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       name: `Agent ${agent} ${delay === undefined ? 'knows of no crash' : `knew after ${formatQuantity(delay, 's', 3)}`}`,
       agent,
       at: toPosition(place),
-      style: styleMember(state, tree, agent),
+      style: host.alive[agent] ? styleMember(state, tree, agent) : UNAWARE,
+      text: tree.parents.get(agent) === crashed ? `${agent}!` : String(agent),
       size: 'node',
       room: [diameter, diameter],
     };
@@ -103,6 +105,7 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
     {
       kind: 'plot',
       label: 'How the news spread',
+      showsMessages: true,
       x: { range: [-EXTENT, EXTENT] },
       y: { range: [-EXTENT, EXTENT] },
       lines: [...phases.map((phase) => shadePhase(phase, end)), ...drawEdges(tree, places)],
@@ -112,13 +115,13 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   ];
 }
 
-/** Gives every running member a direction of its own. Near the centre, the same distance takes a wider angle. */
+/** Gives every member a direction of its own. Near the centre, the same distance takes a wider angle. */
 function placeMembers(
   { crashed, delays }: NewsTree,
-  unaware: readonly number[],
+  onRim: readonly number[],
   end: number,
 ): Map<number, Place> {
-  const members = [...delays.keys(), ...unaware].filter((agent) => agent !== crashed);
+  const members = [...delays.keys(), ...onRim].filter((agent) => agent !== crashed);
   const radii = members.map((agent) => toRadius(delays.get(agent) ?? end, end));
   let total = 0;
   const offsets = radii.map((radius, index) => {

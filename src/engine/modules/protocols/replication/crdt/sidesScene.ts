@@ -83,6 +83,7 @@ export function sidesScene(state: CrdtState, host: Host, { kind }: Values): Plot
     label: 'Updates',
     ...(updatesPerTile > 1 && { caption: `a tile stands for ${updatesPerTile}` }),
     isLabelled: updatesPerTile === 1,
+    showsMessages: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: [
