@@ -213,6 +213,7 @@ export const quarantine = defineRemedy<typeof params, State>({
         score: trustScore(state, agent),
         right: state.right[agent],
         wrong: state.wrong[agent],
+        isDown: !host.alive[agent],
         isHonest: isHonest(host, agent),
         isQuarantined: isQuarantined(state, agent),
       })),

@@ -63,6 +63,7 @@ export interface Standing {
   /** The discounted counts of results behind the score. */
   right: number;
   wrong: number;
+  isDown?: boolean;
   isHonest: boolean;
   isQuarantined: boolean;
 }
@@ -154,7 +155,7 @@ function drawFences(columns: readonly Column[]): PlotLine[] {
 
 /** Says above the dishonest agents how many are at work, or else that they are in quarantine. */
 function noteDishonest(columns: readonly Column[]): Landmark[] {
-  const dishonest = columns.filter(({ isHonest }) => !isHonest);
+  const dishonest = columns.filter(({ isHonest, isDown }) => !isHonest && !isDown);
   if (dishonest.length === 0) return [];
   const atWork = dishonest.filter(({ isQuarantined }) => !isQuarantined).length;
   const middle = sum(dishonest.map(({ x }) => x)) / dishonest.length;

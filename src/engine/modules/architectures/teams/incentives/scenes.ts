@@ -21,7 +21,7 @@ const PAN = { width: 0.22, load: 0.44 };
 /** The highest load is at least this many costs, so that equal costs look alike in compared runs. */
 const FULL_LOAD = 4;
 const MIN_LABELLED_LOAD = 0.14;
-const ROW = { left: 0.18, right: 0.84, y: 0.09, height: 0.23 };
+const ROW = { left: 0.18, right: 0.84, y: 0.09, height: 0.23, nameY: -0.07 };
 /** A gain with more shares is not drawn share by share. */
 const MAX_SHARES = 12;
 
@@ -100,7 +100,7 @@ function drawBalance({ bars }: BarsScene, incentive: Incentive, host: Host): Mar
 /** A disc per worker, whose area is filled as far as its recent effort. */
 function drawWorkers(
   effort: EffortLearner,
-  { traits }: Host,
+  { traits, alive }: Host,
   workers: readonly number[],
   nameAgent: (agent: number) => string,
 ): PlotPoint[] {
@@ -118,7 +118,11 @@ function drawWorkers(
     const fit = (area: number) => [0.92 * pitch * Math.sqrt(area), ROW.height * Math.sqrt(area)] as const;
     return [
       { ...disc, room: fit(1), style: { label: '', colour: 'grey', pale: true } },
-      { ...disc, room: fit(share), style: { label: '', colour: share < SHIRKING_BELOW ? 'wrong' : 'blue' } },
+      {
+        ...disc,
+        room: fit(alive[agent] ? share : 1),
+        style: { label: '', colour: share < SHIRKING_BELOW ? 'wrong' : 'blue' },
+      },
     ];
   });
 }
@@ -159,7 +163,7 @@ export function effortScenes(
     const name = nameAgent(0);
     const room = [0.6 * ROW.left, ROW.height] as const;
     points.push({ name, agent: 0, at: [room[0] / 2, ROW.y], size: 'node', room, style: ORCHESTRATOR });
-    landmarks.push({ at: [0, ROW.y + 0.7 * ROW.height], text: name, colour: 'ink', anchor: 'start' });
+    landmarks.push({ at: [0, ROW.nameY], text: name, colour: 'ink', anchor: 'start' });
   }
   const balance: PlotScene = {
     kind: 'plot',
@@ -169,7 +173,7 @@ export function effortScenes(
     isLabelled: true,
     showsMessages: true,
     x: { range: [0, 1] },
-    y: { range: [0, 1] },
+    y: { range: [ROW.nameY, 1] },
     lines,
     points: [...points, ...drawWorkers(effort, host, workers.slice(0, MAX_DISCS), nameAgent)],
     landmarks: [
