@@ -6,9 +6,11 @@ import { agentChartId } from './store/presentation.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
-import { ChartOverridesContext, useCharts, useSession } from './context.ts';
-import { RunChart } from './RunChart.tsx';
+import { ChartOverridesContext, useCharts, usePlayground, useSession } from './context.ts';
+import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 
+const loadRunChart = async () => (await import('./RunChart.tsx')).RunChart;
+const loadRunChartLate = () => afterFirstPicture().then(loadRunChart);
 const loadAgentChart = async () => (await import('./AgentChart.tsx')).AgentChart;
 const loadSettings = async () => (await import('./menus/ChartSettings.tsx')).OneChartSettings;
 const loadAddChart = async () => (await import('./menus/ChartSettings.tsx')).AddChart;
@@ -49,6 +51,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
   const charts = useCharts();
   const goals = use(ChartGoalsContext);
   const { titles } = use(ChartOverridesContext);
+  const hasPicture = usePlayground('document').view.main !== 'charts';
   const tiles = charts.map((chart, index) => {
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
     const isPerAgent = channel >= 0;
@@ -58,7 +61,11 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
     return (
       <div key={index} className="playground-tile">
         {!isPerAgent ? (
-          <RunChart metric={{ ...metric, label: titles?.[chart] ?? metric.label }} actions={menu} />
+          <Lazy
+            key="metric"
+            load={hasPicture ? loadRunChartLate : loadRunChart}
+            props={{ metric: { ...metric, label: titles?.[chart] ?? metric.label }, actions: menu }}
+          />
         ) : (
           <Lazy load={loadAgentChart} props={{ channel, actions: menu }} />
         )}

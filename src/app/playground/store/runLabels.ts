@@ -45,8 +45,7 @@ function distinguishingRemark(current: RunSpec, namesake: RunSpec): string {
   return wasChanged ? 'set during the run' : 'this run';
 }
 
-/** Distinct names for the current run and then each pinned run. */
-export function runLabels(catalog: Catalog, document: PlaygroundDocument): string[] {
+function nameRuns(catalog: Catalog, document: PlaygroundDocument): string[] {
   const pinnedNames = document.pinned.map((run) => namePinnedRun(catalog, document, run));
   const name = nameExampleRun(catalog, document, document) ?? nameCurrentRun(catalog, document);
   const namesake = document.pinned.find((_, index) => pinnedNames[index] === name);
@@ -54,4 +53,15 @@ export function runLabels(catalog: Catalog, document: PlaygroundDocument): strin
   const labels = [currentName, ...pinnedNames];
   // A name that is still repeated gets the run's number.
   return labels.map((label, index) => (labels.indexOf(label) === index ? label : `${label} (${index})`));
+}
+
+/** Naming compares every parameter of every run, and sentences ask for the names several times a second. */
+const cache = new WeakMap<PlaygroundDocument, { catalog: Catalog; labels: string[] }>();
+
+/** Distinct names for the current run and then each pinned run. */
+export function runLabels(catalog: Catalog, document: PlaygroundDocument): string[] {
+  const known = cache.get(document);
+  const labels = known?.catalog === catalog ? known.labels : nameRuns(catalog, document);
+  cache.set(document, { catalog, labels });
+  return [...labels];
 }

@@ -11,8 +11,12 @@ const drawn = new Promise<void>((resolve) => {
   resolveDrawn = resolve;
 });
 const moving = drawn.then(() => delay(HEAD_START_MS));
+let waiting: Promise<void> | undefined;
 
 export const reportPictureDrawn = (): void => resolveDrawn();
 
 /** Resolves soon after the page has drawn its first picture of a run, and at once from then on. */
-export const afterFirstPicture = (): Promise<void> => Promise.race([moving, delay(MAX_WAIT_MS)]);
+export function afterFirstPicture(): Promise<void> {
+  waiting ??= Promise.race([moving, delay(MAX_WAIT_MS)]);
+  return waiting;
+}
