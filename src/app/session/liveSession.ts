@@ -2,7 +2,7 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { ActionInfo } from '../../engine/contract/action.ts';
 import type { Inspection, InspectTarget } from '../../engine/contract/inspection.ts';
 import type { LogLine, ProgramFamily } from '../../engine/contract/program.ts';
-import type { TaskReplay } from '../../engine/contract/replay.ts';
+import type { OutcomeFilter, TaskReplay } from '../../engine/contract/replay.ts';
 import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import type { SessionOptions } from '../../engine/session/session.ts';
@@ -213,10 +213,10 @@ export class LiveSession implements RunSource {
   }
 
   /** The latest task up to `maxSerial` that is finished, once the run has caught up with a seek. */
-  readReplay(maxSerial: number): Promise<TaskReplay | null> {
+  readReplay(maxSerial: number, filter?: OutcomeFilter): Promise<TaskReplay | null> {
     return this.enqueue(async () => {
       await this.reachTarget();
-      return this.connection.call((service) => service.readReplay(this.id, maxSerial));
+      return this.connection.call((service) => service.readReplay(this.id, maxSerial, filter));
     });
   }
 

@@ -70,6 +70,24 @@ export interface TeamStructure {
   lead?: number;
 }
 
+/** How a task ended. `saved` and `spoiled` compare its answer with a plain vote on the first answers. */
+export type TaskOutcome =
+  | 'solved'
+  | 'failed'
+  | 'saved'
+  | 'spoiled'
+  | 'sharedMistake'
+  | 'notChosen'
+  | CauseKind;
+
+export interface OutcomeFilter {
+  has: TaskOutcome;
+  lacks?: TaskOutcome;
+}
+
+export const hasOutcome = ({ outcomes = [] }: TaskReplay, { has, lacks }: OutcomeFilter): boolean =>
+  outcomes.includes(has) && !(lacks && outcomes.includes(lacks));
+
 export interface TaskReplay extends TeamStructure {
   serial: number;
   startedAt: number;
@@ -99,4 +117,8 @@ export interface TaskReplay extends TeamStructure {
   messages: readonly ReplayMessage[];
   /** Why the task failed, root cause first. Empty if it was solved. */
   causes: readonly Cause[];
+  /** Every outcome under which the metrics count the task. */
+  outcomes?: readonly TaskOutcome[];
+  /** Each step rewrites the same item, instead of adding a part. */
+  isRelay?: boolean;
 }

@@ -64,6 +64,8 @@ export interface Task {
   steps: readonly Step[];
   /** If present, the steps from this index on are optional: a service request succeeds without them. */
   requiredSteps?: number;
+  /** Each step rewrites the same item, instead of adding a part. It affects only the picture. */
+  isRelay?: boolean;
   /** Present if agents must discover the subtasks themselves; absent if the steps are listed in advance. */
   workload?: Workload;
   /** Agents excluded from the task. If this is present, even if empty, the answer includes `judged`. */

@@ -1,4 +1,4 @@
-import type { TaskReplay } from '../contract/replay.ts';
+import { hasOutcome, type OutcomeFilter, type TaskReplay } from '../contract/replay.ts';
 
 /** The oldest tasks are dropped beyond this many events, which take about 20 MB. */
 const MAX_EVENTS = 200_000;
@@ -35,12 +35,14 @@ export class ReplayLog {
     }
   }
 
-  /** Of the tasks that had finished by `time`, the one with the highest serial up to `maxSerial`. */
-  find(time: number, maxSerial: number): TaskReplay | null {
+  /** Of the tasks that had finished by `time` and pass the filter, the one with the highest serial up to `maxSerial`. */
+  find(time: number, maxSerial: number, filter?: OutcomeFilter): TaskReplay | null {
     let found: TaskReplay | null = null;
-    for (const replay of this.tasks.values())
+    for (const replay of this.tasks.values()) {
+      if (filter && !hasOutcome(replay, filter)) continue;
       if (replay.endedAt <= time && replay.serial <= maxSerial && replay.serial > (found?.serial ?? -1))
         found = replay;
+    }
     return found;
   }
 

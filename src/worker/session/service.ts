@@ -8,7 +8,7 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { FamilyDescription, PartDescription } from '../../engine/contract/description.ts';
 import type { Detail, Inspection } from '../../engine/contract/inspection.ts';
 import type { Resumable } from '../../engine/contract/resumable.ts';
-import type { TaskReplay } from '../../engine/contract/replay.ts';
+import type { OutcomeFilter, TaskReplay } from '../../engine/contract/replay.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
 import {
   type LiveCommand,
@@ -154,9 +154,9 @@ export class SessionService {
   }
 
   /** The latest task up to `maxSerial` that has finished by the session's time. */
-  readReplay(id: number, maxSerial: number): TaskReplay | null {
+  readReplay(id: number, maxSerial: number, filter?: OutcomeFilter): TaskReplay | null {
     const { replays, world } = lookUp(this.sessions, id).session;
-    return replays.find(world.now, maxSerial);
+    return replays.find(world.now, maxSerial, filter);
   }
 
   async openSeries(id: number, { scenario, commands }: RunSpec, options?: MetricRunOptions): Promise<void> {

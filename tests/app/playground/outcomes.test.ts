@@ -1,24 +1,27 @@
+import { range } from 'd3';
 import { expect, it } from 'vitest';
 import {
   type ComparedRun,
   roundShares,
-  describeOutcomes,
-  type Reason,
+  listOutcomeParts,
   readOutcomes,
 } from '../../../src/app/playground/stage/outcomes.ts';
+import { labelPart } from '../../../src/app/views/stage/draw/figures.ts';
+import { hasOutcome, type TaskReplay } from '../../../src/engine/contract/replay.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { runToEnd } from '../../helpers/teams.ts';
 import { drive } from '../session/helpers.ts';
 import { attempts, everyDesign, team } from '../views/stage/cases.ts';
 
 /** With 100 tasks, a percentage is a count. */
-function finish(scenario: Scenario): ComparedRun & { score: string } {
+function finish(scenario: Scenario): ComparedRun & { score: string; replays: TaskReplay[] } {
   const { session, seek } = drive({ ...scenario, environment: { ...scenario.environment, limit: 100 } });
   seek(1e6);
   const values: Record<string, number> = runToEnd(session.world);
   return {
     score: scenario.environment.id === 'attempts' ? 'environment.success' : 'environment.allRight',
     read: (id) => values[id] ?? NaN,
+    replays: range(100).flatMap((serial) => session.replays.find(Infinity, serial) ?? []),
     team: session.replays.find(Infinity, Infinity),
   };
 }
@@ -28,15 +31,27 @@ function compare(...scenarios: Scenario[]) {
   return runs.map(({ score }, run) => {
     const outcomes = readOutcomes(score, runs, run);
     if (!outcomes) throw new Error('The run has no outcomes.');
-    return { ...runs[run], outcomes, ...roundShares(outcomes), labels: describeOutcomes(outcomes) };
+    return {
+      ...runs[run],
+      outcomes,
+      ...roundShares(outcomes),
+      labels: listOutcomeParts(outcomes).flatMap((part) => labelPart(part) ?? []),
+    };
   });
 }
 
-it.each([...everyDesign(1), ...everyDesign(4)])('%s counts no task twice', (_, scenario) => {
-  const [{ outcomes }] = compare(scenario);
-  expect(outcomes.failed.percent).toBeGreaterThan(-1e-9);
-  expect(outcomes.saved?.percent ?? 0).toBeLessThanOrEqual(outcomes.solved);
-});
+it.each([...everyDesign(1), ...everyDesign(4)])(
+  '%s counts each task once, under the outcome that replays it',
+  (_, scenario) => {
+    const [{ outcomes, replays }] = compare(scenario);
+    const parts = listOutcomeParts(outcomes).flatMap(({ outcome }) => outcome ?? []);
+    expect(parts).not.toEqual([]);
+    for (const part of parts)
+      expect(replays.filter((replay) => hasOutcome(replay, part)).length, part.label).toBe(part.percent);
+    expect(outcomes.failed.percent).toBeGreaterThan(-1e-9);
+    expect(outcomes.saved?.percent ?? 0).toBeLessThanOrEqual(outcomes.solved);
+  },
+);
 
 it('a perfect checker saves exactly the tasks whose right answer is outvoted', () => {
   const perfect = { sameAnswers: true, testCatches: 1, testAlarms: 0 };
@@ -72,35 +87,21 @@ it('blames handoffs only where they lose state', () => {
   expect(lossless.labels).toEqual([`${100 - lossless.solved}% wrong`]);
 });
 
-const spell = (reason?: Reason) => reason?.pictogram?.flatMap(({ text }) => text ?? []).join(' ');
-
 it.each([
-  [2, 'a ✓'],
-  [9, 'a a a a ✓'],
-])('with %i agents, the pictograms give a checker and a vote the same answers', (agents, answers) => {
-  const [checker, vote] = compare(
-    attempts('checker', agents, { sameAnswers: true }),
-    attempts('vote', agents),
-  );
-  expect(spell(checker.outcomes.saved)).toBe(`${answers} Checker ✓`);
-  expect(spell(vote.outcomes.lost)).toBe(`${answers} Vote a`);
-});
-
-it.each([
-  [68, 'fail, as 32% of parts are wrong', '✓ ✓ ✓ ✓ ✓ ✓ ✓ × × ×'],
-  [97, 'get a part wrong', undefined],
-])('draws %i percent of right parts in tenths, or not at all', (partsRight, label, marks) => {
+  [68, 'fail, as 32% of parts are wrong'],
+  [97, 'get a part wrong'],
+])('explains failures with %i percent of parts right', (partsRight, label) => {
   const values: Record<string, number> = {
     'environment.allRight': 40,
     'architecture.failedByError': 60,
     'environment.stepsRight': partsRight,
   };
   const lost = readOutcomes('environment.allRight', [{ read: (id) => values[id] ?? NaN }], 0)?.lost;
-  expect([lost?.label, spell(lost)]).toEqual([label, marks]);
+  expect(lost?.label).toBe(label);
 });
 
 it('adds up to 100% when every share rounds up', () => {
-  const reason = (percent: number) => ({ label: '', percent });
+  const reason = (percent: number) => ({ label: '', percent, outcome: 'failed' as const });
   expect(roundShares({ solved: 60.5, lost: reason(39.5), failed: reason(0) })).toEqual({
     solved: 61,
     saved: 0,

@@ -12,14 +12,19 @@ test('the stage replays a failed task, steps, and keeps its example across desig
   );
   await expect(stage.getByRole('region', { name: 'Team' })).toContainText(/\d+% solved.*tokens a task/);
 
-  await stage.getByRole('button', { name: 'Replay a failed task: Single agent' }).click();
+  await stage
+    .getByRole('region', { name: 'Single agent' })
+    .getByRole('button', { name: /overlook a part/ })
+    .click();
   await expect(stage.getByRole('status')).toContainText(/^Single agent failed task \d+\. Agent 0 /);
   const [task] = /\d+/.exec(await stage.getByRole('status').innerText()) ?? [];
   await expect(picture).toHaveAccessibleName(
     new RegExp(`Single agent: .* at task ${task}: .* The task failed`),
   );
   await picture.press('Escape');
-  await expect(stage).toContainText(`Task ${task}, the same in both rows`);
+  await expect(stage).toContainText(
+    new RegExp(`Task ${task}, chosen by outcome Single agent: \\d+% of tasks overlook`),
+  );
   await picture.press('ArrowRight');
   await expect(stage.getByRole('tooltip')).toContainText('Worker 1');
 

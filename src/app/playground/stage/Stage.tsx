@@ -4,15 +4,12 @@ import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { type StageRun, StageView } from '../../views/stage/StageView.tsx';
-import { explainEarlierFailure } from '../../views/stage/store/failures.ts';
 import { PinnedSource } from '../compare/PinnedSource.tsx';
 import { useCaption, useCharts, useController, usePlayground, useRunLabels, useSession } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { exampleOf, hasStage } from '../store/presentation.ts';
 import type { PinnedResult } from '../usePinnedSession.ts';
-import { describeSample, readFigure, type StageFigure } from './figures.ts';
-import { describeOutcomes, type Team } from './outcomes.ts';
-import { RunFigures } from './RunFigures.tsx';
+import { describeSample, readFigure } from './figures.ts';
 import './stage.css';
 
 const loadPinnedRun = async () => (await import('../compare/PinnedRuns.tsx')).PinnedRun;
@@ -70,6 +67,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
   const { clock, select } = useController();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
+  const selection = usePlayground('selection');
   const session = useSession();
   const snapshot = useSnapshot();
   const labels = useRunLabels();
@@ -82,7 +80,6 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
     [],
   );
   const sessions = [session, ...pinned.map((_, index) => results[index]?.session)];
-  const data = sessions.map((one) => one?.data);
   const scenarios = [document, ...pinned].map(({ scenario }) => scenario);
   const designs = catalog.find(({ family }) => family === 'architecture')?.parts ?? [];
   const hasRunNames = document.pinned.length > 0 || Boolean(document.label);
@@ -93,8 +90,6 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
     const name = design && !hasRunNames ? design.label : labels[run];
     const agents = sessions[run]?.data.n ?? scenario.agents;
     const isStaged = hasStage(catalog, scenario);
-    const readFigures = (teams: readonly (Team | null)[]): StageFigure[] =>
-      charts.flatMap((id) => (snapshot && readFigure(snapshot, run, sessions.length, id, teams)) ?? []);
     return {
       name,
       agents,
@@ -103,18 +98,9 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
         results[run - 1]?.error ??
         (isStaged ? undefined : 'Only the built-in teams can be shown on the stage'),
       heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
-      renderFigures: (teams, hasReasons) => (
-        <RunFigures
-          {...{ name, hasReasons }}
-          figures={readFigures(teams)}
-          onReplayFailure={() => explainEarlierFailure(data, clock, run)}
-        />
-      ),
-      listFigures: (teams) =>
-        readFigures(teams).flatMap(({ value, noun, outcomes }) => [
-          `${value} ${noun}`,
-          ...describeOutcomes(outcomes),
-        ]),
+      selected: selection?.kind === 'agent' && (selection.run ?? 0) === run ? selection.agent : undefined,
+      readFigures: (teams) =>
+        charts.flatMap((id) => (snapshot && readFigure(snapshot, run, sessions.length, id, teams)) ?? []),
     };
   });
 
@@ -124,7 +110,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
         {...{ clock, runs, toolbarTarget }}
         caption={useCaption()}
         figuresTitle={describeSample(snapshot, charts[0])}
-        onSelectAgent={(agent) => select({ kind: 'agent', agent })}
+        onSelectAgent={(agent, run) => select({ kind: 'agent', agent, run })}
       />
       {pinned.map((run, index) => (
         <PinnedSource key={index} run={run} index={index} onChange={setResult} />

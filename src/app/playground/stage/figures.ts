@@ -4,56 +4,24 @@
  */
 import { range, sum } from 'd3';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
+import type { BarPart, StageFigure } from '../../views/stage/draw/figures.ts';
 import type { Figure } from '../result/store/figure.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
 import {
   type ComparedRun,
   countsTasks,
-  type Outcomes,
+  listOutcomeParts,
   type ReadMetric,
   readOutcomes,
   type Team,
 } from './outcomes.ts';
 
-/** A relay's score: the share of items that arrive intact. Its bar has no causes of failure. */
-const INTACT = 'architecture.intact';
 const TOKENS = 'environment.tokens';
 const TOKEN_PARTS = [
   { kind: 'work', metrics: ['architecture.tokensFirstAttempts', 'architecture.tokensUnderstanding'] },
   { kind: 'messages', metrics: ['architecture.tokensListening'] },
   { kind: 'redo', metrics: ['architecture.tokensRework'] },
 ] as const;
-
-export interface BarPart {
-  kind: 'right' | 'wrong' | 'missing' | 'work' | 'messages' | 'redo' | 'cost';
-  /** From 0 to 1. */
-  share: number;
-}
-
-export interface StageFigure {
-  value: string;
-  /** Follows the value: "solved", "a task". */
-  noun: string;
-  /** "± 3 points", for a percentage whose 95% interval is known. */
-  margin?: string;
-  /** It differs from another run's by no more than chance, so its margin is written out. */
-  isTied: boolean;
-  help: string;
-  isStale: boolean;
-  parts: BarPart[];
-  /** For a score that counts tasks. */
-  outcomes?: Outcomes;
-}
-
-function splitPercentage(id: string, share: number, isBetterHigh: boolean, outcomes?: Outcomes): BarPart[] {
-  if (id !== INTACT && !countsTasks(id)) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
-  const missing = outcomes?.lost?.isMissing ? outcomes.lost.percent / 100 : 0;
-  return [
-    { kind: 'right', share },
-    { kind: 'wrong', share: 1 - share - missing },
-    { kind: 'missing', share: missing },
-  ];
-}
 
 function formatValue(id: string, value: number, unit: string): string {
   if (unit === '%') return formatReading(value, unit);
@@ -103,10 +71,9 @@ export function readFigure(
   );
   const outcomes = readOutcomes(id, compared, run);
   const largest = Math.max(...[figure, ...others].map((one) => one.value || 0));
-  const parts =
-    unit === '%'
-      ? splitPercentage(id, value / 100, better === 'more', outcomes)
-      : splitAmount(compared[run].read, id, largest);
+  let parts = splitAmount(compared[run].read, id, largest);
+  if (outcomes) parts = listOutcomeParts(outcomes);
+  else if (unit === '%') parts = [{ kind: better === 'more' ? 'right' : 'cost', share: value / 100 }];
   const points = Math.max(1, Math.round(margin));
   return {
     value: formatValue(id, value, unit),
@@ -115,7 +82,6 @@ export function readFigure(
     isTied: others.some((other) => areTied(figure, other)),
     help: id === TOKENS && value > 0 ? `${help} ${describeParts(parts)}` : help,
     isStale,
-    outcomes,
     parts: parts.filter(({ share }) => share > 1e-6),
   };
 }

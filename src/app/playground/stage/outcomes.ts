@@ -1,11 +1,13 @@
 /** Divides a run's tasks by why they were solved or failed, from its metrics. */
 import { greatest, max } from 'd3';
-import type { TaskReplay } from '../../../engine/contract/replay.ts';
-import { type Mark, pictograms } from './pictograms.ts';
+import type { TaskOutcome, TaskReplay } from '../../../engine/contract/replay.ts';
+import type { BarPart } from '../../views/stage/draw/figures.ts';
 
 /** The percentage of tasks solved: by a team, and by attempts at a benchmark. */
 const TEAM_SCORE = 'environment.allRight';
 const ATTEMPT_SCORE = 'environment.success';
+/** A relay's score: the percentage of items that arrive intact. */
+const INTACT = 'architecture.intact';
 const NOT_CHOSEN = 'environment.notChosen';
 const SHARED = 'architecture.sharedMistakes';
 const CORRECTED = 'architecture.votesCorrected';
@@ -25,19 +27,20 @@ export interface ComparedRun {
   team?: Team | null;
 }
 
-export interface Reason {
+interface Reason {
   /** Follows the percentage, as in "18% lost at a handoff". */
   label: string;
   /** Of all tasks. */
   percent: number;
   /** The task lacks a part, instead of having a wrong one. */
   isMissing?: boolean;
-  pictogram?: readonly Mark[];
+  outcome: TaskOutcome;
 }
 
 /** `solved`, `lost` and `failed` add up to 100%. */
 export interface Outcomes {
   solved: number;
+  solvedLabel?: string;
   /** Those of the solved tasks that a plain vote would have failed. */
   saved?: Reason;
   /** The failures that are particular to the way of working. */
@@ -46,27 +49,20 @@ export interface Outcomes {
   failed: Reason;
 }
 
-const MISSING = { isMissing: true, pictogram: pictograms.missingPart() };
 /** By metric, why a team fails besides a plain error. */
 const TEAM_REASONS: Readonly<Record<string, Omit<Reason, 'percent'>>> = {
-  'architecture.failedByStateLost': { label: 'lost at a handoff', pictogram: pictograms.handoff() },
-  'architecture.failedByOverlooked': { label: 'overlook a part', ...MISSING },
-  'architecture.failedByDeadline': { label: 'run out of time', ...MISSING },
-  'architecture.failedByBudget': { label: 'run out of tokens', ...MISSING },
-  'architecture.failedByCrash': { label: 'lost in a crash', ...MISSING },
+  'architecture.failedByStateLost': { label: 'lost at a handoff', outcome: 'stateLost' },
+  'architecture.failedByOverlooked': { label: 'overlook a part', outcome: 'overlooked', isMissing: true },
+  'architecture.failedByDeadline': { label: 'run out of time', outcome: 'deadline', isMissing: true },
+  'architecture.failedByBudget': { label: 'run out of tokens', outcome: 'budget', isMissing: true },
+  'architecture.failedByCrash': { label: 'lost in a crash', outcome: 'crash', isMissing: true },
 };
 
-/** A rule that can overrule a vote on the first answers, with pictograms of how it does so. */
-interface Overruler {
-  name: string;
-  saves(agents: number): Mark[];
-  spoils(agents: number): Mark[];
-}
-
-const OVERRULERS: Partial<Record<NonNullable<Team['rule']>, Overruler>> = {
-  check: { name: 'the checker', saves: pictograms.checkSaves, spoils: pictograms.checkSpoils },
-  debate: { name: 'debate', saves: pictograms.debateSaves, spoils: pictograms.debateSpoils },
-  cascade: { name: 'the strong model', saves: pictograms.cascadeSaves, spoils: pictograms.cascadeSpoils },
+/** The rules that can overrule a vote on the first answers. */
+const OVERRULERS: Partial<Record<NonNullable<Team['rule']>, string>> = {
+  check: 'the checker',
+  debate: 'debate',
+  cascade: 'the strong model',
 };
 
 export const countsTasks = (score: string): boolean => score === TEAM_SCORE || score === ATTEMPT_SCORE;
@@ -75,7 +71,8 @@ const withRest = (solved: number, lost?: Reason): Outcomes => ({
   solved,
   lost,
   failed: {
-    label: lost && lost.percent >= MIN_PERCENT ? 'other' : 'wrong',
+    label: lost && lost.percent >= MIN_PERCENT ? 'fail otherwise' : 'wrong',
+    outcome: 'failed',
     percent: 100 - solved - (lost?.percent ?? 0),
   },
 });
@@ -84,13 +81,8 @@ const withRest = (solved: number, lost?: Reason): Outcomes => ({
 function explainErrors(read: ReadMetric): Reason {
   const percent = read('architecture.failedByError');
   const wrongParts = Math.round(100 - read('environment.stepsRight'));
-  const ofTen = Math.round(wrongParts / 10);
-  if (!(ofTen > 0)) return { label: 'get a part wrong', percent };
-  return {
-    label: `fail, as ${wrongParts}% of parts are wrong`,
-    percent,
-    pictogram: pictograms.wrongOfTen(ofTen),
-  };
+  const label = wrongParts >= 5 ? `fail, as ${wrongParts}% of parts are wrong` : 'get a part wrong';
+  return { label, percent, outcome: 'error' };
 }
 
 /** The commonest reason in any run is named in all of them, so that the rows can be compared. */
@@ -104,48 +96,53 @@ function splitTeamTasks({ read }: ComparedRun, runs: readonly ComparedRun[]): Ou
 }
 
 /** A vote's failures are explained in the terms of what it is compared with. */
-function explainVote(read: ReadMetric, agents: number, runs: readonly ComparedRun[]): Reason | undefined {
+function explainVote(read: ReadMetric, runs: readonly ComparedRun[]): Reason | undefined {
   const rules = new Set(runs.map(({ team }) => team?.rule));
   // A debate's row names only what the debate changed, so a reason in this row alone would read as a difference.
   if (rules.has('debate')) return undefined;
   if (rules.has('check') || Number.isNaN(read(SHARED)))
-    return {
-      label: 'right, but outvoted',
-      percent: read(NOT_CHOSEN),
-      pictogram: pictograms.outvoted(agents),
-    };
-  return { label: 'lost to a shared mistake', percent: read(SHARED), pictogram: pictograms.shared(agents) };
+    return { label: 'right, but outvoted', percent: read(NOT_CHOSEN), outcome: 'notChosen' };
+  return { label: 'lost to a shared mistake', percent: read(SHARED), outcome: 'sharedMistake' };
 }
 
 function splitAttempts({ read, team }: ComparedRun, runs: readonly ComparedRun[]): Outcomes {
   const solved = read(ATTEMPT_SCORE);
   if (!team || team.agents === 1) return withRest(solved);
-  if (team.rule === 'vote' || team.rule === 'lead')
-    return withRest(solved, explainVote(read, team.agents, runs));
+  if (team.rule === 'vote' || team.rule === 'lead') return withRest(solved, explainVote(read, runs));
   const overruler = team.rule && OVERRULERS[team.rule];
   if (!overruler || Number.isNaN(read(CORRECTED)))
-    return withRest(solved, { label: 'right, but not chosen', percent: read(NOT_CHOSEN) });
-  const saved = {
-    label: `saved by ${overruler.name}`,
-    percent: read(CORRECTED),
-    pictogram: overruler.saves(team.agents),
-  };
-  const spoiled = { label: 'spoiled', percent: read(SPOILED), pictogram: overruler.spoils(team.agents) };
+    return withRest(solved, {
+      label: 'right, but not chosen',
+      percent: read(NOT_CHOSEN),
+      outcome: 'notChosen',
+    });
+  const saved: Reason = { label: `saved by ${overruler}`, percent: read(CORRECTED), outcome: 'saved' };
+  const spoiled: Reason = { label: 'spoiled', percent: read(SPOILED), outcome: 'spoiled' };
   const offsetsGain = spoiled.percent >= MIN_SPOILED_SHARE * saved.percent;
-  return { ...withRest(solved, offsetsGain ? spoiled : undefined), saved };
+  return { ...withRest(solved, offsetsGain ? spoiled : undefined), saved, solvedLabel: 'solved either way' };
+}
+
+function splitItems({ read }: ComparedRun): Outcomes {
+  const solved = read(INTACT);
+  const lost: Reason = { label: 'lost', percent: 100 - solved, outcome: 'failed', isMissing: true };
+  return { ...withRest(solved, lost), solvedLabel: 'intact' };
 }
 
 /** For one of the `runs`. Undefined if `score` does not count tasks, or while it has no value. */
 export function readOutcomes(score: string, runs: readonly ComparedRun[], run: number): Outcomes | undefined {
-  if (!countsTasks(score)) return undefined;
-  const outcomes = (score === TEAM_SCORE ? splitTeamTasks : splitAttempts)(runs[run], runs);
-  if (Number.isNaN(outcomes.solved)) return undefined;
+  const split = { [TEAM_SCORE]: splitTeamTasks, [ATTEMPT_SCORE]: splitAttempts, [INTACT]: splitItems }[score];
+  const outcomes = split?.(runs[run], runs);
+  if (!outcomes || Number.isNaN(outcomes.solved)) return undefined;
   // A user's own architecture measures no reasons.
   return Number.isNaN(outcomes.failed.percent) ? withRest(outcomes.solved) : outcomes;
 }
 
 /** Whole percentages that add up to 100. */
-export function roundShares({ solved, saved, lost }: Outcomes): Record<keyof Outcomes, number> {
+export function roundShares({
+  solved,
+  saved,
+  lost,
+}: Outcomes): Record<'solved' | 'saved' | 'lost' | 'failed', number> {
   const solvedCount = Math.round(solved);
   const savedCount = Math.min(solvedCount, Math.round(saved?.percent ?? 0));
   const lostCount = Math.min(100 - solvedCount, Math.round(lost?.percent ?? 0));
@@ -157,21 +154,23 @@ export function roundShares({ solved, saved, lost }: Outcomes): Record<keyof Out
   };
 }
 
-export interface OutcomeLabel {
-  kind: 'saved' | 'lost' | 'failed';
-  /** A whole percentage. */
-  count: number;
-  text: string;
+/** The parts of a score's bar that round to at least 1%, each with the filter that finds its tasks. */
+export function listOutcomeParts(outcomes: Outcomes): BarPart[] {
+  const { saved, lost, failed, solvedLabel = 'solved' } = outcomes;
+  const shares = roundShares(outcomes);
+  const parts: BarPart[] = [];
+  const add = (
+    kind: BarPart['kind'],
+    percent: number,
+    label: string,
+    has: TaskOutcome,
+    lacks?: TaskOutcome,
+  ): void => {
+    if (percent > 0) parts.push({ kind, share: percent / 100, outcome: { label, percent, has, lacks } });
+  };
+  add('right', shares.solved, solvedLabel, 'solved', saved?.outcome);
+  if (saved) add('saved', shares.saved, saved.label, saved.outcome);
+  if (lost) add(lost.isMissing ? 'missing' : 'wrong', shares.lost, lost.label, lost.outcome);
+  add('other', shares.failed, failed.label, failed.outcome, lost?.outcome);
+  return parts;
 }
-
-/** The reasons that round to at least 1%. */
-export function labelOutcomes(outcomes: Outcomes): OutcomeLabel[] {
-  const counts = roundShares(outcomes);
-  return (['saved', 'lost', 'failed'] as const).flatMap((kind) => {
-    const reason = outcomes[kind];
-    return reason && counts[kind] > 0 ? { kind, count: counts[kind], text: reason.label } : [];
-  });
-}
-
-export const describeOutcomes = (outcomes: Outcomes | undefined): string[] =>
-  outcomes ? labelOutcomes(outcomes).map(({ count, text }) => `${count}% ${text}`) : [];

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { PlaybackClock } from '../../session/clock.ts';
-import type { Failure } from '../../session/failures.ts';
+import { type Failure, findFailureOfTask } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import type { Rect } from '../drawing/draw/surface.ts';
 import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
@@ -16,10 +16,14 @@ import { PaintScheduler, useRunCanvas } from '../drawing/useRunCanvas.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { attemptTable, describeReplay, nameTasks } from './draw/describe.ts';
+import { PAINTED_FIGURES_HEIGHT, paintFigures, type StageFigure } from './draw/figures.ts';
 import { stageLegend } from './draw/paint.ts';
 import { isNarrowStage, minStageHeight } from './draw/rows.ts';
-import { paintCaptions, paintStage, planStage, type StagePlan } from './draw/stage.ts';
+import { paintStage, planStage, type RowStatus, type StagePlan } from './draw/stage.ts';
+import { RunFigures } from './RunFigures.tsx';
+import { explainInRow } from './store/failures.ts';
 import type { ReplaySource } from './store/player.ts';
+import { keyOf, type RowOutcome } from './store/turns.ts';
 import { useStagePlayer } from './useStagePlayer.ts';
 import type { TaskReplay } from '../../../engine/contract/replay.ts';
 import type { RunData } from '../../session/runData.ts';
@@ -27,8 +31,8 @@ import { useStageCursor } from './useStageCursor.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
-/** From these heights, a row's figures have room for larger type and a bar of cost, and for captions. */
-const [MEDIUM_ROW, TALL_ROW] = [88, 132];
+/** From these heights, a row's figures have room for larger type, and for a bar of cost. */
+const [MEDIUM_ROW, TALL_ROW] = [108, 160];
 
 export interface StageRun {
   name: string;
@@ -37,11 +41,10 @@ export interface StageRun {
   source?: ReplaySource;
   /** Why it cannot be shown. */
   problem?: string;
-  /** The elements on either side of the scene: the run's name on the left, and its metrics on the right. */
+  selected?: number;
   heading: ReactNode;
-  renderFigures(replays: readonly (TaskReplay | null)[], hasReasons: boolean): ReactNode;
-  /** The figures as text, for an exported picture. */
-  listFigures(replays: readonly (TaskReplay | null)[]): string[];
+  /** The score, then the cost. */
+  readFigures(replays: readonly (TaskReplay | null)[]): StageFigure[];
 }
 
 interface StageViewProps extends FigureProps {
@@ -49,8 +52,7 @@ interface StageViewProps extends FigureProps {
   runs: readonly StageRun[];
   /** What the figures are counted over. */
   figuresTitle: string;
-  /** Called for an agent of the first run. */
-  onSelectAgent(agent: number): void;
+  onSelectAgent(agent: number, row: number): void;
 }
 
 /** A slow replay of LLM teams at work on one task: a row per run, beside that run's metrics over all tasks. */
@@ -66,7 +68,7 @@ export function StageView({
   const canvas = useRef<HTMLCanvasElement>(null);
   const sources = runs.map(({ source }) => source);
   const { player, explained } = useStagePlayer(clock, sources);
-  const { replays, isEmpty } = useStore(player.store);
+  const { replays, isEmpty, outcome, unmatched } = useStore(player.store);
   const [scheduler] = useState(() => new PaintScheduler());
   const agentCounts = useAgentCounts(runs);
   const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
@@ -76,10 +78,20 @@ export function StageView({
   const shownTasks = isEmpty ? [] : listShownTasks(runs, replays);
   // Seconds into the replay. A negative time draws the teams without a task.
   const readTime = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
-  // By row, the text that stands in place of a task.
-  const notices = runs.map(
-    ({ problem, source }) => problem ?? (isEmpty || !source ? '' : 'Has not finished this task yet'),
+  const readStatuses = (): RowStatus[] =>
+    runs.map(({ problem, source, selected }, row) => ({
+      selected,
+      alive: source?.data.aliveAt(clock.time),
+      notice: problem ?? (isEmpty || !source || replays[row] ? '' : 'Has not finished this task yet'),
+    }));
+  const figures = runs.map((run) => run.readFigures(replays));
+  const outcomes = figures.flatMap(
+    ([score], row) => score?.parts.flatMap((part) => (part.outcome ? { ...part.outcome, row } : [])) ?? [],
   );
+  const frequency = outcome && describeFrequency(runs, outcomes, outcome);
+  const taskName = outcome
+    ? `${nameTasks(replays, true)}, chosen by outcome`
+    : `${nameTasks(replays, isNarrow)}, slowed down`;
 
   const summary = useRunCanvas({
     canvas,
@@ -87,9 +99,9 @@ export function StageView({
     size,
     scheduler,
     paint(element, ratio) {
-      player.setPlan(plan);
+      player.setPlan(plan, outcomes);
       player.catchUp();
-      paintStage(new CanvasSurface(element, size, ratio), palette, plan, readTime(), notices);
+      paintStage(new CanvasSurface(element, size, ratio), palette, plan, readTime(), readStatuses());
       if (player.isReplaying) scheduler.request();
       return () => ({
         legend: stageLegend(palette, hasMissingResults(plan), !isNarrow && replays[0]?.steps.length === 1),
@@ -110,19 +122,28 @@ export function StageView({
     onSelectAgent,
   });
 
+  const replayOutcome = async (wanted: RowOutcome): Promise<void> => {
+    cursor.closeExplanation();
+    const serial = await player.replayOutcome(wanted);
+    const run = data[wanted.row];
+    if (run && serial !== undefined)
+      explainInRow(data, clock, wanted.row, findFailureOfTask(run.recording, serial, clock.time));
+  };
+
   const getFigure = (): ExportableFigure => {
-    const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agentCounts, EXPORT_WIDTH)) };
+    const full = { width: EXPORT_WIDTH, height: runs.length * PAINTED_FIGURES_HEIGHT };
     const exported = planStage(agentCounts, replays, full);
-    const captions = runs.map((run) => ({ name: run.name, figures: run.listFigures(replays) }));
+    const task = frequency ? `${nameTasks(replays)}, chosen by outcome. ${frequency}` : nameTasks(replays);
     return {
       title: 'Stage',
-      caption: isEmpty ? '' : `${nameTasks(replays)}. Figures: ${figuresTitle.toLowerCase()}.`,
+      caption: isEmpty ? '' : `${task}. Figures: ${figuresTitle.toLowerCase()}.`,
       palette,
       legend: summary.legend,
       size: full,
       draw(surface) {
-        paintStage(surface, palette, exported, readTime(), notices);
-        paintCaptions(surface, palette, exported, captions);
+        paintStage(surface, palette, exported, readTime(), readStatuses());
+        for (const [i, row] of exported.rows.entries())
+          paintFigures(surface, palette, row, runs[i].name, figures[i]);
       },
       tables: { Attempts: () => attemptTable(shownTasks) },
     };
@@ -130,8 +151,6 @@ export function StageView({
 
   const explainedData = explained && data[explained.row];
   const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
-  const taskTitle = isEmpty ? emptyTitle : `${nameTasks(replays, isNarrow)}, slowed down`;
-  const [{ hasReasons }] = plan.rows;
   const banner = (
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>
@@ -145,14 +164,15 @@ export function StageView({
           />
         ) : (
           <>
-            {hasReasons && <b>Replay </b>}
-            {taskTitle}
+            {isEmpty ? emptyTitle : taskName}{' '}
+            <b className="stage-outcome">
+              {unmatched ? `This seed has no task “${unmatched.label}” yet` : frequency}
+            </b>
           </>
         )}
       </p>
       {!(isNarrow && explained) && (
         <p style={isNarrow ? undefined : { minWidth: plan.rows[0].figures.width * size.scale }}>
-          {hasReasons && <b>Results </b>}
           {figuresTitle}
         </p>
       )}
@@ -181,7 +201,7 @@ export function StageView({
           keyboardHelp="Left and right: read each agent and tile. Enter: select it. W: replay a failed task."
           {...cursor.canvasProps}
         />
-        <RowOverlays runs={runs} replays={replays} plan={plan} size={size} />
+        <RowOverlays {...{ runs, figures, plan, size }} onReplay={(wanted) => void replayOutcome(wanted)} />
         {cursor.mark && (
           <PlotTooltip at={cursor.mark} size={size}>
             <TooltipLines lines={cursor.mark.lines} />
@@ -204,6 +224,16 @@ export function StageView({
 function useAgentCounts(runs: readonly StageRun[]): number[] {
   const joined = runs.map(({ agents }) => agents).join();
   return useMemo(() => joined.split(',').map(Number), [joined]);
+}
+
+/** "Debate: 5% of tasks spoiled", with the share that the bar has now. */
+function describeFrequency(
+  runs: readonly StageRun[],
+  outcomes: readonly RowOutcome[],
+  chosen: RowOutcome,
+): string {
+  const { row, percent, label } = outcomes.find((one) => keyOf(one) === keyOf(chosen)) ?? chosen;
+  return `${runs.length > 1 && runs[row] ? `${runs[row].name}: ` : ''}${percent}% of tasks ${label}`;
 }
 
 /** A task on stage, with the name of its run and the source of its agents' names. */
@@ -262,13 +292,14 @@ function classifyRowHeight(height: number): 'tall' | 'medium' | 'low' {
 
 interface RowOverlaysProps {
   runs: readonly StageRun[];
-  replays: readonly (TaskReplay | null)[];
+  figures: readonly StageFigure[][];
+  onReplay(outcome: RowOutcome): void;
   plan: StagePlan;
   size: PlotSize;
 }
 
 /** Each run's heading and figures, as HTML over the areas that the canvas leaves free for them. */
-function RowOverlays({ runs, replays, plan, size }: RowOverlaysProps): ReactNode {
+function RowOverlays({ runs, figures: values, plan, size, onReplay }: RowOverlaysProps): ReactNode {
   const lowestHeight = min(plan.rows, ({ figures }) => figures.height) ?? 0;
   const room = isNarrowStage(size.width) ? 'low' : classifyRowHeight(lowestHeight);
   const toBox = ({ x, y, width, height }: Rect): CSSProperties => ({
@@ -288,7 +319,7 @@ function RowOverlays({ runs, replays, plan, size }: RowOverlaysProps): ReactNode
     >
       <header style={toBox(name)}>{runs[row].heading}</header>
       <div className="stage-figures" data-room={room} style={toBox(figures)}>
-        {runs[row].renderFigures(replays, hasReasons)}
+        <RunFigures figures={values[row]} onReplay={(outcome) => onReplay({ ...outcome, row })} />
       </div>
     </section>
   ));

@@ -33,7 +33,7 @@ interface CursorOptions {
   readTime(): number;
   /** The row whose failure is being explained, if any. */
   explainedRow?: number;
-  onSelectAgent(agent: number): void;
+  onSelectAgent(agent: number, row: number): void;
 }
 
 interface StageCursor {
@@ -51,12 +51,15 @@ interface StageCursor {
   };
 }
 
-function listRowMarks({ data, replays, plan, readTime }: CursorOptions): RowMark[] {
+function listRowMarks({ data, replays, plan, readTime, clock }: CursorOptions): RowMark[] {
   return data.flatMap((run, row) => {
     const replay = replays[row];
     const script = plan.rows[row]?.script;
-    if (!run || !replay || !script) return [];
-    return listMarks(run, replay, script, readTime()).map((mark) => ({ ...mark, row }));
+    if (!run || !script) return [];
+    return listMarks(run, replay, script, readTime(), run.aliveAt(clock.time)).map((mark) => ({
+      ...mark,
+      row,
+    }));
   });
 }
 
@@ -88,9 +91,9 @@ function findFailureAt(
   return isFault && run && replay ? findFailureOfTask(run.recording, replay.serial, clock.time) : undefined;
 }
 
-/** A tile can be clicked if it leads to a failure, and an agent if it belongs to the first run. */
+/** An agent can be clicked, and so can a tile that leads to a failure. */
 function isClickable(options: CursorOptions, mark: RowMark): boolean {
-  return mark.agent === undefined ? findFailureAt(options, mark) !== undefined : mark.row === 0;
+  return mark.agent !== undefined || findFailureAt(options, mark) !== undefined;
 }
 
 export function useStageCursor(options: CursorOptions): StageCursor {
@@ -109,7 +112,7 @@ export function useStageCursor(options: CursorOptions): StageCursor {
   const pick = (mark: RowMark): void => {
     const failure = findFailureAt(options, mark);
     if (failure) explain(mark.row, failure);
-    else if (mark.agent !== undefined && mark.row === 0) onSelectAgent(mark.agent);
+    else if (mark.agent !== undefined) onSelectAgent(mark.agent, mark.row);
   };
   const moveCursor = (direction: 1 | -1): void => {
     const next = findAdjacentMark(listRowMarks(options), cursor, direction);

@@ -64,7 +64,7 @@ export const teams: BuiltInLesson = {
             'Compare the totals. Both make ordinary mistakes, but “Team” also fails when state is lost at a handoff. That rate is fitted to one planning benchmark: set “State loss per handoff” to 0 and reset, and most of the gap closes.',
         },
         notes:
-          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the picture of the team’s score to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
+          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click an orange part of the team’s bar to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
       },
       {
         title: 'What real LLM teams did',

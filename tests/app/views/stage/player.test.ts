@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { PlaybackClock } from '../../../../src/app/session/clock.ts';
 import { LiveSession } from '../../../../src/app/session/liveSession.ts';
 import { StagePlayer } from '../../../../src/app/views/stage/store/player.ts';
@@ -6,11 +6,11 @@ import { connect } from '../../session/helpers.ts';
 import { attempts } from './cases.ts';
 
 /** A vote takes 1.25 s a task, and stopping at a lead at least 3.75 s. */
-async function open(isStill = false) {
+async function open(isStill = false, strategies = ['vote', 'lead']) {
   const clock = new PlaybackClock();
   const connection = connect();
   const sessions = await Promise.all(
-    ['vote', 'lead'].map((strategy) => {
+    strategies.map((strategy) => {
       const scenario = { ...attempts(strategy, 5), environment: { id: 'attempts' } };
       return LiveSession.open(connection, { scenario, commands: [] });
     }),
@@ -100,4 +100,39 @@ it('replays a chosen task although the run is paused', async () => {
   await player.replay(undefined);
   await player.select();
   expect(serials()[0]).toBeGreaterThan(3);
+});
+
+const outcomeOf = (has: 'solved' | 'saved' | 'spoiled' | 'failed') => ({
+  row: 0,
+  has,
+  label: has,
+  percent: 5,
+});
+
+it('takes good and bad outcomes in turn, with the same task in both rows', async () => {
+  const { clock, player, serials } = await open(false, ['debate', 'vote']);
+  await clock.seek(600);
+  player.setPlan(
+    { duration: 4, moments: [] },
+    (['solved', 'saved', 'spoiled', 'failed'] as const).map(outcomeOf),
+  );
+  clock.play();
+  for (const expected of ['saved', 'spoiled', 'solved', 'failed', 'saved']) {
+    player.advance(10);
+    await vi.waitUntil(() => player.position === 0, { timeout: 20_000 });
+    const { outcome, replays } = player.store.getState();
+    expect(outcome?.has).toBe(expected);
+    expect(replays[0]?.outcomes).toContain(expected);
+    expect(serials()[1]).toBe(serials()[0]);
+  }
+});
+
+it('replays a spoiled task when asked, then an earlier one, and says if there is none', async () => {
+  const { clock, player } = await open(false, ['debate', 'vote']);
+  await clock.seek(600);
+  const first = await player.replayOutcome(outcomeOf('spoiled'));
+  expect(player.store.getState().replays[0]?.outcomes).toContain('spoiled');
+  expect(await player.replayOutcome(outcomeOf('spoiled'))).toBeLessThan(first ?? NaN);
+  await player.replayOutcome({ ...outcomeOf('spoiled'), row: 1 });
+  expect(player.store.getState().unmatched?.row).toBe(1);
 });

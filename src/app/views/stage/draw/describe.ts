@@ -10,7 +10,7 @@ import type { Point } from '../../drawing/draw/surface.ts';
 import type { DataTable } from '../../export/draw/figure.ts';
 import { describeFailure } from '../../failure/sentences.ts';
 import { isShown, stateOf } from './paint.ts';
-import { type DiscState, isAnswer, type Script, type TileLook } from './script.ts';
+import { type DiscState, isAnswer, type Script, showsOneItem, type TileLook } from './script.ts';
 
 type Names = Pick<RunData, 'agentName'>;
 
@@ -70,20 +70,27 @@ function describeQuestionTile(state: TileLook['state'], text: string): string[] 
 }
 
 /** The agents and the resting tiles, for the pointer and the keyboard. */
-export function listMarks(names: Names, { steps }: TaskReplay, script: Script, time: number): StageMark[] {
+export function listMarks(
+  names: Names,
+  replay: TaskReplay | null,
+  script: Script,
+  time: number,
+  alive?: Uint8Array,
+): StageMark[] {
   const discs = script.discs.map((disc): StageMark => {
     const { x, y, radius, agent, isDishonest } = disc;
     const lines = [
       names.agentName(agent),
-      DISC_STATES[stateOf(disc, time)],
+      DISC_STATES[stateOf(disc, time, alive)],
       ...(isDishonest ? ['Dishonest'] : []),
     ];
     return { x, y, radius, agent, lines };
   });
+  if (!replay) return discs;
   const resting = script.tiles.filter((tile) => tile.route.length === 1 && isShown(tile, time));
   const tiles = resting.map(({ route: [{ x, y }], size, step, look: { state, text } }): StageMark => {
-    const lines =
-      steps.length > 1 ? [`Part ${step + 1}`, TILE_STATES[state]] : describeQuestionTile(state, text);
+    const name = showsOneItem(replay) ? 'Item' : `Part ${step + 1}`;
+    const lines = replay.steps.length > 1 ? [name, TILE_STATES[state]] : describeQuestionTile(state, text);
     return { x, y, radius: size / 2, lines, isFault: state === 'wrong' || state === 'missing' };
   });
   return [...discs, ...tiles];

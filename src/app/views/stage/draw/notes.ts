@@ -6,7 +6,7 @@ import type { CauseKind } from '../../../../engine/contract/causes.ts';
 import { PROPAGATED } from '../../../../engine/contract/results.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
-import { type Draft, type Note, skillLetter, stepText, type Tray } from './script.ts';
+import { type Draft, type Note, showsOneItem, skillLetter, stepText, type Tray } from './script.ts';
 import { type Ends, planningEnd } from './trays.ts';
 
 /** What an agent did, where that was more than a plain error. */
@@ -86,6 +86,9 @@ function explainRootCause(
   }
   const limit = LIMITS[kind];
   if (limit) return [{ text: limit, from: when(replay.endedAt), at: answerCell }];
+
+  if (showsOneItem(replay))
+    return [{ text: 'lost in this rewrite', from: when(root.to), at: placeOf(agent) }];
 
   // A wrong result gets up to two notes: its origin at the agent, and its fate at the answer.
   const notes = [];

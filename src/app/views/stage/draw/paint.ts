@@ -32,8 +32,16 @@ const MAX_TRAILS = 24;
 
 export const isShown = ({ from, to }: Span, time: number): boolean => from <= time && time < to;
 
-export const stateOf = ({ phases }: Disc, time: number): DiscState =>
-  phases.findLast((phase) => isShown(phase, time))?.state ?? 'waiting';
+/** What holds now, whichever task is being replayed. */
+export interface LiveAgents {
+  alive?: Uint8Array;
+  selected?: number;
+}
+
+export function stateOf({ agent, phases }: Disc, time: number, alive?: Uint8Array): DiscState {
+  if (alive?.[agent] === 0) return 'crashed';
+  return phases.findLast((phase) => isShown(phase, time))?.state ?? 'waiting';
+}
 
 const lineColour = ({ paper, soft }: Palette): string => mix(paper, soft, 0.5);
 
@@ -160,11 +168,12 @@ function drawTileText(
   surface.path({ stroke: colour, width: 1.2 }, (path) => cross(path, badgeX, badgeY, radius * 0.42));
 }
 
-function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number): void {
+function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number, live: LiveAgents): void {
   const { x, y, radius, text, decides, isDot, isDishonest } = disc;
-  const state = stateOf(disc, time);
+  const state = stateOf(disc, time, live.alive);
   const ring = (stroke: string, gap: number): void =>
     surface.path({ stroke, width: isDot ? 1 : 2 }, (path) => circle(path, x, y, radius + gap));
+  if (disc.agent === live.selected) ring(palette.ink, 3);
   if (state === 'crashed')
     return surface.path({ fill: palette.paper, stroke: palette.soft, width: 1.2 }, (path) => {
       circle(path, x, y, radius - 0.6);
@@ -222,7 +231,13 @@ function drawLabel(surface: Surface, palette: Palette, label: Label): void {
 const progressOf = ({ from, to }: Span, time: number): number => easeSinInOut((time - from) / (to - from));
 
 /** At a time before 0, it draws the team without its task. */
-export function paintScript(surface: Surface, palette: Palette, script: Script, time: number): void {
+export function paintScript(
+  surface: Surface,
+  palette: Palette,
+  script: Script,
+  time: number,
+  live: LiveAgents,
+): void {
   const shown = <T extends Span>(marks: readonly T[]): T[] => marks.filter((mark) => isShown(mark, time));
   const tiles = shown(script.tiles);
   for (const link of shown(script.links)) drawLink(surface, palette, link);
@@ -236,7 +251,7 @@ export function paintScript(surface: Surface, palette: Palette, script: Script, 
     if (dots.length <= MAX_TRAILS) drawTrail(surface, palette, dot.route, share, 4);
     surface.path({ fill: palette.live }, (path) => circle(path, x, y, dots.length <= MAX_TRAILS ? 3.5 : 2));
   }
-  for (const disc of script.discs) drawDisc(surface, palette, disc, time);
+  for (const disc of script.discs) drawDisc(surface, palette, disc, time, live);
   for (const bar of script.bars) drawBar(surface, palette, bar, time);
   for (const { look, route, size } of tiles)
     if (route.length === 1) drawTile(surface, palette, look, route[0], size);

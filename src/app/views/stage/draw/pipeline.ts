@@ -6,7 +6,7 @@
  * the animation in the script. `when` converts the former to the latter.
  */
 import { group, min, range, sort } from 'd3';
-import type { ReplayAttempt, ReplayMessage } from '../../../../engine/contract/replay.ts';
+import type { ReplayAttempt, ReplayMessage, TaskReplay } from '../../../../engine/contract/replay.ts';
 import { OPEN, RIGHT } from '../../../../engine/contract/work.ts';
 import { formatCount } from '../../../common/format.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
@@ -16,9 +16,12 @@ import { shift } from './routes.ts';
 import {
   addLabel,
   addLink,
+  ALWAYS,
   type Draft,
   moveFrom,
+  ONLY_STEP,
   resultLook,
+  showsOneItem,
   since,
   type Span,
   stepText,
@@ -28,6 +31,8 @@ import { addTrays, addWaitingTiles, captionPoint, type Ends, layOutTray } from '
 
 /** The least room for an agent and its links between two trays. */
 const GAP = 58;
+/** A relay has smaller marks, so that more of its line fits. */
+const RELAY = { gap: 28, trayWidth: 26, radius: 9 };
 /** Beside a narrower tray, the agents' names would touch its caption. */
 const MIN_TRAY_BETWEEN_NAMES = 44;
 /** The time that a finished tile takes to move into its tray. */
@@ -44,9 +49,24 @@ interface Station {
   followsGap: boolean;
 }
 
-export function stagePipeline(draft: Draft): void {
+/** Treats every step of a relay as another attempt at a single one. */
+function mergeSteps(replay: TaskReplay): TaskReplay {
+  const merge = <T>(events: readonly T[]): T[] => events.map((event) => ({ ...event, step: ONLY_STEP }));
+  return {
+    ...replay,
+    steps: [replay.steps.find(({ result }) => result !== RIGHT) ?? replay.steps[0]],
+    attempts: merge(replay.attempts),
+    reviews: merge(replay.reviews),
+    causes: merge(replay.causes),
+    messages: replay.messages.map((message) => ({ ...message, steps: [ONLY_STEP] })),
+  };
+}
+
+export function stagePipeline(original: Draft): void {
+  const workerCount = Math.min(original.replay.agents, original.replay.steps.length);
+  const isRelay = showsOneItem(original.replay);
+  const draft = isRelay ? { ...original, replay: mergeSteps(original.replay) } : original;
   const { replay, when } = draft;
-  const workerCount = Math.min(replay.agents, replay.steps.length);
   const { ends, stations } = layOutLine(draft, workerCount);
   // Otherwise there is room only for an agent's number.
   const isNamed =
@@ -70,7 +90,16 @@ export function stagePipeline(draft: Draft): void {
   addReviewDots(draft, placeOf);
   addAnswerTiles(draft, ends.answer, answeredAt);
   labelIdleAgents(draft, ends, replay.agents - workerCount);
-  addWaitingTiles(draft, ends.task, findStepStarts(draft));
+  if (isRelay) {
+    const { cells: route, cellSize: size } = ends.task;
+    draft.script.tiles.push({
+      ...ALWAYS,
+      look: resultLook(draft, ONLY_STEP, RIGHT),
+      route,
+      size,
+      step: ONLY_STEP,
+    });
+  } else addWaitingTiles(draft, ends.task, findStepStarts(draft));
   addFailureNotes(draft, ends, new Map(replay.steps.map((_, step) => [step, answeredAt])), placeOf);
   addSpreadNote(draft, ends.answer, answeredAt);
   addRejectionNote(draft, placeOf);
@@ -79,14 +108,17 @@ export function stagePipeline(draft: Draft): void {
 /** Chooses the agents that fit, and adds the trays: the task, the answer and one for each handoff between them. */
 function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: Station[] } {
   const { replay, script, area, axis } = draft;
+  const isRelay = showsOneItem(replay);
   const leastShown = Math.min(workerCount, draft.isNarrow ? 3 : 4);
   const trayRoom = {
-    width: Math.min(96, (area.width - leastShown * GAP) / (leastShown + 1)),
+    width: Math.min(isRelay ? RELAY.trayWidth : 96, (area.width - leastShown * GAP) / (leastShown + 1)),
     // Notes go above and below the trays.
     height: Math.min(110, area.height / 2),
   };
   const ends = addTrays(draft, trayRoom);
-  const fitting = Math.floor((area.width - ends.task.width) / (ends.task.width + GAP));
+  const fitting = Math.floor(
+    (area.width - ends.task.width) / (ends.task.width + (isRelay ? RELAY.gap : GAP)),
+  );
   const agents = chooseShownAgents(draft, workerCount, Math.max(leastShown, fitting));
   const pitch = (ends.answer.x - ends.task.x) / agents.length;
   const handoffTrays = range(1, agents.length).map((i) =>
@@ -94,7 +126,7 @@ function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: 
   );
   script.trays.push(...handoffTrays);
   // In a narrow row, the label would touch the longer name of an agent that follows a gap.
-  if (!draft.isNarrow || agents.length === workerCount)
+  if (!isRelay && (!draft.isNarrow || agents.length === workerCount))
     for (const tray of handoffTrays) addLabel(draft, 'Handoff', captionPoint(tray));
   const trays = [ends.task, ...handoffTrays, ends.answer];
   const stations = agents.map((agent, i) => ({
@@ -106,10 +138,17 @@ function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: 
   return { ends, stations };
 }
 
-/** A long line shows its ends and the agent at which the task went wrong. */
+/** A long line shows its ends, the agent at which the task went wrong, and those that crashed. */
 function chooseShownAgents({ replay }: Draft, count: number, limit: number): number[] {
   const culprit = replay.causes.at(0)?.agent ?? -1;
-  const byPriority = [count - 1, 0, culprit, culprit - 1, ...range(count)];
+  const byPriority = [
+    count - 1,
+    0,
+    culprit,
+    ...replay.crashes.map(({ agent }) => agent),
+    culprit - 1,
+    ...range(count),
+  ];
   const existing = new Set(byPriority.filter((agent) => agent >= 0 && agent < count));
   return sort([...existing].slice(0, limit));
 }
@@ -119,10 +158,14 @@ function addAgent(draft: Draft, station: Station, ends: Ends, name: string): Cas
   const { agent, inTray, outTray, followsGap } = station;
   const start = { x: inTray.x + ends.task.width, y: draft.axis };
   const end = { x: outTray.x, y: draft.axis };
-  const cast = placeAgents(draft, [agent], columnBox(draft, (start.x + end.x) / 2, GAP), { maxRadius: 14 });
+  const isRelay = showsOneItem(draft.replay);
+  const cast = placeAgents(draft, [agent], columnBox(draft, (start.x + end.x) / 2, GAP), {
+    maxRadius: isRelay ? RELAY.radius : 14,
+  });
   addLink(draft, inTray === ends.task ? 'dotted' : 'solid', [start, cast.entry(agent)]);
   addLink(draft, 'dotted', [cast.exit(agent), end]);
-  addLabel(draft, followsGap ? `… ${name}` : name, shift(cast.centre(agent), 0, 26));
+  if (isRelay && followsGap) addLabel(draft, '…', shift(start, 0, 19));
+  if (!isRelay) addLabel(draft, followsGap ? `… ${name}` : name, shift(cast.centre(agent), 0, 26));
   return cast;
 }
 

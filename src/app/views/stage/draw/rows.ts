@@ -18,10 +18,10 @@ const PADDING = 4;
 const MAX_GROWTH = 3;
 /** How far a row may shrink, as a share of its preferred height. */
 const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
-/** From this mean size of a row, its figures give the reasons for its score, and take this share of the width. */
-const REASONS = { minWidth: 680, minHeight: 94, share: 0.44, minFiguresWidth: 310 };
-/** If such rows are low and wide, the name takes a column, and the row of a lone agent yields some height. */
-const LOW_ROW = { maxHeight: 125, minWidth: 880, share: 0.38, loneAgentShare: 0.8 };
+/** From this mean size of a row, its figures give the reasons for its score. */
+const REASONS = { minWidth: 680, minHeight: 94 };
+/** If such rows are low and wide, the name takes a column. */
+const LOW_ROW = { maxHeight: 125, minWidth: 880 };
 
 export interface StageRow extends StageRoom {
   /** The name and the figures are above the scene. */
@@ -55,9 +55,7 @@ export function layOutRows(agents: readonly number[], { width, height }: Size): 
   const isNameAbove = hasReasons && (meanHeight > LOW_ROW.maxHeight || width < LOW_ROW.minWidth);
   const isStacked = isNarrowStage(width);
   const header = isStacked ? NARROW_HEADER : 0;
-  const weights = agents.map(
-    hasReasons ? (n) => (n === 1 && !isNameAbove ? LOW_ROW.loneAgentShare : 1) : preferredHeight,
-  );
+  const weights = agents.map(hasReasons ? () => 1 : preferredHeight);
   const fullGrowth = (height - header * agents.length) / sum(weights);
   const growth = hasReasons ? fullGrowth : Math.min(MAX_GROWTH, fullGrowth);
   let y = 0;
@@ -93,9 +91,7 @@ function layOutStacked(bounds: Rect): StageRow {
 
 function layOutSideBySide(bounds: Rect, hasReasons: boolean, isNameAbove: boolean): StageRow {
   const { y, width, height } = bounds;
-  const figuresWidth = hasReasons
-    ? Math.max(REASONS.minFiguresWidth, width * (isNameAbove ? REASONS : LOW_ROW).share)
-    : clamp(width * 0.29, 150, 280);
+  const figuresWidth = clamp(width * 0.26, hasReasons ? 220 : 150, 280);
   const sceneLeft = isNameAbove ? 1 : NAME_WIDTH;
   const sceneRight = width - figuresWidth - COLUMN_GAP;
   const sceneTop = PADDING + (isNameAbove ? NARROW_HEADER : 0);

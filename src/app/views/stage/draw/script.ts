@@ -165,9 +165,12 @@ export const isAnswer = (result: number): boolean => result !== OPEN && result !
 /** The index of the step in a task that is a single question. */
 export const ONLY_STEP = 0;
 
+/** A relay along a line is drawn as the one item that its agents rewrite, which is intact or lost. */
+export const showsOneItem = ({ isRelay, links }: TaskReplay): boolean => isRelay === true && links === 'line';
+
 /** In a task of one step, a tile is an answer, and equal letters are equal mistakes. */
 export function resultLook({ replay, errors }: Draft, step: number, result: number): TileLook {
-  const state = result === RIGHT ? 'right' : isAnswer(result) ? 'wrong' : 'missing';
+  const state = result === RIGHT ? 'right' : isAnswer(result) && !showsOneItem(replay) ? 'wrong' : 'missing';
   if (replay.steps.length > 1) return { state, text: stepText(replay, step) };
   if (state !== 'wrong') return { state, text: state === 'right' ? '✓' : '' };
   return { state, text: LETTERS[errors.indexOf(result)] ?? '×' };

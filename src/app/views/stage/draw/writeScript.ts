@@ -2,11 +2,12 @@
  * Turns the replay of one task into the script of its animation. A `Draft` holds the script, the list of timed
  * marks, while it is being built (see script.ts).
  */
-import { max } from 'd3';
+import { max, range } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Rect } from '../../drawing/draw/surface.ts';
 import { stageAnswers } from './answers/index.ts';
+import { columnBox, placeAgents } from './cast.ts';
 import { stageDelegation } from './delegation/index.ts';
 import { stagePipeline } from './pipeline.ts';
 import { placeNotes } from './placeNotes.ts';
@@ -24,8 +25,33 @@ export interface StageRoom {
   isFirst: boolean;
 }
 
+/** Stands in for a task until the run has finished one. */
+export const idleTeam = (agents: number): TaskReplay => ({
+  agents,
+  serial: -1,
+  startedAt: 0,
+  endedAt: 0,
+  orchestrator: -1,
+  dishonest: [],
+  crashes: [],
+  steps: [],
+  readings: [],
+  attempts: [],
+  aborted: [],
+  reviews: [],
+  debates: [],
+  messages: [],
+  causes: [],
+});
+
+function stageIdleTeam(draft: Draft): void {
+  const { x, width } = draft.area;
+  placeAgents(draft, range(draft.replay.agents), columnBox(draft, x + 0.22 * width, 0.25 * width));
+}
+
 /** The layout follows from how the team is connected, never from which architecture it is. */
 function chooseLayout({ links, rule, steps }: TaskReplay): (draft: Draft) => void {
+  if (steps.length === 0) return stageIdleTeam;
   if (links === 'line') return stagePipeline;
   if (rule === undefined) return stageDelegation;
   return links === 'mesh' || rule === 'join' || steps.length > 1 ? stageShelves : stageAnswers;

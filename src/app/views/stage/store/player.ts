@@ -1,13 +1,18 @@
 /** The stage's own clock. It replays finished tasks slowly, while the run and its statistics go on at their pace. */
 import { max, min } from 'd3';
 import { createStore } from 'zustand/vanilla';
-import type { TaskReplay } from '../../../../engine/contract/replay.ts';
+import type { OutcomeFilter, TaskReplay } from '../../../../engine/contract/replay.ts';
 import type { PlaybackClock } from '../../../session/clock.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { clamp } from '../../drawing/draw/surface.ts';
+import { keyOf, OutcomeTurns, type RowOutcome } from './turns.ts';
 
 /** How long the final picture of a task stays, since it shows the whole outcome. */
-const HOLD_SECONDS = 6;
+const HOLD_SECONDS = 3.5;
+/** A task that its debaters agreed on at once has little to read. */
+const UNDEBATED_HOLD_SECONDS = 1;
+/** This early, a task has shown no result, so one that is chosen by outcome can take its place. */
+const OPENING_SECONDS = 0.6;
 /** While the stage waits for a task, it asks this often. */
 const POLL_SECONDS = 0.25;
 /** The stage follows the playback speed only as far as one can still watch it. */
@@ -21,7 +26,7 @@ const MAX_SEEKS = 24;
 
 export interface ReplaySource {
   readonly data: RunData;
-  readReplay(maxSerial: number): Promise<TaskReplay | null>;
+  readReplay(maxSerial: number, filter?: OutcomeFilter): Promise<TaskReplay | null>;
 }
 
 export interface Staged {
@@ -29,7 +34,13 @@ export interface Staged {
   replays: readonly (TaskReplay | null)[];
   /** No task is finished, as after a rewind. `replays` are then kept only so that their agents can be drawn. */
   isEmpty: boolean;
+  /** The outcome for which the task was chosen, if it was. */
+  outcome?: RowOutcome;
+  /** An outcome that the user asked for, and of which the run has no task. */
+  unmatched?: RowOutcome;
 }
+
+type Choice = Pick<Staged, 'replays' | 'outcome'>;
 
 /** The time of the latest command, crash or restart. A task that began earlier would not show it. */
 function lastChange({ commands, recording: { alive } }: RunData, time: number): number {
@@ -45,6 +56,8 @@ export class StagePlayer {
   private plan: { duration: number; moments: readonly number[] } = { duration: 0, moments: [] };
   /** Whether a chosen task plays although the run is paused. */
   isReplaying = false;
+  private outcomes: readonly RowOutcome[] = [];
+  private readonly turns = new OutcomeTurns();
   private readonly clock: PlaybackClock;
   private readonly isStill: () => boolean;
   private sources: readonly (ReplaySource | undefined)[] = [];
@@ -74,22 +87,44 @@ export class StagePlayer {
     if (!isSame) await this.select();
   }
 
-  /** Shows the task that belongs to the clock's time, as after a seek. It is never chosen by its outcome. */
+  /** Shows the task that belongs to the clock's time, as after a seek. */
   async select(): Promise<void> {
     if (this.chosen !== undefined) return this.replay(this.chosen);
-    if (!this.isStepping) await this.load(() => this.readLatest());
+    if (!this.isStepping) await this.load(async () => ({ replays: await this.readLatest() }));
   }
 
   /** Plays one task from its start, in the runs that have finished it. Undefined releases it. */
   async replay(serial: number | undefined): Promise<void> {
     this.chosen = serial;
     if (serial === undefined) return;
-    await this.load(() => this.read(serial), 0);
+    const { replays, outcome } = this.store.getState();
+    const kept = outcome && replays[outcome.row]?.serial === serial ? outcome : undefined;
+    await this.load(async () => ({ replays: await this.read(serial), outcome: kept }), 0);
     this.isReplaying = !this.isStill();
   }
 
-  setPlan(plan: StagePlayer['plan']): void {
+  /** Plays the latest task with an outcome or, if one is on stage, the one before it. Returns its serial. */
+  async replayOutcome(outcome: RowOutcome): Promise<number | undefined> {
+    const { row } = outcome;
+    const shown = this.store.getState();
+    const isRepeat = shown.outcome && keyOf(shown.outcome) === keyOf(outcome);
+    const before = isRepeat ? shown.replays[row]?.serial : undefined;
+    let serial: number | undefined;
+    await this.load(async () => {
+      const shared = (await this.readLatest())[row]?.serial ?? Infinity;
+      const find = (maxSerial: number) => this.sources[row]?.readReplay(maxSerial, outcome);
+      serial = ((await find(before === undefined ? shared : before - 1)) ?? (await find(Infinity)))?.serial;
+      return serial === undefined ? null : { replays: await this.read(serial), outcome };
+    }, 0);
+    if (serial === undefined) this.store.setState({ unmatched: outcome });
+    else this.isReplaying = !this.isStill();
+    return serial;
+  }
+
+  /** Playback takes the `outcomes` in turn. Without any, it shows the latest tasks. */
+  setPlan(plan: StagePlayer['plan'], outcomes: readonly RowOutcome[] = []): void {
     this.plan = plan;
+    this.outcomes = outcomes;
   }
 
   /** Call it once for each frame. */
@@ -114,18 +149,38 @@ export class StagePlayer {
   /** Looks for a newer task if a row has none, or if the one on stage is over or predates a change. */
   private pollForTask(): void {
     const { duration } = this.plan;
-    const { replays, isEmpty } = this.store.getState();
+    const { replays, isEmpty, outcome } = this.store.getState();
     const lacksTask = (row: number): boolean => isEmpty || !replays[row];
-    const isOver = this.position > duration + HOLD_SECONDS;
+    const isUndebated =
+      replays.some((one) => one?.rule === 'debate') && !replays.some((one) => one?.debates.length);
+    const isOver = this.position > duration + (isUndebated ? UNDEBATED_HOLD_SECONDS : HOLD_SECONDS);
     const wantsNext = !this.isStill() && (isOver || !this.reflectsLastChange(replays));
-    if (!wantsNext && !this.sources.some((source, row) => source && lacksTask(row))) return;
+    const wantsChoice = wantsNext || (!outcome && this.position < OPENING_SECONDS);
+    if (!wantsChoice && !this.sources.some((source, row) => source && lacksTask(row))) return;
     this.sincePoll = 0;
     void this.load(async () => {
       const latest = await this.readLatest();
-      if (latest.some((replay, row) => replay && lacksTask(row))) return latest;
+      if (latest.some((replay, row) => replay && lacksTask(row))) return { replays: latest };
+      const isCurrent = this.reflectsLastChange(latest);
+      const choice = wantsChoice && isCurrent && (await this.chooseByOutcome(latest));
+      if (choice) return choice;
       const isNew = latest.some((replay, row) => replay && replay.serial !== replays[row]?.serial);
-      return wantsNext && isNew && (isOver || this.reflectsLastChange(latest)) ? latest : null;
+      return wantsNext && isNew && (isOver || isCurrent) ? { replays: latest } : null;
     });
+  }
+
+  /** The latest task with the outcome that is most due, of those that have occurred since the last change. */
+  private async chooseByOutcome(latest: Staged['replays']): Promise<Choice | null> {
+    for (const outcome of this.turns.order(this.outcomes)) {
+      const found = await this.sources[outcome.row]?.readReplay(latest[outcome.row]?.serial ?? -1, outcome);
+      if (!found || !this.isCurrent(found, outcome.row)) continue;
+      const same = await this.read(found.serial);
+      return {
+        outcome,
+        replays: same.map((one, row) => (one && this.isCurrent(one, row) ? one : latest[row])),
+      };
+    }
+    return null;
   }
 
   /** Goes to the next or previous moment, and at the ends of a task to its neighbour. */
@@ -137,15 +192,15 @@ export class StagePlayer {
   }
 
   private async takeStep(direction: 1 | -1): Promise<void> {
-    const { replays, isEmpty } = this.store.getState();
+    const { replays, isEmpty, outcome } = this.store.getState();
     const moment = this.findMoment(direction);
-    if (moment !== undefined && !isEmpty && !this.isStill()) return this.show(replays, moment);
+    if (moment !== undefined && !isEmpty && !this.isStill()) return this.show({ replays, outcome }, moment);
     // A chosen task is explained beside the stage, so a step does not leave it.
     if (this.chosen !== undefined) return;
     // Serials start at 0, so on an empty stage the task after −1 is the first.
     const serial = isEmpty ? -1 : (min(replays, (replay) => replay?.serial) ?? -1);
     if (direction < 0) {
-      if (serial > 0) await this.load(() => this.read(serial - 1), Infinity);
+      if (serial > 0) await this.load(async () => ({ replays: await this.read(serial - 1) }), Infinity);
       return;
     }
     this.isStepping = true;
@@ -172,18 +227,20 @@ export class StagePlayer {
     for (let i = 0; i < MAX_SEEKS; i++) {
       const next = await this.read(serial + 1);
       if (next.every((replay, row) => replay || !this.sources[row]))
-        return this.show(next, this.isStill() ? Infinity : 0);
+        return this.show({ replays: next }, this.isStill() ? Infinity : 0);
       if (clock.status.getState().ended) return;
       await clock.seek(clock.time + seconds / 2);
     }
   }
 
-  /** Whether every replay began after its run's latest change. */
+  /** Whether the task began after its run's latest change. */
+  private isCurrent({ startedAt }: TaskReplay, row: number): boolean {
+    const source = this.sources[row];
+    return !source || startedAt >= lastChange(source.data, this.clock.time);
+  }
+
   private reflectsLastChange(replays: Staged['replays']): boolean {
-    return this.sources.every((source, row) => {
-      const replay = replays[row];
-      return !source || !replay || replay.startedAt >= lastChange(source.data, this.clock.time);
-    });
+    return replays.every((replay, row) => !replay || this.isCurrent(replay, row));
   }
 
   /** By row: the task with this serial, or null if the run has not finished it. */
@@ -207,17 +264,18 @@ export class StagePlayer {
   }
 
   /** Only the latest request is shown. By default, a task plays from its start unless the run is paused. */
-  private async load(read: () => Promise<Staged['replays'] | null>, position?: number): Promise<void> {
+  private async load(read: () => Promise<Choice | null>, position?: number): Promise<void> {
     const request = ++this.request;
     this.isLoading = true;
-    const replays = await read().catch(() => null);
+    const choice = await read().catch(() => null);
     if (request !== this.request) return;
     this.isLoading = false;
     const start = position ?? (this.clock.status.getState().playing ? 0 : Infinity);
-    if (replays) this.show(replays, this.isStill() ? Infinity : start);
+    if (choice?.outcome) this.turns.record(choice.outcome);
+    if (choice) this.show(choice, this.isStill() ? Infinity : start);
   }
 
-  private show(replays: Staged['replays'], position: number): void {
+  private show({ replays, outcome }: Choice, position: number): void {
     const isEmpty = replays.every((replay) => replay === null);
     const earlier = this.store.getState().replays;
     const keepsTeam = (row: number): boolean => earlier[row]?.agents === (this.sources[row]?.data.n ?? 0);
@@ -225,6 +283,8 @@ export class StagePlayer {
     this.isReplaying = false;
     this.store.setState({
       isEmpty,
+      outcome,
+      unmatched: undefined,
       replays: isEmpty ? replays.map((_, row) => (keepsTeam(row) ? earlier[row] : null)) : replays,
     });
   }

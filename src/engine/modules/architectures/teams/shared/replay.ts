@@ -1,13 +1,13 @@
 /** Turns the record of a finished task (its trail) into the animation that the team view (the stage) replays. */
-import type { Cause } from '../../../../contract/causes.ts';
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
-import type { ReplayStep, TaskReplay } from '../../../../contract/replay.ts';
+import type { TaskOutcome, TaskReplay } from '../../../../contract/replay.ts';
 import type { StepModels } from '../../../../contract/task.ts';
 import { agentSkill } from '../../../tasks/success.ts';
 import type { Design } from './design.ts';
 import { oddsOf } from './modelAttempts.ts';
 import type { TeamValues } from './params.ts';
 import type { Team } from './state.ts';
+import type { FailureCause } from './totals.ts';
 import type { Trail } from './trail.ts';
 
 /** The view marks each agent's specialty with a letter, and has no room for that on more agents. */
@@ -37,11 +37,20 @@ const describeModels = (team: Team, models: StepModels, agents: readonly number[
   strongPrice: models.strong.price,
 });
 
+export function listOutcomes({ run }: Team, failure: FailureCause | undefined): TaskOutcome[] {
+  const outcomes: TaskOutcome[] = failure ? ['failed', failure] : ['solved'];
+  if (run.usage.votesCorrected > 0) outcomes.push('saved');
+  if (run.usage.votesSpoiled > 0) outcomes.push('spoiled');
+  if (run.usage.sharedMistakes > 0) outcomes.push('sharedMistake');
+  if (failure && run.modelAttempts?.isFound) outcomes.push('notChosen');
+  return outcomes;
+}
+
 export function createReplay<V extends TeamValues>(
   team: Team<V>,
   design: Design<V>,
   trail: Trail,
-  outcome: { steps: ReplayStep[]; causes: readonly Cause[] },
+  outcome: Pick<TaskReplay, 'steps' | 'causes' | 'outcomes'>,
 ): TaskReplay {
   const { host, designValues, run } = team;
   const { readings, attempts, aborted, reviews, debates, messages } = trail;
@@ -56,6 +65,7 @@ export function createReplay<V extends TeamValues>(
     ...structure,
     ...outcome,
     serial: run.task.serial,
+    isRelay: run.task.isRelay,
     startedAt: run.startedAt,
     endedAt: host.now,
     agents: host.n,

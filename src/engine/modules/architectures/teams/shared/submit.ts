@@ -10,7 +10,7 @@ import { overlookedByAll } from './coverage.ts';
 import type { Design } from './design.ts';
 import { traceFailure } from './failure.ts';
 import type { TeamValues } from './params.ts';
-import { createReplay } from './replay.ts';
+import { createReplay, listOutcomes } from './replay.ts';
 import { recordResult } from './reputation.ts';
 import { RULES } from './rules.ts';
 import { BUDGET, DEADLINE, resultIndex, type Team } from './state.ts';
@@ -32,7 +32,7 @@ export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design
   addToTotals(team, submission, seconds);
   const failure = findFailure(team, submission);
   if (failure) totals.failures[failure] += 1;
-  logReplay(team, design, submission, failure !== undefined);
+  logReplay(team, design, submission, failure);
   host.log?.followed(findSubmitter(team), RULES.submit);
   const answer: Answer = {
     serial: task.serial,
@@ -129,16 +129,18 @@ function logReplay<V extends TeamValues>(
   team: Team<V>,
   design: Design<V>,
   { results, codes }: Submission,
-  hasFailed: boolean,
+  cause: FailureCause | undefined,
 ): void {
   const { host, run } = team;
   if (!run.trail) return;
   const step = results.findIndex((result) => result !== RIGHT);
   const failure = { step, result: results[step], code: codes[step], limit: findLimit(team) };
-  const causes = hasFailed ? traceFailure(team, run.trail, failure) : [];
+  const causes = cause ? traceFailure(team, run.trail, failure) : [];
   const steps = results.map((result, i) => ({ skill: run.task.steps[i].skill, result, code: codes[i] }));
   host.log?.failed(run.logOffset, causes);
-  host.log?.finished(createReplay(team, design, run.trail, { steps, causes }));
+  host.log?.finished(
+    createReplay(team, design, run.trail, { steps, causes, outcomes: listOutcomes(team, cause) }),
+  );
 }
 
 /**

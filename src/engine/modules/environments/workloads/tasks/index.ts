@@ -193,6 +193,7 @@ function offerTask(state: TasksState, host: Host, values: Values): void {
     deadline: values.deadlineSeconds > 0 ? host.now + values.deadlineSeconds : Infinity,
     value: drawValue(host, values, serial),
     steps: drawSteps(host, values, serial),
+    ...(values.shape === 'relay' && { isRelay: true }),
     ...(values.shape !== 'given' && { workload: { difficulty: values.difficulty, spread: values.spread } }),
   });
   // Generating a task takes quadratic time, because a step may depend on any earlier one.
