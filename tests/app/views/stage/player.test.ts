@@ -106,6 +106,7 @@ const outcomeOf = (has: 'solved' | 'saved' | 'spoiled' | 'failed') => ({
   row: 0,
   has,
   label: has,
+  isPlain: has === 'solved' || has === 'failed',
   percent: 5,
 });
 

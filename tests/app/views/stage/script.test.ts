@@ -77,7 +77,8 @@ it('a rejected result travels back, and is noted only from its review on', () =>
     expect(returning).toHaveLength(replay.reviews.filter(({ isRejected }) => isRejected).length);
     // The notes of a failed task are about its failure.
     const caughtError = replay.reviews.some(({ isRejected, result }) => isRejected && result !== RIGHT);
-    if (replay.causes.length === 0) expect(lastWords.join().includes('sent back')).toBe(caughtError);
+    if (replay.causes.length === 0)
+      expect(lastWords.some((text) => /(^|wrong: )sent back/.test(text))).toBe(caughtError);
     expect(wordsAt(1).join()).not.toContain('sent back');
   }
 });

@@ -280,17 +280,21 @@ export function placeRing(draft: Draft, agents: readonly number[], room: Rect): 
   };
 }
 
-/** Names the model and price under agents that all have the same, where there is room. */
+/** Names the model and price of agents that all have the same: under them, or else above the task. */
 export function labelModel(draft: Draft, cast: Cast): void {
   const { agents, bounds, isCrowd, tileSize } = cast;
   const { models } = draft.replay;
   const tilesEnd = isCrowd ? 0 : cast.centre(agents[agents.length - 1]).y + tileSize / 2;
   const y = Math.max(bounds.y + bounds.height, tilesEnd) + 12;
-  if (!models || y + 6 > draft.area.y + draft.area.height || agents.length > MAX_DOTS) return;
+  if (!models || agents.length > MAX_DOTS) return;
   const strongCount = agents.filter((agent) => models.strong.includes(agent)).length;
   if (strongCount > 0 && strongCount < agents.length) return;
   const price = formatQuantity(strongCount > 0 ? models.strongPrice : models.cheapPrice, '¢');
   const model = strongCount > 0 ? 'strong, ' : '';
   const at = { x: bounds.x + bounds.width / 2, y: agents.length === 1 ? y : y - 2 };
-  addLabel(draft, `${model}${price}${agents.length > 1 ? ' each' : ''}`, at);
+  const { area } = draft;
+  if (y + 6 <= area.y + area.height)
+    addLabel(draft, `${model}${price}${agents.length > 1 ? ' each' : ''}`, at);
+  else if (!isCrowd && !draft.showsPrices && draft.script.trays[0].y - area.y > CAPTION_HEIGHT)
+    addLabel(draft, `${price} a call`, shift(area, 0, CAPTION_HEIGHT / 2), { anchor: 'start' });
 }

@@ -4,11 +4,12 @@ import type { Outcome } from '../draw/figures.ts';
 
 export interface RowOutcome extends Outcome {
   row: number;
+  /** It names no reason, as with the rest of the solved or failed tasks. */
+  isPlain?: boolean;
 }
 
 export const keyOf = ({ row, has, lacks }: RowOutcome): string => [row, has, lacks].join();
 const isGood = ({ has }: Outcome): boolean => has === 'solved' || has === 'saved';
-const isPlain = ({ has }: Outcome): boolean => has === 'solved' || has === 'failed';
 
 export class OutcomeTurns {
   private readonly lastTurns = new Map<string, number>();
@@ -18,10 +19,10 @@ export class OutcomeTurns {
   /** The most due first. Outcomes with a reason show the mechanism, so they lead and come from every row. */
   order(outcomes: readonly RowOutcome[]): RowOutcome[] {
     return sort(
-      outcomes.filter((outcome) => outcome.row === 0 || !isPlain(outcome)),
+      outcomes.filter((outcome) => outcome.row === 0 || !outcome.isPlain),
       (outcome) => isGood(outcome) === this.wasGood,
       (outcome) => this.lastTurns.get(keyOf(outcome)) ?? -1,
-      isPlain,
+      (outcome) => outcome.isPlain === true,
     );
   }
 
