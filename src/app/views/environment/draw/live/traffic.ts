@@ -1,5 +1,5 @@
 /** What travels over a scene: recorded messages between its agents, and dots along its flows. */
-import { cumsum, max, scaleLinear } from 'd3';
+import { cumsum, max, range, scaleLinear } from 'd3';
 import type { PlotFlow } from '../../../../../engine/contract/scene.ts';
 import { LabelPlacer } from '../../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../../drawing/draw/legend.ts';
@@ -19,7 +19,9 @@ const FLOW_SECONDS = 1;
 const BUDGET = { row: 8, plane: 16 };
 /** Messages are named only between discs of at least this radius. */
 const MIN_NAMING_RADIUS = 11;
+const MAX_NAMED_MARKS = 8;
 const TAIL_LENGTH = 20;
+const ARC_STEPS = 12;
 const NAME_OFFSET = 14;
 
 /** The way from the rim of one disc to that of another, which bows down by `bow` times its length. */
@@ -62,7 +64,8 @@ export function drawMessages(
 
   const seatRadius = max(discs, ({ radius }) => radius) ?? 0;
   const radius = clamp(2 + 0.15 * seatRadius, 3, 5.5);
-  const hasNames = areSeatsFixed && !bow && seatRadius >= MIN_NAMING_RADIUS;
+  const hasNames =
+    areSeatsFixed && !bow && seatRadius >= MIN_NAMING_RADIUS && marks.length <= MAX_NAMED_MARKS;
   const placer = new LabelPlacer(surface, rect);
   if (hasNames) for (const disc of discs) placer.reserveDisc(disc.x, disc.y, disc.radius);
   const named = new Set<string>();
@@ -72,16 +75,24 @@ export function drawMessages(
     if (!from || !to || state === 'arrived' || distance(from, to) < 1) continue;
     const route = findRoute(from, to, bow);
     const tip = route(progress);
+    if (bow)
+      surface.path({ stroke: palette.live, opacity: 0.35 }, (path) => {
+        for (const step of range(ARC_STEPS + 1)) {
+          const { x, y } = route((progress * step) / ARC_STEPS);
+          path[step === 0 ? 'moveTo' : 'lineTo'](x, y);
+        }
+      });
     const isFaulty = state === 'dropped' || messages.wrong[row];
     const fill = isFaulty ? palette.series[ORANGE] : palette.live;
     const name = state === 'dropped' ? 'Dropped' : messageStyles(data).of(row).label;
     if (state === 'dropped') surface.path({ stroke: fill, width: 2 }, (path) => cross(path, tip.x, tip.y, 4));
     else
       drawComet(surface, fill, route(Math.max(0, progress - TAIL_LENGTH / distance(from, to))), tip, radius);
-    if (isFaulty && !hasNames)
+    if (isFaulty)
       legend.set(name, { label: name, mark: state === 'dropped' ? 'cross' : 'comet', colour: fill });
     const font = { fill, halo: palette.paper, anchor: 'middle' } as const;
-    if (hasNames && !named.has(name) && placer.place(name, tip.x, tip.y - NAME_OFFSET, font)) named.add(name);
+    if (hasNames && !isFaulty && !named.has(name) && placer.place(name, tip.x, tip.y - NAME_OFFSET, font))
+      named.add(name);
   }
   return [{ label: 'Message (sampled if many)', mark: 'comet', colour: palette.live }, ...legend.values()];
 }
