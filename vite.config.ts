@@ -22,6 +22,20 @@ const policyInPage: Plugin = {
   ],
 };
 
+/** Vite only preloads the entry's imports. This one should run without waiting for the entry. */
+const bootFirst: Plugin = {
+  name: 'boot-first',
+  apply: 'build',
+  transformIndexHtml(html, { bundle = {} }) {
+    const boot = Object.keys(bundle).find((name) => name.startsWith('assets/boot-'));
+    if (!boot) throw new Error('The build has no chunk named "boot".');
+    return html.replace(
+      '<script',
+      `<script type="module" crossorigin src="./${boot}"></script>\n    <script`,
+    );
+  },
+};
+
 const worker = 'offline.js';
 
 /** Injects the list of built files and a hash of their contents into the service worker. */
@@ -57,6 +71,7 @@ export default defineConfig({
   plugins: [
     react(),
     policyInPage,
+    bootFirst,
     standaloneManifest(),
     contentsForOffline,
     collectLicences(),
@@ -89,6 +104,7 @@ export default defineConfig({
         codeSplitting: {
           // A group also takes its modules' imports, unless one of higher priority has them.
           groups: [
+            { name: 'boot', test: /src\/app\/shell\/boot\.ts$|vite\/preload-helper/, priority: 4 },
             // Small helpers that the start page needs compress better together than in a chunk each.
             {
               name: 'helpers',

@@ -1,10 +1,10 @@
+import './app/shell/boot.ts';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import './app/common/theme.css';
 import './app/common/base.css';
 import { cacheApp } from './worker/offline/register.ts';
 import { watchForRelease } from './app/common/store/release.ts';
-import { preloadEngine } from './app/session/client.ts';
 import { showNotice } from './app/common/store/notices.ts';
 import { isProjectorMode, sectionOf, startRouting } from './app/common/store/route.ts';
 import { App } from './app/shell/App.tsx';
@@ -16,9 +16,8 @@ const OFFLINE_CACHE_DELAY_MS = 2000;
 document.documentElement.classList.toggle('wall', isProjectorMode());
 startRouting();
 
-// The worker and the section's code load while the header renders. If either fails, the section reports it.
+// The section's code loads while the header renders. If that fails, the section reports it.
 const firstSection = sectionOf(location.hash);
-if (firstSection === 'playground' || firstSection === 'overview') preloadEngine();
 sections
   .find(({ id }) => id === firstSection)
   ?.load()

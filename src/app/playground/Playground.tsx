@@ -8,6 +8,7 @@ import { useSearchableAgents } from './useSearchableAgents.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { ActionsContext, ControllerContext, SessionContext } from './context.ts';
 import { loadCompare } from './MainView.tsx';
+import { StartingFrame } from './StartingFrame.tsx';
 import { Workspace, type WorkspaceOptions } from './Workspace.tsx';
 import './playground.css';
 import './panels.css';
@@ -65,7 +66,10 @@ export function Playground({
             {session && isSlide && <Lazy load={loadPresented} props={options} />}
             {session && !isSlide && <Workspace {...options} isNarrow={isNarrow} isLow={layout === 'low'} />}
             {!session && isBusy && (
-              <p className="playground-centre playground-hint">Starting the simulation…</p>
+              <StartingFrame
+                hasHeading={options.heading !== undefined && !options.controls && !isSlide && !isStarting}
+                isNarrow={isNarrow}
+              />
             )}
           </ActionsContext>
         </SessionContext>

@@ -7,29 +7,13 @@ import type { FamilyDescription, PartDescription } from '../../engine/contract/d
 import type { Program } from '../../engine/contract/program.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import type { MetricRunOptions } from '../../engine/session/metricRun.ts';
-import { Connection } from '../../worker/session/connection.ts';
 import type { SessionService } from '../../worker/session/service.ts';
-import { startEngineWorker } from '../../worker/startEngineWorker.ts';
 import { rememberNames } from './agentNames.ts';
+import { connect } from './connections.ts';
 import { LiveSession, type OpenOptions } from './liveSession.ts';
 import { SeriesRun } from './seriesRun.ts';
 
 export type { LiveSession };
-
-const connections = new Map<string, Connection>();
-
-/** Live sessions share one worker and background series another. A failed worker is replaced. */
-function connect(name: 'session' | 'series'): Connection {
-  const existing = connections.get(name);
-  if (existing && !existing.failure) return existing;
-  const worker = startEngineWorker(name);
-  const connection = new Connection(worker);
-  connections.set(name, connection);
-  return connection;
-}
-
-/** Lets the worker load the engine while the page is still loading its own code. */
-export const preloadEngine = (): void => void connect('session');
 
 /** Starts a run at time 0. Rejects with a message that names the field if the scenario or a command is invalid. */
 export async function openSession(spec: RunSpec, options?: OpenOptions): Promise<LiveSession> {
