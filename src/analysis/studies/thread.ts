@@ -24,7 +24,7 @@ export interface Runner {
 interface OpenStudy {
   study: Study;
   planning: Resumable<Plan>;
-  unfinished: { run: number; work: Resumable<Row> } | null;
+  unfinished: { run: number; work: Resumable<Row>; row?: Row | null } | null;
 }
 
 /** Executes studies in time slices, so that it stays responsive during long runs. */
@@ -52,15 +52,26 @@ export class Thread implements Runner {
     slices.begin(milliseconds);
     const rows: Row[] = [];
     for (const run of runs) {
-      const work =
-        open.unfinished?.run === run.run ? open.unfinished.work : executeRun(open.study, run, slices.isLate);
+      const resumed = open.unfinished?.run === run.run ? open.unfinished : null;
+      const work = resumed?.work ?? executeRun(open.study, run, slices.isLate);
       open.unfinished = null;
-      const row = slices.goOn(work);
+      const row = resumed?.row ?? slices.goOn(work);
       if (row) rows.push(row);
       else open.unfinished = { run: run.run, work };
       if (!row || slices.isOver()) break;
     }
     return rows;
+  }
+
+  /** Continues the unfinished run, if there is one. The next call of `work` takes it from there. */
+  async workAhead(id: number, milliseconds: number): Promise<void> {
+    const open = this.opened(id);
+    const { unfinished } = open;
+    if (!unfinished) return;
+    // A run that throws is forgotten, so that `work` repeats it and reports the error.
+    open.unfinished = null;
+    this.slices.begin(milliseconds);
+    open.unfinished = { ...unfinished, row: unfinished.row ?? this.slices.goOn(unfinished.work) };
   }
 
   async close(id: number): Promise<void> {

@@ -1,9 +1,10 @@
+import type { Remote } from 'comlink';
 import { cacheKey } from '../../content/documents/longTexts.ts';
 import { runStudy, type RunStudyOptions } from '../../analysis/studies/runStudy.ts';
 import type { Progress } from '../../analysis/studies/progress.ts';
 import type { Point } from '../../analysis/studies/point.ts';
 import type { Study } from '../../analysis/studies/study.ts';
-import type { Runner } from '../../analysis/studies/thread.ts';
+import type { Runner, Thread } from '../../analysis/studies/thread.ts';
 import { WorkerConnection, WorkerStoppedError } from './connection.ts';
 
 const MAX_CACHED_STUDIES = 64;
@@ -17,9 +18,21 @@ export interface PoolOptions {
   isBackground?: boolean;
 }
 
+/** Queues a second slice behind each, so that the worker does not stand idle while the page is drawing. */
+const withSecondSlice = (thread: Remote<Thread>): Runner => ({
+  open: (id, study) => thread.open(id, study),
+  plan: (id, milliseconds) => thread.plan(id, milliseconds),
+  close: (id) => thread.close(id),
+  work(id, runs, milliseconds) {
+    const rows = thread.work(id, runs, milliseconds);
+    thread.workAhead(id, milliseconds).catch(() => undefined);
+    return rows;
+  },
+});
+
 /** Runs studies on workers that start on demand. A cancelled study resumes where it stopped. */
 export class StudyPool {
-  private connections: WorkerConnection<Runner>[] = [];
+  private connections: WorkerConnection<Thread>[] = [];
   private readonly cache = new Map<string, Progress>();
   private readonly start: () => Worker;
   private readonly size: number;
@@ -71,7 +84,7 @@ export class StudyPool {
     this.cache.delete(key);
     const work = runStudy(
       study,
-      this.connections.slice(0, count).map(({ remote }) => remote),
+      this.connections.slice(0, count).map(({ remote }) => withSecondSlice(remote)),
       { ...options, known },
     );
     // Each guard rejects the work if its worker stops.

@@ -149,3 +149,25 @@ test('resuming runs only the missing rows', async () => {
   expect(fresh.length).toBe(all.length - finished.length);
   expect(known.rows()).toEqual(all);
 });
+
+test('a thread that works ahead returns the same rows in fewer calls', async () => {
+  async function run(aheadMs?: number) {
+    const thread = new Thread();
+    const work = thread.work.bind(thread);
+    let calls = 0;
+    thread.work = async (id, runs) => {
+      calls += 1;
+      // A slice that is already over takes one step.
+      const rows = await work(id, runs, -1);
+      if (aheadMs) await thread.workAhead(id, aheadMs);
+      return rows;
+    };
+    const progress = await runStudy({ ...gossip, seeds: 1 }, [thread]);
+    return { rows: progress.rows(), calls };
+  }
+  const plain = await run();
+  for (const ahead of [await run(-1), await run(Infinity)]) {
+    expect(ahead.rows).toEqual(plain.rows);
+    expect(ahead.calls).toBeLessThan(plain.calls);
+  }
+});

@@ -16,7 +16,7 @@ interface Shown {
 const plotOf = ({ measure, axis }: Scaling): string => `${measure.id} ${axis.path}`;
 
 interface Simulation {
-  /** The last final curves until every design has a first new one, and then the new ones. */
+  /** The last final curves until every design has a new point, or in the background a whole new line. */
   shown: Shown;
   /** False while `shown` is outdated or lacks points. */
   isDrawn: boolean;
@@ -45,5 +45,6 @@ export function useSimulatedCurves(
   const isDrawn = current.curves.every(
     ({ samples, isFinal }) => isFinal || samples.length === scaling.axis.values.length,
   );
-  return { shown: isDrawn ? current : (lastFinal ?? current), isDrawn, lastFinal, measuring };
+  const showsPoints = !isBackground && current.curves.every(({ points }) => points.length > 0);
+  return { shown: isDrawn || showsPoints ? current : (lastFinal ?? current), isDrawn, lastFinal, measuring };
 }
