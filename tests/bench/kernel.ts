@@ -5,6 +5,7 @@
 import type { Result } from './measure.ts';
 import { attemptsTable } from './rows/attempts.ts';
 import { eventQueue } from './rows/event-queue.ts';
+import { exampleRecordingCost } from './rows/examples.ts';
 import { flooding } from './rows/flood.ts';
 import { gossipAgainstAgentscript, pushGossip, pushGossipStudy } from './rows/gossip.ts';
 import { engineMemory, longSession, recordingMemory } from './rows/memory.ts';
@@ -41,6 +42,7 @@ const headline: Rows = {
 
 const extra: Rows = {
   'questions-all': allQuestions,
+  'examples-recording': exampleRecordingCost,
   'session-memory': longSession,
   rewind,
   'gossip-100k': () => pushGossip({ agents: 100_000, loss: 0, crashed: 0 }),

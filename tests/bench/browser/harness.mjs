@@ -1,4 +1,5 @@
 /** Drives the built page in Chromium without a GPU, for the browser rows of the benchmark. */
+import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { chromium } from 'playwright';
@@ -16,10 +17,26 @@ const WARM_UP_SECONDS = 40;
 /** @param {string} work @param {string} result @param {string} target */
 export const printRow = (work, result, target) => console.log(`| ${work} | ${result} | ${target} |`);
 
+const launch = () => chromium.launch({ executablePath: chromiumOrInstall(), args: chromiumFlags });
+
+/** Chromium's own throttle spares workers. Its processes inherit the cores that this thread has at the launch. */
+async function launchOnOneCore() {
+  const taskset = (/** @type {string[]} */ ...cores) =>
+    spawnSync('taskset', ['-cp', ...cores, String(process.pid)], { encoding: 'utf8' });
+  const current = taskset();
+  if (current.status !== 0) {
+    printRow('Page: cores', 'all, because taskset is not available', 'one');
+    return launch();
+  }
+  const cores = current.stdout.split(': ')[1].trim();
+  taskset(String(Number.parseInt(cores, 10)));
+  return launch().finally(() => taskset(cores));
+}
+
 /** @param {(bench: Bench) => Promise<void>} measure */
-export async function withBrowser(measure) {
+export async function withBrowser(measure, { isOnOneCore = false } = {}) {
   const server = await serve({ folder: distFolder });
-  const browser = await chromium.launch({ executablePath: chromiumOrInstall(), args: chromiumFlags });
+  const browser = await (isOnOneCore ? launchOnOneCore() : launch());
   try {
     await measure({ browser, address: server.address });
   } finally {

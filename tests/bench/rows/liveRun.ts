@@ -8,7 +8,7 @@ import { SLICE_MS } from '../../../src/worker/session/scheduler.ts';
 import { Updater } from '../../../src/worker/session/updater.ts';
 
 /** The Playground's worker side and page side in one thread: recording, checkpoints, updates and indexing. */
-export function openLiveRun(scenario: Scenario) {
+export function openLiveRun(scenario: Scenario, horizon?: number) {
   const slices = new Slices();
   const timer = { now: () => performance.now(), isLate: slices.isLate };
   const finish = <T>(work: Resumable<T>): T => {
@@ -18,7 +18,7 @@ export function openLiveRun(scenario: Scenario) {
       if (result) return result;
     }
   };
-  const session = new Session(partsOf(scenario), [], timer);
+  const session = new Session(partsOf(scenario), [], timer, { horizon });
   const updater = new Updater(session, timer);
   const data = new LiveData(atOnce(session.start()));
   data.apply(atOnce(updater.update(true)));
