@@ -25,8 +25,8 @@ export interface PinnedResult {
 }
 
 /**
- * Runs a pinned run on the Playground's clock. The first session joins at once, so that the clock waits for it.
- * After a change, the old session stays until the new one has caught up.
+ * Runs a pinned run on the Playground's clock. A new scenario joins at once, so that the clock waits for it.
+ * After a change of commands, the old session stays until the new one has caught up.
  */
 export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult {
   const { clock, store } = useController();
@@ -35,12 +35,18 @@ export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult 
   const [spec, setSpec] = useState({ scenario, commands });
   if (cacheKey(spec) !== cacheKey({ scenario, commands })) setSpec({ scenario, commands });
   const { session, scenarioKey, error } = result;
-  const hasSession = useRef(false);
+  const isOutdated = session && scenarioKey !== cacheKey(scenario);
+  const isPlaying = useRef(false);
+  useEffect(() => {
+    isPlaying.current = isOutdated === false;
+    return session && !isOutdated ? clock.attach(session) : undefined;
+  }, [session, isOutdated, clock]);
+  useEffect(() => () => session?.close(), [session]);
   useEffect(() => {
     const request = new AbortController();
     const { signal } = request;
     const options = { signal, horizon: store.getState().document.view.duration };
-    const opening = hasSession.current ? openAtClock(spec, clock, options) : openSession(spec, options);
+    const opening = isPlaying.current ? openAtClock(spec, clock, options) : openSession(spec, options);
     opening.then(
       (opened) =>
         signal.aborted
@@ -50,13 +56,5 @@ export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult 
     );
     return () => request.abort();
   }, [spec, clock, store]);
-  useEffect(() => {
-    hasSession.current = session !== undefined;
-    const detach = session && clock.attach(session);
-    return () => {
-      detach?.();
-      session?.close();
-    };
-  }, [session, clock]);
-  return { session, error, isOutdated: session && scenarioKey !== cacheKey(scenario) };
+  return { session, error, isOutdated };
 }

@@ -14,6 +14,13 @@ const STATUS_INTERVAL = 0.1;
 const SPEED_INTERVAL = 1.5;
 /** Playback below this share of the chosen speed is reported as too slow. */
 const MIN_SPEED_SHARE = 0.85;
+/** Real seconds between frames while runs catch up with a jump. */
+const CATCH_UP_INTERVAL = 0.3;
+/**
+ * Drawing gives way to a simulation that holds the clock back. The time between frames grows by `rise` per second lost
+ * and shrinks by `fall` per second played, up to `max` seconds.
+ */
+const RELIEF = { rise: 0.3, fall: 0.02, max: 0.045 };
 
 export interface ClockStatus {
   /** Simulated seconds, updated ten times a second. Canvases use `onFrame` instead. */
@@ -28,6 +35,10 @@ export interface ClockStatus {
   pace: number;
   /** The speed actually reached if the simulation cannot keep up with `speed`, otherwise null. */
   achievedSpeed: number | null;
+  /** While runs catch up with a jump: the share of the time that the slowest has reached. Otherwise null. */
+  caughtUp: number | null;
+  /** See `suspend`. */
+  isSuspended: boolean;
 }
 
 /** Plays any number of runs in step. It requests animation frames only while something changes. */
@@ -36,6 +47,12 @@ export class PlaybackClock {
   time = 0;
   /** Real seconds between frames during playback, at least. It frees processor time for other work. */
   private frameInterval = 0;
+  /** The same, as `RELIEF` sets it. */
+  private reliefInterval = 0;
+  /** Playback waits until every run has reached this time, that of the latest seek or new run. */
+  private jumpTime = 0;
+  /** The timestamp in milliseconds before which catching up draws no further frame. */
+  private quietUntil = 0;
   /** A zustand store: `useStore(clock.status, (status) => status.playing)`. */
   readonly status = createStore<ClockStatus>(() => ({
     time: 0,
@@ -45,6 +62,8 @@ export class PlaybackClock {
     speed: 1,
     pace: 1,
     achievedSpeed: null,
+    caughtUp: null,
+    isSuspended: false,
   }));
   private readonly frames = new Listeners<number>();
   /** Calls the listener with the time on each frame in which time or data changed. Returns an unsubscribe function. */
@@ -72,6 +91,7 @@ export class PlaybackClock {
   attach(source: RunSource): () => void {
     this.sources = [...this.sources, source];
     const unsubscribe = source.subscribe(() => this.requestFrame());
+    this.jumpTime = this.time;
     void source.seek(this.time);
     this.publish();
     return () => {
@@ -116,11 +136,19 @@ export class PlaybackClock {
     };
   }
 
+  /** Stops time without pausing, while no run is on screen. Returns a function that lets it continue. */
+  suspend(): () => void {
+    this.publish({ isSuspended: true, achievedSpeed: null });
+    return () => this.publish({ isSuspended: false });
+  }
+
   /** Jumps to a time, which may be beyond `end`. Resolves when every run is there. */
   async seek(time: number): Promise<void> {
     const isJump = time !== this.time;
     this.time = Math.max(0, Math.min(time, this.finalTime));
-    this.publish();
+    this.jumpTime = this.time;
+    this.measured = { real: 0, simulated: 0 };
+    this.publish({ achievedSpeed: null });
     const arrivals = this.sources.map((source) => source.seek(this.time));
     if (isJump) this.jumps.notify();
     await Promise.all(arrivals);
@@ -154,12 +182,23 @@ export class PlaybackClock {
   tick(seconds: number): void {
     if (this.isRunning) this.advance(seconds);
     this.sinceStatus += seconds;
-    if (!this.isRunning || this.sinceStatus >= STATUS_INTERVAL) this.updateStatus();
+    const wasCatchingUp = this.status.getState().caughtUp !== null;
+    if (!this.isRunning || wasCatchingUp || this.sinceStatus >= STATUS_INTERVAL) this.updateStatus();
     this.frames.notify(this.time);
   }
 
   private get isRunning(): boolean {
-    return this.status.getState().playing && this.sources.length > 0;
+    const { playing, isSuspended } = this.status.getState();
+    return playing && !isSuspended && this.sources.length > 0 && this.caughtUp === null;
+  }
+
+  private get readyUntil(): number {
+    return Math.min(...this.sources.map(({ readyUntil }) => readyUntil));
+  }
+
+  private get caughtUp(): number | null {
+    const goal = Math.min(this.jumpTime, this.time);
+    return this.readyUntil < goal ? this.readyUntil / goal : null;
   }
 
   private get end(): number {
@@ -178,7 +217,7 @@ export class PlaybackClock {
     // Rates are in simulated seconds per real second.
     const leadRate = Math.min(rate, Math.max(this.recentRate, pace * MIN_LEAD_SPEED));
     const lead = MAX_LEAD * leadRate;
-    const limit = Math.min(...this.sources.map(({ readyUntil }) => readyUntil)) + lead;
+    const limit = this.readyUntil + lead;
     const elapsed = Math.max(0, Math.min(seconds * rate, limit - this.time));
     this.time = Math.min(this.time + elapsed, this.finalTime);
     if (this.time >= this.finalTime) return this.pause();
@@ -191,6 +230,9 @@ export class PlaybackClock {
     const { pace, speed } = this.status.getState();
     // Moves towards simulated ÷ real by the share real ÷ `MAX_FRAME`, in a form that allows `real` to be 0.
     this.recentRate += (simulated - this.recentRate * real) / Math.max(MAX_FRAME, real);
+    const lost = real - simulated / (pace * speed);
+    const relief = this.reliefInterval + RELIEF.rise * lost - RELIEF.fall * real;
+    this.reliefInterval = Math.max(0, Math.min(RELIEF.max, relief));
     this.measured.real += real;
     this.measured.simulated += simulated;
     if (this.measured.real < SPEED_INTERVAL) return;
@@ -200,12 +242,19 @@ export class PlaybackClock {
   }
 
   private updateStatus(change: Partial<ClockStatus> = {}): void {
-    const { time } = this;
+    const { time, caughtUp } = this;
     this.sinceStatus = 0;
-    this.status.setState({ ...change, time, end: Math.max(time, this.end), ended: time >= this.finalTime });
+    this.status.setState({
+      ...change,
+      time,
+      caughtUp,
+      end: Math.max(time, this.end),
+      ended: time >= this.finalTime,
+    });
   }
 
   private publish(change?: Partial<ClockStatus>): void {
+    this.quietUntil = 0;
     this.updateStatus(change);
     this.requestFrame();
   }
@@ -216,10 +265,12 @@ export class PlaybackClock {
     requestAnimationFrame((now) => {
       const seconds = Math.min(MAX_FRAME, (now - (this.lastFrameAt ?? now)) / 1000);
       this.frameRequested = false;
-      if (this.isRunning && this.lastFrameAt !== null && seconds < this.frameInterval)
-        return this.requestFrame();
+      const interval = Math.max(this.frameInterval, this.reliefInterval);
+      if (this.isRunning && this.lastFrameAt !== null && seconds < interval) return this.requestFrame();
       this.lastFrameAt = this.isRunning ? now : null;
       if (this.isRunning) this.requestFrame();
+      if (this.caughtUp !== null && now < this.quietUntil) return;
+      this.quietUntil = now + 1000 * CATCH_UP_INTERVAL;
       this.tick(seconds);
     });
   }

@@ -19,14 +19,20 @@ export class SeriesRun {
     this.requests.catch(() => this.close());
   }
 
-  /** Continues the run to `seconds`. Rejects if it is invalid, and with an `AbortError` after `close`. */
-  extend(seconds: number, onProgress?: (partial: MetricSeries) => void): Promise<MetricSeries> {
+  /**
+   * Continues the run to `seconds`, waiting for `onProgress` between slices. Rejects if the run is invalid, and with an
+   * `AbortError` after `close`.
+   */
+  extend(
+    seconds: number,
+    onProgress?: (partial: MetricSeries) => Promise<void> | void,
+  ): Promise<MetricSeries> {
     const result = this.requests.then(async () => {
       // The worker may stop short of `seconds`, and is then asked again.
       for (;;) {
         const series = await this.connection.call((service) => service.extendSeries(this.id, seconds));
         if (series.finished || !(series.seconds < seconds)) return series;
-        onProgress?.(series);
+        await onProgress?.(series);
       }
     });
     this.requests = result;

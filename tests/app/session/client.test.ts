@@ -135,6 +135,53 @@ describe('the playback clock', () => {
     expect(clock.status.getState().achievedSpeed).toBeLessThan(0.2);
   });
 
+  it('reports progress, and no lack of speed, while a run catches up with a jump', async () => {
+    const { clock } = await open(raft);
+    const arrival = clock.seek(2);
+    clock.play();
+    for (let i = 0; i < 100; i++) clock.tick(0.02);
+    expect(clock.status.getState()).toMatchObject({ time: 2, caughtUp: 0, achievedSpeed: null });
+    await arrival;
+    clock.tick(0.02);
+    expect(clock.status.getState()).toMatchObject({ caughtUp: null, playing: true });
+    expect(clock.time).toBe(2.02);
+  });
+
+  it('stands still while it is suspended, and then plays on', async () => {
+    const { clock } = await open(raft);
+    clock.play();
+    const resume = clock.suspend();
+    clock.tick(0.02);
+    expect(clock.time).toBe(0);
+    resume();
+    clock.tick(0.02);
+    expect(clock.time).toBe(0.02);
+  });
+
+  it('draws fewer frames for as long as a simulation holds it back, and none once paused', () => {
+    const requested: FrameRequestCallback[] = [];
+    vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) => requested.push(callback));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const clock = new PlaybackClock();
+    const run = new RecordedRun(record(raft, [], 20));
+    let [now, frames] = [0, 0];
+    clock.onFrame(() => frames++);
+    clock.attach(run);
+    clock.play();
+    const settledFrameRate = (readyUntil: number) => {
+      Object.defineProperty(run, 'readyUntil', { value: readyUntil, configurable: true });
+      for (let second = 0; second < 4; second++) {
+        frames = 0;
+        for (let frame = 0; frame < 64; frame++) requested.pop()?.((now += 1000 / 64));
+      }
+      return frames;
+    };
+    expect(settledFrameRate(0)).toBeLessThan(24);
+    expect(settledFrameRate(Infinity)).toBe(64);
+    clock.pause();
+    expect(settledFrameRate(Infinity)).toBe(0);
+  });
+
   it('draws fewer frames at the same speed while its frame rate is limited', () => {
     const requested: FrameRequestCallback[] = [];
     vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) => requested.push(callback));

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect } from 'react';
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import { preloadWorkers } from '../../views/sweep/store/workers.ts';
-import { usePlayground } from '../context.ts';
+import { useController, usePlayground } from '../context.ts';
 import { CostScaling } from './CostScaling.tsx';
 import { besideMeasure } from './measured.ts';
 import { AddMeasuredData, MeasuredControls, RemoveRecordedRuns } from './MeasuredControls.tsx';
@@ -40,6 +40,8 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   const { measured, scaling: chosen = {} } = view;
   const { scaling, error: setupError } = useScaling();
   const error = setupError ?? scaling?.problem;
+  const { clock } = useController();
+  useEffect(() => clock.suspend(), [clock]);
   // An example's curves are precomputed and need no workers. Starting them early speeds up the first change.
   const isSetUp = scaling !== undefined;
   useEffect(() => {

@@ -7,11 +7,15 @@ import type { MetricSeries } from '../../../engine/contract/session.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { delay } from '../../common/delay.ts';
 import { openSeries } from '../../session/client.ts';
+import type { ClockStatus } from '../../session/clock.ts';
+import type { LiveSession } from '../../session/liveSession.ts';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import type { Catalog } from './parameters.ts';
 import { chartOfRun, chartsOf, hasChart } from './presentation.ts';
+import type { PlaygroundState } from './state.ts';
 
-/** The background worker parses the whole engine, which would compete with drawing the first frames. */
-const STARTUP_DELAY_MS = 300;
+/** Work resumes this long after an edit or a jump, so that the picture moves first and a drag is computed once. */
+const REST_MS = 250;
 
 /** One seed of one run. */
 interface Job {
@@ -19,6 +23,8 @@ interface Job {
   scenarioKey: string;
   /** Its simulation in the worker, once it has been started. */
   simulation?: ReturnType<typeof openSeries>;
+  /** A picture plays it, and that session supplies its result. */
+  isPlayed?: boolean;
   /** The horizon of its last completed request. `result.seconds` is where the samples end. */
   completedHorizon: number;
   result?: MetricSeries;
@@ -26,6 +32,9 @@ interface Job {
   outdated?: MetricSeries;
   error?: string;
 }
+
+const keyOf = ({ scenario, commands }: RunSpec): string => cacheKey(scenario) + cacheKey(commands);
+const sessionKeys = new WeakMap<LiveSession, string>();
 
 const shownResult = ({ result, outdated }: Job): MetricSeries | undefined =>
   outdated && outdated.seconds > (result?.seconds ?? 0) ? outdated : result;
@@ -45,7 +54,7 @@ export interface BackgroundResults {
   remaining: number;
 }
 
-/** Computes the metrics of pinned runs and of further seeds, one job at a time. */
+/** Computes the metrics of pinned runs and of further seeds, one job at a time, when the runs on screen can spare it. */
 export class BackgroundRuns {
   readonly store = createStore<BackgroundResults>(() => ({ runs: [], remaining: 0 }));
   /** By scenario and commands, so that an update finds the jobs that it can keep. */
@@ -55,8 +64,22 @@ export class BackgroundRuns {
   /** The simulated seconds that every job is to reach. */
   private horizon = 0;
   private duration: number | undefined;
-  private active: Job | null = null;
-  private startup: Promise<void> | undefined;
+  /** A new object for each computation, because a cancelled job may be started again. */
+  private active: { job: Job } | null = null;
+  /** Resolves when work may go on. `release` is set while it is held back. */
+  private turn: Promise<unknown> = Promise.resolve();
+  private release: (() => void) | null = null;
+
+  /** Gives way to edits, jumps and studies, and takes over what the pictures' sessions have computed. */
+  follow({ edits, pinnedSessions }: PlaygroundState, { caughtUp, isSuspended }: ClockStatus): void {
+    this.setHeld(edits.length > 0 || caughtUp !== null || isSuspended);
+    // A mean over several seeds needs all of them ahead of the playhead.
+    const changes = this.jobsByRun.map(
+      (jobs, run) =>
+        jobs.length > 0 && this.readPlayed(jobs[0], jobs.length === 1 ? pinnedSessions[run - 1] : undefined),
+    );
+    if (changes.includes(true)) this.startNext();
+  }
 
   /** Keeps what is still needed for a document and computes the rest up to `horizon`. */
   update(catalog: Catalog, document: PlaygroundDocument, horizon: number): void {
@@ -84,7 +107,7 @@ export class BackgroundRuns {
   /** Reuses the job for `spec` if there is one. `predecessor` had its place in `jobsByRun` before the update. */
   private addJob(spec: RunSpec, previousJobs: ReadonlyMap<string, Job>, predecessor?: Job): Job {
     const scenarioKey = cacheKey(spec.scenario);
-    const key = scenarioKey + cacheKey(spec.commands);
+    const key = keyOf(spec);
     // While a slider is dragged, the previous curve stays until the new one is complete.
     const outdated = predecessor?.scenarioKey === scenarioKey ? shownResult(predecessor) : undefined;
     const existing = this.jobs.get(key) ?? previousJobs.get(key);
@@ -101,13 +124,49 @@ export class BackgroundRuns {
 
   private cancel(job: Job): void {
     job.simulation?.close();
-    if (this.active === job) this.active = null;
+    job.simulation = undefined;
+    if (this.active?.job === job) this.active = null;
+  }
+
+  private setHeld(isHeld: boolean): void {
+    if (!isHeld) {
+      this.release?.();
+      this.release = null;
+    } else if (!this.release) {
+      const released = new Promise<void>((resolve) => {
+        this.release = resolve;
+      });
+      this.turn = released.then(afterFirstPicture).then(() => delay(REST_MS));
+    }
+  }
+
+  private async waitForTurn(): Promise<void> {
+    const { turn } = this;
+    await turn;
+    if (turn !== this.turn) await this.waitForTurn();
+  }
+
+  /** Returns whether the job has changed. After an edit, the session is that of the earlier run for a moment. */
+  private readPlayed(job: Job, session: LiveSession | undefined): boolean {
+    const { isPlayed = false, result } = job;
+    job.isPlayed = session?.error === null;
+    if (!session || !job.isPlayed) return isPlayed;
+    this.cancel(job);
+    const key = sessionKeys.get(session) ?? keyOf(session.spec);
+    sessionKeys.set(session, key);
+    const { recording, end: seconds, finished } = session.data;
+    if (this.jobs.get(key) !== job || seconds <= (result?.seconds ?? -1)) return !isPlayed;
+    job.result = { metrics: recording.metrics, series: recording.series, seconds, finished };
+    job.outdated = undefined;
+    return true;
   }
 
   /** Seed by seed, so that every run has a line before any has an interval. */
   private get waiting(): Job[] {
     const bySeed = transpose<Job>(this.jobsByRun.filter((jobs) => jobs.length > 0)).flat();
-    return bySeed.filter((job) => job.completedHorizon < this.horizon && job.error === undefined);
+    return bySeed.filter(
+      (job) => !job.isPlayed && job.completedHorizon < this.horizon && job.error === undefined,
+    );
   }
 
   private startNext(): void {
@@ -117,29 +176,32 @@ export class BackgroundRuns {
   }
 
   private async compute(job: Job): Promise<void> {
-    const { horizon } = this;
     // Only a run's first seed is drawn while it is being computed.
-    const showProgress = (partial: MetricSeries): void => {
+    const showProgress = (partial: MetricSeries): Promise<void> => {
       const isFirstSeed = this.jobsByRun.some(([first]) => first === job);
-      if (!isFirstSeed || partial.seconds <= (job.result?.seconds ?? 0)) return;
-      job.result = partial;
-      this.publish();
+      if (isFirstSeed && partial.seconds > (job.result?.seconds ?? 0)) {
+        job.result = partial;
+        this.publish();
+      }
+      return this.waitForTurn();
     };
-    this.active = job;
-    this.startup ??= delay(STARTUP_DELAY_MS);
-    await this.startup;
-    if (this.active !== job) return;
+    const computation = { job };
+    this.active = computation;
+    await this.waitForTurn();
+    if (this.active !== computation) return;
+    const { horizon } = this;
     try {
       job.simulation ??= openSeries(job.spec, { horizon: this.duration });
       job.result = await job.simulation.extend(horizon, showProgress);
       job.completedHorizon = horizon;
     } catch (error) {
+      if (this.active !== computation) return;
       job.error = errorText(error);
       // A job that never completed keeps no partial result.
       if (job.completedHorizon === 0) job.result = undefined;
     }
     job.outdated = undefined;
-    if (this.active !== job) return;
+    if (this.active !== computation) return;
     this.active = null;
     this.startNext();
   }

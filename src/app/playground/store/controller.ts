@@ -132,6 +132,8 @@ export class PlaygroundController {
       else if (!previous.session || document !== previous.document || horizon !== previous.horizon)
         this.background.update(catalog, document, horizon);
     });
+    for (const store of [this.store, this.clock.status])
+      store.subscribe(() => this.background.follow(this.state, this.clock.status.getState()));
   }
 
   get state(): PlaygroundState {

@@ -1,0 +1,62 @@
+import type { Page } from '@playwright/test';
+import { expect, test } from './fixture.ts';
+
+/** Marks each call to a worker with its method's name, and each request for an animation frame with "frame". */
+test.beforeEach(({ page }) =>
+  page.addInitScript(() => {
+    // oxlint-disable-next-line typescript/unbound-method -- it is applied to each worker below
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message: { path?: string[] }, ...rest: unknown[]) {
+      performance.mark(String(message.path));
+      Reflect.apply(post, this, [message, ...rest]);
+    };
+    const request = requestAnimationFrame;
+    window.requestAnimationFrame = (callback) => {
+      performance.mark('frame');
+      return request(callback);
+    };
+  }),
+);
+
+async function expectIdle(page: Page): Promise<void> {
+  const listWork = async () => {
+    performance.clearMarks();
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    return performance.getEntriesByType('mark').map(({ name }) => name);
+  };
+  await expect.poll(() => page.evaluate(listWork), { timeout: 30_000 }).toEqual([]);
+}
+
+for (const id of ['gossip', 'votes-level-off'])
+  test(`${id} becomes idle when it is paused`, async ({ playground, page }) => {
+    await playground.openExample(id);
+    await expectIdle(page);
+  });
+
+test('a playing run rests behind the Scaling tab, and then plays on', async ({ playground, page }) => {
+  await playground.openExample('raft');
+  await playground.click('Play');
+  await playground.show('Scaling');
+  await expectIdle(page);
+  await playground.show('Run');
+  await expect(playground.button('Pause')).toBeVisible();
+  await expect(playground.clock).not.toHaveText((await playground.clock.textContent()) ?? '');
+});
+
+test('a pinned run on screen is charted without being computed again', async ({ playground, page }) => {
+  await playground.openExample('cliff');
+  await page.evaluate(() => performance.clearMarks());
+  await playground.type('Agents', '3');
+  await playground.seek(0.3);
+  await expect(page.getByRole('img', { name: /Q-learning[^.]*: from / }).first()).toBeVisible();
+  expect(await page.evaluate(() => performance.getEntriesByName('openSeries').length)).toBe(0);
+});
+
+test('the question is shown before the engine has loaded', async ({ lab, page }) => {
+  await page.route('**/engineWorker-*.js', (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: '' }),
+  );
+  await page.goto(`${lab.address}#playground?example=cliff`);
+  await expect(page.getByText('Is the shortest path the best one to learn?')).toBeVisible();
+  await expect(page.getByText('Starting the simulation…')).toBeVisible();
+});
