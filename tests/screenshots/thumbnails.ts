@@ -2,6 +2,7 @@ import type { Page } from 'playwright';
 import { applySettings } from '../../src/app/playground/store/presentation.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
 import { encodeLink } from '../../src/content/documents/link.ts';
+import { timeAfter } from '../../src/content/documents/pacing.ts';
 import type { Example } from '../../src/content/examples/example.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { type Shot, saveWebp, waitUntilIdle } from './capture.ts';
@@ -11,7 +12,7 @@ const ASPECT_RATIO = 8 / 5;
 const QUALITY = 55;
 const MARGIN = 10;
 const STILL_MS = 1500;
-/** By default, a thumbnail shows what a visitor sees after watching for this many seconds. */
+/** Unless the example has a `stillAt`, a thumbnail shows what a visitor sees after watching for this many seconds. */
 const WATCHED_SECONDS = 8;
 
 interface Framing {
@@ -36,21 +37,15 @@ const framings: Record<string, Framing> = {
   'cheap-or-strong': { width: 540, time: 45.1 },
   'debate-or-vote': { time: 31.1 },
   specialists: { width: 540, time: 39.1 },
-  'rate-limit': { time: 103.8 },
-  'sir-epidemic': { time: 9 },
   trust: { keepsSeeds: true },
-  plumtree: { time: 2.2 },
   quorums: { time: 28 },
-  'two-phase-commit': { time: 4.5 },
-  'paxos-duel': { time: 3.7 },
-  'shared-q-learning': { time: 62 },
   'model-poisoning': { isTried: true },
 };
 
 /** Runs that stand side by side are reduced to the first, which then fills the thumbnail. */
-function frameDocument({ document, action = {} }: Example, framing: Framing): PlaygroundDocument {
-  const { start = 0, pace = 1, main, compared } = document.view;
-  const time = framing.time ?? start + pace * WATCHED_SECONDS;
+function frameDocument({ document, action = {}, stillAt }: Example, framing: Framing): PlaygroundDocument {
+  const { main, compared } = document.view;
+  const time = framing.time ?? stillAt ?? timeAfter(document.view, WATCHED_SECONDS);
   const view = { ...document.view, start: time, seeds: framing.keepsSeeds ? document.view.seeds : undefined };
   if (main !== 'scaling') delete view.scaling;
   // A single run ignores the panel of a comparison.

@@ -41,6 +41,8 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
   const { clock } = controller;
   const { playing, time, speed } = useStore(clock.status);
   const document = usePlayground('document');
+  const isHolding = usePlayground('isHolding');
+  const viewSpeed = usePlayground('viewSpeed');
   const { seed } = (usePlayground('draft') ?? document).scenario;
   const { notes, names } = useSession().data.recording;
   const canAct = use(ActionsContext);
@@ -59,18 +61,19 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
   return (
     <>
       <Transport
-        playing={playing}
+        playing={playing || isHolding}
         time={time}
         end={usePlayground('horizon')}
         clock={useCountedClock(time)}
         speed={speed}
+        isFastForward={speed > 1 && speed === viewSpeed}
         renderTrack={(end) =>
           hasSchedule && <Lazy load={loadTrack} props={{ end, onEdit: canEdit ? choose : undefined }} />
         }
         notes={shownNotes}
         seed={showsSeed ? seed : undefined}
         shortcuts={shortcuts}
-        onToggle={() => clock.toggle()}
+        onToggle={() => (isHolding ? controller.store.setState({ isHolding: false }) : clock.toggle())}
         onStep={(direction) => clock.step(direction)}
         onReset={() => controller.reset().catch(showError)}
         onSeek={(target) => clock.seek(target)}

@@ -4,18 +4,18 @@ import { splitFragment } from '../../content/documents/fragment.ts';
 import { defaultExample } from '../../content/examples/index.ts';
 import { PlaygroundController } from './store/controller.ts';
 import { showError } from '../common/store/errors.ts';
-import { exampleOf, headingOf } from './store/presentation.ts';
+import { headingOf } from './store/presentation.ts';
 import { UrlState } from './store/urlState.ts';
 import { pendingFileStore } from '../common/store/handover.ts';
 import type { Route } from '../common/store/route.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
-import { prefersReducedMotion } from '../common/store/motion.ts';
 import { EditableContext } from './context.ts';
 import { importFile, pickFile, saveDocument } from './files.ts';
 import { Playground } from './Playground.tsx';
 import { Heading, Suggestion } from './Heading.tsx';
 import { DocumentItems } from './menus/DocumentItems.tsx';
+import { useReplay } from './useReplay.ts';
 
 // These outlive the component, so that the document and its undo history survive a visit to another section.
 const controller = new PlaygroundController();
@@ -25,18 +25,6 @@ function capture(): Capture {
   const { catalog, document, draft } = controller.state;
   const playground = draft ?? document;
   return { title: headingOf(catalog, playground).title, stage: { playground }, time: controller.clock.time };
-}
-
-/** An endless example is never found standing still: untouched, it replays, and otherwise it plays on. */
-function useEndlessPlayback(): void {
-  const hasEnded = useStore(controller.store, ({ reachedDuration }) => reachedDuration);
-  useEffect(() => {
-    const { document, selection } = controller.state;
-    const example = exampleOf(document);
-    if (!hasEnded || !example?.isEndless || prefersReducedMotion()) return;
-    if (document === example.document && !selection) void controller.clock.seek(document.view.start ?? 0);
-    controller.clock.play();
-  }, [hasEnded]);
 }
 
 /** Opens a dropped file once the page's own scenario has loaded, which would otherwise replace it. */
@@ -58,7 +46,7 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   const [isStarting, setStarting] = useState(() => splitFragment(hash).query?.has('module'));
   // oxlint-disable-next-line react/exhaustive-effect-dependencies -- following the same link again must reopen it
   useEffect(() => void urlState.read(hash).finally(() => setStarting(false)), [hash, visit]);
-  useEndlessPlayback();
+  useReplay(controller);
   useDroppedFile();
   useCapture(capture);
   useShortcuts({

@@ -91,7 +91,7 @@ function useWarnings(time: number): readonly string[] {
   return change && latest.session === session ? latest.warnings : session.warnings;
 }
 
-/** What is being computed, or that playback cannot keep up. Empty if neither applies. */
+/** What is being computed, or that playback fast-forwards, will replay or cannot keep up. Otherwise empty. */
 function useProgressText(hasCharts: boolean): string {
   const { clock, background, store } = useController();
   const session = useSession();
@@ -99,8 +99,13 @@ function useProgressText(hasCharts: boolean): string {
   const { remaining } = useStore(background.store);
   const isBusy = useStore(store, isReplacingRun);
   const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
+  const isHolding = usePlayground('isHolding');
+  const viewSpeed = usePlayground('viewSpeed');
   if (isBusy) return 'Starting…';
+  if (isHolding) return 'Replays in a moment.';
   if (!playing && session.readyUntil < time) return 'Simulating up to this time…';
+  if (showsRun && playing && speed > 1 && speed === viewSpeed)
+    return `Fast-forwarding at ${formatNumber(achievedSpeed ?? speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
     return `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
   return hasCharts && remaining > 0 ? `Computing ${formatCount(remaining, 'run')} for the charts…` : '';
@@ -138,6 +143,8 @@ function useOutcomeText(): string {
     ({ document: { view } }) => (view.main === 'compare' ? view.compared : view.main) === 'stage',
   );
   const suffix = useRunSuffix();
+  const isHolding = usePlayground('isHolding');
+  if (isHolding) return '';
   if (ended && !error) return describeEnd(data.recording, suffix);
   if (reachedDuration) return 'Paused at the end of the timeline. Press Play to continue.';
   if (callout) return `Paused: ${withAgentNames(callout.text, data.recording.names)}`;

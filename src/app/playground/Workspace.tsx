@@ -178,7 +178,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
   const chart = layout.hasChartBelow && (
     <div className="playground-curve">
       {layout.hasTally && <Tally />}
-      <FrameCharts offered={offered} limit={1} prefersCurve={!layout.hasTally} />
+      <FrameCharts offered={offered} limit={1} />
     </div>
   );
   return (

@@ -7,6 +7,7 @@ import { type EmbedOptions, parseEmbedQuery } from '../common/store/embed.ts';
 import { type Route, sectionOf } from '../common/store/route.ts';
 import { usePlayground } from '../playground/context.ts';
 import { Playground } from '../playground/Playground.tsx';
+import { useReplay } from '../playground/useReplay.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { useAsync } from '../common/useAsync.ts';
@@ -32,6 +33,7 @@ function EmbeddedPlayground({ link, views, ...options }: EmbedOptions & { link: 
   const [controller] = useState(() => new PlaygroundController());
   const { error } = useAsync(link, () => openLink(controller, link));
   useEffect(() => () => controller.close(), [controller]);
+  useReplay(controller);
   if (error !== undefined)
     return (
       <p className="shell-error" role="alert">

@@ -141,6 +141,8 @@ export interface ViewSettings {
   time?: number;
   /** Simulated second from which to play, so as to skip a quiet beginning. */
   start?: number;
+  /** Simulated seconds that play in about six seconds, such as those in which agents learn. */
+  fastForward?: readonly [from: number, to: number];
   /** The kind of event, such as "elected", at whose first occurrence playback pauses with a callout. */
   pauseAt?: string;
   /** The selected agent. */

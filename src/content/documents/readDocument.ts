@@ -112,6 +112,7 @@ const viewRules: Record<keyof ViewSettings, FieldRule> = {
   duration: positive,
   time: nonNegative,
   start: nonNegative,
+  fastForward: { accepts: areLimits, expected: 'two ascending times in seconds, such as [0, 400]' },
   pauseAt: shortText,
   agent: wholeNumber,
   speed: positive,

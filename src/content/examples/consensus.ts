@@ -34,6 +34,7 @@ export const consensusExamples: Example[] = defineExamples([
       'network.meanSeconds': [0.001, 0.2],
       'network.loss': [0, 0.6],
     },
+    stillAt: 0.5,
     keywords: 'consensus, servers, log replication, state machine replication, quorum, split vote',
     scenario: { agents: 5, network, protocol: { id: 'raft' }, environment },
     view: {
@@ -62,6 +63,8 @@ export const consensusExamples: Example[] = defineExamples([
     action: { set: { 'protocol.noOp': true }, from: 0.8 },
     hidesLiveChart: true,
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
+    stillAt: 1.3,
+    slidersReplayFrom: 0,
     keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
     scenario: {
       agents: 5,
@@ -82,9 +85,8 @@ export const consensusExamples: Example[] = defineExamples([
           'This example follows a script for exactly five servers, so it has no size to vary. The example “Raft leader election” shows how Raft scales.',
       },
       controls: ['network.meanSeconds', 'network.loss', 'protocol.noOp'],
-      pace: 0.11,
+      pace: 0.07,
       duration: 1.7,
-      start: 0.8,
     },
   },
   {
@@ -96,7 +98,6 @@ export const consensusExamples: Example[] = defineExamples([
       'If timeouts are shorter than a round trip, each new ballot cancels the last. Longer, random timeouts let one finish.',
     suggestion: 'raise Max election timeout to 1 s.',
     action: { set: { 'protocol.timeoutMax': 1 } },
-    hidesLiveChart: true,
     menu: 'protocol',
     sliderRanges: {
       agents: [3, 15],
@@ -116,6 +117,7 @@ export const consensusExamples: Example[] = defineExamples([
         return 'Longer, random timeout';
       return `Timeout of ${[...new Set([shortest, longest])].join(' to ')} s`;
     },
+    stillAt: 3.7,
     keywords: 'livelock, dueling proposers, FLP, liveness, randomized backoff, ballot, pre-emption',
     scenario: {
       agents: 3,
@@ -161,6 +163,7 @@ export const consensusExamples: Example[] = defineExamples([
       'network.meanSeconds': [0.002, 0.1],
       'network.loss': [0, 0.5],
     },
+    stillAt: 0.3,
     keywords: 'Byzantine fault tolerance, BFT, consensus, equivocation, 3f+1',
     scenario: {
       agents: 4,
@@ -190,7 +193,6 @@ export const consensusExamples: Example[] = defineExamples([
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
     suggestion: 'restart the crashed agent after 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
-    hidesLiveChart: true,
     menu: 'protocol',
     sliderRanges: {
       agents: [3, 25],
@@ -198,6 +200,9 @@ export const consensusExamples: Example[] = defineExamples([
       'faults.0.lastsSeconds': [0.5, 14],
       'protocol.timeoutSeconds': [0.5, 10],
     },
+    stillAt: 4.5,
+    slidersReplayFrom: 0.4,
+    replayAt: 12,
     keywords: '2PC, atomic commit, blocking, in doubt, coordinator failure, distributed transaction, locks',
     scenario: {
       agents: 5,
@@ -213,9 +218,9 @@ export const consensusExamples: Example[] = defineExamples([
       panel: 'Votes and decision',
       charts: ['protocol.blocked', 'protocol.aborted'],
       controls: ['agents', 'faults.0.atSeconds', 'faults.0.lastsSeconds', 'protocol.timeoutSeconds'],
-      pace: 0.36,
+      pace: 0.3,
+      fastForward: [4.2, 9.6],
       duration: 15,
-      start: 1.5,
     },
   },
   {
@@ -235,6 +240,8 @@ export const consensusExamples: Example[] = defineExamples([
       'network.meanSeconds': [0.002, 0.2],
       'network.loss': [0, 0.5],
     },
+    stillAt: 3,
+    slidersReplayFrom: 5,
     keywords: 'network partition, CAP theorem, 2PC, availability, consensus, split brain',
     scenario: {
       agents: 5,
@@ -254,7 +261,6 @@ export const consensusExamples: Example[] = defineExamples([
       controls: ['agents', 'faults.0.lastsSeconds', 'network.meanSeconds', 'network.loss'],
       pace: 0.32,
       duration: 7,
-      start: 0.7,
     },
   },
 ]);

@@ -91,6 +91,10 @@ export interface Example {
   isEndless?: boolean;
   /** The simulated second at which it opens with reduced motion. */
   stillAt?: number;
+  /** The simulated second at which it holds and replays if it is untouched. Default: the end of the run or timeline. */
+  replayAt?: number;
+  /** From this simulated second on, a main slider would show too little, so it replays the run with its new value. */
+  slidersReplayFrom?: number;
   /** Offers to import the user's own evaluation. */
   offersEvaluation?: boolean;
   /** Its picture already shows the run over time, so only a scaling curve accompanies it. */

@@ -22,6 +22,8 @@ export const gossipExamples: Example[] = defineExamples([
     menu: 'topology',
     hubLine: { chart: 'environment.spread', channel: 'news' },
     sliderRanges: { agents: [50, 600], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
+    stillAt: 8,
+    slidersReplayFrom: 18,
     keywords: 'push gossip, epidemic protocol, hubs, Barabási–Albert, rumour spreading, flooding, broadcast',
     scenario: {
       agents: 200,
@@ -54,6 +56,8 @@ export const gossipExamples: Example[] = defineExamples([
     menu: 'topology',
     sliderRanges: { agents: [20, 500], 'topology.rewired': [0.01, 1], 'protocol.fanout': [1, 4] },
     nameRun: (setting) => (setting('topology.rewired') === 0 ? 'Nothing rewired' : undefined),
+    stillAt: 15,
+    slidersReplayFrom: 15,
     keywords: 'Watts–Strogatz, ring lattice, topology, diameter',
     scenario: {
       agents: 100,
@@ -92,6 +96,9 @@ export const gossipExamples: Example[] = defineExamples([
     nameRun: (setting) =>
       `${formatNumber(Number(setting('agents')))} agent${setting('agents') === 1 ? '' : 's'}`,
     mainFigure: 'environment.allKnow',
+    stillAt: 16,
+    slidersReplayFrom: 16,
+    replayAt: 30,
     keywords: 'scalability, large scale, logarithmic scaling',
     scenario: {
       agents: 10_000,
@@ -109,7 +116,7 @@ export const gossipExamples: Example[] = defineExamples([
       scaling: { measure: 'time', from: 80, to: 2500, axes: 'log-x' },
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
       layout: 'distance',
-      pace: 5,
+      pace: 2,
       duration: 40,
     },
   },
@@ -136,6 +143,9 @@ export const gossipExamples: Example[] = defineExamples([
       return `${name} (R₀ = ${contacts})`;
     },
     mainFigure: 'protocol.peak',
+    stillAt: 9,
+    slidersReplayFrom: 0,
+    replayAt: 40,
     keywords:
       'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease',
     scenario: {
@@ -167,7 +177,6 @@ export const gossipExamples: Example[] = defineExamples([
       'Each duplicate removes a link, so later updates arrive about once. Overlapping updates prune too much, and grafts repair that.',
     suggestion: 'crash two agents in the middle, and watch the tree mend.',
     action: { crash: [10, 17] },
-    hidesLiveChart: true,
     menu: 'protocol',
     sliderRanges: {
       agents: [21, 63],
@@ -175,6 +184,7 @@ export const gossipExamples: Example[] = defineExamples([
       'environment.meanSeconds': [0.2, 5],
       'network.loss': [0, 0.6],
     },
+    stillAt: 2.2,
     keywords:
       'epidemic broadcast tree, spanning tree, eager push, lazy push, graft, prune, gossipsub, flooding',
     scenario: {
@@ -198,7 +208,6 @@ export const gossipExamples: Example[] = defineExamples([
       controls: ['agents', 'protocol.graftDelays', 'environment.meanSeconds', 'network.loss'],
       colour: 'news',
       pace: 0.145,
-      start: 1.33,
       duration: 14,
     },
   },
@@ -218,6 +227,8 @@ export const gossipExamples: Example[] = defineExamples([
       'network.meanSeconds': [0.05, 5],
       'network.loss': [0, 0.6],
     },
+    stillAt: 8,
+    slidersReplayFrom: 10,
     keywords: 'average consensus, gossip aggregation, mass conservation',
     scenario: {
       agents: 24,
@@ -229,7 +240,7 @@ export const gossipExamples: Example[] = defineExamples([
     summaryView: {},
     view: {
       main: 'network',
-      charts: ['protocol.error'],
+      charts: ['agents:value', 'protocol.error'],
       ranges: { 'protocol.error': { log: true } },
       controls: ['agents', 'topology.degree', 'network.meanSeconds', 'network.loss'],
       colour: 'closeness',
@@ -253,6 +264,9 @@ export const gossipExamples: Example[] = defineExamples([
       'protocol.indirect': [0, 8],
       'network.loss': [0, 0.6],
     },
+    stillAt: 10,
+    slidersReplayFrom: 1,
+    replayAt: 15,
     keywords: 'membership, failure detector, ping',
     scenario: {
       agents: 12,
@@ -267,7 +281,7 @@ export const gossipExamples: Example[] = defineExamples([
       charts: ['protocol.aware', 'protocol.failed-probes'],
       controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
       colour: 'belief',
-      pace: 2,
+      pace: 0.5,
       duration: 60,
     },
   },

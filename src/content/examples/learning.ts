@@ -45,6 +45,8 @@ export const learningExamples: Example[] = defineExamples([
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 }, from: 8 },
     sliderRanges: { agents: [6, 300], 'network.meanSeconds': [0.1, 10] },
+    stillAt: 20,
+    slidersReplayFrom: 12,
     keywords: 'cooperative bandit, UCB, distributed learning, multi-agent learning, regret',
     scenario: {
       agents: 36,
@@ -75,9 +77,12 @@ export const learningExamples: Example[] = defineExamples([
       'Every step has a cost. By trial and error, the agent learns what each move in each cell is worth.',
     summary: 'Every step costs 1, so the agent learns by trial and error to shorten its path.',
     suggestion: 'lower Learning rate to 0.1.',
-    action: { set: { 'learner.alpha': 0.1 }, from: 450 },
+    action: { set: { 'learner.alpha': 0.1 } },
     menu: 'learner',
     sliderRanges: { 'learner.alpha': [0.05, 1], 'learner.gamma': [0.5, 1], 'environment.slip': [0, 0.6] },
+    stillAt: 500,
+    slidersReplayFrom: 0,
+    replayAt: 512,
     keywords: 'reinforcement learning, RL, single-agent learning, grid world, Q-values, learning curve',
     scenario: { agents: 1, protocol: { id: 'broadcast' }, environment: stepCostMaze, learner: qLearning },
     view: {
@@ -87,10 +92,9 @@ export const learningExamples: Example[] = defineExamples([
       ranges: { 'environment.steps': { log: true } },
       xAxis: 'environment.episodes',
       controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma', 'environment.slip'],
-      pace: 40,
+      pace: 0.6,
+      fastForward: [0, 500],
       duration: 800,
-      // The first trips are long, and a route emerges only later.
-      start: 340,
     },
   },
   {
@@ -101,9 +105,12 @@ export const learningExamples: Example[] = defineExamples([
       'Each agent explores its own copy of a maze. In one group, neighbours average what they have learned.',
     summary: 'Agents explore copies of a maze and exchange Q-values, so each needs fewer steps to learn it.',
     suggestion: 'raise Sharing interval to 1,000 steps.',
-    action: { set: { 'learner.shareEvery': 1000 }, from: 60 },
+    action: { set: { 'learner.shareEvery': 1000 } },
     menu: 'learner',
     sliderRanges: { agents: [3, 64], 'learner.shareEvery': [5, 1000] },
+    stillAt: 62,
+    slidersReplayFrom: 0,
+    replayAt: 84,
     keywords: 'multi-agent reinforcement learning, distributed reinforcement learning, policy sharing',
     scenario: {
       agents: 16,
@@ -120,10 +127,9 @@ export const learningExamples: Example[] = defineExamples([
       panel: 'Learned route',
       charts: ['environment.episodes', 'environment.routed'],
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
-      pace: 3,
+      pace: 0.6,
+      fastForward: [0, 72],
       duration: 200,
-      // Until then, no agent knows the way.
-      start: 62,
     },
   },
   {
@@ -138,6 +144,9 @@ export const learningExamples: Example[] = defineExamples([
     action: { set: { 'learner.epsilon': 0.5 } },
     menu: 'learner',
     sliderRanges: { agents: [2, 32], 'learner.alpha': [0.01, 1] },
+    stillAt: 270,
+    slidersReplayFrom: 0,
+    replayAt: 340,
     keywords:
       'MARL, multi-agent reinforcement learning, independent Q-learning, value decomposition, credit assignment, CTDE',
     scenario: {
@@ -163,9 +172,9 @@ export const learningExamples: Example[] = defineExamples([
       charts: ['environment.optimalPairs'],
       controls: ['agents', 'learner.alpha', 'learner.epsilon', 'learner.gamma'],
       scaling: { seeds: 3, tile: false },
-      pace: 15,
+      pace: 8,
+      fastForward: [0, 192],
       duration: 400,
-      start: 270,
     },
   },
   {
@@ -185,6 +194,9 @@ export const learningExamples: Example[] = defineExamples([
       if (setting('environment.split') !== 'labels' || alpha <= FEW_CLASSES_ALPHA) return undefined;
       return `${alpha < EVEN_ALPHA ? 'Uneven' : 'Nearly even'} data (α = ${alpha})`;
     },
+    stillAt: 5,
+    slidersReplayFrom: 9,
+    replayAt: 21,
     keywords:
       'FedAvg, federated averaging, distributed learning, label skew, client drift, data heterogeneity',
     scenario: {
@@ -221,8 +233,8 @@ export const learningExamples: Example[] = defineExamples([
       colour: 'none',
       size: 'none',
       pace: 0.5,
+      fastForward: [0, 9],
       duration: 30,
-      start: 5,
     },
   },
   {
@@ -235,6 +247,9 @@ export const learningExamples: Example[] = defineExamples([
     suggestion: 'set Aggregation rule to “Mean”.',
     action: { set: { 'learner.merging': 'mean' } },
     sliderRanges: { agents: [8, 40], 'faults.0.liars': [1, 8], 'learner.attack': [-20, 20] },
+    stillAt: 12,
+    slidersReplayFrom: 9,
+    replayAt: 21,
     keywords: 'Byzantine-robust federated learning, Krum, trimmed mean, adversarial',
     scenario: {
       agents: 13,
@@ -259,7 +274,8 @@ export const learningExamples: Example[] = defineExamples([
       controls: ['agents', 'faults.0.liars', 'learner.attack', 'learner.merging'],
       scaling: { seconds: 15, seeds: 4 },
       size: 'none',
-      pace: 1.5,
+      pace: 0.5,
+      fastForward: [0, 9],
       duration: 40,
     },
   },

@@ -27,7 +27,7 @@ export const classicLearningExamples: Example[] = defineExamples([
       'To explore is to move at random. SARSA allows for such moves, and Q-learning assumes its best ones.',
     summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and earns more.',
     suggestion: 'lower Exploration rate to 0.',
-    action: { set: { 'learner.epsilon': 0 }, from: 400 },
+    action: { set: { 'learner.epsilon': 0 } },
     menu: 'learner',
     sliderRanges: {
       agents: [1, 64],
@@ -35,6 +35,9 @@ export const classicLearningExamples: Example[] = defineExamples([
       'learner.alpha': [0.05, 1],
       'learner.gamma': [0.8, 1],
     },
+    stillAt: 400,
+    slidersReplayFrom: 0,
+    replayAt: 445,
     keywords:
       'cliff, on-policy, off-policy, temporal difference, TD control, grid world, reinforcement learning',
     scenario: {
@@ -60,9 +63,9 @@ export const classicLearningExamples: Example[] = defineExamples([
         seconds: 900,
       },
       window: 150,
-      pace: 8,
+      pace: 0.6,
+      fastForward: [0, 432],
       duration: 1200,
-      start: 400,
     },
   },
   {
@@ -73,7 +76,7 @@ export const classicLearningExamples: Example[] = defineExamples([
       'Each agent pulls one arm at a time, and does not know which pays best. The strategies explore differently.',
     summary: 'A greedy agent keeps the first arm that pays. Agents that explore find the best one.',
     suggestion: 'lower Exploration rate to 0.01.',
-    action: { set: { 'learner.epsilon': 0.01 }, from: 20 },
+    action: { set: { 'learner.epsilon': 0.01 } },
     runNotes: {
       'ε-greedy': 'Explores at random',
       Greedy: 'Never explores',
@@ -83,6 +86,9 @@ export const classicLearningExamples: Example[] = defineExamples([
     menu: 'learner',
     sliderRanges: { agents: [5, 200], 'learner.epsilon': [0.01, 1] },
     nameRun: (setting) => (setting('learner.epsilon') === 0 ? 'Greedy' : undefined),
+    stillAt: 48,
+    slidersReplayFrom: 0,
+    replayAt: 56,
     keywords:
       'multi-armed bandit, epsilon-greedy, UCB1, Thompson sampling, exploration, exploitation, regret',
     scenario: {
@@ -104,9 +110,9 @@ export const classicLearningExamples: Example[] = defineExamples([
       xAxis: 'learner.rounds',
       controls: ['agents', 'learner.epsilon', 'environment.change'],
       scaling: { against: 'learner.rounds', from: 250, to: 4000, steps: 5, spacing: 'log', seeds: 4 },
-      pace: 6,
+      pace: 0.5,
+      fastForward: [0, 48],
       duration: 120,
-      start: 15,
     },
   },
   {
@@ -124,6 +130,8 @@ export const classicLearningExamples: Example[] = defineExamples([
       const rounds = Number(setting('environment.matchRounds'));
       return rounds === 1 ? 'One round' : `${rounds === 10 ? 'Ten' : rounds} rounds`;
     },
+    stillAt: 40,
+    slidersReplayFrom: 20,
     keywords:
       'IPD, game theory, repeated game, reciprocity, tit for tat, Axelrod, evolution of cooperation, payoff matrix',
     scenario: {
@@ -163,6 +171,9 @@ export const classicLearningExamples: Example[] = defineExamples([
     action: { set: { 'network.loss': 0.9 } },
     menu: 'learner',
     sliderRanges: { agents: [3, 12], 'environment.size': [5, 12], 'environment.depth': [1, 3] },
+    stillAt: 480,
+    slidersReplayFrom: 0,
+    replayAt: 490,
     keywords: 'pursuit, hunters, partial observability, shared observations, cooperative MARL, communication',
     scenario: {
       agents: 5,
@@ -189,10 +200,9 @@ export const classicLearningExamples: Example[] = defineExamples([
         seeds: 6,
       },
       window: 150,
-      // The hunters have learned by then, and the pace is slow enough to read each hunt that is shown.
-      pace: 1.5,
+      pace: 0.4,
+      fastForward: [0, 480],
       duration: 900,
-      start: 808,
     },
   },
   {

@@ -54,12 +54,14 @@ export const replicationExamples: Example[] = defineExamples([
       'Both sides keep counting. A G-Counter merges one count per replica and loses nothing, while last writer wins discards one side’s work.',
     suggestion: 'shorten the partition to 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
-    hidesLiveChart: true,
     sliderRanges: {
       agents: [3, 16],
       'faults.0.lastsSeconds': [0.5, 20],
       'protocol.periodSeconds': [0.05, 3],
     },
+    stillAt: 9,
+    slidersReplayFrom: 0,
+    replayAt: 10,
     keywords:
       'conflict-free replicated data types, G-Counter, eventual consistency, lost update, LWW, version vector, merge',
     scenario: {
@@ -90,7 +92,7 @@ export const replicationExamples: Example[] = defineExamples([
       },
       events: ['heal'],
       controls: ['agents', 'faults.0.lastsSeconds', 'protocol.periodSeconds', 'protocol.kind'],
-      pace: 1.5,
+      pace: 0.7,
       duration: 24,
     },
   },

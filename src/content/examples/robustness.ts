@@ -83,6 +83,9 @@ export const robustnessExamples: Example[] = defineExamples([
       'Erasure coding': 'Many packets per message: a drop loses a fragment',
       'No error correction': 'One packet per message: a drop loses it all',
     },
+    stillAt: 2.1,
+    slidersReplayFrom: 0,
+    replayAt: 2.8,
     keywords: 'forward error correction, FEC, erasure coding, robustness',
     scenario: {
       agents: 31,
@@ -97,7 +100,7 @@ export const robustnessExamples: Example[] = defineExamples([
       charts: ['environment.spread', 'world.bytes'],
       scaling: { measure: 'coverage', to: 128 },
       controls: ['agents', 'network.loss', 'remedies.0.parts', 'remedies.0.spares'],
-      pace: 0.42,
+      pace: 0.22,
       duration: 3.5,
     },
   },
@@ -112,8 +115,10 @@ export const robustnessExamples: Example[] = defineExamples([
     suggestion: 'remove the mitigation.',
     action: { replace: { remedies: [] }, from: 4 },
     menu: 'topology',
-    hidesLiveChart: true,
     sliderRanges: { agents: [50, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
+    stillAt: 9,
+    slidersReplayFrom: 5,
+    replayAt: 15,
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {
       agents: 100,
@@ -141,7 +146,6 @@ export const robustnessExamples: Example[] = defineExamples([
       size: 'degree',
       pace: 1.2,
       duration: 20,
-      start: 2,
     },
   },
   {
@@ -163,6 +167,9 @@ export const robustnessExamples: Example[] = defineExamples([
       const budget = percent(setting('architecture.retryBudget'));
       return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;
     },
+    stillAt: 30,
+    slidersReplayFrom: 12,
+    replayAt: 45,
     keywords: 'metastable failure, cascading failure, retry budget, backoff, overload',
     scenario: {
       agents: 12,
@@ -190,9 +197,8 @@ export const robustnessExamples: Example[] = defineExamples([
         'architecture.retries',
         'architecture.retryBudget',
       ],
-      pace: 3.5,
+      pace: 2,
       duration: 60,
-      start: 8,
     },
   },
 ]);

@@ -30,6 +30,7 @@ export const scalingExamples: Example[] = defineExamples([
       'Shared lock': 'servers queue for the lock',
     },
     hidesLiveChart: true,
+    slidersReplayFrom: 0,
     keywords: 'Amdahl, Universal Scalability Law, USL, contention, coherency, plateau, peak, speed-up',
     scenario: {
       agents: 16,
@@ -51,7 +52,7 @@ export const scalingExamples: Example[] = defineExamples([
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
       window: 0,
       start: 4,
-      pace: 0.5,
+      pace: 0.04,
       duration: 20,
     },
   },

@@ -50,6 +50,7 @@ export const workflowExamples: Example[] = defineExamples([
       Reject: 'calls retry after a growing delay',
       'Own GPU': 'all calls share one B200',
     },
+    stillAt: 109,
     keywords:
       '429, too many requests, throttling, tokens per minute, TPM, concurrency limit, semaphore, exponential backoff, LangGraph, requests per minute, RPM, own GPU, self-hosted, vLLM',
     scenario: { agents: 12, environment: limited },

@@ -9,11 +9,12 @@ import { readSchedule } from '../../../src/app/playground/schedule/store/items.t
 import { chooseModule } from '../../../src/app/playground/store/choosing.ts';
 import { editPin } from '../../../src/app/playground/store/pinning.ts';
 import { currentSettings } from '../../../src/app/playground/store/state.ts';
+import { HOLD_MS, replayExamples } from '../../../src/app/playground/store/replay.ts';
 import { keepRun } from '../../../src/app/playground/store/views.ts';
 import { openLink } from '../../../src/app/playground/store/editing.ts';
 import { isSwitchedOn, switchesOf, switchValue } from '../../../src/app/playground/store/switches.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
-import { defaultExample } from '../../../src/content/examples/index.ts';
+import { defaultExample, examples } from '../../../src/content/examples/index.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { gossip, raft } from '../session/helpers.ts';
@@ -301,3 +302,91 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     }
   },
 );
+
+describe('the playback of an example', () => {
+  async function openExample(id: string, { reducesMotion = false } = {}): Promise<PlaygroundController> {
+    drawDelay = () => 0;
+    vi.stubGlobal('matchMedia', () => ({ matches: reducesMotion }));
+    const controller = new PlaygroundController();
+    const stopReplaying = replayExamples(controller);
+    onTestFinished(() => {
+      stopReplaying();
+      controller.close();
+      vi.useRealTimers();
+      vi.stubGlobal('matchMedia', () => ({ matches: true }));
+    });
+    await openLink(controller, id);
+    return controller;
+  }
+
+  /** Plays across the end of the example, calls `interrupt`, and waits for as long as an ending is held. */
+  async function playPastEnding({ clock, state }: PlaygroundController, interrupt?: () => void) {
+    const { replayAt } = examples.find(({ id }) => id === state.document.example) ?? {};
+    await clock.seek((replayAt ?? state.horizon) - 0.001);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    clock.play();
+    clock.tick(0.1);
+    expect(clock.time).toBeGreaterThan(0);
+    interrupt?.();
+    vi.advanceTimersByTime(HOLD_MS);
+    return clock.status.getState();
+  }
+
+  it('is fast while agents learn, unless the user has chosen a speed', async () => {
+    const { clock } = await openExample('q-learning');
+    expect(clock.status.getState()).toMatchObject({ time: 0, speed: 140, playing: true });
+    await clock.seek(501);
+    expect(clock.status.getState().speed).toBe(1);
+    clock.setSpeed(4);
+    await clock.seek(0);
+    expect(clock.status.getState().speed).toBe(4);
+  });
+
+  it('opens on its still with reduced motion, while a stored link keeps its start and pace', async () => {
+    const controller = await openExample('q-learning', { reducesMotion: true });
+    expect(controller.clock.status.getState()).toMatchObject({ time: 500, playing: false });
+    await openLink(controller, encodeLink({ ...controller.state.document, view: { start: 340, pace: 40 } }));
+    expect(controller.clock.status.getState()).toMatchObject({ time: 340, pace: 40, speed: 1 });
+  });
+
+  it.each(['swim', 'partition'])('holds the ending of %s, and replays it', async (id) => {
+    expect(await playPastEnding(await openExample(id))).toMatchObject({ time: 0, playing: true });
+  });
+
+  it('does not replay with reduced motion', async () => {
+    const controller = await openExample('partition', { reducesMotion: true });
+    expect(await playPastEnding(controller)).toMatchObject({ time: 7, playing: false });
+  });
+
+  it('does not replay after a crash', async () => {
+    const controller = await openExample('partition');
+    await controller.send(crash);
+    expect(await playPastEnding(controller)).toMatchObject({ time: 7, playing: false });
+  });
+
+  it('plays on if an agent is selected while the ending is held', async () => {
+    const controller = await openExample('swim');
+    const status = await playPastEnding(controller, () => controller.select({ kind: 'agent', agent: 0 }));
+    expect(status.time).toBeGreaterThan(15);
+    expect(status.playing).toBe(true);
+  });
+
+  it('replays a past event for each value of a drag', async () => {
+    const controller = await openExample('swim');
+    vi.useFakeTimers({ toFake: ['Date'] });
+    await controller.clock.seek(14);
+    await controller.setParameter('network.loss', 0.2);
+    await controller.clock.seek(0.1);
+    await controller.setParameter('network.loss', 0.3);
+    expect(controller.clock.status.getState()).toMatchObject({ time: 0, playing: true });
+    expect(controller.state.document).toMatchObject({ commands: [], scenario: { network: { loss: 0.3 } } });
+  });
+
+  it('shows the same moment with the new value while paused', async () => {
+    const controller = await openExample('swim', { reducesMotion: true });
+    await controller.clock.seek(14);
+    await controller.setParameter('network.loss', 0.3);
+    expect(controller.clock.status.getState()).toMatchObject({ time: 14, playing: false });
+    expect(controller.state.document.scenario.network.loss).toBe(0.3);
+  });
+});

@@ -23,8 +23,13 @@ describe('the charts beside a picture', () => {
       expect(planFrame(catalog, document, true).live, id).toBeGreaterThan(0);
   });
 
+  it('include a live curve where something changes over time, also if only one chart fits', () => {
+    for (const id of ['incentives', 'trust', 'self-healing', 'crdts', 'two-phase-commit', 'cliff'])
+      expect(fitFrame(planFrame(catalog, open(id), true), 1, false), id).toEqual({ live: 1, curves: 0 });
+  });
+
   it('leave out a live chart that would repeat the picture, until the user chooses charts', () => {
-    expect(planFrame(catalog, open('paxos-duel'), true)).toEqual({ live: 0, curves: 1 });
+    expect(planFrame(catalog, open('majority-vote'), true)).toEqual({ live: 0, curves: 1 });
     expect(planFrame(catalog, open('raft-figure-8'), true)).toEqual({ live: 0, curves: 0 });
     expect(planFrame(catalog, open('raft-figure-8', { charts: ['world.sent'] }), true).live).toBe(Infinity);
   });
@@ -39,9 +44,10 @@ describe('the charts beside a picture', () => {
       expect(planFrame(catalog, open(id), false).curves).toBe(0);
   });
 
-  it('are on a phone the curve of an example, but the first of the charts that were chosen', () => {
-    const onPhone = (document: PlaygroundDocument) => fitFrame(planFrame(catalog, document, true), 1, true);
-    expect(onPhone(open('microservices'))).toEqual({ live: 0, curves: 1 });
-    expect(onPhone(open('microservices', { charts: ['world.sent'] }))).toEqual({ live: 1, curves: 0 });
+  it('are beside the rules the curve of an example, but the first of the charts that were chosen', () => {
+    const besideRules = (document: PlaygroundDocument) =>
+      fitFrame(planFrame(catalog, document, true), 1, true);
+    expect(besideRules(open('microservices'))).toEqual({ live: 0, curves: 1 });
+    expect(besideRules(open('microservices', { charts: ['world.sent'] }))).toEqual({ live: 1, curves: 0 });
   });
 });

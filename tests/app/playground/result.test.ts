@@ -188,11 +188,10 @@ describe('the result sentence', () => {
   });
 
   it('compares the retries of a storm until the budget has ended the overload', () => {
-    const { document } = findExample('retry-storm');
-    const { start = 0, pace = 0 } = document.view;
+    const { document, replayAt = 0 } = findExample('retry-storm');
     expect(stateAt(document, 20)).toMatch(/^Most requests fail.* [\d.]+ times as frequent\.$/);
     expect(stateAt(document, 25)).toMatch(/^100% of requests .* and [5-8]\d% with one\.$/);
-    expect(stateAt(document, start + 15 * pace)).toMatch(/^100% of requests .* and 0% with one\.$/);
+    expect(stateAt(document, replayAt)).toMatch(/^100% of requests .* and 0% with one\.$/);
   });
 
   it('credits the first timeout only while Raft has had one election', () => {

@@ -29,6 +29,7 @@ test('an outage and a recovery show in full', async ({ playground }) => {
 
 test('a baseline plays side by side, and Try leaves the old run in grey', async ({ playground, page }) => {
   await playground.openExample('retry-storm');
+  await playground.seek(0.15);
   const panes = playground.view.getByRole('region');
   await expect(panes).toHaveText([/^No retry budget.*\d%/, /^Retry budget of 10%.*\d%/]);
   const [left, right] = await Promise.all([panes.first().boundingBox(), panes.last().boundingBox()]);

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
+import { examples } from '../../../src/content/examples/index.ts';
 import { closeMenu, openMenu, openViewMenu, reach, reachParameter } from '../controls.ts';
 import { test as base, expect } from '../lab.ts';
 
@@ -35,8 +36,14 @@ export class PlaygroundDriver {
     await this.settle();
   }
 
+  /** Opens an example at its start, from which reduced motion would skip ahead. Learning and warm-ups stay skipped. */
   async openExample(id: string): Promise<void> {
     await this.open(`playground?example=${id}`);
+    const { stillAt, isEndless, document, question = '' } = examples.find((one) => one.id === id) ?? {};
+    if (stillAt === undefined || isEndless || document?.scenario.learner || document?.view.start) return;
+    await expect(this.title).toHaveText(question);
+    await this.seek(0);
+    await this.page.getByRole('slider', { name: 'Time', exact: true }).blur();
   }
 
   /** Waits until nothing is being loaded or computed, and the worker has answered every command. */

@@ -1,4 +1,5 @@
 import { encodeLink } from '../../../src/content/documents/link.ts';
+import { timeAfter } from '../../../src/content/documents/pacing.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { expect, test } from '../playground/fixture.ts';
 import { checkDrawnLabels, recordCanvasLabels } from './drawnLabels.ts';
@@ -14,8 +15,8 @@ const CROWDED = new Set(['crdts', 'partition', 'specialists', 'retry-storm']);
 for (const { id, document } of examples) {
   const tag = CROWDED.has(id) ? [] : ['@all'];
   test(`no label of ${id} is cut or covers another`, { tag }, async ({ playground, page }) => {
-    const { start = 0, pace = 1, duration = Infinity, main } = document.view;
-    const time = Math.min(duration, start + WATCHED_SECONDS * pace);
+    const { duration = Infinity, main } = document.view;
+    const time = Math.min(duration, timeAfter(document.view, WATCHED_SECONDS));
     const view = { ...document.view, time, seeds: 1, main: main === 'scaling' ? 'compare' : main } as const;
     await page.addInitScript(recordCanvasLabels);
     await playground.open(encodeLink({ ...document, view }));

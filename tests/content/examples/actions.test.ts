@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunSpec } from '../../../src/content/documents/document.ts';
+import { timeAfter } from '../../../src/content/documents/pacing.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { MetricSeries } from '../../../src/engine/contract/session.ts';
 import { partsOf } from '../../../src/engine/open.ts';
@@ -46,9 +47,9 @@ const restarting = examples.filter(({ action }) => !action?.crash);
 
 describe.each(sampled(restarting, ({ id }) => id, 5))('Try in $id', ({ action = {}, document }) => {
   it('moves a line visibly within ten seconds', { timeout: 120_000 }, () => {
-    const { charts = [], start = 0, pace = 1, duration = 0, seeds = 1, window } = document.view;
+    const { charts = [], start = 0, duration = 0, seeds = 1, window } = document.view;
     const from = action.from ?? start;
-    const until = from + WATCHED_SECONDS * pace;
+    const until = timeAfter(document.view, WATCHED_SECONDS, from);
     const isVisible = [document, ...document.pinned].some(({ scenario, commands }) => {
       const runs = [scenario, applySettings(scenario, action)].map((one) =>
         simulate({ scenario: one, commands }, seeds, until),

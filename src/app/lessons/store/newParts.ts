@@ -1,5 +1,6 @@
 /** What a step, a prediction and the list of goals start with in the editor. */
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import { timeAfter } from '../../../content/documents/pacing.ts';
 import {
   actionLabels,
   type Goal,
@@ -30,7 +31,7 @@ function suggestVerdictTime({ view }: PlaygroundDocument): number | undefined {
   const { pace, speed = 1, time, start = 0, duration = Infinity } = view;
   if (!pace) return undefined;
   const opensAt = time ?? start;
-  const seconds = Number((opensAt + VERDICT_WAIT_SECONDS * pace * speed).toPrecision(2));
+  const seconds = Number(timeAfter(view, VERDICT_WAIT_SECONDS * speed, opensAt).toPrecision(2));
   return seconds && seconds < duration ? seconds : undefined;
 }
 

@@ -80,8 +80,8 @@ class Announcer {
   /** Announces one thing: the result if it is due, or else a start, or else a pause and the latest event. */
   poll(): void {
     const { store, clock, keyEvents } = this.controller;
-    const { session, reachedDuration } = store.getState();
-    if (!session) return;
+    const { session, reachedDuration, isHolding } = store.getState();
+    if (!session || isHolding) return;
     const { playing, ended } = clock.status.getState();
     this.collectEvents(session, playing || this.wasPlaying);
     // The status line explains a pause that the user did not ask for.

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
+import { fastSpeed } from '../../../content/documents/pacing.ts';
 import { type Command, namesMessage } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
@@ -44,6 +45,8 @@ interface UndoStep {
 
 /** Another document waits this long for the edits of the present one, so that a very slow run can be left. */
 const MAX_WAIT_MS = 2000;
+/** Values of one slider that follow each other within this time belong to one drag. */
+const DRAG_GAP_MS = 1000;
 
 export interface OpenOptions {
   /** Default: play, unless the document names a time or the user prefers reduced motion. */
@@ -123,10 +126,13 @@ export class PlaygroundController {
   private liveCommands: Command[] = [];
   /** The actions that came with a change of values. A run that starts with those values does not need them. */
   private accompanyingActions: Command[] = [];
+  /** The slider that last replayed the run, and when in wall-clock milliseconds. */
+  private lastReplay = { control: '', at: 0 };
   private releaseSession: (() => void) | null = null;
 
   constructor() {
     this.clock.status.subscribe((status, previous) => this.followClock(status, previous));
+    this.clock.status.subscribe(() => this.followFastForward());
     this.store.subscribe(({ catalog, session, document, horizon }, previous) => {
       if (!session) this.background.close();
       else if (!previous.session || document !== previous.document || horizon !== previous.horizon)
@@ -269,7 +275,7 @@ export class PlaygroundController {
     return { opened: this.state.opened, chosen: this.state.chosen };
   }
 
-  private get isAtEnd(): boolean {
+  get isAtEnd(): boolean {
     return this.state.reachedDuration || this.clock.status.getState().ended;
   }
 
@@ -326,6 +332,13 @@ export class PlaygroundController {
     const { set = {}, actions = [] } = change;
     const settings = acceptedSettings(this.state);
     const values = Object.entries(set).map(([path, value]) => ({ do: 'set' as const, path, value }));
+    if (control && control in set && this.needsReplay(gesture, control)) {
+      this.lastReplay = { control, at: gesture.at };
+      // A run that stays paused shows the same moment with the new value.
+      const willPlay = this.playsByDefault(this.state.document.view, { isRevision: true });
+      const time = willPlay ? undefined : this.timeOf(gesture);
+      return this.restartNow(gesture, withLiveValues(settings, values), { undo: control, time });
+    }
     const isUnderWay = this.timeOf(gesture) > 0 && !this.isAtEnd;
     const isLive = values.every(
       ({ path }) => isUnderWay && findParameter(this.state.catalog, settings, path)?.param.live,
@@ -336,6 +349,14 @@ export class PlaygroundController {
     if (values.length === 0 || actions.length === 0) return;
     const added = commandsWithout(this.state.document.commands, before);
     this.accompanyingActions.push(...added.filter((command) => command.do === 'act'));
+  }
+
+  /** Whether a control is a main slider of an example whose event is past, or was when its drag began. */
+  private needsReplay(gesture: Gesture, control: string): boolean {
+    const { slidersReplayFrom, document } = exampleOf(this.state.document) ?? {};
+    if (slidersReplayFrom === undefined || !document?.view.controls?.includes(control)) return false;
+    const isSameDrag = control === this.lastReplay.control && gesture.at < this.lastReplay.at + DRAG_GAP_MS;
+    return isSameDrag || this.timeOf(gesture) >= slidersReplayFrom;
   }
 
   /** Where the playhead stood for an edit, unless the run has been replaced since. */
@@ -388,6 +409,7 @@ export class PlaygroundController {
     const pace = this.choosePace(session, document);
     const agent = this.chooseAgent(session, view, options);
     const shouldPlay = options.play ?? this.playsByDefault(view, options);
+    const stillAt = shouldPlay ? undefined : this.chooseStill(document, options);
     const previousRun = isRevision ? this.keepOutgoingRun(document) : null;
 
     clearError();
@@ -396,7 +418,6 @@ export class PlaygroundController {
     void clock.seek(0);
     clock.setPace(pace);
     if (!isRevision) {
-      clock.setSpeed(view.speed ?? 1);
       this.liveCommands = options.isOwnWork ? switchCommands(exampleOf(document), document.commands) : [];
       this.accompanyingActions = this.liveCommands.filter((command) => command.do === 'act');
     }
@@ -415,12 +436,15 @@ export class PlaygroundController {
       report: options.report ?? null,
       lastImport: options.report?.request ?? keptImport,
     });
+    if (!isRevision) {
+      this.store.setState({ viewSpeed: 1 });
+      clock.setSpeed(view.speed ?? 1);
+    }
     this.connect(session);
     const staysInPinnedRun = isRevision && this.state.selection?.kind === 'agent' && this.state.selection.run;
     if (!staysInPinnedRun)
       this.select(agent !== undefined && agent < session.data.n ? { kind: 'agent', agent } : null);
-    const stillAt = prefersReducedMotion() && !shouldPlay ? exampleOf(document)?.stillAt : undefined;
-    void clock.seek(options.time ?? view.time ?? view.start ?? stillAt ?? 0);
+    void clock.seek(options.time ?? view.time ?? stillAt ?? view.start ?? 0);
     this.keyEvents.pauseAtNext(view.pauseAt);
     if (shouldPlay) clock.play();
   }
@@ -430,6 +454,14 @@ export class PlaygroundController {
     return (
       view.pace ?? learningPace(this.state.catalog, recording.scenario ?? scenario) ?? recording.pace ?? 1
     );
+  }
+
+  /** The moment that an example shows with reduced motion. A link keeps its own start, and a revision skips nothing. */
+  private chooseStill(document: PlaygroundDocument, { isRevision }: OpenOptions): number | undefined {
+    const example = exampleOf(document);
+    if (example?.stillAt === undefined || !prefersReducedMotion()) return undefined;
+    const isDue = isRevision ? this.clock.time >= example.stillAt : document === example.document;
+    return isDue || example.isEndless ? example.stillAt : undefined;
   }
 
   /** The agent to select in a new session. A revision keeps the selected one, whose index may have changed. */
@@ -483,6 +515,17 @@ export class PlaygroundController {
     const appliedCommands =
       this.state.document.commands.findLastIndex(({ time }) => time <= this.clock.time) + 1;
     if (appliedCommands !== this.state.appliedCommands) this.store.setState({ appliedCommands });
+  }
+
+  /** Speeds up within `view.fastForward` and slows down after it, unless the user has chosen a speed. */
+  private followFastForward(): void {
+    const { document, viewSpeed: before } = this.state;
+    const { time, speed, pace } = this.clock.status.getState();
+    const [from, to] = document.view.fastForward ?? [0, 0];
+    const viewSpeed = time >= from && time < to ? fastSpeed({ ...document.view, pace }) : 1;
+    if (viewSpeed === before) return;
+    this.store.setState({ viewSpeed });
+    if (speed === before) this.clock.setSpeed(viewSpeed);
   }
 
   /** Pauses at the document's duration, and doubles the timeline when the playhead passes its end. */

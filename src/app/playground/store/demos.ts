@@ -124,7 +124,7 @@ function withOwnSliders(
 function timingOf(industry: ViewSettings, team: DemoView): ViewSettings {
   const { pace, duration, window } = (industry.pace ?? 0) > (team.pace ?? 0) ? industry : team;
   const { start = 0 } = team;
-  return { pace, start, duration: duration && start + duration, window };
+  return { pace, start, fastForward: undefined, duration: duration && start + duration, window };
 }
 
 function describeSetting(catalog: Catalog, scenario: Scenario, name: string): string[] {

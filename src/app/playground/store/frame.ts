@@ -43,7 +43,7 @@ function planForStage({ view, scenario }: PlaygroundDocument, allowsCurve: boole
  */
 export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
   if (isStaged(catalog, document)) return planForStage(document, allowsCurve);
-  const { charts, scaling, window } = document.view;
+  const { charts, scaling, window, start = 0 } = document.view;
   const wantsCurve = scaling?.tile ?? false;
   if (!allowsCurve || !wantsCurve) return { live: ALL, curves: 0 };
   const example = exampleOf(document);
@@ -51,7 +51,8 @@ export function planFrame(catalog: Catalog, document: PlaygroundDocument, allows
   if (!hasExampleCharts) return { live: ALL, curves: 1 };
   // In a `sizeless` scenario, the number of agents means nothing.
   if (example.hidesLiveChart) return { live: 0, curves: scaling?.sizeless ? 0 : 1 };
-  const isLiveChartFlat = hasSettledMeans(document) && window === SINCE_START;
+  // Means are still moving unless a warm-up was skipped.
+  const isLiveChartFlat = hasSettledMeans(document) && window === SINCE_START && start > 0;
   return isLiveChartFlat ? { live: 0, curves: MAX_CHARTS } : { live: 1, curves: 1 };
 }
 

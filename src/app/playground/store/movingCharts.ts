@@ -3,6 +3,7 @@
  * into it, those charts may stay empty or flat. This file finds that out in a short trial run, and picks others.
  */
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import { timeAfter } from '../../../content/documents/pacing.ts';
 import { demoFamilies } from '../../../engine/contract/demo.ts';
 import type { Trial } from '../../../worker/playground/trialRun.ts';
 import { curveOf } from './curves.ts';
@@ -47,12 +48,13 @@ export async function findMovingCharts(
 ): Promise<string[]> {
   const charts = chartsOf(catalog, document);
   // `pace` is simulated seconds per second of playback.
-  const { pace, start = 0, xAxis, window } = document.view;
+  const { pace, xAxis, window } = document.view;
   if (pace === undefined) return charts;
   const horizon = initialHorizon(document.view, pace);
-  const timeAfter = (playbackSeconds: number): number => Math.min(horizon, start + pace * playbackSeconds);
-  const trial = await runTrial(timeAfter(PLAYBACK_SECONDS.wanted));
-  if (!trial || trial.seconds < timeAfter(PLAYBACK_SECONDS.least)) return charts;
+  const shownAfter = (playbackSeconds: number): number =>
+    Math.min(horizon, timeAfter(document.view, playbackSeconds));
+  const trial = await runTrial(shownAfter(PLAYBACK_SECONDS.wanted));
+  if (!trial || trial.seconds < shownAfter(PLAYBACK_SECONDS.least)) return charts;
   const valuesOf = (chart: string): number[] =>
     curveOf(trial, { chart, xAxis, horizon, window })?.y.filter(Number.isFinite) ?? [];
   const hasLine = (chart: string): boolean => valuesOf(chart).length >= MIN_POINTS;

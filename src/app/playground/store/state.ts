@@ -61,6 +61,10 @@ export interface PlaygroundState {
   horizon: number;
   /** True while playback rests at `view.duration`. */
   reachedDuration: boolean;
+  /** True while an example shows its ending before it replays. Setting it to false keeps the ending. */
+  isHolding: boolean;
+  /** The speed that the view asks for at the playhead: 1, except within `view.fastForward`. */
+  viewSpeed: number;
   /** `run` is the index among the compared runs. Default: 0, the current run. */
   selection: ((InspectTarget | { kind: 'edge'; from: number; to: number }) & { run?: number }) | null;
   /** The sessions of the pinned runs on screen, by their index in `document.pinned`. */
@@ -92,6 +96,8 @@ export const initialState: PlaygroundState = {
   appliedCommands: 0,
   horizon: 1,
   reachedDuration: false,
+  isHolding: false,
+  viewSpeed: 1,
   selection: null,
   pinnedSessions: {},
   pinnedActions: [],

@@ -30,14 +30,18 @@ async function linkOf(document: PlaygroundDocument): Promise<string | null> {
 /** How a run stood when the user left for another section. */
 interface SavedPlayback {
   options: OpenOptions;
-  speed: number;
+  /** Absent unless the user chose it. */
+  speed?: number;
 }
 
 function savePlayback({ clock, state }: PlaygroundController): SavedPlayback {
   const { playing, ended, speed } = clock.status.getState();
   // A run that had ended starts again.
-  const isOver = ended || (state.reachedDuration && !playing);
-  return { options: isOver ? {} : { time: clock.time, play: playing }, speed };
+  const isOver = ended || state.isHolding || (state.reachedDuration && !playing);
+  return {
+    options: isOver ? {} : { time: clock.time, play: playing },
+    speed: speed === state.viewSpeed ? undefined : speed,
+  };
 }
 
 /** Keeps the current run, or opens the document again where the user left it. On a first visit, opens the default. */
@@ -50,7 +54,7 @@ async function resume(controller: PlaygroundController, saved: SavedPlayback | n
     ...saved?.options,
     isOwnWork: true,
   });
-  if (saved && controller.state.document === document) controller.clock.setSpeed(saved.speed);
+  if (saved?.speed && controller.state.document === document) controller.clock.setSpeed(saved.speed);
 }
 
 /**

@@ -40,6 +40,8 @@ export interface TransportProps extends TransportActions {
   /** Replaces the default reading in seconds: "turn 4". */
   clock?: string;
   speed: number;
+  /** The page has raised the speed, so it stands out. */
+  isFastForward?: boolean;
   markers?: readonly TimelineMarker[];
   /** Events of the run, such as elections. Memoize the array. */
   notes?: readonly Note[];
@@ -120,14 +122,17 @@ export function Transport(props: TransportProps): ReactNode {
           className="select transport-speed"
           aria-label="Speed"
           title="Speed"
+          data-fast={props.isFastForward}
           value={speed}
           onChange={(event) => onSpeed(Number(event.target.value))}
         >
-          {[...new Set([...speeds, speed])].map((option) => (
-            <option key={option} value={option}>
-              {option}×
-            </option>
-          ))}
+          {[...new Set([...speeds, speed])]
+            .sort((a, b) => a - b)
+            .map((option) => (
+              <option key={option} value={option}>
+                {option}×
+              </option>
+            ))}
         </select>
         {seed !== undefined && onSeed && <SeedField seed={seed} onSeed={onSeed} />}
       </div>

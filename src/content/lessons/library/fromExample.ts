@@ -56,6 +56,8 @@ export function fromExample(id: string, variation: Variation): Stage {
   const label = variation.label ?? (keepsPinned ? document.label : undefined);
   // A step chooses its own starting point, and its text describes a single seed.
   const { start: _start, seeds: _seeds, window: _window, ...inherited } = document.view;
+  // A step with its own pace keeps it throughout.
+  if (variation.view?.pace) delete inherited.fastForward;
   // Without a comparison, the example's panel is shown for the one run.
   const compared = views.includes('compare') ? inherited.compared : undefined;
   const view = { ...inherited, compared, main: views[0], controls, ...variation.view };

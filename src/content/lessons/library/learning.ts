@@ -13,11 +13,11 @@ export const learning: BuiltInLesson = {
     steps: [
       {
         title: 'One agent in a maze',
-        text: 'This agent has no map, and gets a reward of −1 for every step until it reaches the goal. Q-learning estimates each cell’s value: the reward still to come. The first episodes take hundreds of steps.\n\nRun it until an episode takes about 20. Then set “Exploration rate ε” to 0.5 and reset. Do episodes get as short?',
+        text: 'This agent has no map, and gets a reward of −1 for every step until it reaches the goal. Q-learning estimates each cell’s value: the reward still to come. The first episodes take hundreds of steps.\n\nWatch until an episode takes about 20. Then set “Exploration rate ε” to 0.5 and reset. Do episodes get as short?',
         ...fromExample('q-learning', {
           views: ['environment', 'charts'],
           controls: ['learner.epsilon'],
-          view: { panel: 'Gridworld', start: 160, pace: 60 },
+          view: { panel: 'Gridworld' },
         }),
         notes:
           'Ask why the agent still takes detours at the end: with ε = 0.1, one move in ten is random. With ε = 0.5, episodes stay over 1.5 times as long.',

@@ -3,7 +3,7 @@ import { fromExample } from './fromExample.ts';
 
 const views = ['scaling', 'environment', 'charts'] as const;
 /** While the prediction is open, the picture shows who works and who has or awaits the lock. */
-const view = { colour: 'lock', start: 4, scaling: { tile: true, from: 1, to: 48, steps: 8 } };
+const view = { colour: 'lock', start: 4, pace: 0.5, scaling: { tile: true, from: 1, to: 48, steps: 8 } };
 const nothingShared = { architecture: { lockShare: 0, coherency: 0 } };
 const lockOnly = { architecture: { lockShare: 0.1, coherency: 0 } };
 

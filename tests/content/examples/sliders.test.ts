@@ -1,0 +1,85 @@
+import { isDeepStrictEqual } from 'node:util';
+import { describe, expect, it } from 'vitest';
+import { findParameter, withValue } from '../../../src/app/playground/store/parameters.ts';
+import type { RunSpec, ViewSettings } from '../../../src/content/documents/document.ts';
+import { timeAfter } from '../../../src/content/documents/pacing.ts';
+import type { Example } from '../../../src/content/examples/example.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import type { Param, Value } from '../../../src/engine/contract/params.ts';
+import { partsOf } from '../../../src/engine/open.ts';
+import { drive } from '../../app/session/helpers.ts';
+import { catalog } from '../../helpers/demos.ts';
+
+/** The slider is moved after this many seconds of playback, when a single event is over. */
+const LATE_SECONDS = 20;
+/** The seconds of playback after the move at which pictures are compared. */
+const GLANCES = [0.7, 2.1, 4.3, 7.1, 10];
+
+/** Why a slider leaves the first run's picture as it is for ten seconds, by example and path. */
+const exceptions: Record<string, string> = {};
+
+/** The data behind the opening picture at each glance. */
+function* watch({ scenario, commands }: RunSpec, view: ViewSettings, from: number): Generator {
+  const { data, seek } = drive(scenario, commands, partsOf(scenario), view.duration);
+  const picture = view.compared ?? view.main ?? 'network';
+  for (const seconds of GLANCES) {
+    const time = timeAfter(view, seconds, from);
+    const { scenes, channels, glyphs, tags, alive } = seek(time).current;
+    const { messages, activities, submissions } = data.recording;
+    if (picture === 'environment') {
+      const shown = scenes.filter(({ label, main }) => (view.panel ? label === view.panel : main));
+      yield shown.length > 0 ? shown : scenes;
+    } else if (picture === 'stage')
+      // The stage states each run's cost beside its replay.
+      yield structuredClone([activities, submissions, data.metricAt('environment.cost', time)]);
+    else yield structuredClone([channels, glyphs, tags, alive, messages]);
+  }
+}
+
+/** The ends of a slider, or the options of a menu or switch. */
+function valuesOf(param: Param, range?: readonly number[]): readonly Value[] {
+  if (param.kind === 'number') return range ?? [param.min, param.max];
+  return param.kind === 'choice' ? param.options.map(({ value }) => value) : [true, false];
+}
+
+function changesPicture(example: Example, path: string, originals: Map<number, unknown[]>): boolean {
+  const { document, sliderRanges, slidersReplayFrom = Infinity } = example;
+  const { scenario, commands, view } = document;
+  const parameter = findParameter(catalog, scenario, path);
+  if (!parameter) throw new Error(`${example.id} has no parameter "${path}"`);
+  const late = timeAfter(view, LATE_SECONDS);
+  const isLive = parameter.param.live && late < slidersReplayFrom;
+  const from = isLive ? late : (view.start ?? 0);
+  const original = originals.get(from) ?? [...watch(document, view, from)];
+  originals.set(from, original);
+  const values = valuesOf(parameter.param, sliderRanges?.[path]).filter((one) => one !== parameter.value);
+  return values.some((value) => {
+    const run: RunSpec = isLive
+      ? { scenario, commands: [...commands, { time: late, do: 'set', path, value }] }
+      : { scenario: withValue(scenario, path, value), commands };
+    let glance = 0;
+    for (const picture of watch(run, view, from))
+      if (!isDeepStrictEqual(picture, original[glance++])) return true;
+    return false;
+  });
+}
+
+describe.each(examples)('example $id', (example) => {
+  const { view } = example.document;
+
+  it('changes its picture with each main slider, also late in the run', { timeout: 120_000 }, () => {
+    const { controls = [] } = view;
+    const originals = new Map<number, unknown[]>();
+    expect(controls).not.toEqual([]);
+    expect(controls.filter((path) => !changesPicture(example, path, originals))).toEqual(
+      controls.filter((path) => `${example.id} ${path}` in exceptions),
+    );
+  });
+
+  it('has something to show with reduced motion, and plays for ten seconds before it replays', () => {
+    const end = example.replayAt ?? view.duration ?? 0;
+    expect(example.stillAt ?? view.start).toBeGreaterThan(0);
+    expect(end).toBeGreaterThan(timeAfter(view, 10));
+    expect(end).toBeLessThanOrEqual(view.duration ?? 0);
+  });
+});
