@@ -29,6 +29,7 @@ export const slowUnitTests = [
   'tests/app/views/stage/script.test.ts',
   'tests/content/examples/learningScenes.test.ts',
   'tests/content/examples/actions.test.ts',
+  'tests/content/examples/sliders.test.ts',
   'tests/content/questions/answers.test.ts',
   'tests/content/lessons/tradeoffs.test.ts',
   'tests/tweaks/tweaks.test.ts',
