@@ -145,6 +145,8 @@ export interface MatrixScene extends SceneHeading {
   kind: 'matrix';
   /** Column names. They are left out of the picture if they do not fit. */
   columns: readonly string[];
+  /** The agent that each column stands for. */
+  columnAgents?: readonly number[];
   /** Leaves the names to tooltips, even where they fit. */
   hidesColumns?: boolean;
   /** Its cells and caption explain the colours. */

@@ -240,7 +240,7 @@ function outlineTiles(surface: Surface, palette: Palette, tiles: readonly Rect[]
 function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: MatrixScene): DrawnPanel {
   const { palette } = context;
   const layout = layOut(context, scene, rect);
-  const { rows, cellWidth } = layout;
+  const { rows, cellWidth, left, cellsTop } = layout;
   const painter = new ScenePainter(surface, palette);
   const { shade, legend } = createShading(context, scene);
   const markedTiles: Rect[] = [];
@@ -273,7 +273,7 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
       }
       const describe = (): string[] => [`${row.label}, ${name}`, describeCell(cell) || 'Empty'];
       const editable = cell?.fields && { scene, row: scene.rows.indexOf(row), column };
-      return { rect: tile, agent: row.agent, describe, editable };
+      return { rect: tile, agent: row.agent ?? scene.columnAgents?.[column], describe, editable };
     }),
   );
   outlineTiles(surface, palette, markedTiles);
@@ -284,8 +284,12 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   const rowAreas = rows.flatMap(({ row, box }) =>
     agentArea(context, row.agent, { ...box, width: cellWidth * scene.columns.length }),
   );
+  const height = (max(rows, ({ box }) => box.y + box.height) ?? cellsTop) - cellsTop;
+  const columnAreas = (scene.columnAgents ?? []).flatMap((agent, column) =>
+    agentArea(context, agent, { x: left + column * cellWidth, y: cellsTop, width: cellWidth, height }),
+  );
   return {
-    areas: [...rowAreas, ...areas],
+    areas: [...rowAreas, ...columnAreas, ...areas],
     legend: scene.hidesLegend ? [] : [...painter.legend, ...legend, ...markLegend],
     description: rows.map(({ row }) => describeRow(row, scene.columns)).join(' '),
     note:

@@ -47,6 +47,7 @@ export function relayScenes({ items }: History, run: TaskRun | null): MatrixScen
       label: 'Items',
       columnTitle: 'Rewrites, from first to last',
       columns: cells.map((_, rewrites) => String(rewrites)),
+      columnAgents: [...cells.keys()],
       isDense: true,
       rows: Array.from({ length: SHOWN_ITEMS }, (_, row) => shown.get(row) ?? emptyRow),
     },

@@ -80,13 +80,14 @@ function populationScene({ compartment }: EpidemicState, log: InfectionLog): Plo
   const { cases, firstInfectedBy, timesInfected } = log;
   const order = [...cases, ...[...compartment.keys()].filter((agent) => timesInfected[agent] === 0)];
   const stride = Math.ceil(order.length / MAX_DOTS);
-  const shown = order.filter((_, rank) => rank % stride === 0);
+  // The others are sampled and turned by their own number, so that they keep their dot and direction.
+  const shown = order.filter((agent, rank) => (rank < cases.length ? rank : agent) % stride === 0);
   const turns = spreadCases(log);
   const places = new Array<Place>(order.length);
   for (const [rank, agent] of order.entries())
     places[agent] = {
       radius: Math.sqrt((rank + 0.5) / order.length),
-      turn: rank < cases.length ? turns[agent] : (GOLDEN_TURN * rank) / stride,
+      turn: rank < cases.length ? turns[agent] : (GOLDEN_TURN * agent) / stride,
     };
   const linked = new Set<number>();
   for (const last of shown)

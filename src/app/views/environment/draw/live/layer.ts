@@ -12,7 +12,7 @@ import { drawMessages } from './traffic.ts';
 
 const MIN_CRASH_RADIUS = 3.5;
 const MAX_BADGE_RADIUS = 11;
-/** A smaller disc can still be picked from this far away. */
+/** Within this distance the nearest disc is picked, however small or covered it is. */
 const PICK_RADIUS = 10;
 
 /** A disc itself, or the place of a badge: at the end of a row, and in the middle of any other box. */
@@ -23,11 +23,9 @@ function findDisc({ rect: { x, y, width, height }, shape }: HitArea): Circle {
 
 /** The index of the area at a point, or -1. */
 export function findArea(areas: readonly HitArea[], point: Point): number {
-  const index = areas.findLastIndex(({ rect }) => contains(rect, point));
-  if (areas[index]?.shape === 'disc') return index;
   const gaps = areas.map((area) => (area.shape === 'disc' ? distance(findDisc(area), point) : Infinity));
   const nearest = leastIndex(gaps) ?? -1;
-  return gaps[nearest] <= PICK_RADIUS ? nearest : index;
+  return gaps[nearest] <= PICK_RADIUS ? nearest : areas.findLastIndex(({ rect }) => contains(rect, point));
 }
 
 /** The crossed circle of the network view. It replaces a disc, and a box fades behind it. */

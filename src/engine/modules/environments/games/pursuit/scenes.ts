@@ -47,6 +47,7 @@ function fieldScene(state: PursuitState, rules: PursuitRules, alive: Uint8Array)
     label: 'Pursuit',
     caption: `${informed} of ${state.hunters} hunters know where the prey is; a capture takes ${captors}`,
     main: true,
+    showsMessages: true,
     width: size,
     height: size,
     cells: classifyCells(state, rules),

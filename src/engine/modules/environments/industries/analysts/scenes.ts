@@ -108,6 +108,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
       : 'none hears another; the reports are pooled',
     aboveLabel: 'Own signal',
     belowLabel: 'Forecast',
+    showsMessages: true,
     isLinked: isSequential,
     items: state.sequence.slice(0, MAX_ROW_ANALYSTS).map((agent) => ({
       name: `Analyst ${agent}`,
