@@ -14,6 +14,7 @@ import { RunData } from '../../src/app/session/runData.ts';
 import { hasTimeAxis } from '../../src/app/views/environment/draw/availability.ts';
 import { NO_CHANNEL, nodeChannels } from '../../src/app/views/network/draw/channels.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import { timeAfter } from '../../src/content/documents/pacing.ts';
 import { type DemoFamily, demoFamilies } from '../../src/engine/contract/demo.ts';
 import { atOnce } from '../../src/engine/contract/resumable.ts';
 import { describe } from '../../src/engine/describe.ts';
@@ -80,7 +81,7 @@ export function timesOf(
   const { scenario, pace: ownPace = 1 } = atOnce(startRecorder(document).describe());
   const pace = view.pace ?? learningPace(catalog, scenario ?? document.scenario) ?? ownPace;
   const horizon = initialHorizon(view, pace);
-  return { time: Math.min((view.start ?? 0) + pace * seconds, horizon), horizon };
+  return { time: Math.min(timeAfter({ ...view, pace }, seconds), horizon), horizon };
 }
 
 /** What is missing from the screen after the first seconds of playback. */

@@ -115,7 +115,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     suggestion: 'raise Dishonest agents to 60%.',
     action: { set: { 'population.dishonest': 0.6 }, from: 150 },
     sliderRanges: { agents: [5, 40], 'population.dishonest': [0.1, 0.8], 'population.skill': [0.4, 1] },
-    stillAt: 60,
+    stillAt: 150,
     slidersReplayFrom: 30,
     keywords: 'trust score, trust heterogeneity, malicious agents, reputation-weighted voting, quarantine',
     scenario: {

@@ -35,7 +35,7 @@ export const classicLearningExamples: Example[] = defineExamples([
       'learner.alpha': [0.05, 1],
       'learner.gamma': [0.8, 1],
     },
-    stillAt: 400,
+    stillAt: 432,
     slidersReplayFrom: 0,
     replayAt: 445,
     keywords:

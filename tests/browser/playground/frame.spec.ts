@@ -72,7 +72,7 @@ test('an embed in a column of text has its controls in one row, and its legend a
 }) => {
   await page.setViewportSize({ width: 700, height: 640 });
   await page.goto(`${lab.address}?embed#playground?example=shared-learning`);
-  await expect(page.getByRole('figure', { name: / against / })).toBeVisible();
+  await expect(page.locator('.playground-curve').getByRole('figure')).toBeVisible();
   const bottomOf = (element: Element): number => Math.floor(element.getBoundingClientRect().bottom);
   const legendBottom = await page.locator('.playground-legend').evaluate(bottomOf);
   expect((await page.locator('.playground-curve').boundingBox())?.y).toBeGreaterThanOrEqual(legendBottom);

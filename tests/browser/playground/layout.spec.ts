@@ -101,7 +101,7 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await playground.openExample('shared-learning');
-  const curve = page.getByRole('figure', { name: /against Agents$/ });
+  const curve = playground.chart('Optimal action rate');
   await expect(curve).toBeInViewport(whole);
   await expect(playground.view.getByText('Optimal action rate').first()).toBeVisible();
   await expect(page.getByText('Browse examples')).toBeInViewport(whole);
@@ -128,7 +128,8 @@ for (const id of ['fedavg', 'bandit-strategies', 'large-gossip', 'crdts'])
   test(`a phone shows the whole legend of ${id} above the chart`, async ({ playground, page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await playground.openExample(id);
-    await expect(page.getByRole('figure', { name: / against / })).toBeVisible();
+    await expect(page.locator('.playground-curve').getByRole('figure')).toBeVisible();
+    expect((await playground.view.boundingBox())?.height).toBeGreaterThanOrEqual(280);
     const legend = page.locator('.playground-legend');
     await expect(legend).toHaveText(/\w/);
     await expect(legend).toBeInViewport(whole);
@@ -155,7 +156,7 @@ test('a phone shows the figures of all runs together with a chart', async ({ pla
     ),
   );
   await expect(results).toBeInViewport(whole);
-  await expect(page.getByRole('figure', { name: / against / })).toBeInViewport(whole);
+  await expect(page.locator('.playground-curve').getByRole('figure')).toBeInViewport(whole);
 });
 
 test('a phone has compared scenes in one row, with the edge of the next in view', async ({
@@ -216,7 +217,7 @@ test('an agent’s card is beside the picture, names its last rule, and shrinks 
 test('a window of 640×480 has a chart beside the picture', async ({ playground, page }) => {
   await page.setViewportSize({ width: 640, height: 480 });
   await playground.openExample('raft');
-  await expect(page.getByRole('figure', { name: /against Agents$/ })).toBeInViewport(whole);
+  await expect(playground.chart('Committed commands')).toBeInViewport(whole);
   await expect(playground.view.getByRole('img', { name: /^Network/ })).toBeInViewport(whole);
 });
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { findParameter, withValue } from '../../../src/app/playground/store/parameters.ts';
 import type { RunSpec, ViewSettings } from '../../../src/content/documents/document.ts';
 import { timeAfter } from '../../../src/content/documents/pacing.ts';
@@ -15,8 +15,10 @@ const LATE_SECONDS = 20;
 /** The seconds of playback after the move at which pictures are compared. */
 const GLANCES = [0.7, 2.1, 4.3, 7.1, 10];
 
-/** Why a slider leaves the first run's picture as it is for ten seconds, by example and path. */
-const exceptions: Record<string, string> = {};
+/** Why a slider leaves the pictures' data as it is for ten seconds, by example and path. */
+const exceptions: Record<string, string> = {
+  'swim protocol.indirect': 'Without packet loss, it changes only the messages that travel over the picture.',
+};
 
 /** The data behind the opening picture at each glance. */
 function* watch({ scenario, commands }: RunSpec, view: ViewSettings, from: number): Generator {
@@ -36,30 +38,42 @@ function* watch({ scenario, commands }: RunSpec, view: ViewSettings, from: numbe
   }
 }
 
-/** The ends of a slider, or the options of a menu or switch. */
+/** Three places on a slider, or the options of a menu or switch. */
 function valuesOf(param: Param, range?: readonly number[]): readonly Value[] {
-  if (param.kind === 'number') return range ?? [param.min, param.max];
+  if (param.kind === 'number') {
+    const [min, max] = range ?? [param.min, param.max];
+    const low = min + (max - min) / 10;
+    return [min, max, param.integer ? Math.round(low) : low];
+  }
   return param.kind === 'choice' ? param.options.map(({ value }) => value) : [true, false];
 }
 
-function changesPicture(example: Example, path: string, originals: Map<number, unknown[]>): boolean {
+/** The pictures of the unchanged runs, by run and the time from which they are watched. */
+const originals = new Map<string, { seen: unknown[]; rest: Generator }>();
+afterEach(() => originals.clear());
+
+function changesPicture(example: Example, run: RunSpec, path: string): boolean {
   const { document, sliderRanges, slidersReplayFrom = Infinity } = example;
-  const { scenario, commands, view } = document;
+  const { view } = document;
+  const { scenario, commands } = run;
   const parameter = findParameter(catalog, scenario, path);
-  if (!parameter) throw new Error(`${example.id} has no parameter "${path}"`);
+  if (!parameter) return false;
   const late = timeAfter(view, LATE_SECONDS);
   const isLive = parameter.param.live && late < slidersReplayFrom;
   const from = isLive ? late : (view.start ?? 0);
-  const original = originals.get(from) ?? [...watch(document, view, from)];
-  originals.set(from, original);
+  const key = JSON.stringify([scenario, commands, from]);
+  const original = originals.get(key) ?? { seen: [], rest: watch(run, view, from) };
+  originals.set(key, original);
   const values = valuesOf(parameter.param, sliderRanges?.[path]).filter((one) => one !== parameter.value);
   return values.some((value) => {
-    const run: RunSpec = isLive
+    const changed: RunSpec = isLive
       ? { scenario, commands: [...commands, { time: late, do: 'set', path, value }] }
       : { scenario: withValue(scenario, path, value), commands };
     let glance = 0;
-    for (const picture of watch(run, view, from))
-      if (!isDeepStrictEqual(picture, original[glance++])) return true;
+    for (const picture of watch(changed, view, from)) {
+      original.seen[glance] ??= original.rest.next().value;
+      if (!isDeepStrictEqual(picture, original.seen[glance++])) return true;
+    }
     return false;
   });
 }
@@ -69,9 +83,9 @@ describe.each(examples)('example $id', (example) => {
 
   it('changes its picture with each main slider, also late in the run', { timeout: 120_000 }, () => {
     const { controls = [] } = view;
-    const originals = new Map<number, unknown[]>();
+    const runs = [example.document, ...example.document.pinned];
     expect(controls).not.toEqual([]);
-    expect(controls.filter((path) => !changesPicture(example, path, originals))).toEqual(
+    expect(controls.filter((path) => !runs.some((run) => changesPicture(example, run, path)))).toEqual(
       controls.filter((path) => `${example.id} ${path}` in exceptions),
     );
   });
