@@ -145,6 +145,8 @@ export interface SpanRecord extends SpanContent {
   continues?: string;
   /** An operation such as retrieval, which takes time without being a call. */
   isWork?: boolean;
+  /** No other agent and no person waits for it. */
+  isDetached?: boolean;
 }
 
 /** What a reader returns for one trace. */
@@ -221,7 +223,7 @@ export interface Step {
   name?: string;
   /** The log cannot separate this work from a wait, as for an approval. */
   mayIncludeWait?: boolean;
-  /** The run ended without waiting for it. */
+  /** The run did not wait for it. */
   isDetached?: boolean;
 }
 

@@ -17,6 +17,8 @@ export interface Timing {
   waits: Wait[][];
   /** The periods in which any agent worked. */
   active: Interval[];
+  /** The same without the work that nothing waited for. */
+  awaitedWork: Interval[];
   /** The time in which only a human was awaited. */
   humanWait: number;
   /** The time in which only a timer, or work that the trace lacks, was awaited. */
@@ -59,7 +61,8 @@ export function analyzeTiming(trace: Trace): Timing {
     (step.kind === 'waiting' ? awaited : steps)[spans[step.span].participant].push(step);
   const active = union(trace.steps.filter(isWork));
   const awaitingHuman = union(trace.steps.filter(({ kind }) => kind === 'human'));
-  const humanWait = totalLength(subtract(awaitingHuman, active));
+  const awaitedWork = union(trace.steps.filter((step) => isWork(step) && !step.isDetached));
+  const humanWait = totalLength(subtract(awaitingHuman, awaitedWork));
   const accounted = totalLength(union(trace.steps));
   return {
     steps,
@@ -67,8 +70,9 @@ export function analyzeTiming(trace: Trace): Timing {
       periods.length > 0 ? subtract(clipOverlaps(periods), union(steps[index])) : [],
     ),
     active,
+    awaitedWork,
     humanWait,
-    otherWait: Math.max(0, accounted - totalLength(active) - humanWait),
+    otherWait: Math.max(0, accounted - totalLength(union([...active, ...awaitingHuman]))),
     unaccounted: Math.max(0, trace.length - accounted),
     criticalPath: findCriticalPath(trace.steps).filter(isWork),
   };

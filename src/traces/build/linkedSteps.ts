@@ -48,6 +48,7 @@ function listPeriods(tree: SpanTree, threadOf: (span: Span) => string): Period[]
     const { awaits } = record;
     const period: Period = { span: index, kind: 'tool', start: starts[index], end };
     if (participant < 0) return [];
+    if (record.isDetached) period.isDetached = true;
     if (!isTurn(span)) return awaits ? [{ ...period, kind: 'waiting', awaits }] : [];
     if (kind === 'human')
       return [{ ...period, kind, awaits: end - span.start > MAX_LATENCY ? [ALL_AGENTS] : [] }];
@@ -112,7 +113,8 @@ export function findLinkedSteps(tree: SpanTree, participants: readonly Participa
     const before = own.filter(
       (step) => !isTool || spans[steps[step].span].kind !== 'tool' || endsBy(step, period.start),
     );
-    const needs = new Set([...(own.length > 0 ? before : findCause(period)), ...awaits.flatMap(latestOf)]);
+    const awaited = awaits.flatMap(latestOf).filter((step) => !steps[step].isDetached);
+    const needs = new Set([...(own.length > 0 ? before : findCause(period)), ...awaited]);
     const index = steps.push({ ...period, needs: [...needs] }) - 1;
     stepOfSpan.set(period.span, index);
     const kept = isTool ? own : own.filter((step) => !endsBy(step, dueTime(period)));

@@ -9,6 +9,7 @@
  * A trajectory may continue in another file, and a result may refer to a subagent's trajectory. A thread is one
  * agent's trajectory with its continuations, and a trace is a thread with those of its subagents.
  */
+import { group } from 'd3';
 import { isTableFileName } from '../../limits.ts';
 import type { SpanRecord, TraceRecord } from '../../model.ts';
 import { createUsage } from '../../usage.ts';
@@ -250,6 +251,28 @@ function readThread(first: Trajectory, threading: Threading, warnings: Warnings)
   }
 }
 
+/** A step has only one time, so the reply after a delegation would include the wait for the subagent. */
+function separateWaits({ spans, untimed }: TraceRecord): void {
+  if (untimed) return;
+  const subagents = group(
+    spans.filter(({ kind }) => kind === 'agent'),
+    ({ parentId }) => parentId,
+  );
+  let launches: SpanRecord[] = [];
+  for (const span of spans) {
+    if (subagents.has(span.id)) launches.push(span);
+    if (span.kind === 'tool' || span.kind === 'other') continue;
+    for (const launch of launches.filter(({ parentId }) => parentId === span.parentId))
+      for (const { id, end } of subagents.get(launch.id) ?? []) {
+        if (end > span.end) continue;
+        launch.awaits = [...(launch.awaits ?? []), id];
+        launch.end = Math.max(launch.end, end);
+        span.start = Math.max(span.start, end);
+      }
+    launches = [];
+  }
+}
+
 /** Joins each run's threads into a trace. `embedders` has the trajectory around each embedded one. */
 function readRuns(
   trajectories: readonly Trajectory[],
@@ -269,7 +292,10 @@ function readRuns(
     thread.parent ??= parents.get(trajectory) ?? (outer && { thread: outer });
   }
   const traces = joinThreads([...new Set(threads.values())]);
-  for (const trace of traces) addTotals(trace, lastParts.get(trace.id) ?? {}, warnings);
+  for (const trace of traces) {
+    separateWaits(trace);
+    addTotals(trace, lastParts.get(trace.id) ?? {}, warnings);
+  }
   return traces;
 }
 

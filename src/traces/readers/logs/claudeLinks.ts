@@ -4,7 +4,13 @@ import { asNumber, asObject, asString, getOrCreate, type JsonObject } from '../.
 
 /** The ids of the agents that compact a conversation begin with this. It also stands for all of them. */
 export const COMPACTION = 'acompact';
-const SIDE_QUESTION = 'aside_question';
+export const PROMPT_SUGGESTION = 'aprompt_suggestion';
+/** The names of the agents that no tool launches, by the start of their ids. */
+const BUILT_IN_AGENTS = new Map([
+  [COMPACTION, 'Compaction'],
+  [PROMPT_SUGGESTION, 'Prompt suggestion'],
+  ['aside_question', 'Side question'],
+]);
 const TEAM_LEAD = 'team-lead';
 const LAUNCH_TOOL = /^(?:Task|Agent)$/;
 const OUTPUT_TOOL = /^(?:TaskOutput|AgentOutputTool|BashOutput)$/;
@@ -13,6 +19,8 @@ const MODES_WITHOUT_PROMPTS = new Set<unknown>(['bypassPermissions', 'dontAsk'])
 const REJECTION = "The user doesn't want to";
 const SENDER = /^<task-notification>\s*<task-id>([^<]*)|^<teammate-message teammate_id="([^"]*)/gm;
 const TEAMMATE_TAGS = /^<teammate-message[^>]*>|<\/teammate-message>/g;
+
+export const nameBuiltInAgent = (id: string): string | undefined => BUILT_IN_AGENTS.get(id.split('-')[0]);
 
 /** The background tasks or teammates from which a prompt comes, if any. */
 export function findSenders(text: string): string[] | undefined {
@@ -75,7 +83,7 @@ export class ClaudeLinks {
   }
 
   private findLaunch(id: string, { input, start }: SpanRecord): SpanRecord | undefined {
-    if (id.startsWith(COMPACTION) || id.startsWith(SIDE_QUESTION)) return undefined;
+    if (nameBuiltInAgent(id)) return undefined;
     const prompt = asString(input)?.replace(TEAMMATE_TAGS, '').trim();
     return (
       this.launchById.get(id) ??

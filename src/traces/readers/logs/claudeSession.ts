@@ -21,7 +21,7 @@ import {
   shorten,
 } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
-import { ClaudeLinks, COMPACTION, findSenders } from './claudeLinks.ts';
+import { ClaudeLinks, COMPACTION, findSenders, nameBuiltInAgent, PROMPT_SUGGESTION } from './claudeLinks.ts';
 import { IDLE_SPAN_NAME, MISSING_SUBAGENTS, WAIT_SPAN_NAME } from './threads.ts';
 
 /** A notification that arrives this many seconds late was held up at the prompt. */
@@ -115,6 +115,7 @@ export class Session {
   private addSpan(thread: Thread, span: SpanRecord): SpanRecord {
     span.parentId = thread.span.id;
     if (thread.id === MAIN) span.agent ??= MAIN;
+    if (thread.id.startsWith(PROMPT_SUGGESTION)) span.isDetached = true;
     this.spans.push(span);
     return span;
   }
@@ -240,7 +241,7 @@ export class Session {
   private addWait(thread: Thread, line: JsonObject, start: number, end: number, awaits: string[]): void {
     this.addSpan(thread, {
       id: `wait ${String(line.uuid)}`,
-      name: WAIT_SPAN_NAME,
+      name: line.isCompactSummary ? 'Waiting for compaction' : WAIT_SPAN_NAME,
       kind: 'other',
       start,
       end,
@@ -277,9 +278,7 @@ export class Session {
       const launch = this.links.addSubagent(agentId, span);
       span.kind = 'agent';
       span.parentId = launch?.id;
-      const unnamed = agentId.startsWith('aside_question')
-        ? 'Side question'
-        : `Subagent ${agentId.slice(0, 8)}`;
+      const unnamed = nameBuiltInAgent(agentId) ?? `Subagent ${agentId.slice(0, 8)}`;
       span.name = asString(asObject(launch?.input).description) ?? unnamed;
       span.agent = agentId;
       span.agentName = span.name;

@@ -21,7 +21,7 @@ import {
 } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
 import { matchingObjects, type Reader } from '../reader.ts';
-import { describeRequest, describeResult } from './codexTools.ts';
+import { describeEnd, describeRequest, describeResult, findError } from './codexTools.ts';
 import { Conversation } from './conversation.ts';
 import { isToolCallItem, isToolResultItem, toolCallOf } from './messageShapes.ts';
 import {
@@ -146,10 +146,11 @@ class Rollout {
       this.turn = { start: time, senders: [] };
     }
     const item = event.type === 'item_completed' ? asObject(event.item) : event;
-    if (item.status !== 'failed' && item.status !== 'declined') return;
+    const named = this.tools.get(item.call_id ?? item.id);
+    if (named) describeEnd(named, item);
     // A command that a script runs has an id of its own.
-    const tool = this.tools.get(item.call_id ?? item.id) ?? this.lastTool;
-    if (tool) tool.error ??= asString(item.aggregated_output) || `The call's status is ${item.status}`;
+    const tool = named ?? this.lastTool;
+    if (tool) tool.error ??= findError(item);
   }
 
   /** Another agent's message begins a turn, or shows who ended a wait that names nobody. */

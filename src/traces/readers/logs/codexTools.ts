@@ -1,14 +1,14 @@
-/** What the requests and results of Codex's tools say about waiting. */
+/** What the requests and results of Codex's tools say about waiting and failure. */
 import { ALL_AGENTS, type SpanRecord } from '../../model.ts';
-import { asObject, parseEmbedded } from '../../values.ts';
+import { asNumber, asObject, asString, type JsonObject, parseEmbedded } from '../../values.ts';
 
-const SHELL_TOOL = /^(?:shell|shell_command|local_shell|exec|exec_command)$/;
+/** Tools whose output states their time without the approval. That of a script or an MCP tool includes it. */
+const TIMED_TOOL = /^(?:shell|shell_command|local_shell|exec_command|write_stdin|apply_patch)$/;
 /** Tools that poll a running command, and the tools that start it. */
 const POLLED_TOOLS = new Map([
   ['write_stdin', 'exec_command'],
   ['wait', 'exec'],
 ]);
-/** A script's "Wall time" has no colon, and includes the approvals of its commands. */
 const WALL_TIME = /^Wall time: ([\d.]+) seconds|"duration_seconds":\s*([\d.]+)/m;
 
 export function describeRequest(tool: SpanRecord, approvalPolicy: unknown): void {
@@ -20,11 +20,23 @@ export function describeRequest(tool: SpanRecord, approvalPolicy: unknown): void
     return;
   }
   tool.continues = POLLED_TOOLS.get(name);
-  const staysInSandbox =
-    approvalPolicy === 'on-request' &&
-    SHELL_TOOL.test(name) &&
-    !/escalated|additional_permissions|apply_patch/.test(JSON.stringify(input));
-  tool.mayNeedApproval = approvalPolicy !== 'never' && !staysInSandbox && name !== 'write_stdin';
+  // The user's rules can require approval of any command, so its arguments do not rule that out.
+  tool.mayNeedApproval = approvalPolicy !== 'never' && name !== 'write_stdin';
+}
+
+/** The error in an event that ends a tool call, if any. */
+export function findError({ status, result, aggregated_output }: JsonObject): string | undefined {
+  if (status === 'failed' || status === 'declined')
+    return asString(aggregated_output) || `The call's status is ${status}`;
+  const { Ok, Err } = asObject(result);
+  return asObject(Ok).isError ? 'The tool reported an error' : asString(Err);
+}
+
+/** The event that ends an MCP call has its duration since the approval. */
+export function describeEnd(tool: SpanRecord, { type, duration }: JsonObject): void {
+  if (type !== 'mcp_tool_call_end' && type !== 'McpToolCall') return;
+  const { secs, nanos } = asObject(duration);
+  if (typeof secs === 'number') tool.workSeconds = secs + (asNumber(nanos) ?? 0) / 1e9;
 }
 
 export function describeResult(tool: SpanRecord, output: string): void {
@@ -34,7 +46,7 @@ export function describeResult(tool: SpanRecord, output: string): void {
     if (finished.length > 0) tool.awaits = finished;
     return;
   }
-  const stated = WALL_TIME.exec(output);
+  const stated = TIMED_TOOL.test(tool.name) && WALL_TIME.exec(output);
   // The time of an aborted call runs from its request.
   if (stated && !output.includes('aborted by user')) tool.workSeconds = Number(stated[1] ?? stated[2]) || 0;
 }

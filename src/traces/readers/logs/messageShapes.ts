@@ -44,7 +44,7 @@ export const isToolCallItem = ({ type, role }: JsonObject): boolean =>
   !role && typeof type === 'string' && /^[a-z_]+_call$/.test(type);
 
 export const isToolResultItem = ({ type }: JsonObject): boolean =>
-  typeof type === 'string' && /_call_(?:output|result)$/.test(type);
+  typeof type === 'string' && /_call_(?:output|result)$|^tool_search_output$/.test(type);
 
 export const toolCallOf = (item: JsonObject): { id: unknown; name: string; input: unknown } => ({
   id: item.call_id ?? item.callId ?? item.id,

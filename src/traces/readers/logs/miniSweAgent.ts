@@ -70,7 +70,10 @@ export const miniSweAgent: Reader = {
       for (const run of runsIn(file.values)) {
         const messages = toChatMessages(asObjects(run.messages));
         fillLeadingTimes(messages, warnings);
-        yield { ...readMessages(messages).finish(file.name), ...describeSweRun(run, file) };
+        const conversation = readMessages(messages);
+        const { mode } = asObject(asObject(asObject(run.info).config).agent);
+        for (const tool of conversation.toolCalls()) tool.mayNeedApproval = mode === 'confirm';
+        yield { ...conversation.finish(file.name), ...describeSweRun(run, file) };
       }
   },
 };

@@ -97,8 +97,15 @@ class Run {
       const to = asString(input.agent) ?? 'delegate';
       conversation.add({ kind: 'tool', name: 'delegate', agent, to, input, output: input.inputs });
       agents.push(to);
-    } else if (metadata.function_name || !REPLIES.has(event.action))
-      conversation.startTool(event.id, agent, asString(metadata.function_name ?? event.action), input);
+    } else if (metadata.function_name || !REPLIES.has(event.action)) {
+      const tool = conversation.startTool(
+        event.id,
+        agent,
+        asString(metadata.function_name ?? event.action),
+        input,
+      );
+      tool.mayNeedApproval = (input.confirmation_state ?? 'confirmed') !== 'confirmed';
+    }
   }
 }
 
