@@ -37,10 +37,17 @@ const codex = (time: number, payload: object, type = 'response_item'): object =>
 });
 const turn = (time: number): object => codex(time, { type: 'task_started' }, 'event_msg');
 const reply = (time: number): object => codex(time, { type: 'message', role: 'assistant', content: 'Done' });
-const codexTool = (name: string, start: number, end: number, output: object): object[] => [
+const codexTool = (name: string, start: number, end: number, output: object | string): object[] => [
   codex(start, { type: 'function_call', name, call_id: `c${start}`, arguments: '{}' }),
-  codex(end, { type: 'function_call_output', call_id: `c${start}`, output: JSON.stringify(output) }),
+  codex(end, {
+    type: 'function_call_output',
+    call_id: `c${start}`,
+    output: typeof output === 'string' ? output : JSON.stringify(output),
+  }),
 ];
+
+const onRequest = (...items: object[]): string =>
+  lines(codex(0, { approval_policy: 'on-request' }, 'turn_context'), turn(0), ...items);
 
 /** Each has files with an idle gap of a given length, and the savings that follow from their times. */
 const CASES: [string, (gap: number) => unknown[], Record<string, number>][] = [
@@ -54,6 +61,33 @@ const CASES: [string, (gap: number) => unknown[], Record<string, number>][] = [
       ),
     ],
     { main: 10, Bash: 2 },
+  ],
+  [
+    'a Codex command that states its time',
+    (gap) => [onRequest(...codexTool('exec_command', 10, 14 + gap, 'Wall time: 4 seconds'))],
+    { main: 5, exec_command: 2 },
+  ],
+  [
+    'an MCP tool whose wall time includes its approval',
+    (gap) => {
+      const [asked, answered] = codexTool('query', 10, 14 + gap, `Wall time: ${4 + gap} seconds`);
+      const end = { type: 'mcp_tool_call_end', call_id: 'c10', duration: { secs: 4, nanos: 0 } };
+      return [onRequest(asked, codex(14 + gap, end, 'event_msg'), answered)];
+    },
+    { main: 5, query: 2 },
+  ],
+  [
+    'a prompt suggestion between turns',
+    (gap) => [
+      lines(
+        claude('user', 0, 'Go'),
+        claude('assistant', 10, 'Done'),
+        claude('user', 10, 'Suggest', { agentId: 'aprompt_suggestion-1f' }),
+        claude('assistant', 40, 'Test it', { agentId: 'aprompt_suggestion-1f' }),
+        claude('user', 10 + gap, 'Thanks'),
+      ),
+    ],
+    { main: 5, 'Prompt suggestion': 0 },
   ],
   [
     'a teammate that reports back',
@@ -140,6 +174,67 @@ it('ranks a command only if it cannot have waited for approval', () => {
     savings: [{ name: 'Bash', seconds: 200 }, { name: 'main' }],
     warnings: [],
   });
+});
+
+it.each([400, 86_400])('does not lead with a tool that may have waited for %d s', (seconds) => {
+  const log = onRequest(
+    ...codexTool('exec_command', 2, 32, 'Wall time: 30 seconds'),
+    ...codexTool('exec_command', 34, 34 + seconds, 'Redacted'),
+  );
+  expect(replayTrace(read(log).trace)).toMatchObject({
+    savings: [
+      { name: 'main', seconds: 2 },
+      { name: 'exec_command', seconds: 15 },
+    ],
+    warnings: [expect.stringContaining('may save more'), expect.stringContaining('approval')],
+  });
+});
+
+it.each([
+  [
+    'mini-swe-agent',
+    {
+      trajectory_format: 'mini-swe-agent-1',
+      info: { config: { agent: { mode: 'confirm' } } },
+      messages: [
+        { role: 'user', content: 'Go', timestamp: iso(0) },
+        { role: 'assistant', content: '```bash\nls\n```', timestamp: iso(2) },
+        { role: 'user', content: 'a.txt', timestamp: iso(402) },
+      ],
+    },
+  ],
+  [
+    'OpenHands',
+    [
+      { id: 0, source: 'user', action: 'message', timestamp: iso(0) },
+      {
+        id: 1,
+        source: 'agent',
+        action: 'run',
+        args: { confirmation_state: 'awaiting_confirmation' },
+        timestamp: iso(2),
+      },
+      { id: 2, source: 'agent', observation: 'run', cause: 1, timestamp: iso(402) },
+    ],
+  ],
+])('does not rank a command that %s asked to confirm', (_, log) => {
+  expect(replayTrace(read(log).trace).savings).toMatchObject([
+    { kind: 'agent', seconds: 1 },
+    { kind: 'tool', seconds: 0, atMost: 200 },
+  ]);
+});
+
+it('reads the end of a Codex tool search, and the failure of an MCP tool', () => {
+  const log = onRequest(
+    codex(1, { type: 'tool_search_call', call_id: 's' }),
+    codex(2, { type: 'tool_search_output', call_id: 's' }),
+    ...codexTool('query', 3, 4, ''),
+    codex(4, { type: 'mcp_tool_call_end', call_id: 'c3', result: { Err: 'Closed' } }, 'event_msg'),
+  );
+  expect(read(log).trace.spans.filter(({ kind }) => kind === 'tool')).toMatchObject([
+    { name: 'tool_search', end: 2 },
+    { name: 'query', error: 'Closed' },
+  ]);
 });
 
 it('says what parallel subagents save together', () => {

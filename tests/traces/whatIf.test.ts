@@ -45,6 +45,18 @@ it('ranks agents and tools, and changes numbered copies together', () => {
   ]);
 });
 
+it.each([
+  [['reader-1'], 'reader-1'],
+  [['reader-1', 'reader-2'], 'both reader agents'],
+  [['Subagent 781d252c', 'Subagent ea679e71', 'Subagent e74699f4'], 'all 3 unnamed subagents'],
+])('names %j as %s', (names, subject) => {
+  const replayer = new Replayer(calls(...names.map((name): [string, number, number] => [name, 0, 8])));
+  const result = drawReplay(replayer, { ...unchanged, speeds: new Map([[0, 2]]) });
+  expect(describeResult(result, replayer.targets.list, 8, 8)).toBe(
+    `Making ${subject} twice as fast saves 4 s of 8 s.`,
+  );
+});
+
 it('keeps the gaps, and queues model calls in any order of arrival', () => {
   const fan = calls(['plan', 0, 0.5], ['a 1', 1, 2], ['a 2', 1, 2], ['a 3', 1, 3], ['writer', 3.5, 4]);
   expect(seconds(fan, { concurrency: 3 })).toEqual({ value: 4, low: 4, high: 4 });

@@ -5,7 +5,7 @@ import { listSome } from '../../input/report.ts';
 import type { Trace } from '../../traces/model.ts';
 import { withoutSerial } from '../../traces/values.ts';
 import { listCaveats } from '../../traces/whatIf/caveats.ts';
-import { IGNORES_SHARING, UNKNOWN_WAITS } from '../../traces/whatIf/describe.ts';
+import { IGNORES_SHARING, nameTarget, UNKNOWN_WAITS } from '../../traces/whatIf/describe.ts';
 import { type Changes, canReplay, Replayer, type Saving } from '../../traces/whatIf/replayer.ts';
 
 const MIN_SPEED = 0.01;
@@ -71,16 +71,20 @@ export function replayTrace(trace: Trace, changes: ReplayChanges = {}): ReplayRe
   if (!canReplay(trace))
     throw new RangeError('the trace does not record how long its calls took, so it cannot be replayed');
   const replayer = new Replayer(trace);
-  const { seconds, isAmbiguous, peak } = replayer.replay(resolveChanges(replayer, changes));
+  const resolved = resolveChanges(replayer, changes);
+  const groups = replayer.targets.list.filter(({ copies }, target) => copies && resolved.speeds.has(target));
+  const { seconds, isAmbiguous, peak } = replayer.replay(resolved);
   const recordedPeak = replayer.replay(resolveChanges(replayer, {})).peak;
+  const savings = replayer.rank();
   return {
     recordedSeconds: trace.length,
     prediction: { medianSeconds: seconds },
-    savings: replayer.rank().map(({ target: _target, ...saving }) => saving),
+    savings: savings.map(({ target: _target, ...saving }) => saving),
     warnings: [
-      ...listCaveats(replayer),
+      ...listCaveats(replayer, savings),
       ...(isAmbiguous ? [`${UNKNOWN_WAITS} The range covers both cases.`] : []),
       ...(Math.max(peak, recordedPeak) > 1 ? [IGNORES_SHARING] : []),
+      ...groups.map((group) => `The speed applies to ${nameTarget(group)}.`),
     ],
   };
 }

@@ -28,6 +28,8 @@ const MAX_ORDERS = 41;
 const MIN_ORDERS = 3;
 const MAX_PLAYED_STEPS = 200_000;
 const NEGLIGIBLE_SHARE = 0.001;
+/** A tool does not lead a ranking if more than this share of its time may be waiting. */
+const MAX_DOUBTFUL_SHARE = 0.05;
 /** A ranking replays this many targets: those with the most time on the critical path. */
 const MAX_RANKED = 40;
 export const RANKED_SPEED = 2;
@@ -170,15 +172,20 @@ export class Replayer {
     return Number(Math.max(0, this.trace.length - schedule({ speedOf }).seconds).toFixed(3));
   }
 
-  /** The largest saving first. Only time on the critical path can be saved. */
+  /** The largest saving first, except that a doubtful tool never leads. Only time on the critical path can be saved. */
   rank(): (Saving & { target: number })[] {
     const { trace, targets } = this;
     const scheduleStrictly = createScheduler(trace, this.strictNeeds);
     const scheduleLoosely = createScheduler(trace, this.looseNeeds);
     const total = this.sumByTarget(trace.steps.keys());
     const critical = this.sumByTarget(listCriticalPath(trace, scheduleStrictly({ speedOf: () => 1 })));
-    const negligible = NEGLIGIBLE_SHARE * (max(total) ?? 0);
-    return [...targets.list.keys()]
+    const doubtful = this.sumByTarget(
+      range(trace.steps.length).filter((step) => trace.steps[step].mayIncludeWait),
+    );
+    const canLead = (target: number): boolean =>
+      targets.list[target].kind === 'agent' || doubtful[target] <= MAX_DOUBTFUL_SHARE * total[target];
+    const negligible = NEGLIGIBLE_SHARE * (max(total, (seconds, target) => seconds - doubtful[target]) ?? 0);
+    const savings = [...targets.list.keys()]
       .filter((target) => total[target] > negligible)
       .toSorted((a, b) => critical[b] - critical[a] || total[b] - total[a])
       .slice(0, MAX_RANKED)
@@ -189,5 +196,7 @@ export class Replayer {
         return { ...targets.list[target], target, seconds, atMost };
       })
       .toSorted((a, b) => b.seconds - a.seconds || b.atMost - a.atMost);
+    const leader = savings.find(({ target }) => canLead(target));
+    return leader ? [leader, ...savings.filter((saving) => saving !== leader)] : savings;
   }
 }

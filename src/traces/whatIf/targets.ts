@@ -12,6 +12,8 @@ export interface Target {
   name: string;
   /** An agent stands for its model calls. Each of its tools is a target of its own. */
   kind: 'agent' | 'tool';
+  /** How many agents or tools it stands for, if more than one. */
+  copies?: number;
 }
 
 export interface Targets {
@@ -36,8 +38,8 @@ export function findTargets({ steps, spans, participants }: Trace): Targets {
   for (const calls of byTarget.values()) {
     for (const { index } of calls) ofStep[index] = list.length;
     const [{ kind, name }] = calls;
-    const hasCopies = calls.some((call) => call.name !== name);
-    list.push({ kind, name: hasCopies ? withoutSerial(name) : name });
+    const copies = new Set(calls.map((call) => call.name)).size;
+    list.push(copies > 1 ? { kind, name: withoutSerial(name), copies } : { kind, name });
   }
   return { list, ofStep };
 }

@@ -39,13 +39,14 @@ export function listOptions(replayer: Replayer): WhatIfOptions {
     if (kind !== 'tool') targetOfAgent[trace.spans[span].participant] = targets.ofStep[step];
   }
   const humanSeconds = replayer.timing.humanWait;
+  const savings = replayer.rank();
   return {
     targets: targets.list,
     targetOfSpan,
     targetOfAgent,
-    savings: replayer.rank(),
+    savings,
     humanSeconds,
-    caveats: listCaveats(replayer),
+    caveats: listCaveats(replayer, savings),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react';
-import { formatSpread } from '../../../traces/whatIf/describe.ts';
+import { formatSpread, nameTarget } from '../../../traces/whatIf/describe.ts';
 import type { Changes } from '../../../traces/whatIf/replayer.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import { NO_CHANGES, type WhatIf, withDoubledSpeed } from './useWhatIf.ts';
@@ -35,10 +35,11 @@ function ParallelPicker({ options: { targets }, selected, changes, update }: Wha
         <option value={AS_RECORDED}>As recorded</option>
         <option value={selected}>In parallel</option>
         {targets.slice(0, MAX_PARTNERS).map(
-          ({ name, kind }, target) =>
+          (partner, target) =>
             target !== selected && (
               <option key={target} value={target}>
-                In parallel with {kind === 'tool' ? `${name} (tool)` : name}
+                In parallel with {nameTarget(partner)}
+                {partner.kind === 'tool' && ' (tool)'}
               </option>
             ),
         )}
@@ -53,13 +54,14 @@ function ParallelPicker({ options: { targets }, selected, changes, update }: Wha
  */
 export function WhatIfControls(whatIf: WhatIf): ReactNode {
   const { options, selected, changes, problem, update } = whatIf;
-  const { name, kind } = options.targets[selected];
+  const target = options.targets[selected];
   const change = (part: Partial<Changes>): void => update({ changes: { ...changes, ...part } });
   return (
     <section className="what-if-controls" aria-label="Changes">
       <div className="traces-actions">
         <h2>
-          {name} <span className="muted">{kind === 'tool' ? 'tool' : 'model calls'}</span>
+          {nameTarget(target)}{' '}
+          <span className="muted">{target.kind === 'tool' ? 'tool' : 'model calls'}</span>
         </h2>
         <button
           type="button"
@@ -101,7 +103,7 @@ export function WhatIfControls(whatIf: WhatIf): ReactNode {
 
 /** Ranks the agents and tools by the time that doubling their speed would save. A click replays that change. */
 export function Savings({ options: { savings }, selected, changes, update }: WhatIf): ReactNode {
-  const shown = savings.slice(0, SHOWN_SAVINGS);
+  const shown = savings.slice(0, SHOWN_SAVINGS).map((saving) => ({ ...saving, name: nameTarget(saving) }));
   // A saving is a range from `seconds` to `atMost`, depending on which earlier calls each step waited for.
   const largest = Math.max(...shown.map(({ atMost }) => atMost)) || 1;
   return (

@@ -1,6 +1,6 @@
 /** Sentences about a what-if replay of a trace: what the user changed, and how much time that would save. */
 import { formatDuration } from '../../../traces/display.ts';
-import { formatSpread } from '../../../traces/whatIf/describe.ts';
+import { formatSpread, nameTarget } from '../../../traces/whatIf/describe.ts';
 import type { Changes } from '../../../traces/whatIf/replayer.ts';
 import type { Target } from '../../../traces/whatIf/targets.ts';
 import type { WhatIfResult } from '../../../traces/whatIf/timeline.ts';
@@ -18,10 +18,11 @@ export function listChanges(
   const faster = [...speeds]
     .filter(([, speed]) => speed !== 1)
     .map(
-      ([target, speed]) => `making ${targets[target].name} ${speed === 2 ? 'twice' : `${speed}×`} as fast`,
+      ([target, speed]) =>
+        `making ${nameTarget(targets[target])} ${speed === 2 ? 'twice' : `${speed}×`} as fast`,
     );
   const together = parallel.map(
-    (group) => `running ${group.map((target) => targets[target].name).join(' and ')} in parallel`,
+    (group) => `running ${group.map((target) => nameTarget(targets[target])).join(' and ')} in parallel`,
   );
   const limit = concurrency > 0 ? [`a limit of ${formatCount(concurrency, 'model call')}`] : [];
   return [...faster, ...together, ...limit];

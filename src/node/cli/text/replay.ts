@@ -11,7 +11,11 @@ export const formatSavings = (savings: readonly Saving[]): string =>
     ['If twice as fast', 'Kind', 'Saves'],
     ...savings
       .slice(0, SHOWN_SAVINGS)
-      .map(({ name, kind, seconds, atMost }) => [abbreviate(name), kind, formatSpread(seconds, atMost)]),
+      .map(({ name, kind, copies, seconds, atMost }) => [
+        abbreviate(name),
+        copies ? `${copies} ${kind}s` : kind,
+        formatSpread(seconds, atMost),
+      ]),
   ]);
 
 export function formatReplay({ recordedSeconds, prediction, savings }: ReplayReport): string {
