@@ -152,7 +152,7 @@ it.each([400, 402, 404, 406])('the workers’ mean waits are those of the headli
 });
 
 it('brackets the calls that fill a limit, behind which no copy is called slow', () => {
-  const runs = [0, 1, 2].map((run) => look('rate-limit', 100, run).scenes as [WorkflowScene, ScheduleScene]);
+  const runs = [0, 1, 2].map((run) => look('rate-limit', 110, run).scenes as [WorkflowScene, ScheduleScene]);
   const bracket = { lane: 1, count: 4, at: 3, text: 'Limit: 4 at a time' };
   expect(runs.map(([, { schedules }]) => schedules[0].bracket)).toEqual([bracket, bracket, undefined]);
   expect(runs[0][0].nodes[1].meanSeconds).toBeUndefined();

@@ -17,6 +17,7 @@ test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag:
   playground,
 }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.click('Summary');
   await expect(playground.view.getByRole('img', { name: /Hubs: \d+% told/ })).toBeVisible();
   await playground.show('Network');
   await expect(playground.view.getByRole('img', { name: /200 agents and \d{3} links/ })).toBeVisible();
@@ -30,6 +31,7 @@ test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag:
 test('a graph without hubs is drawn as a network, alone or beside one with hubs', async ({ playground }) => {
   const network = playground.view.getByRole('img', { name: /200 agents and \d+ links/ });
   await playground.openExample('scale-free-gossip');
+  await playground.click('Summary');
   await playground.choose('Topology', 'Ring');
   await expect(network).toBeVisible();
   await playground.click('Undo');
@@ -39,10 +41,34 @@ test('a graph without hubs is drawn as a network, alone or beside one with hubs'
   await expect(playground.view.getByRole('img', { name: /Hubs: \d+% told/ })).toBeVisible();
 });
 
+test('a chosen picture survives a change of view, side by side and alone', async ({ playground }) => {
+  const picture = (name: RegExp) => playground.view.getByRole('img', { name });
+  await playground.openExample('herding');
+  await playground.click('Summary');
+  await playground.show('Charts');
+  await playground.show('Environment');
+  await expect(playground.button('Summary')).toHaveAttribute('aria-pressed', 'true');
+  await playground.showAlone();
+  await playground.choose('Show', 'Analysts');
+  await playground.show('Network');
+  await playground.show('Environment');
+  await expect(picture(/Own signal/)).toHaveCount(1);
+  await expect(playground.button('Live')).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('a link finds a renamed picture by its stored title', async ({ playground }) => {
+  const [{ document }] = examples.filter(({ id }) => id === 'value-factorization');
+  await playground.open(
+    encodeLink({ ...document, pinned: [], view: { main: 'environment', panel: 'Game tree' } }),
+  );
+  await expect(playground.view.getByRole('img', { name: /^Choice of game/ })).toBeVisible();
+});
+
 test.describe('without a picture of hubs', () => {
   const [{ document }] = examples.filter(({ id }) => id === 'scale-free-gossip');
   const change = (changes: Partial<Scenario>) => ({
     ...document,
+    view: { ...document.view, main: 'environment' as const },
     scenario: { ...document.scenario, ...changes },
   });
 

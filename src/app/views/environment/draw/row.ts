@@ -1,6 +1,6 @@
 /**
  * A row of items, each a disc above a tile. Labelled brackets under the row mark spans of consecutive items, and
- * further tiles at the right show the results.
+ * further tiles show the results.
  */
 import { max } from 'd3';
 import type { RowItem, RowScene } from '../../../../engine/contract/scene.ts';
@@ -27,8 +27,11 @@ const MIN_LINKED_PITCH = 16;
 /** Narrow items keep these heights if there is room. */
 const MIN_DISC_LINE_HEIGHT = 20;
 const MIN_TILE_HEIGHT = 22;
+/** With this height, the labels stand above their lines and the results below, which leaves the items the whole width. */
+const STACKED = { height: 200, label: 26, result: 34 };
 
 interface RowLayout {
+  isStacked: boolean;
   /** Where the items start, after the labels. */
   left: number;
   /** From one item to the next. */
@@ -47,26 +50,44 @@ interface RowLayout {
 
 function layOut({ aboveLabel, belowLabel, items, results = [], isLinked }: RowScene, rect: Rect): RowLayout {
   const labelWidth = Math.max(textWidth(aboveLabel, FONT), textWidth(belowLabel, FONT)) + GAP;
-  const left = rect.x + Math.min(MAX_LABEL_SHARE * rect.width, labelWidth);
+  const isStacked = rect.height >= STACKED.height;
+  const left = rect.x + (isStacked ? 0 : Math.min(MAX_LABEL_SHARE * rect.width, labelWidth));
   const resultPitch = Math.min(
     MAX_RESULT_SHARE * rect.width,
     (max(results, ({ label }) => textWidth(label)) ?? 0) + GAP,
   );
-  const room = rect.x + rect.width - left - results.length * resultPitch - GAP / 2;
+  const room = isStacked ? rect.width : rect.x + rect.width - left - results.length * resultPitch - GAP / 2;
   const count = Math.min(items.length, Math.floor(room / MIN_PITCH));
   const pitch = Math.min(MAX_PITCH, room / Math.max(1, count));
 
   // The discs and the tiles each get up to half of the height above the spans.
-  const maxLineHeight = Math.max(1, (rect.height - SPAN_HEIGHT) / 2);
+  const [labelHeight, resultHeight] = isStacked ? [STACKED.label, STACKED.result + 2 * GAP] : [0, 0];
+  const maxLineHeight = Math.max(1, (rect.height - SPAN_HEIGHT - resultHeight) / 2 - labelHeight);
   const tileShare = isLinked && pitch > MIN_LINKED_PITCH ? TILE_SHARE.linked : TILE_SHARE.plain;
   const tileWidth = Math.min(maxLineHeight, pitch * tileShare);
-  const discLineHeight = Math.min(maxLineHeight, Math.max(tileWidth + 4, MIN_DISC_LINE_HEIGHT));
-  const tileTop = rect.y + discLineHeight;
-  const roomAbove = tileTop - rect.y;
-  const tileHeight = Math.max(tileWidth, Math.min(MIN_TILE_HEIGHT, roomAbove));
-  const discRadius = 0.45 * Math.min(pitch, roomAbove);
-  const [aboveY, belowY] = [rect.y + discLineHeight / 2, tileTop + tileHeight / 2];
-  return { left, pitch, tileWidth, aboveY, belowY, discRadius, tileTop, tileHeight, count, resultPitch };
+  const discLineHeight = Math.min(
+    maxLineHeight,
+    Math.max(isStacked ? pitch : tileWidth + 4, MIN_DISC_LINE_HEIGHT),
+  );
+  const tileTop = rect.y + discLineHeight + 2 * labelHeight;
+  const tileHeight = isStacked
+    ? discLineHeight
+    : Math.max(tileWidth, Math.min(MIN_TILE_HEIGHT, discLineHeight));
+  const discRadius = 0.45 * Math.min(pitch, discLineHeight);
+  const [aboveY, belowY] = [rect.y + labelHeight + discLineHeight / 2, tileTop + tileHeight / 2];
+  return {
+    isStacked,
+    left,
+    pitch,
+    tileWidth,
+    aboveY,
+    belowY,
+    discRadius,
+    tileTop,
+    tileHeight,
+    count,
+    resultPitch,
+  };
 }
 
 function drawSpans(
@@ -135,6 +156,13 @@ function drawResults(
   const { left, pitch, count, resultPitch, aboveY, tileTop, tileHeight } = layout;
   const width = resultPitch - GAP;
   for (const [index, { label, style }] of results.entries()) {
+    if (layout.isStacked) {
+      const x = left + (count * pitch * (index + 1)) / (results.length + 1);
+      const y = tileTop + tileHeight + SPAN_HEIGHT + 2 * GAP;
+      surface.text(label, x - GAP, y + STACKED.result / 2, { ...FONT, fill: palette.ink, anchor: 'end' });
+      painter.drawTile({ x, y, width, height: STACKED.result }, style);
+      continue;
+    }
     const x = left + count * pitch + GAP / 2 + (index + 0.5) * resultPitch;
     writeWithin(surface, resultPitch, label, x, aboveY, { fill: palette.ink, anchor: 'middle' });
     painter.drawTile({ x: x - width / 2, y: tileTop, width, height: tileHeight }, style);
@@ -146,10 +174,11 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
   const layout = layOut(scene, rect);
   const { left, pitch, tileWidth, aboveY, belowY, discRadius, tileTop, tileHeight, count } = layout;
   const painter = new ScenePainter(surface, palette);
-  const labelRoom = left - rect.x - 2;
+  const labelRoom = layout.isStacked ? rect.width : left - rect.x - 2;
+  const lift = layout.isStacked ? (tileHeight + STACKED.label) / 2 : 0;
   const labelStyle = { ...FONT, fill: palette.ink };
-  writeWithin(surface, labelRoom, scene.aboveLabel, rect.x, aboveY, labelStyle);
-  writeWithin(surface, labelRoom, scene.belowLabel, rect.x, belowY, labelStyle);
+  writeWithin(surface, labelRoom, scene.aboveLabel, rect.x, aboveY - lift, labelStyle);
+  writeWithin(surface, labelRoom, scene.belowLabel, rect.x, belowY - lift, labelStyle);
 
   const items = scene.items.slice(0, count);
   const areas = items.map((item, index) => {
@@ -157,7 +186,8 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
     painter.drawDisc({ x, y: aboveY }, discRadius, item.above);
     painter.drawTile({ x: x - tileWidth / 2, y: tileTop, width: tileWidth, height: tileHeight }, item.below);
     if (scene.isLinked && index > 0) drawLink(surface, context, layout, x);
-    const box = { x: x - pitch / 2, y: rect.y, width: pitch, height: tileTop + tileHeight - rect.y };
+    const y = aboveY - discRadius - 1;
+    const box = { x: x - pitch / 2, y, width: pitch, height: tileTop + tileHeight - y };
     return { rect: box, agent: item.agent, shape: 'box' as const, describe: () => describeItem(scene, item) };
   });
   drawSpans(surface, rect, context, scene, layout, tileTop + tileHeight + 2);
@@ -173,7 +203,7 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
 export const rowPanel = (context: PanelContext, scene: RowScene): Panel => ({
   title: scene.label,
   minHeight: SPAN_HEIGHT + 40,
-  maxHeight: SPAN_HEIGHT + 80,
+  maxHeight: scene.results ? STACKED.height + GAP : SPAN_HEIGHT + 80,
   draw: (surface, rect) => drawRow(surface, rect, context, scene),
   table: () => ({
     headers: ['Name', scene.aboveLabel, scene.belowLabel],

@@ -49,7 +49,7 @@ it('tips the balance to the cost if the gain is shared, and to the gain if it is
 it('draws the gain of partly selfish workers as one block', () => {
   const population = { ...(document.scenario.population ?? expect.unreachable()), ownWeight: 0.5 };
   const { landmarks, lines } = readAt({ ...document.scenario, population }, 400);
-  expect(landmarks?.map(({ text }) => text)).toEqual(['Gain', 'Cost of effort', 'Effort']);
+  expect(landmarks?.map(({ text }) => text)).toEqual(['Gain', 'Cost of effort', 'Orchestrator', 'Effort']);
   expect(lines.filter(({ look }) => look === 'area')).toEqual([]);
 });
 

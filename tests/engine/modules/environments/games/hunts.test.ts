@@ -24,6 +24,6 @@ it('draws the spotter and the captors among many hunters, and counts all that ar
   recordHuntStep(state, rules, alive);
   finishHunt(state);
   const { places, titles } = huntScene(state, rules);
-  expect([...places]).toEqual([54, 16, 17, ...Array(9).keys()]);
+  expect([...places]).toEqual([...Array(9).keys(), ...Array(7).fill(-1), 16, 17, -1, 54]);
   expect(titles?.[0].text).toBe('A sighting: 19 hunters are told');
 });
