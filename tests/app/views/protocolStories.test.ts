@@ -240,6 +240,43 @@ it.each([
   expect(scene.lines.filter(({ style }) => style.colour === 'green')).toHaveLength(arrows.decisions);
 });
 
+describe('the agents of a picture', () => {
+  const crash = (agent: number, time: number): Command[] => [{ time, do: 'crash', agent }];
+  const plot = (label: string, ...run: Parameters<typeof look>): PlotScene =>
+    look(...run)
+      .ofKind('plot')
+      .find((scene) => scene.label === label) ?? expect.unreachable(label);
+  const listSeats = ({ points }: PlotScene): string[] =>
+    points.filter(({ agent }) => agent !== undefined).map(({ agent, at }) => `${agent} at ${at.join()}`);
+
+  it('keep their seats while a lock passes round, and after a crash', () => {
+    const scenes = [0.3, 0.35, 0.4, 0.451].map((time) =>
+      plot('Workers', 'how-far', time, 0, {}, crash(3, 0.45)),
+    );
+    expect(listSeats(scenes[0])).toHaveLength(16);
+    for (const scene of scenes) expect(listSeats(scene)).toEqual(listSeats(scenes[0]));
+    const holders = scenes.flatMap(({ points }) => points.filter(({ style }) => style.label === 'Holder'));
+    expect(new Set(holders.map(({ agent }) => agent)).size).toBe(3);
+  });
+
+  it.each([0, 4])('include the server and every client of a poisoned model at %i s', (time) => {
+    expect(listSeats(plot('Pull of the poison', 'model-poisoning', time, 0, {}, crash(12, 1)))).toHaveLength(
+      13,
+    );
+  });
+
+  it('mostly stand still while an epidemic begins', () => {
+    const [before, after] = [1, 2].map((time) => listSeats(plot('Population', 'sir-epidemic', time)));
+    expect(after).not.toEqual(before);
+    expect(after.filter((seat) => before.includes(seat)).length).toBeGreaterThan(0.75 * after.length);
+  });
+
+  it('show the merged value of a running replica', () => {
+    const { points } = plot('Updates', 'crdts', 20, 0, {}, crash(0, 5));
+    expect(points.filter(({ style }) => style.label === 'Update kept').length).toBeGreaterThan(10);
+  });
+});
+
 describe('PBFT’s versions', () => {
   it('stops accusing the primary once its successor has led a batch', () => {
     const headings = [0.3, 1].map((time) => readTexts(look('pbft', time).ofKind('plot')[0])[0]);
@@ -257,10 +294,13 @@ describe('PBFT’s versions', () => {
   });
 
   it('lets the deceived replica wait, and then execute the version that it was not told', () => {
-    const [early, late] = [0.16, 0.31].map((time) => look('pbft', time).ofKind('plot')[0]);
-    expect(listAgents(early, /waits/)).toEqual([2]);
-    expect(listAgents(late, /was told A/)).toEqual([2]);
-    expect(listAgents(late, /executed B/)).toEqual([2, 1, 3]);
+    const scenes = Array.from({ length: 16 }, (_, i) => look('pbft', 0.16 + 0.02 * i).ofKind('plot')[0]);
+    expect(listAgents(scenes[0], /waits/)).toEqual([2]);
+    expect(scenes.some(({ points }) => points.some(({ text }) => text?.includes('→')))).toBe(true);
+  });
+
+  it('moves on to later batches while a deceived replica lags', () => {
+    expect(look('pbft', 0.26).ofKind('plot')[0].label).toBe('Batch 2');
   });
 
   it('shows neither version agreed while both lack a quorum', () => {

@@ -152,7 +152,8 @@ export function project(
   // The layout takes the room's shape as far as `stretch` allows, and is then made as large as fits.
   const aspect = clamp(room.width / room.height, placement.aspect / stretch, placement.aspect * stretch);
   const fittedWidth = Math.min(room.width, room.height * aspect);
-  const isStrip = options.isCompared || (width > 2 * height && !options.mayWrap);
+  // A triangle is wide already, and needs the rest for its captions.
+  const isStrip = (options.isCompared && n > 3) || (width > 2 * height && !options.mayWrap);
   const stripWidth = options.labelled
     ? clamp(width / 2, room.width - STRIP_CAPTION_ROOM, room.width)
     : room.width;

@@ -75,10 +75,23 @@ function drawLink(from: Place, to: Place): PlotLine {
   return { positions, style: LINK, look: 'thin' };
 }
 
+/** The cases first. Each swaps places with one other agent, so that the rest of the crowd stands still. */
+function orderAgents({ cases, firstInfectedBy }: InfectionLog): number[] {
+  const order = [...firstInfectedBy.keys()];
+  const rankOf = [...order];
+  for (const [rank, agent] of cases.entries()) {
+    const displaced = order[rank];
+    order[rankOf[agent]] = displaced;
+    rankOf[displaced] = rankOf[agent];
+    order[rank] = agent;
+  }
+  return order;
+}
+
 /** Cases stand from the centre outwards in the order of infection, so that their area is their share of the crowd. */
 function populationScene({ compartment }: EpidemicState, log: InfectionLog): PlotScene {
-  const { cases, firstInfectedBy, timesInfected } = log;
-  const order = [...cases, ...[...compartment.keys()].filter((agent) => timesInfected[agent] === 0)];
+  const { cases, firstInfectedBy } = log;
+  const order = orderAgents(log);
   const stride = Math.ceil(order.length / MAX_DOTS);
   // The others are sampled and turned by their own number, so that they keep their dot and direction.
   const shown = order.filter((agent, rank) => (rank < cases.length ? rank : agent) % stride === 0);

@@ -222,7 +222,7 @@ function describeOutcome(
     if (executed.length > 1)
       return { text: `Some execute ${version}`, note: areCountsIncomplete ? undefined : note };
     if (areCountsIncomplete)
-      return { text: `✓ A later view chose ${version}`, note: 'its votes are not shown' };
+      return { text: `✓ ${version} was executed`, note: 'a view change hides some votes' };
     return { text: `✓ ${version} is agreed`, note };
   }
   if (count >= quorum) return { text: `${version} has a quorum`, note };

@@ -64,7 +64,7 @@ export function sidesScene(state: CrdtState, host: Host, { kind }: Values): Plot
   const current = findSides(host);
   const isSplit = current.length > 1;
   const sides = isSplit ? current : (state.sides ?? current);
-  const stacks = readStacks(state, sides, isSplit);
+  const stacks = readStacks(state, host, sides, isSplit);
   const grid = fitGrid(stacks);
   const { updatesPerTile } = grid;
   const sources = stacks.flatMap((stack) => stack.sources);
@@ -103,15 +103,21 @@ function placeSides(sides: readonly number[][]): Span[] {
   return widths.map((width, side) => ({ x: sum(widths.slice(0, side)) + width / 2, width }));
 }
 
-/** During a partition, the stacks are those of each side's first agent. Otherwise there is that of agent 0. */
-function readStacks(state: CrdtState, sides: readonly number[][], isSplit: boolean): Stack[] {
+/** During a partition, the stacks are those of each side's first running agent. Otherwise there is one for all. */
+function readStacks(
+  state: CrdtState,
+  { alive }: Host,
+  sides: readonly number[][],
+  isSplit: boolean,
+): Stack[] {
   const { replicas } = state;
+  const firstRunning = (agents: number[]): number => agents.find((agent) => alive[agent]) ?? agents[0];
   const spans = placeSides(sides).map(({ x, width }) => ({ x, width: SIDE_FILL * width }));
   const hasOwnDiscs = replicas.length <= MAX_DISCS;
   const sourcesBySide = sides.map((agents, side) =>
     (hasOwnDiscs ? agents.map((agent) => [agent]) : [agents]).map(
       (group, place, { length }): Source => ({
-        ...countUpdates(state, group, replicas[isSplit ? agents[0] : 0]),
+        ...countUpdates(state, group, replicas[firstRunning(isSplit ? agents : sides.flat())]),
         ...(group.length === 1
           ? { name: `Agent ${group[0]}`, agent: group[0] }
           : { name: `${group.length} agents` }),
@@ -121,9 +127,9 @@ function readStacks(state: CrdtState, sides: readonly number[][], isSplit: boole
     ),
   );
   const readStack = (agents: number[], sources: Source[], span: Span): Stack => ({
-    ...countUpdates(state, agents, replicas[agents[0]]),
+    ...countUpdates(state, agents, replicas[firstRunning(agents)]),
     ...span,
-    agent: agents[0],
+    agent: firstRunning(agents),
     sources,
   });
   return isSplit
