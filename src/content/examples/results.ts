@@ -264,6 +264,8 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   },
   swim(run) {
     if (!run.has('protocol.aware')) return undefined;
+    if (run.value('protocol.aware') === 0 && run.value('protocol.false-suspicions') === 0)
+      return 'No member suspects a crash so far.';
     if (
       run.value('protocol.aware') === 100 &&
       run.value('protocol.false-suspicions') === 0 &&
