@@ -106,6 +106,8 @@ export interface ChartRange {
 export interface ViewSettings {
   /** The view that fills the centre. */
   main?: ViewName;
+  /** The text under the scenario's own title. */
+  description?: string;
   /** The family of the module that the user chose last, which the heading and the first menu are about. */
   subject?: DemoFamily;
   /** The picture in each pane of the Compare view, or "rows" or "stage" for one row per run. */

@@ -90,6 +90,7 @@ function isScalingEntry([key, value]: [string, unknown]): boolean {
 
 const viewRules: Record<keyof ViewSettings, FieldRule> = {
   main: oneOf(viewNames),
+  description: shortText,
   subject: oneOf(demoFamilies),
   compared: oneOf(comparedPictures),
   panel: shortText,

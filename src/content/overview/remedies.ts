@@ -34,6 +34,8 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     question: 'Does splitting the lock help?',
     runLabels: { before: 'One lock', after: 'Split lock' },
     view: {
+      description:
+        'Each request holds the lock of its item for a while. Make one item popular, and all wait for its lock again.',
       compared: 'environment',
       panel: 'Workers',
       controls: ['agents', 'architecture.hotShare', 'architecture.locks', 'architecture.lockShare'],
@@ -50,6 +52,8 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     question: 'Does bundling the news help?',
     runLabels: { before: 'Tell everyone', after: 'Bundled news' },
     view: {
+      description:
+        'Agents tell everyone of each write, or pass bundles to a few peers. Bundles help only while an entry costs far less than a message.',
       compared: 'environment',
       panel: 'Workers',
       charts: ['environment.throughput', 'architecture.staleness'],
@@ -70,6 +74,8 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     question: 'Does an assumed checker beat a vote?',
     runLabels: { before: 'Vote', after: 'Checker' },
     view: {
+      description:
+        'The answers go to a vote, or to a checker with assumed rates. A checker that catches few mistakes adds little but cost.',
       compared: 'stage',
       charts: ['environment.success', 'environment.cost'],
       controls: ['agents', 'architecture.testCatches', 'architecture.testAlarms', 'architecture.checkCost'],
@@ -91,6 +97,8 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     question: 'Does an assumed review save the content?',
     runLabels: { before: 'Unchecked', after: 'Reviewed' },
     view: {
+      description:
+        'Each agent rewrites the content. With review, the next one may send it back once. The review’s rates are assumed.',
       compared: 'environment',
       panel: 'Items',
       charts: ['architecture.intact', 'environment.tokens'],

@@ -170,7 +170,8 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
   const description = describeFamily(catalog, scenario, shownFamily(document))?.summary ?? '';
   // An example's description says how its runs differ, which an edit can make false.
   if (example) return { ...example, description };
-  return { title: scenario.title ?? titleFromModules(catalog, document), description };
+  if (scenario.title === undefined) return { title: titleFromModules(catalog, document), description };
+  return { title: scenario.title, description: view.description ?? description };
 }
 
 /** The paths of a module's most useful sliders. */
