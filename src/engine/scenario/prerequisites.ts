@@ -154,6 +154,8 @@ export function effectiveBehaviours(find: FindModule, scenario: Scenario): strin
   ];
 }
 
+const MET_BY_SHARING = new Set<Need>(['messages', 'messagesOrCalls', 'communication']);
+
 /** What a fault or mitigation lacks in this scenario, such as "needs network messages", or null. */
 export function unmetPrerequisite(
   find: FindModule,
@@ -168,7 +170,9 @@ export function unmetPrerequisite(
         `${id}: profile.needs: "${need}"; expected one of ${Object.keys(needs).join(', ')}`,
       );
     const { isMet, reason } = needs[need];
-    if (!isMet(system)) return reason;
+    if (isMet(system)) continue;
+    const couldShare = MET_BY_SHARING.has(need) && system.learner?.value('shares') === 'nothing';
+    return couldShare ? 'needs several agents, with the learner’s Sharing on' : reason;
   }
   return null;
 }

@@ -66,6 +66,7 @@ function switchEnvironment(draft: Scenario, id: string): void {
   const usual = usualScenario('environment', id);
   if (workload !== workloadOf(draft.environment.id)) {
     draft.network = { ...draft.network, meanSeconds: latency };
+    delete draft.network.bandwidth;
     if (draft.agents > maxAgents) resize(draft, agents);
     // Their timing and targets were chosen for another kind of system.
     delete draft.faults;

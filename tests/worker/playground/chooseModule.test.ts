@@ -17,6 +17,7 @@ import {
 } from '../../../src/app/playground/store/presentation.ts';
 import { describeAdjustments, reviseDocument } from '../../../src/app/playground/store/revise.ts';
 import { type Family, unavailableReason } from '../../../src/worker/playground/availability.ts';
+import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
 
 const catalog = describeCatalog();
@@ -52,6 +53,15 @@ function chartsMove(document: PlaygroundDocument): boolean {
   return false;
 }
 
+/** Choices after which nothing progresses, as is right, with what the run must report instead. */
+const standstills = [
+  // Two liars among four replicas.
+  { example: 'pbft', family: 'faults', id: 'byzantine', report: /Quorum intersection/ },
+  { example: 'hidden-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
+  // Four liars deceive all six honest agents.
+  { example: 'trust', family: 'environment', id: 'hidden-picture', report: /"environment.deceived":6/ },
+] as const;
+
 function failuresFrom(start: PlaygroundDocument, tried: typeof choices): string[] {
   return tried.flatMap(({ family, id }) => {
     try {
@@ -80,11 +90,19 @@ describe('choosing a module', () => {
       const offered = choices.filter(
         ({ family, id }, index) =>
           (index + offset) % STRIDE === 0 &&
+          !standstills.some((known) => known.example === document.example && known.id === id) &&
           unavailableReason(finderOf(catalog), document.scenario, family, id) === null,
       );
       expect(failuresFrom(document, offered)).toEqual([]);
     },
   );
+
+  it.each(standstills)('reports why $example stands still with $id', ({ example, family, id, report }) => {
+    const [{ document }] = examples.filter((one) => one.id === example);
+    const world = openWorld(choose(document, family, id).scenario);
+    world.advance(30);
+    expect(JSON.stringify([world.verdict, world.warnings, metricValues(world)])).toMatch(report);
+  });
 
   it('replaces Raft by PBFT without touching anything else', () => {
     const raft = choose(blankDocument, 'protocol', 'raft').scenario;
@@ -104,6 +122,11 @@ describe('choosing a module', () => {
     expect(headingOf(catalog, document).title).toMatch(/job.shop/i);
     expect(chartsOf(catalog, document)).toContain('environment.operations');
     expect(document.pinned).toEqual([]);
+  });
+
+  it('points learners that share nothing to Sharing', () => {
+    const { scenario } = choose(blankDocument, 'learner', 'q-learning');
+    expect(unavailableReason(finderOf(catalog), scenario, 'remedies', 'repeat')).toContain('Sharing');
   });
 
   it('disables a mitigation that would have nothing to act on', () => {

@@ -43,10 +43,13 @@ interface ModuleOptionsProps {
   current: string;
   /** The user has a system, which a choice either joins or replaces. */
   hasSystem: boolean;
+  /** Nothing has been chosen in a new scenario, so a module brings its demo. */
+  isFirstChoice: boolean;
 }
 
 /** A family's modules by topic, each with a line that describes it or says why it cannot be chosen. */
-function ModuleOptions({ catalog, section, scenario, current, hasSystem }: ModuleOptionsProps): ReactNode {
+function ModuleOptions(props: ModuleOptionsProps): ReactNode {
+  const { catalog, section, scenario, current, hasSystem, isFirstChoice } = props;
   const find = finderOf(catalog);
   function whyDisabled(id: string): string | null {
     const futile = hasSystem && section.family === 'protocol' && whyProtocolIsFutile(find, scenario, id);
@@ -64,9 +67,10 @@ function ModuleOptions({ catalog, section, scenario, current, hasSystem }: Modul
   const listGroups = hasSystem ? separateReplacing : groupModules;
   const groups = listGroups(catalog, section, scenario).map(({ label, modules, replacesSystem }) => {
     const warning = replacesSystem ? 'Replaces this system. ' : '';
-    const options = modules.map((module) =>
-      option(module.id, module.label, warning + listingOf(module).tagline),
-    );
+    const options = modules.map((module) => {
+      const effect = isFirstChoice && module.demo ? 'Starts from its demo. ' : warning;
+      return option(module.id, module.label, effect + listingOf(module).tagline);
+    });
     return label ? (
       <optgroup key={warning + label} label={label}>
         {options}
@@ -128,6 +132,7 @@ export function ModulePicker({ section, scenario, combines = false }: PickerProp
         {...{ catalog, section, scenario }}
         current={pending ?? current}
         hasSystem={combines && !isBlank(controller.state)}
+        isFirstChoice={combines && isBlank(controller.state)}
       />
     </select>
   );
