@@ -32,6 +32,7 @@ export const faultPresets: readonly FaultPreset[] = [
 
 const sentOnce = 'Broadcast sends once, so a node that misses the update never gets it.';
 const backoff = 'Retransmission backs off exponentially, so the last acknowledgements arrive late.';
+const lostVotes = 'A lost vote is noticed only after a timeout, and the repeated request can be lost too.';
 const notRetried = 'Clients do not retry, so the requests that a crashed node held are lost for good.';
 const leakedSlots = 'Calls have no timeout, so a lost call occupies its slot for good.';
 
@@ -49,12 +50,12 @@ const lastingEffects: Readonly<Record<string, string>> = {
   'more-failures majority crash': notRetried,
   'receipts 2 crash': backoff,
   'receipts 2 garbled': backoff,
-  'receipts 3 garbled':
-    'A lost vote is noticed only after a timeout, and the repeated request can be lost too.',
-  'repeat-or-correct 1 garbled':
-    'When this fault ends, it also clears the bit errors of the original scenario.',
+  'receipts 3 loss': lostVotes,
   'repeat-or-correct 2 crash': backoff,
   'repeat-or-correct 2 partition': backoff,
+  'repeat-or-correct 2 garbled': backoff,
+  'repeat-or-correct 3 crash': lostVotes,
+  'repeat-or-correct 3 partition': lostVotes,
   'turn-away 2 partition': leakedSlots,
   'turn-away 2 loss': leakedSlots,
   'turn-away 2 garbled': leakedSlots,
