@@ -8,6 +8,7 @@ import { loadLink } from '../../../src/content/documents/load.ts';
 import { packLesson } from '../../../src/content/lessons/links.ts';
 import { loadLesson } from '../../../src/content/lessons/load.ts';
 import { releasedLessons } from '../../../src/content/lessons/released.ts';
+import { add } from '../../../src/engine/catalog.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { flagsOf } from '../../helpers/command.ts';
 import { filesUnder, read } from '../../helpers/source.ts';
@@ -20,7 +21,7 @@ import {
   runJson,
 } from './releases.ts';
 
-const { pathTo, readJson, writeProtocol } = openRelease('0.5');
+const { pathTo, readJson, importProtocol } = openRelease('0.5');
 const [names, links] = ['names', 'links'].map(readJson);
 
 const scenarioWith = (changes: Partial<library.Scenario>): library.Scenario => ({
@@ -53,7 +54,7 @@ describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
   });
 
   it('a module with the new fields of scenes runs', async () => {
-    await library.register(writeProtocol('pictured', 'mts'));
+    add('protocol', await importProtocol('pictured', 'mts'));
     const { measures } = library.run(scenarioWith({ protocol: { id: 'pictured' } }), { seconds: 1 });
     expect(measures['protocol.seven']).toBe(7);
   });

@@ -26,8 +26,9 @@ export function openRelease(version: string) {
     onTestFinished(() => void (catalog.protocol as Map<string, unknown>).delete(name));
     return file(`${name}.${extension}`, source);
   }
-  const importProtocol = async (name: string) => (await import(writeProtocol(name)))[name];
-  return { file, pathTo, readText, readJson, writeProtocol, importProtocol };
+  const importProtocol = async (name: string, extension?: string) =>
+    (await import(writeProtocol(name, extension)))[name];
+  return { file, pathTo, readText, readJson, importProtocol };
 }
 
 export async function runJson(command: string, name: string, options = '') {
