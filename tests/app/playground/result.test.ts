@@ -5,6 +5,7 @@ import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
 import { applySettings, blankDocument, headingOf } from '../../../src/app/playground/store/presentation.ts';
 import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
+import { switchPaths } from '../../../src/app/playground/store/switches.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -64,6 +65,7 @@ const successAndCost = (read: ReadRuns): number[] =>
 
 /** The numbers that each sentence must contain, in order. */
 const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]> = {
+  'hidden-picture': () => [],
   'team-designs': (read) => [...read('environment.allRight').toReversed(), ratio(read('environment.tokens'))],
   'sequential-task': (read) => [
     ...read('environment.allRight').toReversed(),
@@ -138,8 +140,11 @@ describe.each(examples)('example $id', (example) => {
     const { controls = [] } = document.view;
     expect(question).toMatch(/\?$/);
     expect(description.length).toBeLessThanOrEqual(120);
-    expect([3, 4, 5]).toContain(controls.length);
-    expect(controls).toEqual(expect.arrayContaining(Object.keys(action?.set ?? {})));
+    // The table of switches counts as one control.
+    expect([3, 4, 5]).toContain(controls.length + (example.obstacles ? 1 : 0));
+    expect([...controls, ...switchPaths(example)]).toEqual(
+      expect.arrayContaining(Object.keys(action?.set ?? {})),
+    );
   });
 
   it('states a result that is true to its runs', () => {

@@ -1,26 +1,32 @@
 import { expect, it } from 'vitest';
-import { patched } from '../../../src/analysis/studies/patched.ts';
 import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
 import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
+import { withValue } from '../../../src/app/playground/store/parameters.ts';
 import { nextSwitch, switchCommands } from '../../../src/app/playground/store/switches.ts';
 import { hiddenPicture } from '../../../src/content/examples/hiddenPicture.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
+import type { Value } from '../../../src/engine/contract/params.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { MetricRun } from '../../../src/engine/session/metricRun.ts';
 
 const catalog = describe();
+const scenarioWith = (settings: Record<string, Value>) =>
+  Object.entries(settings).reduce(
+    (scenario, [path, value]) => withValue(scenario, path, value),
+    hiddenPicture.document.scenario,
+  );
 const liars = { 'faults.1.enabled': true };
 const reconnected = { 'faults.3.enabled': true, 'remedies.0.enabled': true };
 
-it.each([
+it.each<[Record<string, Value>, string]>([
   [{}, 'Liars'],
   [liars, 'Drop outliers'],
   [{ ...liars, 'learner.screens': true }, 'Stragglers'],
   [{ 'faults.0.enabled': true, 'learner.waits': false }, 'Liars'],
 ])('with %o, Try suggests %s', (settings, label) => {
-  const scenario = patched(hiddenPicture.document.scenario, settings);
+  const scenario = scenarioWith(settings);
   expect(nextSwitch(catalog, scenario, hiddenPicture)?.label).toBe(label);
 });
 
@@ -34,7 +40,7 @@ it('tells the commands of a switch from manual actions', () => {
   expect(switchCommands(hiddenPicture, commands)).toEqual(commands.slice(0, 2));
 });
 
-it.each([
+it.each<[Record<string, Value>, string]>([
   [{ agents: 1, ...liars }, 'Alone'],
   [{ agents: 4 }, 'only 28 of the 49'],
   [liars, 'spreads lies'],
@@ -42,7 +48,7 @@ it.each([
   [{ ...reconnected, agents: 16 }, 'few clues to spare'],
   [{ ...reconnected, 'topology.links': 'all' }, 'nothing to reconnect'],
 ])('with %o, the start page says "%s"', (settings, phrase) => {
-  const scenario = patched(hiddenPicture.document.scenario, settings);
+  const scenario = scenarioWith(settings);
   const run = new MetricRun(partsOf(scenario), [], { now: () => 0, isLate: () => false });
   const runs = [{ seeds: [atOnce(run.advance(2, Infinity))] }];
   const document = { ...hiddenPicture.document, scenario };

@@ -65,7 +65,8 @@ describe('a choice in the View menu', () => {
 });
 
 it('the two controls of a phone include one that Try changes', () => {
-  const tried = examples.filter(({ action }) => action?.set);
+  // A phone shows all of an example's switches.
+  const tried = examples.filter(({ action, obstacles }) => action?.set && !obstacles);
   expect(tried.length).toBeGreaterThan(0);
   for (const { id, document, action } of tried) {
     const paths = fewControls(document, document.view.controls ?? [], 2);

@@ -10,7 +10,7 @@ const SHOWN_ITEMS = 10;
 
 const INTACT: SceneStyle = { label: 'Intact', colour: 'blue', pale: true };
 const REPAIRED: SceneStyle = { label: 'Repaired after a check', colour: 'green', glyph: '✓' };
-const MOVING: SceneStyle = { label: 'On its way', colour: 'pink', glyph: '›' };
+const MOVING: SceneStyle = { label: 'Message', colour: 'pink', glyph: '›' };
 const LOST: SceneStyle = { label: 'Lost', colour: 'wrong', glyph: '×' };
 
 /** Whether each agent has one step, which continues the one before. */
