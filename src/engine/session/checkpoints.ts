@@ -1,11 +1,12 @@
 /**
- * The memory budget grows with the run, between these bounds. It is full after ten minutes of playback or
- * after a minute of computing, whichever comes first.
+ * The memory budget grows with the run, between these bounds. It is full after five minutes of playback or
+ * after half a minute of computing, whichever comes first.
  */
 const MIN_BYTES = 10e6;
-const MAX_BYTES = 128e6;
-const FULL_PLAYBACK_SECONDS = 600;
-const FULL_COST_MS = 60_000;
+const FULL_BYTES = 64e6;
+const FULL_PLAYBACK_SECONDS = 300;
+const FULL_COST_MS = 30_000;
+const MAX_PAIR_BYTES = 128e6;
 const MAX_COUNT = 100;
 
 export interface Checkpoint<T> {
@@ -47,12 +48,12 @@ export class Checkpoints<T> {
 
   private get isOverBudget(): boolean {
     const { list, bytes } = this;
-    // A second checkpoint keeps short rewinds quick, so only the upper bound applies to it.
-    if (list.length <= 2) return list.length === 2 && bytes > MAX_BYTES;
+    // A second checkpoint keeps short rewinds quick, so it has a higher bound of its own.
+    if (list.length <= 2) return list.length === 2 && bytes > MAX_PAIR_BYTES;
     const { time, cost } = list[list.length - 1];
     const playbackSeconds = time / this.pace;
     const share = Math.min(1, Math.max(playbackSeconds / FULL_PLAYBACK_SECONDS, cost / FULL_COST_MS));
-    const budgetBytes = Math.max(MIN_BYTES, share * MAX_BYTES);
+    const budgetBytes = Math.max(MIN_BYTES, share * FULL_BYTES);
     return list.length > MAX_COUNT || bytes > budgetBytes;
   }
 

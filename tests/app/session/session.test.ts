@@ -173,16 +173,17 @@ describe('memory is bounded', () => {
 
   it('by thinning checkpoints, keeping the first and the last', () => {
     const checkpoints = new Checkpoints<null>();
-    for (let time = 0; time <= 1000; time++) checkpoints.add({ time, cost: time, bytes: 5e6, state: null });
-    expect(checkpoints.bytes).toBeLessThanOrEqual(128e6);
+    for (let time = 0; time <= 1000; time++) checkpoints.add({ time, cost: time, bytes: 2.5e6, state: null });
+    expect(checkpoints.bytes).toBeLessThanOrEqual(64e6);
     expect([checkpoints.at(0).time, checkpoints.at(1000).time]).toEqual([0, 1000]);
     expect(checkpoints.at(500).time).toBeGreaterThan(350);
   });
 
   it.each([
     ['a short run keeps the first and the last', 30, 1, 2],
-    ['five minutes of playback get half the budget', 300, 1, 8],
+    ['five minutes of playback get the whole budget', 300, 1, 8],
     ['so does half a minute of computing', 30, 1000, 8],
+    ['an hour gets no more', 3600, 1, 8],
   ])('by a checkpoint budget that grows with the run: %s', (_name, seconds, costPerSecond, kept) => {
     const checkpoints = new Checkpoints<null>();
     for (let time = 0; time <= seconds; time++)

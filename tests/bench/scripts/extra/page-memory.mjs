@@ -1,8 +1,10 @@
-/** Memory of the page and its workers during a long run. MURMURATION_MEMORY_SECONDS sets the length (default 600). */
+/** Memory of the page and its workers during a long run and over many replays. MURMURATION_MEMORY_SECONDS sets the length (default 600). */
 import { execFileSync } from 'node:child_process';
-import { openGossip, printRow, withBrowser } from '../../browser/harness.mjs';
+import { newPage, openGossip, printRow, withBrowser } from '../../browser/harness.mjs';
 
 const SAMPLES = 10;
+/** Replays at the highest speed, between two samples. */
+const REPLAYS = 6;
 const setting = process.env.MURMURATION_MEMORY_SECONDS ?? '600';
 const seconds = Number(setting);
 if (!(seconds > 0 && Number.isFinite(seconds)))
@@ -14,6 +16,17 @@ async function rendererMegabytes(session) {
   const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
   const kibibytes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' });
   return Math.round((Math.max(...kibibytes.trim().split(/\s+/).map(Number)) * 1024) / 1e6);
+}
+
+/** Runs in the page. @param {HTMLInputElement} timeline @param {number} count */
+async function awaitReplays(timeline, count) {
+  const deadline = performance.now() + 30_000 * count;
+  for (let seen = 0; seen < count; ) {
+    const before = timeline.valueAsNumber;
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    if (timeline.valueAsNumber < before) seen += 1;
+    if (performance.now() > deadline) throw new Error('The page stopped replaying.');
+  }
 }
 
 await withBrowser(async (bench) => {
@@ -30,5 +43,22 @@ await withBrowser(async (bench) => {
     `Page: memory over ${seconds} s at 10,000 agents`,
     `${samples.join(', ')} MB`,
     'levels off below 600 MB',
+  );
+});
+
+await withBrowser(async (bench) => {
+  const page = await newPage(bench);
+  await page.goto(bench.address);
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('100');
+  const session = await bench.browser.newBrowserCDPSession();
+  const samples = [];
+  while (samples.length < SAMPLES) {
+    await page.getByRole('slider', { name: 'Time', exact: true }).evaluate(awaitReplays, REPLAYS);
+    samples.push(await rendererMegabytes(session));
+  }
+  printRow(
+    `Page: memory over ${SAMPLES * REPLAYS} replays of the start page`,
+    `${samples.join(', ')} MB`,
+    'no growth',
   );
 });
