@@ -108,7 +108,7 @@ export default defineConfig({
             // Small helpers that the start page needs compress better together than in a chunk each.
             {
               name: 'helpers',
-              test: /idb-keyval|d3-format|icons\/undo-2|src\/(app\/(help\/WithTerms|session\/searchableRun|views\/network\/draw\/selection)|app\/common\/(format|useAsync|usePageTitle|download|delay|controls\/(Slider|DraftInput)|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.tsx?$/,
+              test: /idb-keyval|d3-format|icons\/(undo-2|pencil)\.|src\/(app\/(help\/WithTerms|evidence\/Caveat|playground\/ViewTabs|views\/charts\/draw\/span|session\/searchableRun|views\/network\/draw\/selection)|app\/common\/(format|useAsync|usePageTitle|download|delay|controls\/(Slider|DraftInput)|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description|pixels))\.tsx?$/,
               priority: 2,
             },
             // So do the basics of drawing, which every section with a figure needs, and the code around the examples.

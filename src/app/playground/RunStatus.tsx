@@ -16,6 +16,9 @@ import { isReplacingRun } from './store/state.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
 
+/** A run that joins during playback is only a few frames behind, and a text about that would flicker. */
+const NEARLY_CAUGHT_UP = 0.9;
+
 const loadImportDialog = async () => (await import('./ImportDialog.tsx')).ImportDialog;
 
 /** The dismissible report on the latest module choice, link or file, and the import dialog that it can open. */
@@ -94,8 +97,7 @@ function useWarnings(time: number): readonly string[] {
 /** What is being computed, or that playback fast-forwards, will replay or cannot keep up. Otherwise empty. */
 function useProgressText(hasCharts: boolean): string {
   const { clock, background, store } = useController();
-  const session = useSession();
-  const { time, playing, achievedSpeed, speed } = useStore(clock.status);
+  const { playing, achievedSpeed, speed, caughtUp } = useStore(clock.status);
   const { remaining } = useStore(background.store);
   const isBusy = useStore(store, isReplacingRun);
   const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
@@ -103,12 +105,15 @@ function useProgressText(hasCharts: boolean): string {
   const viewSpeed = usePlayground('viewSpeed');
   if (isBusy) return 'Starting…';
   if (isHolding) return 'Replays in a moment.';
-  if (!playing && session.readyUntil < time) return 'Simulating up to this time…';
+  if (caughtUp !== null && (!playing || caughtUp < NEARLY_CAUGHT_UP))
+    return `Simulating up to this time… ${Math.floor(100 * caughtUp)}%`;
   if (showsRun && playing && speed > 1 && speed === viewSpeed)
     return `Fast-forwarding at ${formatNumber(achievedSpeed ?? speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
     return `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
-  return hasCharts && remaining > 0 ? `Computing ${formatCount(remaining, 'run')} for the charts…` : '';
+  return showsRun && hasCharts && remaining > 0
+    ? `Computing ${formatCount(remaining, 'run')} for the charts…`
+    : '';
 }
 
 /** Whether the run on the screen still lacks a command or a rewind, which are too brief for a progress text. */

@@ -72,12 +72,12 @@ export class BackgroundRuns {
 
   /** Gives way to edits, jumps and studies, and takes over what the pictures' sessions have computed. */
   follow({ edits, pinnedSessions }: PlaygroundState, { caughtUp, isSuspended }: ClockStatus): void {
-    this.setHeld(edits.length > 0 || caughtUp !== null || isSuspended);
     // A mean over several seeds needs all of them ahead of the playhead.
     const changes = this.jobsByRun.map(
       (jobs, run) =>
         jobs.length > 0 && this.readPlayed(jobs[0], jobs.length === 1 ? pinnedSessions[run - 1] : undefined),
     );
+    this.setHeld(edits.length > 0 || caughtUp !== null || isSuspended);
     if (changes.includes(true)) this.startNext();
   }
 
@@ -150,6 +150,8 @@ export class BackgroundRuns {
   private readPlayed(job: Job, session: LiveSession | undefined): boolean {
     const { isPlayed = false, result } = job;
     job.isPlayed = session?.error === null;
+    // Its picture has gone, and another view may be about to play it, or to need no run.
+    if (isPlayed && !session) this.setHeld(true);
     if (!session || !job.isPlayed) return isPlayed;
     this.cancel(job);
     const key = sessionKeys.get(session) ?? keyOf(session.spec);

@@ -82,8 +82,9 @@ export function useRunCanvas(options: RunCanvasOptions): PictureSummary {
       const { canvas, size, paint } = latest.current;
       if (!canvas.current || size.width < 1 || size.height < 1) return;
       const summarize = paint(canvas.current, size.scale * Math.min(devicePixelRatio, MAX_PIXEL_RATIO));
-      if (clock.status.getState().playing && performance.now() - published.at < SUMMARY_INTERVAL_MS) return;
-      reportPictureDrawn();
+      const { playing, caughtUp } = clock.status.getState();
+      if (caughtUp === null) reportPictureDrawn();
+      if (playing && performance.now() - published.at < SUMMARY_INTERVAL_MS) return;
       const next = summarize();
       const json = JSON.stringify(next);
       if (json !== published.json) setSummary(next);

@@ -10,6 +10,8 @@ import { studyPool } from './workers.ts';
 const MAX_CACHED = 300;
 /** Points are published in groups. Redrawing for each would take processor time from the workers. */
 const PUBLISH_INTERVAL_MS = 100;
+/** The first seeds are published at once when all are there, so a longer interval does not delay the curve. */
+const FIRST_SEED_INTERVAL_MS = 400;
 
 /** The results of a study so far. */
 export interface Measurement {
@@ -83,7 +85,10 @@ async function measureStudy(study: Study, signal: AbortSignal, options: PoolOpti
     const isFinal = study.seeds === 1 || (study.skipsUnfinished && point.missed);
     if (point.seeds === 1 && !isFinal) provisional = withSample(provisional, toSample(point));
     else samples = withSample(samples, toSample(point));
-    timer ??= setTimeout(publishProgress, PUBLISH_INTERVAL_MS);
+    timer ??= setTimeout(
+      publishProgress,
+      options.isFirstSeedOnly ? FIRST_SEED_INTERVAL_MS : PUBLISH_INTERVAL_MS,
+    );
   };
   // At once, because another request for this study may start before the pool has stopped.
   const onAbort = (): void => {
