@@ -164,6 +164,9 @@ describe.each(examples.map(({ id, document }) => [id, document] as const))('%s',
     run.perform(session.command({ do: 'crash', agent }));
     const after = look(pane, time);
     expect.soft(after.drawing !== before.drawing, 'a crash changes the picture').toBe(true);
-    expect(after.agents.includes(agent), 'the crashed agent can still be selected').toBe(true);
+    run.perform(session.seek(time + pace));
+    expect(look(pane, time + pace).agents.includes(agent), 'the crashed agent can still be selected').toBe(
+      true,
+    );
   });
 });

@@ -100,6 +100,17 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
   const isSequential = values.order === 'sequence';
   const ties = values.evidence === 'binary' && values.tie === 'coin' ? '; a coin breaks ties' : '';
   const outcome = state.isOpen ? undefined : state.pastDecisions.at(-1);
+  const speakers = state.sequence.slice(0, MAX_ROW_ANALYSTS).map((agent) => ({
+    name: `Analyst ${agent}`,
+    above: forecastStyle(toForecast(state.signal[agent]), truth),
+    below: reportStyle(state.forecast[agent], truth, state.overruledSignal[agent] === 1),
+    agent,
+  }));
+  // Those who were down when the round began stand at the end.
+  const inRound = new Set(state.sequence);
+  const absent = [...state.signal.keys()]
+    .filter((agent) => !inRound.has(agent))
+    .map((agent) => ({ name: `Analyst ${agent}`, agent }));
   return {
     kind: 'row',
     label: 'Analysts',
@@ -110,12 +121,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
     belowLabel: 'Forecast',
     showsMessages: true,
     isLinked: isSequential,
-    items: state.sequence.slice(0, MAX_ROW_ANALYSTS).map((agent) => ({
-      name: `Analyst ${agent}`,
-      above: forecastStyle(toForecast(state.signal[agent]), truth),
-      below: reportStyle(state.forecast[agent], truth, state.overruledSignal[agent] === 1),
-      agent,
-    })),
+    items: [...speakers, ...absent].slice(0, MAX_ROW_ANALYSTS),
     spans: isSequential ? bracketCascade(state) : bracketReports(state),
     results: [
       { label: 'Group', style: outcome && forecastStyle(outcome.group, truth) },

@@ -100,11 +100,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     text: patient.level === EMERGENT ? 'An emergent case waits' : undefined,
   });
   const inOrder = waiting.toSorted((a, b) => a.rank - b.rank || a.id - b.id);
-  const treated = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));
-  // The latest emergent case takes the first desk, so that the arc to it crosses no other.
-  const recencyOf = (patient?: Patient): number => (isEmergent(patient) ? patient.id : -1);
-  const agents = [...treated.keys()].sort((a, b) => recencyOf(treated[b]) - recencyOf(treated[a]));
-  const serving = agents.map((agent) => treated[agent]);
+  const serving = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));
   // In order of arrival, an earlier patient waits only if a crash has interrupted the treatment.
   const canOvertake = !state.usesArchitecture && values.order !== 'first';
   return {
@@ -122,7 +118,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
         length: waiting.length,
         items: keepLargest(inOrder.map(toItem)),
         servers: host.n,
-        agents,
+        agents: [...serving.keys()],
         overtaking: canOvertake ? findOvertaking(serving, inOrder) : undefined,
         serving: serving.map((patient) => (patient ? toItem(patient, 0) : null)),
       },
