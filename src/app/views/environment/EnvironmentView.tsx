@@ -3,7 +3,7 @@
  * the recording such as the Gantt chart's, becomes a panel, and the panels share one canvas. Drawing them yields hit
  * areas: the rectangles that can be hovered over and selected. While a failure is explained, its panels replace all others.
  */
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Scene } from '../../../engine/contract/scene.ts';
 import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
@@ -15,6 +15,7 @@ import { alignWithFigures, HeldScenes } from './draw/heldScenes.ts';
 import { drawPanels, overviewPanels } from './draw/layout.ts';
 import { findArea } from './draw/live/layer.ts';
 import { Motion } from './draw/live/motion.ts';
+import { followPlayback } from './draw/live/playback.ts';
 import type { HitArea, Panel, RunFigures } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
 import { environmentPanels, playbackSecondsShown, resolveTitle } from './draw/panels.ts';
@@ -24,7 +25,6 @@ import { explanationPanels } from '../failure/panels.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
-import { NetworkRunState } from '../network/draw/runState.ts';
 import { selectedAgent } from '../network/draw/selection.ts';
 import { FigureFrame } from '../drawing/FigureFrame.tsx';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
@@ -89,9 +89,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const [heldScenes] = useState(() => new Memo<HeldScenes>());
   const [figureScenes] = useState(() => new Memo<readonly Scene[]>());
   const [legend] = useState(() => new Memo<SteadyLegend>());
-  const [samplers] = useState(() => new Memo<NetworkRunState>());
+  const readPlayback = useMemo(() => followPlayback(data, clock), [data, clock]);
   const [motions] = useState(() => new Memo<Motion | undefined>());
-  const lastPlayedTime = useRef(Number.NaN);
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
 
@@ -104,9 +103,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const scenesAtFigures = figureScenes.get([figures, data, clock], () => (figures ? currentScenes : []));
 
   const allPanels = (motion?: Motion): Panel[] => {
-    const { playing, pace, speed } = clock.status.getState();
-    const sampler = samplers.get([data], () => new NetworkRunState(data));
-    const isExact = !playing && clock.time !== lastPlayedTime.current;
+    const { playing } = clock.status.getState();
     const context = {
       ...timeWindow.read(),
       data,
@@ -114,7 +111,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
       figures,
       palette,
       motion,
-      playback: { rate: pace * speed, isPlaying: playing, isExact, sampler },
+      playback: readPlayback(),
       agent: selectedAgent(selection, data.n),
     };
     if (failure) return explanationPanels(context, failure, size);
@@ -142,11 +139,10 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     size,
     paint(element, ratio) {
       const { playing } = clock.status.getState();
-      if (playing) lastPlayedTime.current = clock.time;
       const motion = motions.get([data, size.width, size.height, playing], () =>
         playing && !prefersReducedMotion() ? new Motion() : undefined,
       );
-      const all = allPanels(motion?.startFrame(performance.now()));
+      const all = allPanels(motion?.startFrame());
       const isCompared = (peers?.length ?? 0) > 1;
       const panels = isCompared ? dropGenericTitle(shownPanels(all)) : shownPanels(all);
       const { areas: drawn, ...rest } = drawPanels(

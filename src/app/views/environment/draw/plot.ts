@@ -205,7 +205,7 @@ function drawPoints(
     painter.drawDisc(centre, radius, point.style, point.text);
     if (point.ring) rings.set(point.ring.label, drawRing(surface, palette, point.ring, centre, radius));
     return {
-      rect: boxAround({ ...centre, radius }),
+      rect: boxAround({ x: centre.x, y: centre.y, radius }),
       agent,
       shape: agent === undefined ? undefined : 'disc',
       describe,

@@ -27,7 +27,7 @@ interface Dial {
   pixelsPerSecond: number;
 }
 
-/** Returns the areas of the agents that have a dot, and of the selected one. */
+/** Returns the areas of the agents that have a dot, are selected or are down. */
 function drawTree(surface: Surface, context: PanelContext, crowd: PlotCrowd, dial: Dial): HitArea[] {
   const { palette } = context;
   const { centre, pixelsPerSecond } = dial;
@@ -53,9 +53,10 @@ function drawTree(surface: Surface, context: PanelContext, crowd: PlotCrowd, dia
     });
   }
   surface.path({ fill: palette.ink }, (path) => circle(path, centre.x, centre.y, 4));
+  const alive = context.data.aliveAt(context.time);
   return points.flatMap(({ x, y }, node) => {
     const agent = crowd.ids?.[node];
-    return node < MAX_DOTS || agent === context.agent
+    return node < MAX_DOTS || agent === context.agent || alive[agent ?? -1] === 0
       ? agentArea(context, agent, { x, y, radius: dotRadius })
       : [];
   });

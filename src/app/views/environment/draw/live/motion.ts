@@ -11,7 +11,7 @@ interface Glide {
   startedAt: number;
 }
 
-export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+export const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 
 /** Moves marks to their new places over a few frames. Times are wall-clock milliseconds. */
 export class Motion {
@@ -20,7 +20,7 @@ export class Motion {
   private now = 0;
 
   /** Forgets the marks that the last frame did not place. */
-  startFrame(now: number): this {
+  startFrame(now = performance.now()): this {
     [this.previous, this.current, this.now] = [this.current, new Map(), now];
     return this;
   }

@@ -10,6 +10,8 @@ export const CROWD_AGENTS = 2000;
 const MILESTONE_FACTOR = 10;
 /** Of a larger crowd, an even sample of this size is drawn, with the agents through which the update reached it. */
 const SAMPLE_SIZE = 2500;
+/** Up to this many crashed agents are drawn whatever the sample. */
+const MAX_UNSAMPLED_CRASHES = 20;
 
 /** By node, its direction as a share of a full turn. Each branch gets a sector in proportion to its leaves. */
 function assignTurns({ count, parents }: SpreadTree): Float32Array {
@@ -30,12 +32,14 @@ function assignTurns({ count, parents }: SpreadTree): Float32Array {
   return turns;
 }
 
-/** In ascending order: every `stride`-th node, the last one, and their ancestors. */
-function sampleNodes({ count, parents }: SpreadTree, stride: number): number[] {
+/** In ascending order: every `stride`-th node, the last one, a few crashed ones, and their ancestors. */
+function sampleNodes({ count, parents, agents }: SpreadTree, stride: number, alive: Host['alive']): number[] {
+  let crashes = 0;
   const isAncestor = new Uint8Array(count);
   const nodes: number[] = [];
   for (let node = count - 1; node >= 0; node--) {
-    const isSampled = node % stride === 0 || node === count - 1;
+    const isKeptCrash = !alive[agents[node]] && crashes++ < MAX_UNSAMPLED_CRASHES;
+    const isSampled = isKeptCrash || node % stride === 0 || node === count - 1;
     if (!isSampled && !isAncestor[node]) continue;
     nodes.push(node);
     if (parents[node] >= 0) isAncestor[parents[node]] = 1;
@@ -43,14 +47,14 @@ function sampleNodes({ count, parents }: SpreadTree, stride: number): number[] {
   return nodes.reverse();
 }
 
-function describeCrowd(tree: SpreadTree, agents: number): PlotCrowd {
+function describeCrowd(tree: SpreadTree, { n: agents, alive }: Host): PlotCrowd {
   const { count, parents, seconds } = tree;
   const milestones = [];
   for (let informed = MILESTONE_FACTOR; informed < count; informed *= MILESTONE_FACTOR)
     milestones.push({ informed, seconds: seconds[informed - 1] });
   milestones.push({ informed: count, seconds: count > 0 ? seconds[count - 1] : 0 });
   const turns = assignTurns(tree);
-  const nodes = sampleNodes(tree, Math.ceil(agents / SAMPLE_SIZE));
+  const nodes = sampleNodes(tree, Math.ceil(agents / SAMPLE_SIZE), alive);
   const indexOf = new Map(nodes.map((node, index) => [node, index]));
   return {
     agents,
@@ -63,7 +67,8 @@ function describeCrowd(tree: SpreadTree, agents: number): PlotCrowd {
 }
 
 /** `slot` is the update's index in `host.items`, or -1. */
-export function crowdScenes(tree: SpreadTree | null, { n }: Host, slot: number): Scene[] {
+export function crowdScenes(tree: SpreadTree | null, host: Host, slot: number): Scene[] {
+  const { n } = host;
   if (!tree || slot < 0 || n < MIN_AGENTS) return [];
   return [
     {
@@ -75,7 +80,7 @@ export function crowdScenes(tree: SpreadTree | null, { n }: Host, slot: number):
       y: { range: [0, 1] },
       lines: [],
       points: [],
-      crowd: describeCrowd(tree, n),
+      crowd: describeCrowd(tree, host),
     },
   ];
 }
