@@ -1,5 +1,5 @@
 import { Plus, Settings2 } from 'lucide-react';
-import { type ReactNode, use } from 'react';
+import { type ReactNode, use, useEffect } from 'react';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import { chartMetric } from './store/curves.ts';
 import { agentChartId } from './store/presentation.ts';
@@ -7,10 +7,9 @@ import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartOverridesContext, useCharts, usePlayground, useSession } from './context.ts';
-import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
+import { afterFirstPicture, reportPictureDrawn } from '../views/drawing/firstPicture.ts';
 
-const loadRunChart = async () => (await import('./RunChart.tsx')).RunChart;
-const loadRunChartLate = () => afterFirstPicture().then(loadRunChart);
+const loadRunChart = () => afterFirstPicture().then(async () => (await import('./RunChart.tsx')).RunChart);
 const loadAgentChart = async () => (await import('./AgentChart.tsx')).AgentChart;
 const loadSettings = async () => (await import('./menus/ChartSettings.tsx')).OneChartSettings;
 const loadAddChart = async () => (await import('./menus/ChartSettings.tsx')).AddChart;
@@ -52,6 +51,10 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
   const goals = use(ChartGoalsContext);
   const { titles } = use(ChartOverridesContext);
   const hasPicture = usePlayground('document').view.main !== 'charts';
+  useEffect(() => {
+    // Nothing need wait for a picture that will not come.
+    if (!hasPicture) reportPictureDrawn();
+  }, [hasPicture]);
   const tiles = charts.map((chart, index) => {
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
     const isPerAgent = channel >= 0;
@@ -63,7 +66,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
         {!isPerAgent ? (
           <Lazy
             key="metric"
-            load={hasPicture ? loadRunChartLate : loadRunChart}
+            load={loadRunChart}
             props={{ metric: { ...metric, label: titles?.[chart] ?? metric.label }, actions: menu }}
           />
         ) : (

@@ -8,7 +8,7 @@ const TIMEOUT_MS = 30_000;
  * for the second time and every run opened since then has played on from its starting time.
  */
 function watchPictures() {
-  /** @type {Map<number, Set<number>>} The times that playback has asked each new run for. */
+  /** @type {Map<number, Set<number>>} The times that each new run has been asked for, from its latest jump on. */
   const runs = new Map();
   const frames = new Set();
   let start = 0;
@@ -16,7 +16,8 @@ function watchPictures() {
   Worker.prototype.postMessage = function (/** @type {any[]} */ ...args) {
     const { path = [], argumentList: [id, request] = [] } = args[0];
     if (path[0] === 'open' && request.value.commands && !request.value.vary) runs.set(id.value, new Set());
-    if (path[0] === 'seek' && request.value.playing) runs.get(id.value)?.add(request.value.time);
+    if (path[0] === 'seek' && !request.value.playing) runs.get(id.value)?.clear();
+    if (path[0] === 'seek') runs.get(id.value)?.add(request.value.time);
     Reflect.apply(postMessage, this, args);
   };
   const restart = () => {

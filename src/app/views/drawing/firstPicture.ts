@@ -4,7 +4,7 @@ import { delay } from '../../common/delay.ts';
 /** Time for the first picture to start moving. */
 const HEAD_START_MS = 100;
 /** A page that draws no picture waits no longer than this. */
-const MAX_WAIT_MS = 1000;
+const MAX_WAIT_MS = 2000;
 
 let resolveDrawn: () => void;
 const drawn = new Promise<void>((resolve) => {
