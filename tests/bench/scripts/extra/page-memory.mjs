@@ -3,6 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { newPage, openGossip, printRow, withBrowser } from '../../browser/harness.mjs';
 
 const SAMPLES = 10;
+/** The long run plays this fast, so that most samples come after its buffers have filled. */
+const SPEED = 4;
 /** Replays at the highest speed, between two samples. */
 const REPLAYS = 6;
 const setting = process.env.MURMURATION_MEMORY_SECONDS ?? '600';
@@ -30,7 +32,8 @@ async function awaitReplays(timeline, count) {
 }
 
 await withBrowser(async (bench) => {
-  const { page } = await openGossip(bench, 10_000, seconds + 200);
+  const { page } = await openGossip(bench, 10_000, SPEED * seconds + 200);
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption(String(SPEED));
   const session = await bench.browser.newBrowserCDPSession();
   const samples = [];
   while (samples.length < SAMPLES) {
@@ -40,7 +43,7 @@ await withBrowser(async (bench) => {
   if (!(await page.getByRole('button', { name: 'Pause', exact: true }).isVisible()))
     throw new Error('The run stopped early.');
   printRow(
-    `Page: memory over ${seconds} s at 10,000 agents`,
+    `Page: memory over ${seconds} s at 10,000 agents, simulating ${await page.getByRole('timer').textContent()}`,
     `${samples.join(', ')} MB`,
     'levels off below 600 MB',
   );
