@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../src/engine/contract/command.ts';
 import { plainScenario } from '../../../../src/engine/contract/demo.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
@@ -36,6 +36,34 @@ it('clock skew does not change how long work takes', () => {
   expect(served['environment.sojourn']).toBeCloseTo(1);
   const [exact, drifting] = [{}, skewed].map((extra) => runTeam('centralized', [], extra));
   expect(drifting['architecture.timeWaiting']).toBeCloseTo(exact['architecture.timeWaiting']);
+});
+
+describe.each([0, 3])('a pool of four whose agent %i is ten times slower', (agent) => {
+  function runPool(workload: object, settings = {}) {
+    const pool = { id: 'monolith', layout: 'pooled', ...settings };
+    const scenario = services(4, { ...regular, services: [[1]], ...workload }, pool);
+    const world = openWorld(scenario, [{ time: 0, do: 'slow', agent, value: 10 }]);
+    world.advance(815);
+    return metricValues(world);
+  }
+  const saturated = { arrivals: 'closed', users: 12, thinkSeconds: 0.001 };
+
+  it.each([
+    [{}, 3.1],
+    [{ workers: 2 }, 6.2],
+    [{ discipline: 'sharing' }, 3.1],
+  ])('serves at the sum of its workers’ speeds with %o', (settings, rate) => {
+    expect(runPool(saturated, settings)['environment.throughput']).toBeCloseTo(rate, 1);
+  });
+
+  it.each([1, 0])('gives it a quarter of a light load, with Workers at %i', (workers) => {
+    expect(runPool({ rate: 0.05 }, { workers })['environment.sojourn']).toBeCloseTo((3 + 10) / 4);
+  });
+
+  it('loses the speed of the instance that a deploy has stopped', () => {
+    const metrics = runPool(saturated, { deployEverySeconds: 1, deploySeconds: 1000 });
+    expect(metrics['environment.throughput']).toBeCloseTo(agent === 0 ? 3 : 2.1, 1);
+  });
 });
 
 const set = (time: number, key: string, value: number): Command => ({

@@ -1,14 +1,14 @@
 /**
  * The values by which the views can colour or size agents (channels). A station is one queue with its workers, and
- * each agent has its own. A pooled monolith has only station 0, so its agents all read from that one, and agent i
- * stands for the station's running job i.
+ * each agent has its own. A pooled monolith has only station 0, so its agents all read from that one.
  */
 import { type Channel, perAgent } from '../../../contract/channel.ts';
 import type { Host } from '../../../contract/host.ts';
 import { SERVICE_COLOURS, serviceLegend } from './names.ts';
 import type { DeploymentValues } from './params.ts';
-import { countQueued, type DeploymentState, jobsOnInstance } from './state.ts';
+import { countQueued, type DeploymentState } from './state.ts';
 import { countMissingWrites } from './updates.ts';
+import { listRunningJobs } from './workers.ts';
 
 type DeploymentChannel = Channel<DeploymentState, DeploymentValues>;
 
@@ -43,16 +43,15 @@ const lockChannel: DeploymentChannel = {
   label: 'Lock',
   categories: ['idle', 'working', 'has the lock', 'waits for the lock'],
   colours: ['paleGrey', 'blue', 'ink', 'grey'],
-  read({ stations, lockedBy, lockQueue }, host, { layout }) {
+  read(state, host, values) {
+    const { lockedBy, lockQueue } = state;
     const waiting = new Set(lockQueue);
     const stateOf = (jobId?: number): number => {
       if (jobId === undefined) return IDLE;
       if (lockedBy.includes(jobId)) return HOLDING;
       return waiting.has(jobId) ? WAITING : WORKING;
     };
-    return perAgent(host, (agent) =>
-      stateOf(layout === 'pooled' ? stations[0].running[agent] : stations[agent].running[0]),
-    );
+    return perAgent(host, (agent) => stateOf(listRunningJobs(state, host, values, agent)[0]));
   },
 };
 
@@ -60,9 +59,9 @@ const lockChannel: DeploymentChannel = {
 const neededLockChannel: DeploymentChannel = {
   id: 'neededLock',
   label: 'Number of the lock needed',
-  read: ({ stations, jobs }, host, { layout }) =>
+  read: (state, host, values) =>
     perAgent(host, (agent) => {
-      const job = jobs.get(layout === 'pooled' ? stations[0].running[agent] : stations[agent].running[0]);
+      const job = state.jobs.get(listRunningJobs(state, host, values, agent)[0]);
       return job?.isInCriticalSection ? job.lock + 1 : 0;
     }),
 };
@@ -74,21 +73,15 @@ const missingWritesChannel: DeploymentChannel = {
 };
 
 /** How much of the agent's running job is done, from 0 to 1. It is 0 for an idle agent. */
-function readProgress(
-  { stations, jobs }: DeploymentState,
-  host: Host,
-  { layout, discipline }: DeploymentValues,
-  agent: number,
-): number {
-  const isPooled = layout === 'pooled';
-  const { running, endsAt, attainedService } = stations[isPooled ? 0 : agent];
-  const jobIndex = isPooled ? agent : 0;
-  const job = jobs.get(running[jobIndex]);
+function readProgress(state: DeploymentState, host: Host, values: DeploymentValues, agent: number): number {
+  const { layout, discipline } = values;
+  const { running, endsAt, attainedService } = state.stations[layout === 'pooled' ? 0 : agent];
+  const job = state.jobs.get(listRunningJobs(state, host, values, agent)[0]);
   if (!job?.serviceSeconds) return 0;
   if (job.isInCriticalSection) return 1;
   // Under processor sharing, `endsAt` counts seconds of service received instead of simulated time.
   const clock = discipline === 'sharing' ? attainedService : host.now;
-  const remaining = endsAt[jobIndex] - clock;
+  const remaining = endsAt[running.indexOf(job.id)] - clock;
   return Math.max(0, 1 - remaining / job.serviceSeconds);
 }
 
@@ -109,12 +102,8 @@ export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => 
   {
     id: 'busy',
     label: 'In service',
-    read: ({ stations }, host, { layout }) =>
-      perAgent(host, (agent) =>
-        layout === 'pooled'
-          ? jobsOnInstance(stations[0].running.length, agent, host.n)
-          : stations[agent].running.length,
-      ),
+    read: (state, host, values) =>
+      perAgent(host, (agent) => listRunningJobs(state, host, values, agent).length),
   },
   {
     id: 'standing',

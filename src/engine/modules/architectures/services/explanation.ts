@@ -4,7 +4,8 @@
  */
 import type { AlgorithmRule, Glyph } from '../../../contract/explanation.ts';
 import type { DeploymentValues } from './params.ts';
-import { countQueued, type DeploymentState, jobsOnInstance } from './state.ts';
+import { countQueued, type DeploymentState } from './state.ts';
+import { listRunningJobs } from './workers.ts';
 
 export const RULES = {
   route: { when: 'A call starts', action: 'Send it to the replica that the load balancer picks.' },
@@ -24,11 +25,12 @@ export const glyphs: Glyph<DeploymentState, DeploymentValues>[] = [
   {
     kind: 'arc',
     label: 'Workers busy',
-    read({ stations }, { n }, { layout }, agent) {
-      const { running, workers } = stations[layout === 'pooled' ? 0 : agent];
+    read(state, host, values, agent) {
+      const { running, workers } = state.stations[values.layout === 'pooled' ? 0 : agent];
       if (workers === 0 || workers === Infinity) return undefined;
       // Each of the pool's n instances has 1/n of its workers.
-      if (layout === 'pooled') return (n * jobsOnInstance(running.length, agent, n)) / workers;
+      if (values.layout === 'pooled')
+        return (host.n * listRunningJobs(state, host, values, agent).length) / workers;
       return running.length / workers;
     },
   },

@@ -15,6 +15,7 @@ export function createJob(
     callId,
     attempt,
     agent,
+    runsOn: agent,
     caller,
     task,
     step,

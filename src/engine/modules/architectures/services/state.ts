@@ -67,6 +67,8 @@ export interface Job {
   callId: number;
   attempt: number;
   agent: number;
+  /** The agent whose worker serves it. It differs from `agent`, which has the queue, only in a pool. */
+  runsOn: number;
   caller: number;
   task: Task;
   step: number;
@@ -98,7 +100,7 @@ export interface Station {
   head: number;
   /** The ids of the jobs in service. */
   running: number[];
-  /** The id of each worker's job, or NO_JOB, in recorded runs only. */
+  /** Each worker's job, or NO_JOB. Outside a pool, it is kept only for the pictures. */
   jobByWorker: number[];
   /**
    * Each running job's completion time in seconds or, under processor sharing, its target attained service.

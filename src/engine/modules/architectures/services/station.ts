@@ -22,7 +22,7 @@ import {
   type Station,
 } from './state.ts';
 import { sendUpdates } from './updates.ts';
-import { assignWorker, freeWorker } from './workers.ts';
+import { assignWorker, freeWorker, speedOfJob, vacateInstance } from './workers.ts';
 
 /** A queue is compacted once it starts with more emptied entries than this, and they are over half of it. */
 const MAX_EMPTY_ENTRIES = 1024;
@@ -119,6 +119,7 @@ export function evictJobs(deployment: Deployment, station: Station, count: numbe
   const ids = station.running.splice(0, count);
   station.endsAt.splice(0, count);
   for (const id of ids) freeWorker(station, id);
+  vacateInstance(deployment, station);
   leaveLock(deployment, station, ids);
   return ids.map((id) => deployment.state.jobs.get(id) as Job);
 }
@@ -183,15 +184,14 @@ function compactQueue(station: Station): void {
 function startJob(deployment: Deployment, station: Station, job: Job): void {
   const parallelFraction = deployment.isMonolith ? 1 - deployment.values.lockShare : 1;
   deployment.state.jobs.set(job.id, job);
-  assignWorker(deployment, station, job.id);
+  assignWorker(deployment, station, job);
   station.running.push(job.id);
   job.serviceSeconds = serviceSeconds(deployment, job);
   station.endsAt.push(deployment.host.now + job.serviceSeconds * parallelFraction);
 }
 
-/** A job's duration on its agent, which is longer on a straggler. */
-const serviceSeconds = ({ host }: Deployment, { work, agent }: Job): number =>
-  work / host.traits.speed[agent];
+/** A job's duration on its worker, which is longer on a straggler. */
+const serviceSeconds = (deployment: Deployment, job: Job): number => job.work / speedOfJob(deployment, job);
 
 const hasLock = ({ isMonolith, values }: Deployment): boolean =>
   isMonolith && values.discipline !== 'sharing' && values.lockShare + values.coherency > 0;
