@@ -170,3 +170,12 @@ it('asks each colleague once and counts each opinion once when the network dupli
   };
   expect(outcome(0.5)).toEqual(outcome(0));
 });
+
+it('does not count a treatment that a crash cuts short as waiting', () => {
+  const crashes = Array.from({ length: 20 }, (_, agent) => ({ time: 7200, do: 'crash' as const, agent }));
+  const world = openWorld(scenario({ minutes: [[600]], perHour: 5 }, { agents: 60 }), crashes);
+  world.advance(7201);
+  const { patients, waitSeconds } = layerState<TriageState>(world, 'environment');
+  expect([...patients.values()].some(({ seenAt }) => seenAt === 7200)).toBe(true);
+  for (const seconds of waitSeconds) expect(seconds).toBeCloseTo(0);
+});

@@ -12,7 +12,7 @@ import { endService, enqueueJob, markIdle, nextAssignment, startService } from '
 import { chooseConsultants, diagnose, examine, isPositive } from './diagnosis.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
-import { CONSULTING, IDLE, type Patient, treatingLevel, type TriageState } from './state.ts';
+import { CONSULTING, IDLE, type Patient, secondsWaited, treatingLevel, type TriageState } from './state.ts';
 
 export const ARRIVAL_TIMER = 0;
 const DEADLINE_TIMER = 1;
@@ -72,7 +72,7 @@ function deteriorate(state: TriageState, host: Host, values: Values, patient: Pa
     if (patient.logId >= 0) host.log?.handedIn(patient.logId, LATE);
     host.note(
       'lost',
-      `Patient ${patient.id + 1} dies after waiting ${formatFixed((host.now - patient.arrivedAt) / MINUTE, 0)} min.`,
+      `Patient ${patient.id + 1} dies after waiting ${formatFixed(secondsWaited(patient, host.now) / MINUTE, 0)} min.`,
       undefined,
       'bad',
     );
@@ -106,15 +106,12 @@ export function startTreatments(state: TriageState, host: Host, values: Values):
 export const targetSeconds = ({ targets }: Values, level: number): number =>
   Math.max(1, valueAtLevel(targets, level)) * MINUTE;
 
-export const isWithinTarget = (
-  { now }: Host,
-  values: Values,
-  { arrivedAt, arrivalLevel }: Patient,
-): boolean => now - arrivedAt <= targetSeconds(values, arrivalLevel);
+export const isWithinTarget = ({ now }: Host, values: Values, patient: Patient): boolean =>
+  secondsWaited(patient, now) <= targetSeconds(values, patient.arrivalLevel);
 
 /** Ends the patient's wait and adds it to the statistics. */
 export function markSeen(state: TriageState, host: Host, values: Values, patient: Patient): void {
-  const seconds = host.now - patient.arrivedAt;
+  const seconds = secondsWaited(patient, host.now);
   state.waiting -= 1;
   state.seen[patient.arrivalLevel] += 1;
   state.waitSeconds[patient.arrivalLevel] += seconds;
@@ -251,8 +248,9 @@ export function abortActivity(state: TriageState, host: Host, values: Values, ag
   patient.agent = -1;
   state.waiting += 1;
   state.seen[patient.arrivalLevel] -= 1;
-  // The whole wait since arrival is counted again when the patient is next seen.
-  state.waitSeconds[patient.arrivalLevel] -= patient.seenAt - patient.arrivedAt;
+  // The whole wait is counted again when the patient is next seen.
+  state.waitSeconds[patient.arrivalLevel] -= secondsWaited(patient, patient.seenAt);
+  patient.treatedSeconds = (patient.treatedSeconds ?? 0) + host.now - patient.seenAt;
   if (patient.metTarget) state.seenInTarget[patient.arrivalLevel] -= 1;
   enqueuePatient(state, host, values, patient);
 }

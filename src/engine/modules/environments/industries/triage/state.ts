@@ -30,6 +30,8 @@ export interface Patient {
   /** The treating clinician, or -1 while waiting. */
   agent: number;
   seenAt: number;
+  /** Time in treatments that a crash cut short, which is no part of the wait. */
+  treatedSeconds?: number;
   metTarget: boolean;
   /** At this time the diagnosis is made without the opinions that are still missing. */
   consultDeadline: number;
@@ -100,3 +102,6 @@ export const createState = (n: number): TriageState => ({
   inbox: Array.from({ length: n }, () => []),
   opinionsGiven: new Uint32Array(n),
 });
+
+export const secondsWaited = ({ arrivedAt, treatedSeconds = 0 }: Patient, until: number): number =>
+  until - arrivedAt - treatedSeconds;
