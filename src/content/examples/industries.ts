@@ -58,6 +58,8 @@ export const industryExamples: Example[] = defineExamples([
       pace: 240,
       duration: 72 * HOUR,
       start: 30 * HOUR,
+      // A few hours hold too few emergent cases for a steady mean.
+      window: 0,
       seeds: 10,
     },
   },
