@@ -3,6 +3,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { comparedPicture, headingOf } from '../store/presentation.ts';
+import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
 import { Lazy } from '../../common/Lazy.tsx';
@@ -53,6 +54,8 @@ function RunPane({
   const pinnedIndex = index - 1;
   // The edits of the current run that were also applied to this pinned one.
   const followedChanges = useFollowedChanges()[pinnedIndex] ?? [];
+  // The changes already use the names of a user's graph, but not those that modules give.
+  const names = session?.data.graph.names ? null : session?.data.recording.names;
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   const header = (
@@ -70,7 +73,7 @@ function RunPane({
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
         {followedChanges.length > 0 && (
-          <p className="muted">Follows your change: {followedChanges.join('; ')}</p>
+          <p className="muted">Follows your change: {withAgentNames(followedChanges.join('; '), names)}</p>
         )}
         <LiveFigures run={index} />
       </div>

@@ -173,7 +173,8 @@ function drawServers(
     surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
       circle(path, seat.x, seat.y, seat.radius),
     );
-    if (isMedical) drawMedicalCross(surface, seat, item ? palette.paper : palette.soft);
+    // A cross in a hollow disc would resemble the mark of a crash.
+    if (isMedical && item) drawMedicalCross(surface, seat, palette.paper);
     return { seat, held: item && placeHeld(item, radiusOf, desk, seat) };
   });
 }
@@ -224,8 +225,11 @@ function drawReviewLine(
   );
 
   const serversText = formatCount(servers, scene.serverLabel ?? 'server');
+  const alive = context.data.aliveAt(context.time);
+  const crashed = sum(agents ?? [], (agent) => Number(alive[agent] === 0));
+  const staffText = formatCount(servers - crashed, scene.serverLabel ?? 'server');
   const waitingText = `${formatNumber(length)} waiting`;
-  const desks = drawServers(surface, palette, serverArea, serversText, serving, scale, scene.isMedical);
+  const desks = drawServers(surface, palette, serverArea, staffText, serving, scale, scene.isMedical);
   const glide = (disc: Disc): Disc => ({
     ...disc,
     ...context.motion?.place(`${scene.label} ${disc.item.id}`, disc),
@@ -257,7 +261,7 @@ function drawReviewLine(
       ...sort(painter.discLegend, ({ label }) => label),
       { label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft },
     ],
-    description: `${[serversText, waitingText, overtaking?.text, shown && `Shown: ${shown}`].filter(Boolean).join('. ')}.`,
+    description: `${[staffText, waitingText, overtaking?.text, shown && `Shown: ${shown}`].filter(Boolean).join('. ')}.`,
     note: serving.length < servers ? `Showing ${serving.length} of ${serversText}.` : '',
   };
 }
