@@ -50,7 +50,9 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
       title={method.filter(Boolean).join(', ')}
       data-recomputing={snapshot?.runs.at(run)?.isRecomputing}
     >
-      <strong data-stale={figure?.isStale}>{formatReading(figure?.value ?? NaN, metric.unit)}</strong>{' '}
+      <strong data-stale={figure?.isStale || snapshot?.isProvisional}>
+        {formatReading(figure?.value ?? NaN, metric.unit)}
+      </strong>{' '}
       <span>
         {metric.short ?? metric.label}
         {figure?.spansChange && ', since start'}

@@ -94,6 +94,21 @@ describe('a snapshot', () => {
     expect(read(changed, seeds, 8, shown)).toMatchObject({ value: 10, isStale: false });
   });
 
+  it('marks a live figure as stale until the first sample after a change', () => {
+    const seeds = [{ ...createSeed([90, 90, 90, 90, 10]), current: [90] }];
+    expect(read(changed, seeds, 4.5)).toMatchObject({ value: 90, isStale: true });
+  });
+
+  it('does not fall back to fewer seeds while they are recomputed', () => {
+    const shown = new Map<string, Figure>();
+    read(sinceStart, [createSeed([20]), createSeed([80])], 1, shown);
+    const input = { document: sinceStart, runs: [{ seeds: [createSeed([20])] }], time: 1, horizon: 20 };
+    const figure = (isProvisional: boolean) =>
+      takeSnapshot({ ...input, isProvisional }, shown).read(0, 'world.share');
+    expect(figure(true)).toMatchObject({ value: 50, isStale: true });
+    expect(figure(false)).toMatchObject({ value: 20, isStale: false });
+  });
+
   it('marks a run without seeds as stale, unless it has failed', () => {
     const runs = [{ seeds: [] }, { seeds: [], error: 'Too many messages.' }];
     const snapshot = takeSnapshot({ document: sinceStart, runs, time: 3, horizon: 20 });

@@ -17,7 +17,10 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const sentence =
     snapshot && sentenceModule ? sentenceModule.stateResult(catalog, snapshot, levelling.value) : '';
   const isAssumed = snapshot && hasAssumedKinds(snapshot.document.scenario);
-  const stated = sentence && isAssumed ? sentence.replace(/\.$/, ' (assumed).') : sentence;
+  const caveats = [isAssumed && 'assumed', snapshot?.isProvisional && 'provisional']
+    .filter(Boolean)
+    .join(', ');
+  const stated = sentence && caveats ? sentence.replace(/\.$/, ` (${caveats}).`) : sentence;
   // An empty text means that there is nothing to say. Null means that the figures or that limit are being computed
   // again after a change; the last sentence of this session is then shown, dimmed.
   const text = levelling.isCurrent ? stated : null;

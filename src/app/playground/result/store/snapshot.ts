@@ -32,9 +32,11 @@ export interface SnapshotInput {
   runs: readonly RunInput[];
   time: number;
   horizon: number;
+  /** True while seeds are still being computed that may move the means far. */
+  isProvisional?: boolean;
 }
 
-export interface Snapshot {
+export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   document: PlaygroundDocument;
   /** Simulated seconds: the playhead, or the latest sample before it that all runs have. */
   time: number;
@@ -65,7 +67,7 @@ function findCommonTime({ runs, time, horizon }: SnapshotInput): number {
 
 /** `shown` keeps the last figures that were up to date, which stand in for stale ones. Pass it to each snapshot. */
 export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figure>()): Snapshot {
-  const { document, horizon } = input;
+  const { document, horizon, isProvisional } = input;
   const time = findCommonTime(input);
   // A live run's values at the playhead do not apply to an earlier common time.
   const seedsOf = (run: number): readonly SeedSource[] =>
@@ -93,14 +95,23 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
       counts.push({ run, metric, value });
   }
 
+  function isSampledSinceChange(run: number): boolean {
+    const [{ series, finished, seconds }] = input.runs[run].seeds;
+    const sampledAt = finished && seconds <= time ? time : series.times[bisectRight(series.times, time) - 1];
+    return lastChange === undefined || sampledAt > lastChange;
+  }
+
   function measure(run: number, chart: string, minSamples?: number): Figure {
     const options = { time, horizon, window, changes, minSamples };
     const figure = measureFigure(seedsOf(run), chartOfRun(document, run, chart), options);
     const key = `${run} ${chart}`;
     const last = shown.get(key) ?? missingFigure;
     const hasValue = !Number.isNaN(figure.value);
+    // An action recomputes every seed. Falling back to the first few would look like its effect.
+    if (isProvisional && figure.seeds < last.seeds && !Number.isNaN(last.value))
+      return { ...last, isStale: true };
     // After a change, a window holds only old samples at first, and then too few new ones.
-    const hasOnlyOldSamples = hasValue && figure.span !== undefined && sinceChange <= 0;
+    const hasOnlyOldSamples = hasValue && figure.span !== undefined && !isSampledSinceChange(run);
     const awaitsNewSamples = !hasValue && !Number.isNaN(last.value) && sinceChange < defaultWindow(horizon);
     if (runs.at(run)?.isRecomputing || hasOnlyOldSamples || awaitsNewSamples)
       return { ...(hasValue ? figure : last), isStale: true };
@@ -113,6 +124,7 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     document,
     time,
     horizon,
+    isProvisional,
     runs,
     counts,
     read(run, chart, minSamples) {

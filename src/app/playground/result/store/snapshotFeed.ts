@@ -11,6 +11,8 @@ import { type RunInput, type Snapshot, takeSnapshot } from './snapshot.ts';
 const INTERVAL_MS = 300;
 /** A playing run trails the clock slightly. Up to this share of the time axis, it counts as up to date. */
 const MAX_LAG = 0.03;
+/** A mean over this many seeds is not provisional, even if more are to come. */
+const STEADY_SEEDS = 10;
 
 const keys = new WeakMap<RunSpec, string>();
 
@@ -133,7 +135,11 @@ export class SnapshotFeed {
     const { time } = this.controller.clock;
     this.latest = { at: performance.now(), time };
     this.sessions = this.findSessions();
-    this.snapshot = takeSnapshot({ document, horizon, time, runs: this.collectRuns(time) }, this.shown);
+    const runs = this.collectRuns(time);
+    const neededSeeds = Math.min(document.view.seeds ?? 1, STEADY_SEEDS);
+    const isComputing = this.controller.background.store.getState().remaining > 0;
+    const isProvisional = isComputing && neededSeeds > 1 && runs[0].seeds.length < neededSeeds;
+    this.snapshot = takeSnapshot({ document, horizon, time, runs, isProvisional }, this.shown);
     this.listeners.notify();
   }
 }
