@@ -128,12 +128,11 @@ export function RunCharts({ comparison }: { comparison: Comparison }): ReactNode
 }
 
 export function RunPlayback({ shortcuts, canEdit }: { shortcuts: boolean; canEdit: boolean }): ReactNode {
-  const [{ commands, isRevealed }, model] = useQuestion();
-  const undo = () => model.update({ commands: commands.slice(0, -1) });
+  const [{ commands, designActions = [], isRevealed }, model] = useQuestion();
   return (
     <PlaybackBar shortcuts={shortcuts} showsSeed={false}>
-      {commands.length > 0 && (
-        <button type="button" className="button" onClick={undo}>
+      {commands.length + designActions.length > 0 && (
+        <button type="button" className="button" onClick={() => model.undoAction()}>
           Undo action
         </button>
       )}

@@ -127,7 +127,10 @@ function AllParameters(): ReactNode {
       </button>
       {isOpen && (
         <>
-          <SeedField seed={seedOf(model.state)} onSeed={(seed) => model.update({ seed, commands: [] })} />
+          <SeedField
+            seed={seedOf(model.state)}
+            onSeed={(seed) => model.update({ seed, commands: [], designActions: [] })}
+          />
           <MoreParameters />
         </>
       )}

@@ -24,6 +24,14 @@ const panels = ['questions', 'change', 'mine', 'evidence', 'remedies', 'data'] a
 export type QuestionView = (typeof views)[number];
 export type QuestionPanel = (typeof panels)[number];
 
+/** An action on one compared design alone. */
+export interface DesignAction {
+  design: string;
+  command: Command;
+}
+
+const DESIGN_ACTION_PREFIX = 'hand.';
+
 /** Everything that a question link holds. */
 export interface QuestionState {
   question: Question;
@@ -34,6 +42,7 @@ export interface QuestionState {
   /** Index of the question parameter that gives the rows of the map. */
   mapRows: number;
   commands: readonly Command[];
+  designActions?: readonly DesignAction[];
   panel: QuestionPanel | null;
   /** The seed of the run shown, if the reader chose one. */
   seed?: number;
@@ -164,6 +173,8 @@ export function formatQuestionLink(state: QuestionState): string {
     query.set(path, isLongText(value) ? textReference(value) : formatLinkValue(value));
   }
   for (const command of state.commands) query.append('hand', formatCommand(command));
+  for (const { design, command } of state.designActions ?? [])
+    query.append(DESIGN_ACTION_PREFIX + design, formatCommand(command));
   return `${state.question.id}?${query}`;
 }
 
@@ -180,14 +191,16 @@ export function parseQuestionLink(link: string, question: Question): ParsedQuest
     const reject = (expected: string) => problems.push(`${key}: ${text.slice(0, 60)}; expected ${expected}.`);
     const field = fields.get(key);
     const value = parseValue(text);
+    const design = allDesigns(question).find(({ id }) => key === DESIGN_ACTION_PREFIX + id)?.id;
     if (field) {
       if (field.rule.accepts(value)) Object.assign(state, field.set?.(value, state));
       else reject(field.rule.expected);
-    } else if (key === 'hand') {
+    } else if (key === 'hand' || design) {
       // An action that the reader took by hand, such as crashing an agent.
       const command = parseCommand(text);
-      if (command) commands.push(command);
-      else reject('a command such as crash_agent_3_at_12.5');
+      if (!command) reject('a command such as crash_agent_3_at_12.5');
+      else if (design) state.designActions = [...(state.designActions ?? []), { design, command }];
+      else commands.push(command);
     } else if (key === 'kept') {
       // It stands for a state that was too long for a link, and is kept in its author's browser.
       problems.push(STORED_ELSEWHERE);

@@ -70,7 +70,7 @@ export class QuestionModel {
   }
 
   /**
-   * Selects another axis value (`at`) or design. If only the design changes, the reader's actions on agents, such as
+   * Selects another axis value (`at`) or design. If only the design changes, the selected run's actions on agents, such as
    * crashes, are kept. All other actions are dropped.
    */
   select(point: Partial<Setting>): void {
@@ -81,7 +81,17 @@ export class QuestionModel {
     this.update({
       setting,
       commands: hasSameValues ? commands.filter(({ agent }) => agent !== undefined) : [],
+      designActions: [],
     });
+  }
+
+  /** Removes the action that is latest in simulated time. */
+  undoAction(): void {
+    const { commands, designActions = [] } = this.state;
+    const last = designActions.at(-1)?.command;
+    if (last && commands.every(({ time }) => time <= last.time))
+      this.update({ designActions: designActions.slice(0, -1) });
+    else this.update({ commands: commands.slice(0, -1) });
   }
 
   setParameter(id: string, value: Value): void {
@@ -92,6 +102,7 @@ export class QuestionModel {
       setting: withPreset(setting, parameter, value),
       previous: setting,
       commands: [],
+      designActions: [],
       notice: '',
     });
   }

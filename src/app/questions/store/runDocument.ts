@@ -67,7 +67,9 @@ export async function playgroundDocument(
       const { scenario } = await resolveSetting(question, { ...setting, design: design.id }, extra);
       // Designs may measure the same thing under different metric ids, and still share one chart.
       const chartAliases = { [metricOf(question, designs[0])]: metricOf(question, design) };
-      return { scenario, commands: [], label: design.label, linked: true, chartAliases };
+      const actions = state.designActions?.filter((action) => action.design === design.id) ?? [];
+      const commands = actions.map(({ command }) => command).sort((a, b) => a.time - b.time);
+      return { scenario, commands, label: design.label, linked: true, chartAliases };
     }),
   );
   const document: PlaygroundDocument = {

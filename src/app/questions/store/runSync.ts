@@ -1,6 +1,9 @@
 import type { ViewSettings } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
+import type { DesignAction } from '../../../content/documents/questionLink.ts';
 import { errorText } from '../../../engine/contract/values.ts';
+import { commandsWithout } from '../../playground/store/differences.ts';
+import { followCommands } from '../../playground/store/linkedRuns.ts';
 import { isSameValue } from '../../playground/store/parameters.ts';
 import type { PlaygroundState } from '../../playground/store/state.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
@@ -15,8 +18,14 @@ export type RunScope = 'all' | 'selected';
  * The seconds over which charts average. At first 0, which means since the start, because the answer compares whole
  * runs. Once the reader changes or charts something else, undefined: the usual trailing window shows that better.
  */
-function defaultWindow({ question, setting, commands, metric }: PageState): number | undefined {
-  const isUnchanged = commands.length === 0 && !hasChanges(setting);
+function defaultWindow({
+  question,
+  setting,
+  commands,
+  designActions = [],
+  metric,
+}: PageState): number | undefined {
+  const isUnchanged = commands.length + designActions.length === 0 && !hasChanges(setting);
   const chartsAnswerMetric = !metric && !question.run.chart;
   return isUnchanged && chartsAnswerMetric ? 0 : undefined;
 }
@@ -40,7 +49,8 @@ export class RunSync {
   /** Shows the question's runs until the returned function is called. The old picture stays until new runs are ready. */
   show(scope: RunScope): () => void {
     const { store, playground } = this.model;
-    const keyOf = (state: PageState) => cacheKey([state.setting, seedOf(state), state.commands]);
+    const keyOf = (state: PageState) =>
+      cacheKey([state.setting, seedOf(state), state.commands, state.designActions ?? []]);
     const subscriptions = [
       store.subscribe((state, before) => keyOf(state) !== keyOf(before) && void this.open(scope)),
       playground.store.subscribe((state, before) => this.followPlayground(state, before)),
@@ -57,15 +67,36 @@ export class RunSync {
     this.model.playground.close();
   }
 
+  /** The commands of the compared runs that they have not taken over from the selected one. */
+  private get designActions(): readonly DesignAction[] {
+    const { state, playground } = this.model;
+    const { catalog, document } = playground.state;
+    if (document.pinned.length === 0) return state.designActions ?? [];
+    const pinned = document.pinned.map((run) => ({ ...run, commands: [] }));
+    const followed = followCommands(catalog, { ...document, commands: [], pinned }, document.commands);
+    return orderedDesigns(state)
+      .slice(1, 1 + pinned.length)
+      .flatMap(({ id }, run) =>
+        commandsWithout(document.pinned[run].commands, followed[run].commands).map((command) => ({
+          design: id,
+          command,
+        })),
+      )
+      .sort((a, b) => a.command.time - b.command.time);
+  }
+
   private followPlayground({ document }: PlaygroundState, before: PlaygroundState): void {
     const { model } = this;
     if (this.isOpening) return;
     const [chart] = document.view.charts ?? [];
     if (chart !== before.document.view.charts?.[0]) model.update({ metric: chart });
-    if (isSameValue(document.commands, before.document.commands)) return;
+    const [now, earlier] = [document, before.document].map((one) =>
+      [one, ...one.pinned].flatMap((run) => run.commands),
+    );
+    if (isSameValue(now, earlier)) return;
     // An action can change the default window. The charts follow it, unless the reader has chosen a window.
     const hadDefaultWindow = document.view.window === defaultWindow(model.state);
-    model.update({ commands: document.commands });
+    model.update({ commands: document.commands, designActions: this.designActions });
     if (!hadDefaultWindow || !this.opened) return;
     this.opened.defaults.window = defaultWindow(model.state);
     model.playground.setView({ window: this.opened.defaults.window });
@@ -95,7 +126,7 @@ export class RunSync {
   private async open(scope: RunScope): Promise<void> {
     const { model, opened } = this;
     const { state, playground } = model;
-    const { setting, commands, metric } = state;
+    const { setting, commands, designActions = [], metric } = state;
     const designs = orderedDesigns(state).slice(0, scope === 'all' ? undefined : 1);
     const scenarioKey = cacheKey([setting.at, setting.values, setting.changes, seedOf(state)]);
     const designsKey = designs.map(({ id }) => id).join();
@@ -103,7 +134,8 @@ export class RunSync {
     const isShown =
       isSameScenario &&
       opened.designsKey === designsKey &&
-      isSameValue(commands, playground.state.document.commands);
+      isSameValue(commands, playground.state.document.commands) &&
+      isSameValue(designActions, this.designActions);
     if (isShown && !this.isOpening) return;
 
     this.request.abort();
@@ -132,10 +164,10 @@ export class RunSync {
       this.isOpening = false;
       const reason = errorText(error);
       const notice =
-        commands.length > 0
+        commands.length + designActions.length > 0
           ? `The manual actions do not apply to this run and were removed: ${reason}`
           : reason;
-      model.update({ notice, commands: [] });
+      model.update({ notice, commands: [], designActions: [] });
     }
   }
 }
