@@ -12,6 +12,7 @@ import {
   useRunLabels,
   useSession,
 } from './context.ts';
+import { isStaged } from './store/frame.ts';
 import { modulesOf, ownerOf, withValue } from './store/parameters.ts';
 import { sendToRun } from './store/pinning.ts';
 import { exampleOf, subjectOf } from './store/presentation.ts';
@@ -30,12 +31,13 @@ export function SelectionCard({
   const pinnedSessions = usePlayground('pinnedSessions');
   const session = run === 0 ? current : pinnedSessions[run - 1];
   const labels = useRunLabels();
+  const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const { scenario } = document.pinned[run - 1] ?? document;
   // Where an example counts agents, the card first shows why this one counts or not.
   const tally = exampleOf(document)?.tally;
   const subjectPath = tally ? ownerOf(tally.count) : subjectOf(scenario);
-  const subject = modulesOf(usePlayground('catalog'), scenario).find(({ path }) => path === subjectPath);
+  const subject = modulesOf(catalog, scenario).find(({ path }) => path === subjectPath);
   const send = (command: LiveCommand): Promise<void> => sendToRun(controller, run, command).catch(showError);
   const restartWith = (path: string, value: Value): Promise<void> =>
     controller.restart((settings) => withValue(settings, path, value), { time: 0 }).catch(showError);
@@ -48,6 +50,7 @@ export function SelectionCard({
         clock={clock}
         selection={selection}
         subject={subject?.description.label}
+        isBesideReplay={isStaged(catalog, document)}
         lastRule={
           selection.kind === 'agent' && <LastRule session={session} clock={clock} agent={selection.agent} />
         }

@@ -47,6 +47,7 @@ export const architectureExamples: Example[] = defineExamples([
     designs,
     nameRun: nameTeam,
     sliderRanges: { agents: [2, 64] },
+    slidersReplayFrom: 0,
     keywords:
       'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
     scenario: { ...team, environment: { ...tasks, parallelShare: 1 } },
@@ -69,6 +70,7 @@ export const architectureExamples: Example[] = defineExamples([
     designs,
     nameRun: nameTeam,
     sliderRanges: { agents: [2, 64] },
+    slidersReplayFrom: 0,
     keywords: 'handoff, error propagation, context loss, planning, Gantt chart, LLM',
     scenario: {
       ...team,
@@ -91,6 +93,7 @@ export const architectureExamples: Example[] = defineExamples([
     suggestion: 'lower Review detection rate to 10%.',
     action: { set: { 'architecture.catches': 0.1 } },
     sliderRanges: { agents: [2, 48] },
+    slidersReplayFrom: 0,
     keywords: 'telephone game, document edits, DELEGATE-52',
     scenario: {
       ...relayScenario,

@@ -38,6 +38,7 @@ export const attemptExamples: Example[] = defineExamples([
     keywords:
       'self-consistency, majority vote, number of samples, voters, plateau, correlated errors, early stopping, GPQA',
     ...customModelOptions,
+    slidersReplayFrom: 0,
     sliderRanges,
     scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
     label: 'Vote',
@@ -62,6 +63,7 @@ export const attemptExamples: Example[] = defineExamples([
     keywords:
       'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap',
     ...customModelOptions,
+    slidersReplayFrom: 0,
     sliderRanges,
     scenario: {
       agents: 5,
@@ -95,6 +97,7 @@ export const attemptExamples: Example[] = defineExamples([
     keywords:
       'cheap vs strong model, small model, large model, weak, expensive, cost, price, budget, cascade, routing, CRUXEval',
     ...customModelOptions,
+    slidersReplayFrom: 0,
     // The cheap model stays the cheaper one.
     sliderRanges: { ...sliderRanges, 'environment.price': [0.01, 5], 'environment.strongPrice': [2, 100] },
     conditionalControls: [...customModelControls, 'environment.strongAccuracy'],
@@ -125,6 +128,7 @@ export const attemptExamples: Example[] = defineExamples([
     keywords:
       'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN',
     ...customModelOptions,
+    slidersReplayFrom: 0,
     sliderRanges,
     scenario: {
       agents: 3,

@@ -32,7 +32,7 @@ const WITHOUT_AGENTS: Record<string, string> = {
 
 /** Examples that send messages and do not show them travelling. */
 const WITHOUT_TRAVEL: Record<string, string> = {
-  'llm-relay': 'A table of items, in which a pink cell marks the one on its way.',
+  'llm-relay': 'A table of items, in which an arrow marks the one on its way.',
   manufacturing: 'A Gantt chart of the machines.',
   'training-stragglers': 'A Gantt chart of the workers.',
   'majority-vote': 'A table of past votes.',

@@ -46,6 +46,8 @@ interface RunInspectorProps {
   subject?: string;
   /** Shown under the first rows. */
   lastRule?: ReactNode;
+  /** The picture shows an earlier task, so the agent's present state is left to Details. */
+  isBesideReplay?: boolean;
   onSelect(selection: Selection | null): void;
   /** Without it, the inspector is read-only. */
   onCommand?(command: LiveCommand): void;
@@ -221,12 +223,16 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
     .filter(({ value }) => !value)
     .map((offer) => ({ label: offer.label, help: offer.help, run: () => applyOffer(props, offer) }));
   const rows = [...others.flatMap(rowsOf).filter(isCrash), ...rowsOf(first)];
+  const isBrief = props.isBesideReplay && selection.kind === 'agent';
+  const leadingRows = isBrief ? rows.filter(isCrash) : rows.slice(0, LEADING_ROWS);
   const details = (
     <>
       {offers.map((offer) => (
         <ValueAction key={offer.id} offer={offer} onApply={(value) => applyOffer(props, offer, value)} />
       ))}
-      <InspectorRows rows={rows.slice(LEADING_ROWS)} />
+      {isBrief && <h3>Now, after the task on stage</h3>}
+      <InspectorRows rows={rows.filter((row) => !leadingRows.includes(row))} />
+      {isBrief && props.lastRule}
       {tablesOf(first)}
       {others.map((section, index) => (
         <DetailSection key={index} section={section} />
@@ -242,8 +248,8 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
       title={inspection?.title ?? 'Loading…'}
       lead={
         <>
-          <InspectorRows rows={rows.slice(0, LEADING_ROWS)} />
-          {props.lastRule}
+          <InspectorRows rows={leadingRows} />
+          {!isBrief && props.lastRule}
         </>
       }
       actions={[

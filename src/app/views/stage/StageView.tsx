@@ -79,11 +79,20 @@ export function StageView({
   // Seconds into the replay. A negative time draws the teams without a task.
   const readTime = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
   const readStatuses = (): RowStatus[] =>
-    runs.map(({ problem, source, selected }, row) => ({
-      selected,
-      alive: source?.data.aliveAt(clock.time),
-      notice: problem ?? (isEmpty || !source || replays[row] ? '' : 'Has not finished this task yet'),
-    }));
+    runs.map(({ problem, source, selected }, row) => {
+      const alive = source?.data.aliveAt(clock.time);
+      const { playing } = clock.status.getState();
+      const replay = replays[row];
+      if (!isEmpty && !explained && source && replay && predatesCrash(source.data, replay, clock.time))
+        return {
+          selected,
+          alive,
+          isIdle: playing,
+          notice: playing ? 'Waiting for the next task' : 'A task from before the crash',
+        };
+      const notice = problem ?? (isEmpty || !source || replay ? '' : 'Has not finished this task yet');
+      return { selected, alive, notice };
+    });
   const figures = runs.map((run) => run.readFigures(replays));
   const outcomes = figures.flatMap(
     ([score], row) =>
@@ -222,6 +231,13 @@ export function StageView({
     </div>
   );
 }
+
+/** Whether a command has crashed an agent since the task ended, and the agent is still down. */
+const predatesCrash = (data: RunData, { endedAt }: TaskReplay, now: number): boolean =>
+  data.commands.some(
+    ({ do: verb, time, agent = -1 }) =>
+      verb === 'crash' && time >= endedAt && time <= now && data.aliveAt(now)[agent] === 0,
+  );
 
 /** `runs` is a new array on every render, so the counts are memoized by way of a string. */
 function useAgentCounts(runs: readonly StageRun[]): number[] {

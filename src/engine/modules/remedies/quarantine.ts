@@ -206,7 +206,7 @@ export const quarantine = defineRemedy<typeof params, State>({
     },
   ],
 
-  scenes: (state, host) => [
+  scenes: (state, host, { most }) => [
     trustScene(
       Array.from({ length: host.n }, (_, agent) => ({
         agent,
@@ -218,6 +218,7 @@ export const quarantine = defineRemedy<typeof params, State>({
         isQuarantined: isQuarantined(state, agent),
       })),
       state.latest,
+      isFull(state, host, most),
     ),
   ],
 
@@ -284,6 +285,9 @@ const errorRate = ({ right, wrong }: State, agent: number): number =>
 const isQuarantined = ({ releaseAt, tasksOffered }: State, agent: number): boolean =>
   releaseAt[agent] > tasksOffered;
 
+const isFull = ({ quarantined }: State, { n }: Host, maxFraction: number): boolean =>
+  quarantined.length + 1 > maxFraction * n;
+
 /** An index into the categories of the `conduct` channel. */
 function classifyConduct(state: State, host: Host, agent: number): number {
   if (isHonest(host, agent)) return isQuarantined(state, agent) ? 1 : 0;
@@ -343,7 +347,7 @@ function quarantineWorst(
   { below: threshold, tasks: firstLength, most: maxFraction }: Values,
 ): boolean {
   const { quarantined, releaseAt, ejections } = state;
-  if (quarantined.length + 1 > maxFraction * host.n) return false;
+  if (isFull(state, host, maxFraction)) return false;
   let worst = -1;
   let minScore = Infinity;
   let sum = 0;

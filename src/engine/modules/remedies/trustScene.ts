@@ -32,6 +32,7 @@ const MIN_WORD_WIDTH = 0.13;
 const NAMES_WIDTH = 0.13;
 /** The middle of a note stays this far from the columns' ends. */
 const NOTE_MARGIN = 0.2;
+const LONG_NOTE_MARGIN = 0.32;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong' };
@@ -153,16 +154,20 @@ function drawFences(columns: readonly Column[]): PlotLine[] {
   });
 }
 
-/** Says above the dishonest agents how many are at work, or else that they are in quarantine. */
-function noteDishonest(columns: readonly Column[]): Landmark[] {
+/** Says above the dishonest agents how many are in quarantine and at work. */
+function noteDishonest(columns: readonly Column[], isFull: boolean): Landmark[] {
   const dishonest = columns.filter(({ isHonest, isDown }) => !isHonest && !isDown);
   if (dishonest.length === 0) return [];
   const atWork = dishonest.filter(({ isQuarantined }) => !isQuarantined).length;
+  const held = dishonest.length - atWork;
+  const isSplit = held > 0 && atWork > 0;
+  let text = atWork > 0 ? `${atWork} still at work` : `${held} in quarantine`;
+  if (isSplit) text = `${isFull ? 'Quarantine full' : `${held} in quarantine`}, ${atWork} free`;
   const middle = sum(dishonest.map(({ x }) => x)) / dishonest.length;
   return [
     {
-      at: [Math.min(middle, 1 - NOTE_MARGIN), 0.99],
-      text: atWork > 0 ? `${atWork} still at work` : `${dishonest.length} in quarantine`,
+      at: [Math.min(middle, 1 - (isSplit ? LONG_NOTE_MARGIN : NOTE_MARGIN)), 0.99],
+      text,
       colour: atWork > 0 ? DISHONEST.colour : 'ink',
       isLarge: true,
     },
@@ -173,7 +178,11 @@ const ROW_NAMES = Object.entries({ Trust: AGENTS, Results: RESULTS }).map(
   ([text, { y }]): Landmark => ({ at: [-0.68 * NAMES_WIDTH, y], text, colour: 'ink' }),
 );
 
-export function trustScene(standings: readonly Standing[], latest: readonly JudgedAt[] = []): PlotScene {
+export function trustScene(
+  standings: readonly Standing[],
+  latest: readonly JudgedAt[] = [],
+  isFull = false,
+): PlotScene {
   const columns = standings
     .slice(0, MAX_AGENTS_SHOWN)
     .toSorted((a, b) => Number(b.isHonest) - Number(a.isHonest))
@@ -190,6 +199,6 @@ export function trustScene(standings: readonly Standing[], latest: readonly Judg
     lines: [...ribbons, ...drawFences(columns)],
     flows,
     points: [...drawAgents(columns), ...bar],
-    landmarks: [...ROW_NAMES, ...(columns.length < standings.length ? [] : noteDishonest(columns))],
+    landmarks: [...ROW_NAMES, ...(columns.length < standings.length ? [] : noteDishonest(columns, isFull))],
   };
 }

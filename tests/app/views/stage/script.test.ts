@@ -208,6 +208,22 @@ it('the note of a crash in a cascade points at the strong agent if that one cras
   expect(script.discs[distances.indexOf(Math.min(...distances))].agent).toBe(2);
 });
 
+it('a cascade without its strong agent agrees only if the cheap answers do', () => {
+  const [replay] = runTasks(attempts('cascade', 3)).replays;
+  const verdicts = [
+    [7, 7],
+    [7, 8],
+  ].map((results) => {
+    const cheap = replay.attempts.filter(({ agent }) => agent < 2);
+    const { script } = stage({
+      ...replay,
+      attempts: cheap.map((one) => ({ ...one, result: results[one.agent] })),
+    });
+    return script.labels.find(({ text }) => text === 'yes' || text === 'no')?.text;
+  });
+  expect(verdicts).toEqual(['yes', 'no']);
+});
+
 it('only a part outside its worker’s specialty is noted', () => {
   const notes = ['turn', 'skill'].map((giving) => {
     const overrides = {

@@ -2,9 +2,11 @@ import { expect, it } from 'vitest';
 import { trustScene } from '../../../../src/engine/modules/remedies/trustScene.ts';
 
 it.each([
-  [[0, 2, 3], '2 in quarantine'],
-  [[0, 2], '1 still at work'],
-])('counts only the dishonest agents 2 and 3 if %j are in quarantine', (held, note) => {
+  [[0, 2, 3], true, '2 in quarantine'],
+  [[0, 2], false, '1 in quarantine, 1 free'],
+  [[0, 2], true, 'Quarantine full, 1 free'],
+  [[], true, '2 still at work'],
+])('counts only the dishonest agents 2 and 3 if %j are in quarantine', (held, isFull, note) => {
   const standings = [0, 1, 2, 3].map((agent) => ({
     agent,
     score: 0.5,
@@ -13,5 +15,5 @@ it.each([
     isHonest: agent < 2,
     isQuarantined: held.includes(agent),
   }));
-  expect(trustScene(standings).landmarks?.at(-1)?.text).toBe(note);
+  expect(trustScene(standings, [], isFull).landmarks?.at(-1)?.text).toBe(note);
 });

@@ -46,6 +46,8 @@ export function planStage(
 export interface RowStatus extends LiveAgents {
   /** Why the row has no task. */
   notice?: string;
+  /** Draws the team without its task. */
+  isIdle?: boolean;
 }
 
 export function paintStage(
@@ -61,8 +63,8 @@ export function paintStage(
       segment(path, 0, y, isStacked ? bounds.width : area.x + area.width, y);
       if (!isStacked) segment(path, figures.x, y, bounds.width, y);
     });
-    const { notice, ...live } = statuses[i] ?? {};
-    if (script) paintScript(surface, palette, script, time, live);
+    const { notice, isIdle, ...live } = statuses[i] ?? {};
+    if (script) paintScript(surface, palette, script, isIdle ? -1 : time, live);
     if (notice)
       surface.text(notice, area.x + area.width, area.y + area.height - 8, {
         fill: palette.soft,

@@ -5,12 +5,12 @@ import { MAX_STEPS } from '../../tasks/shapes.ts';
 import type { History } from './shared/history.ts';
 import type { TaskRun, Team } from './shared/state.ts';
 
-/** Items keep their row, and the next one replaces the oldest. */
 const SHOWN_ITEMS = 10;
 
 const INTACT: SceneStyle = { label: 'Intact', colour: 'blue', pale: true };
 const REPAIRED: SceneStyle = { label: 'Repaired after a check', colour: 'green', glyph: '✓' };
-const MOVING: SceneStyle = { label: 'Message', colour: 'pink', glyph: '›' };
+const MOVING: SceneStyle = { label: 'In progress', colour: 'blue', glyph: '›' };
+const COVERED: SceneStyle = { label: 'Another agent stood in', colour: 'ink', glyph: '–' };
 const LOST: SceneStyle = { label: 'Lost', colour: 'wrong', glyph: '×' };
 
 /** Whether each agent has one step, which continues the one before. */
@@ -20,8 +20,9 @@ const isRelay = ({ task: { steps }, agentCount }: TaskRun): boolean =>
 
 function createRow({ task, trail, activeTurns }: TaskRun): MatrixRow {
   const styles = new Array<SceneStyle | null>(task.steps.length).fill(null);
-  for (const { step, result, cause } of trail?.attempts ?? []) {
-    if (result === RIGHT) styles[step] = styles[step] === LOST ? REPAIRED : INTACT;
+  for (const { agent, step, result, cause } of trail?.attempts ?? []) {
+    const intact = agent === step ? INTACT : COVERED;
+    if (result === RIGHT) styles[step] = styles[step] === LOST ? REPAIRED : intact;
     else styles[step] = cause === 'passedOn' ? null : LOST;
   }
   const next = styles.indexOf(null);
@@ -31,25 +32,27 @@ function createRow({ task, trail, activeTurns }: TaskRun): MatrixRow {
 
 export function rememberItem({ items }: History, { run }: Team): void {
   // Frozen rows are shared by snapshots.
-  if (run.trail && isRelay(run)) items.set(run.task.serial % SHOWN_ITEMS, Object.freeze(createRow(run)));
+  if (run.trail && isRelay(run)) items.set(run.task.serial, Object.freeze(createRow(run)));
+  if (items.size > SHOWN_ITEMS) items.delete(Math.min(...items.keys()));
 }
 
 /** Empty unless the pipeline is a relay. */
 export function relayScenes({ items }: History, run: TaskRun | null): MatrixScene[] {
   const shown = new Map(items);
-  if (run && isRelay(run)) shown.set(run.task.serial % SHOWN_ITEMS, createRow(run));
+  if (run && isRelay(run)) shown.set(run.task.serial, createRow(run));
   if (shown.size === 0) return [];
-  const [{ cells }] = shown.values();
+  const rows = [...shown.values()].slice(-SHOWN_ITEMS);
+  const [{ cells }] = rows;
   const emptyRow = { label: '', cells: cells.map(() => null) };
   return [
     {
       kind: 'matrix',
       label: 'Items',
-      columnTitle: 'Rewrites, from first to last',
-      columns: cells.map((_, rewrites) => String(rewrites)),
+      columnTitle: 'Agents, each rewriting the last one’s work',
+      columns: cells.map((_, agent) => String(agent)),
       columnAgents: [...cells.keys()],
       isDense: true,
-      rows: Array.from({ length: SHOWN_ITEMS }, (_, row) => shown.get(row) ?? emptyRow),
+      rows: Array.from({ length: SHOWN_ITEMS }, (_, row) => rows[row] ?? emptyRow),
     },
   ];
 }

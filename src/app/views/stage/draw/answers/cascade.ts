@@ -46,19 +46,26 @@ export function addCascade(draft: Draft, ends: Ends): Cast['centre'] {
   addLink(draft, 'dotted', bypass);
   addLink(draft, 'dotted', [strong.exit(strongAgent), ends.end]);
   const between = { x: (route[0].x + route[1].x) / 2, y: axis };
+  const hasAgreed =
+    answers.length > 1 && answers.every(({ attempt }) => attempt.result === answers[0].attempt.result);
   if (strongAnswer) {
     const askedAt = Math.max(comparedAt, when(strongAnswer.attempt.from));
     script.dots.push({ route, ...moveFrom(askedAt, ASK_SECONDS) });
     script.links.push({ kind: 'used', route, ...since(askedAt + ASK_SECONDS) });
     addLabel(draft, 'no', shift(between, 0, -11), { tone: 'ink', from: askedAt });
-  } else addLabel(draft, 'yes', shift(pillTop, -6, -8), { tone: 'ink', anchor: 'end', from: comparedAt });
+  } else if (answers.length > 1)
+    addLabel(draft, hasAgreed ? 'yes' : 'no', shift(pillTop, -6, -8), {
+      tone: 'ink',
+      anchor: 'end',
+      from: comparedAt,
+    });
 
   const finalRoute = strongAnswer ? [deskOf(strong, strongAgent)] : bypass;
   const decidedAt = Math.max(comparedAt, strongAnswer?.readyAt ?? 0);
   const answeredAt = submitTile(draft, ends.answer, ONLY_STEP, finalRoute, decidedAt + BEAT_SECONDS);
   const hasFailed = replay.causes.length > 0;
   if (hasFailed && strongAnswer) addNote(draft, 'strong model is wrong', 'wrong', answeredAt, finalRoute[0]);
-  else if (hasFailed)
+  else if (hasFailed && hasAgreed)
     addNote(draft, 'agreed on a mistake', 'wrong', answeredAt, ends.answer.cells[ONLY_STEP]);
   return (agent) => (agent === strongAgent ? strong : cheap).centre(agent);
 }

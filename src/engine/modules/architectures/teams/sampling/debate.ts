@@ -68,7 +68,7 @@ export function finishDebate(
     // A dishonest agent may report something other than the answer that it adopts.
     const result = reportedResult(team, agent, step, source.result);
     run.results[resultIndex(run, agent, step)] = result;
-    totals.lastResult[agent] = source.result === RIGHT ? RIGHT : WRONG;
+    totals.lastResult[agent] = result === RIGHT ? RIGHT : WRONG;
     castVote(votes, step, result);
     if (result === previous) continue;
     host.log?.followed(agent, RULES.debate);

@@ -28,7 +28,7 @@ export interface Ballot {
 
 export interface History {
   ballots: Ballot[];
-  /** A relay's latest items, by their row in its scene. */
+  /** A relay's latest items, by serial, oldest first. */
   items: Map<number, MatrixRow>;
 }
 

@@ -9,7 +9,7 @@
  * (attempting a step) and LISTENING (messages and reviews).
  */
 import { STATE_LOST } from '../../../../contract/results.ts';
-import { LISTENING, OPEN, RIGHT, UNDERSTANDING, WORKING } from '../../../../contract/work.ts';
+import { LISTENING, OPEN, RIGHT, UNDERSTANDING, WORKING, WRONG } from '../../../../contract/work.ts';
 import { castVote, mostCommon } from '../../../remedies/shared/vote.ts';
 import { chooseEffortLevel } from '../incentives/effort.ts';
 import { drawResult, reportedResult, resultCode } from './attempt.ts';
@@ -113,7 +113,7 @@ export function finishAttempt(team: Team, group: Group, agent: number, isAssigne
   // `result` says which error was made, and `code` what kind of failure it is, such as STATE_LOST.
   const code = resultCode(team, step, ownResult);
   run.usage.attempts += executions * run.attemptShare;
-  totals.lastResult[agent] = code;
+  totals.lastResult[agent] = result === ownResult ? code : WRONG;
   logActivity(team, agent, WORKING, step, run.startsAt[agent], run.endsAt[agent], tokens, code);
   run.trail?.attempts.push({
     agent,
