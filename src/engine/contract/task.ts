@@ -84,6 +84,8 @@ export interface Answer {
   cut?: 'budget' | 'deadline' | 'crash' | 'error';
   /** For service requests: whether an optional step failed. */
   isDegraded?: boolean;
+  /** For service requests: whether it failed without a response, because its server was or went down. */
+  isDisconnected?: boolean;
   /** For service requests: seconds on the critical path of the final attempts. The rest was lost to retries. */
   latency?: { service: number; queueing: number; network: number };
   /** Results verified since the previous answer. Present only if the task has `without`. */

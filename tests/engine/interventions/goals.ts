@@ -2,6 +2,7 @@
 import type { FullName } from '../../../src/engine/contract/metric.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
+import type { RequestState } from '../../../src/engine/modules/environments/workloads/requests/metrics.ts';
 import type { SwimState } from '../../../src/engine/modules/protocols/membership/swim/state.ts';
 import { layerState } from '../../../src/evidence/layerState.ts';
 import { protocolVerdict } from '../modules/protocols/helpers.ts';
@@ -73,8 +74,10 @@ const PROTOCOL_GOALS: Record<string, Goal | string> = {
 /** The successes so far, for the workloads that have no end. */
 export function countDone(world: World): number {
   const now = metricValues(world);
-  if (world.scenario.environment.id === 'requests')
-    return Math.round((now['environment.throughput'] * world.now * now['environment.availability']) / 100);
+  if (world.scenario.environment.id === 'requests') {
+    const { succeeded, late } = layerState<RequestState>(world, 'environment');
+    return succeeded - late;
+  }
   return (
     now['environment.answered-tasks'] ??
     now['environment.runs'] ??

@@ -66,6 +66,22 @@ describe.each([0, 3])('a pool of four whose agent %i is ten times slower', (agen
   });
 });
 
+it.each([
+  { layout: 'pooled', crashed: [1], rate: 0 },
+  { layout: 'replicas', crashed: [0, 1], rate: 0 },
+  { layout: 'replicas', crashed: [1], rate: 1 },
+])('a $layout monolith has a throughput of $rate after $crashed crash', ({ layout, crashed, rate }) => {
+  const users = { ...regular, arrivals: 'closed', users: 20, thinkSeconds: 0.1, services: [[1]] };
+  const crashes = crashed.map((agent): Command => ({ time: 5.5, do: 'crash', agent }));
+  const world = openWorld(services(2, users, { id: 'monolith', layout }), crashes);
+  const [before, after] = [5.4, 10.4].map((time) => {
+    world.advance(time);
+    return metricValues(world)['environment.throughput'] * time;
+  });
+  expect((after - before) / 5).toBeCloseTo(rate);
+  expect(metricValues(world)['environment.availability']).toBeLessThan(100);
+});
+
 const set = (time: number, key: string, value: number): Command => ({
   time,
   do: 'set',

@@ -88,6 +88,7 @@ function startCall(
     isInFlight: false,
     callee: NO_AGENT,
     sentAt: host.now,
+    isDisconnected: false,
   };
   state.calls.set(call.id, call);
   earnRetryToken(deployment, call);
@@ -105,7 +106,8 @@ function sendAttempt(deployment: Deployment, call: Call): void {
   }
   const excludedAgents = call.task.without;
   const callee = chooseReplica(deployment, call.service, excludedAgents);
-  if (callee < 0) {
+  call.isDisconnected = callee < 0;
+  if (call.isDisconnected) {
     const ok = false;
     updateBreakers(deployment, call, ok);
     retryOrFail(deployment, call, null);
@@ -223,6 +225,7 @@ function onAttemptEnded(
     host.redundant();
     return;
   }
+  call.isDisconnected = result === null;
   reportAttempt(deployment, call, outcome);
   if (outcome === 'succeeded') finishCall(deployment, call, outcome, result);
   else retryOrFail(deployment, call, result);
@@ -277,7 +280,7 @@ function finishCall(deployment: Deployment, call: Call, outcome: Outcome, result
   const retrySeconds = secondsLostToRetries(call, result, host.now);
   const isRequest = 'openedAt' in parent;
   if (isRequest) {
-    closeRequest(deployment, parent, result, retrySeconds);
+    closeRequest(deployment, parent, call, result, retrySeconds);
     return;
   }
   parent.serviceSeconds += result?.serviceSeconds ?? 0;

@@ -4,7 +4,7 @@ import { LATE, RIGHT, WRONG } from '../../../contract/work.ts';
 import { NO_STEPS } from './callGraph.ts';
 import { countFlow } from './recentFlows.ts';
 import { NO_WORK, traceEnd } from './requestScene.ts';
-import { type CallResult, type Deployment, NO_DEPLOY, type OpenRequest } from './state.ts';
+import { type Call, type CallResult, type Deployment, NO_DEPLOY, type OpenRequest } from './state.ts';
 
 /** Records a new request, which stays open until its `pendingCalls` have ended. */
 export function addRequest({ state, host }: Deployment, task: Task, pendingCalls: number): void {
@@ -26,6 +26,7 @@ export function addRequest({ state, host }: Deployment, task: Task, pendingCalls
 export function closeRequest(
   deployment: Deployment,
   request: OpenRequest,
+  lastCall: Call,
   result: CallResult | null,
   retrySeconds: number,
 ): void {
@@ -55,6 +56,7 @@ export function closeRequest(
   // The quarantine mitigation asks for each callee's results by setting `without`.
   if (task.without) answer.judged = state.judged.splice(0);
   if (request.failed) answer.cut = 'error';
+  if (request.failed && lastCall.isDisconnected) answer.isDisconnected = true;
   host.answer(answer);
 }
 

@@ -49,6 +49,8 @@ export interface Call {
   isInFlight: boolean;
   callee: number;
   sentAt: number;
+  /** Whether the latest attempt found no live replica, or its replica went down. */
+  isDisconnected: boolean;
 }
 
 /** What a reply says about the critical path below a call. The rest of its duration was spent in the network. */

@@ -18,6 +18,8 @@ const WINDOW_SECONDS = 5;
 export interface RequestState {
   offered: number;
   answered: number;
+  /** Those of `answered` that failed because their server was down. */
+  disconnected: number;
   /** Requests answered without an error. `late` counts those of them that missed the deadline. */
   succeeded: number;
   late: number;
@@ -55,10 +57,10 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'throughput',
     label: 'Throughput',
     unit: '1/s',
-    help: 'Responses per second since the start, including failures.',
+    help: 'Responses per second since the start, including errors and timeouts. A server that is down gives none.',
     better: 'more',
     weight: (_state, { now }) => now,
-    read: ({ answered }, { now }) => ratio(answered, now),
+    read: ({ answered, disconnected }, { now }) => ratio(answered - disconnected, now),
   },
   {
     id: 'goodput',
