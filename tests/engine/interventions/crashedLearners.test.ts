@@ -102,6 +102,19 @@ it.each(sampled(environmentSubjects, nameOf, 4))('$name rewards no crashed agent
   }
 });
 
+it('counts episodes per running agent, without a jump at a crash or a recovery', () => {
+  // Every episode of this game has two steps.
+  const scenario = { ...demoOf('environment', 'two-step-game'), agents: 4, learner: { id: 'q-learning' } };
+  const recovery = [2, 3].map((agent): Command => ({ time: 39.5, do: 'restart', agent }));
+  for (const time of [19.7, 30, 39.7, 50]) {
+    const [steady, disturbed] = [[], [...crash(19.5, 2, 3), ...recovery]].map(
+      (commands) => metricValues(run(scenario, commands, time))['environment.episodes'],
+    );
+    expect(steady).toBeGreaterThan(0);
+    expect(disturbed).toBe(steady);
+  }
+});
+
 /** These count events, which took place even if the agent has crashed since. So do all metrics with a `count`. */
 const EVENT_COUNTS = ['episodes', 'falls', 'fallRate', 'endsRight'];
 

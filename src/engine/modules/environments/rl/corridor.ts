@@ -100,7 +100,7 @@ export const corridor = defineEnvironment<typeof params, State>({
       state.position[agent] = isTerminal ? 0 : next;
       rewards[agent] = values.step;
       done[agent] = isTerminal ? 1 : 0;
-      recordStep(state, agent, values.step, isTerminal);
+      recordStep(state, host, agent, values.step, isTerminal);
     }
   },
 });

@@ -20,6 +20,11 @@ export interface Returns {
   /** Return and length of the last completed episode. */
   lastReturn: Float64Array;
   lastSteps: Float64Array;
+  /**
+   * The episodes of all agents, as if the crashed ones had kept pace with the others. Unlike a sum over the
+   * survivors, it never falls, so it can be a chart's axis.
+   */
+  scaledEpisodes: number;
 }
 
 export const createReturns = (n: number): Returns => ({
@@ -30,14 +35,16 @@ export const createReturns = (n: number): Returns => ({
   totalSteps: new Float64Array(n),
   lastReturn: new Float64Array(n),
   lastSteps: new Float64Array(n),
+  scaledEpisodes: 0,
 });
 
 /** Adds one step to the agent's current episode, and completes the episode if `done`. */
-export function recordStep(returns: Returns, agent: number, reward: number, done: boolean): void {
+export function recordStep(returns: Returns, host: Host, agent: number, reward: number, done: boolean): void {
   returns.currentReturn[agent] += reward;
   returns.steps[agent] += 1;
   if (!done) return;
   returns.episodes[agent] += 1;
+  if (host.alive[agent]) returns.scaledEpisodes += host.n / (host.n - host.down);
   returns.totalReturn[agent] += returns.currentReturn[agent];
   returns.totalSteps[agent] += returns.steps[agent];
   returns.lastReturn[agent] = returns.currentReturn[agent];
@@ -98,8 +105,8 @@ export const episodeCount: Metric<Returns> = {
   label: 'Episodes',
   axis: 'episode',
   unit: '',
-  help: 'Completed episodes per agent.',
-  read: ({ episodes }) => sum(episodes) / episodes.length,
+  help: 'Completed episodes per agent that was running at the time.',
+  read: ({ scaledEpisodes }, { n }) => scaledEpisodes / n,
 };
 
 export const returnMetrics: readonly Metric<Returns>[] = [

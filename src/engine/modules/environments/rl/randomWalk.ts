@@ -115,7 +115,7 @@ export const randomWalk = defineEnvironment<typeof params, State>({
       rewards[agent] = next >= values.states ? 1 : 0;
       done[agent] = isTerminal ? 1 : 0;
       state.position[agent] = isTerminal ? startState(values.states) : next;
-      recordStep(state, agent, rewards[agent], isTerminal);
+      recordStep(state, host, agent, rewards[agent], isTerminal);
     }
   },
 });

@@ -169,7 +169,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       activity[agent] = loads[agent] ? loadOutcome : MOVED;
       if (actions[agent] < 0) continue;
       done[agent] = isOver ? 1 : 0;
-      recordStep(state, agent, rewards[agent], isOver);
+      recordStep(state, host, agent, rewards[agent], isOver);
     }
     endStep(state.shownEpisodes, field, rewards, isOver);
     if (isOver) finishEpisode(state, host, values);

@@ -177,7 +177,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     for (let agent = 0; agent < hunters; agent++) {
       rewards[agent] = caught && captors[agent] ? values.catchReward : values.stepReward;
       done[agent] = caught && (repositionsAll || captors[agent]) ? 1 : 0;
-      recordStep(state, agent, rewards[agent], caught);
+      recordStep(state, host, agent, rewards[agent], caught);
     }
     countKnowledge(state, caught, host.alive);
     if (!caught) return;

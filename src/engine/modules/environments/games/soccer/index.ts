@@ -220,7 +220,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
         const goalReward = scorer === player ? values.goal : -values.goal;
         rewards[agent] = scorer < 0 ? 0 : goalReward;
         done[agent] = isOver ? 1 : 0;
-        recordStep(state, agent, rewards[agent], isOver);
+        recordStep(state, host, agent, rewards[agent], isOver);
       });
     });
   },

@@ -187,7 +187,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       rewards[agent] = delayReward * cars.age[agent] + (cars.collided[agent] ? collisionReward : 0);
       done[agent] = hasExited[agent] || isOver ? 1 : 0;
       if (done[agent]) state.truncatedAt[agent] = hasExited[agent] ? -1 : observeCar(cars, values, agent);
-      recordStep(state, agent, rewards[agent], done[agent] === 1);
+      recordStep(state, host, agent, rewards[agent], done[agent] === 1);
     }
     if (isOver) finishEpisode(state);
     spawnCars(cars, host, values);

@@ -161,7 +161,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       for (const agent of [first, second]) {
         rewards[agent] = reward;
         done[agent] = isTerminal ? 1 : 0;
-        recordStep(state, agent, reward, isTerminal);
+        recordStep(state, host, agent, reward, isTerminal);
         state.stage[agent] = isTerminal ? FIRST_STEP : chosenGame;
       }
     }

@@ -193,7 +193,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       state.cell[agent] = result.done ? map.start : result.next;
       rewards[agent] = result.reward;
       done[agent] = result.done ? 1 : 0;
-      recordStep(state, agent, result.reward, result.done);
+      recordStep(state, host, agent, result.reward, result.done);
       if (!result.done) continue;
       updateConvergence(state.convergence, agent, state);
       recordEpisode(state.recentFalls, agent);

@@ -124,7 +124,7 @@ export const mountainCar = defineEnvironment<typeof params, State>({
       const isOver = isAtGoal || steps[agent] + 1 >= values.longest;
       rewards[agent] = -1;
       done[agent] = isOver ? 1 : 0;
-      recordStep(state, agent, -1, isOver);
+      recordStep(state, host, agent, -1, isOver);
       if (agent === 0 && host.log) recordTrail(state, isOver);
       if (!isOver) continue;
       state.truncatedAt[agent] = isAtGoal ? -1 : discretize(position[agent], velocity[agent]);
