@@ -189,6 +189,11 @@ it('an epidemic stops in a lockdown, and resumes after it', () => {
   expect([5, 10].map((time) => measureAt(world, time)['protocol.infections'])).toEqual([1, 5]);
 });
 
+it.each(['sir', 'sis'])('a crash ends an infection in %s', (id) => {
+  const world = open({ id, contactRate: 0, recoverySeconds: 1000 }, [crash(2, 0)]);
+  expect([1, 3].map((time) => measureAt(world, time)['protocol.infective'])).toEqual([20, 0]);
+});
+
 describe('averaging raises no alarm', () => {
   it('if an agent restarts in mid-round', () => {
     const world = open({ id: 'linear-consensus', periodSeconds: 1 }, [crash(0.01, 0), restart(2.01, 0)]);

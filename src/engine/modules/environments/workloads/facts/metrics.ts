@@ -26,7 +26,7 @@ export const metrics: readonly Metric<FactsState>[] = [
     id: 'spread',
     label: 'Coverage',
     unit: '%',
-    help: 'Percentage of agents that have the latest update.',
+    help: 'Percentage of all agents, including crashed ones, that have the latest update.',
     better: 'more',
     primary: true,
     read: ({ newestSlot }, { items, n }) => (newestSlot < 0 ? 0 : (100 * items.reached[newestSlot]) / n),
