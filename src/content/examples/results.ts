@@ -68,6 +68,36 @@ function describeLatency(services: Reading, monolith: Reading): string | undefin
   );
 }
 
+/** Not read with `value`, which would count as quoting a figure from before a live change. */
+const countAgentsUp = (run: Reading): number => run.bySeed('world.alive')[0];
+
+function describeSharedLock(run: Reading, base: Reading): string | undefined {
+  if (countAgentsUp(run) + countAgentsUp(base) === 0) return 'Every server is down, so no request is served.';
+  return ratioOf(
+    'environment.throughput',
+    (timesAs) => `With lock and updates, throughput is ${timesAs} high as with nothing shared`,
+  )(run, base);
+}
+
+/** An operation that times out is never stale, so stale reads alone would hide what a crash does. */
+function describeQuorums(...runs: Reading[]): string | undefined {
+  const isBlocked = (run: Reading): boolean =>
+    run.setting('protocol.ask') === 'quorum' &&
+    countAgentsUp(run) < Number(run.setting('agents')) &&
+    countAgentsUp(run) >=
+      Math.max(Number(run.setting('protocol.write')), Number(run.setting('protocol.read')));
+  if (runs.some(isBlocked))
+    return 'Operations that ask a crashed replica time out. Set Ask to “All replicas”.';
+  return unlessShort(
+    'protocol.stale',
+    'reads',
+    valuesOf(
+      'protocol.stale',
+      ([two, three]) => `${two} of reads are stale with quorums of 2, and ${three} with quorums of 3`,
+    ),
+  )(...runs);
+}
+
 function describeElections(run: Reading): string {
   if (run.value('protocol.elections') === 0) return 'No agent has called an election yet.';
   const elections = count(run, 'protocol.elections', 'election');
@@ -242,10 +272,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   'workflow-patterns': describeWorkflow,
   'rate-limit': describeRateLimit,
   microservices: describeMicroservices,
-  'how-far': ratioOf(
-    'environment.throughput',
-    (timesAs) => `With lock and updates, throughput is ${timesAs} high as with nothing shared`,
-  ),
+  'how-far': describeSharedLock,
   'scale-free-gossip': describeHubs,
   'small-world-gossip': describeShortcuts,
   'sir-epidemic': valuesOf(
@@ -306,14 +333,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       : `The coordinator’s crash now blocks ${count(coordinator, 'protocol.blocked', 'agent')}, and a participant’s blocks ${bareCount(participant, 'protocol.blocked')}.`,
   partition: (paxos, twoPhase) =>
     `After ${paxos.time}, Multi-Paxos had committed ${count(paxos, COMMITTED, 'command')}, and two-phase commit ${bareCount(twoPhase, COMMITTED)}.`,
-  quorums: unlessShort(
-    'protocol.stale',
-    'reads',
-    valuesOf(
-      'protocol.stale',
-      ([two, three]) => `${two} of reads are stale with quorums of 2, and ${three} with quorums of 3`,
-    ),
-  ),
+  quorums: describeQuorums,
   crdts: (counter, lastWriter) =>
     `The G-Counter has lost ${count(counter, 'protocol.lost', 'update')}, and the single total has lost ${bareCount(lastWriter, 'protocol.lost')}.`,
   'hidden-picture': describeHiddenPicture,

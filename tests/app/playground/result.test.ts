@@ -172,6 +172,17 @@ describe('the result sentence', () => {
     expect(stateAt(findExample('microservices').document, 0.2)).toBe('');
   });
 
+  it.each([
+    ['how-far', 1, /^Every server is down/],
+    ['quorums', 10, /^Operations that ask a crashed replica time out/],
+  ])('says what has stopped in %s after a crash', (id, time, sentence) => {
+    const { document } = findExample(id);
+    const commands = [{ time: 0.95 * time, do: 'crash', agent: 3 } as const];
+    const pinned = document.pinned.map((run) => ({ ...run, commands }));
+    const view = { ...document.view, duration: time };
+    expect(stateAt({ ...document, commands, pinned, view }, time)).toMatch(sentence);
+  });
+
   it('waits for a pinned run only if it mentions that run', () => {
     expect(stateAt(findExample('erasure-coding').document, 3, 1)).toBe('');
     expect(stateAt(findExample('rate-limit').document, 300, 2)).toMatch(/^Runs average/);
