@@ -41,9 +41,12 @@ describe('the global lock', () => {
   it('passes between the replicas of a monolith and survives their crashes', () => {
     const faults = [{ id: 'crash', betweenSeconds: 1, lastsSeconds: 1, untilSeconds: 50 }];
     const architecture = { id: 'monolith', lockShare: 0.5, workers: 2 };
-    const metrics = run(300, 4, { rate: 10, limit: 500 }, architecture, { faults });
+    const metrics = run(300, 4, { rate: 10, limit: 500, deadlineSeconds: 0 }, architecture, { faults });
     expect(metrics['environment.in-system']).toBe(0);
-    expect(metrics['environment.throughput']).toBeCloseTo(500 / 300, 9);
+    // Every failure is due to a crash, and so has no response.
+    const succeeded = (500 * metrics['environment.availability']) / 100;
+    expect(succeeded).toBeGreaterThan(0);
+    expect(metrics['environment.throughput']).toBeCloseTo(succeeded / 300, 9);
   });
 });
 
