@@ -72,7 +72,8 @@ function describeLatency(services: Reading, monolith: Reading): string | undefin
 const countAgentsUp = (run: Reading): number => run.bySeed('world.alive')[0];
 
 function describeSharedLock(run: Reading, base: Reading): string | undefined {
-  if (countAgentsUp(run) + countAgentsUp(base) === 0) return 'Every server is down, so no request is served.';
+  if (countAgentsUp(run) + countAgentsUp(base) === 0)
+    return 'Every server is down, so throughput counts only earlier requests.';
   return ratioOf(
     'environment.throughput',
     (timesAs) => `With lock and updates, throughput is ${timesAs} high as with nothing shared`,

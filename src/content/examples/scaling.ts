@@ -26,7 +26,7 @@ export const scalingExamples: Example[] = defineExamples([
     },
     runNotes: {
       'Lock and updates': 'each server slows all the others',
-      'Nothing shared': 'every server works',
+      'Nothing shared': 'no server waits for another',
       'Shared lock': 'servers queue for the lock',
     },
     hidesLiveChart: true,
