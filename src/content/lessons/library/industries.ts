@@ -25,7 +25,6 @@ export const industries: BuiltInLesson = {
           view: {
             time: 57_600,
             pace: 7200,
-            window: undefined,
             charts: ['environment.in-time', 'environment.busy'],
             ranges: undefined,
             scaling: {
