@@ -158,7 +158,8 @@ export function ViewMenu({ views, panels, isEditor, isNarrow, slotRefs }: ViewMe
   );
   const label = (
     <>
-      View{choice && `: ${runChoiceLabels[choice]}`} <ChevronDown />
+      <span>View{choice && <span className="playground-view-choice">: {runChoiceLabels[choice]}</span>}</span>{' '}
+      <ChevronDown />
     </>
   );
   return <Menu label={label} className="text-button playground-view-menu" rows={rows} />;
