@@ -107,7 +107,7 @@ function useProgressText(hasCharts: boolean): string {
   if (isHolding) return 'Replays in a moment.';
   if (caughtUp !== null && (!playing || caughtUp < NEARLY_CAUGHT_UP))
     return `Simulating up to this time… ${Math.floor(100 * caughtUp)}%`;
-  if (showsRun && playing && speed > 1 && speed === viewSpeed)
+  if (showsRun && playing && speed > 1 && speed === viewSpeed && (achievedSpeed ?? speed) > 1)
     return `Fast-forwarding at ${formatNumber(achievedSpeed ?? speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
     return `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;

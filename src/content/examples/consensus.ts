@@ -129,7 +129,7 @@ export const consensusExamples: Example[] = defineExamples([
     pinned: {
       'Longer, random timeout': { protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 1 } },
     },
-    summaryView: {},
+    summaryView: { panel: 'Timeline' },
     view: {
       main: 'network',
       panel: 'Round trip and timeout',

@@ -217,6 +217,7 @@ function describeShortcuts(shortcuts: Reading, ring: Reading): string | undefine
 /** Compares the retries while both runs fail alike, and otherwise the failures. */
 function describeRetryStorm(unlimited: Reading, limited: Reading): string | undefined {
   const [withoutBudget, withBudget] = [unlimited.value(MISSED), limited.value(MISSED)];
+  if (withoutBudget === 0 && withBudget === 0) return 'Both systems answer their requests in time.';
   const areBothFailing = Math.min(withoutBudget, withBudget) > 50 && !areFarApart(withoutBudget, withBudget);
   const retries = areBothFailing && compare('rate:architecture.retried', unlimited, limited);
   if (retries)
@@ -232,10 +233,11 @@ function describeRetryStorm(unlimited: Reading, limited: Reading): string | unde
 function describeJobShop(local: Reading, central: Reading): string | undefined {
   const percentDone = 'environment.operations';
   const haveBothFinished = local.value(percentDone) === 100 && central.value(percentDone) === 100;
+  const finish = 'environment.earliest-finish';
   if (!haveBothFinished)
-    return `After ${local.time}, the local rule had done ${local.text(percentDone)} of the steps, and the plan ${central.text(percentDone)}.`;
+    return `The local rule needs at least ${local.text(finish)} in all, and the plan at least ${central.text(finish)}.`;
   const statement = ratioOf(
-    'environment.earliest-finish',
+    finish,
     (timesAs) => `In this shop, the local rule took ${timesAs} long as the central plan`,
   );
   return statement(local, central);

@@ -29,7 +29,7 @@ const HORIZON_FACTOR = 1.5;
 const OTHER: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
 const TO_DO: SceneStyle = { label: 'Other jobs', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
-const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'wrong', glyph: '×' };
+const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'ink', glyph: '×', isMissing: true };
 
 const CAPTIONS: Record<Values['rule'], string> = {
   first: 'each machine takes the job that came first',
