@@ -95,6 +95,8 @@ export interface Example {
   replayAt?: number;
   /** From this simulated second on, a main slider would show too little, so it replays the run with its new value. */
   slidersReplayFrom?: number;
+  /** Where that replay starts, just before the event. Default: `view.start`. */
+  slidersResumeAt?: number;
   /** Offers to import the user's own evaluation. */
   offersEvaluation?: boolean;
   /** Its picture already shows the run over time, so only a scaling curve accompanies it. */

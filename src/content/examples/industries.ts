@@ -142,7 +142,7 @@ export const industryExamples: Example[] = defineExamples([
       panel: 'Schedule',
       charts: ['environment.earliest-finish'],
       controls: ['network.meanSeconds', 'environment.rule', 'environment.shop'],
-      pace: 300,
+      pace: 480,
       duration: 6000,
     },
   },

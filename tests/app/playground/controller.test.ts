@@ -378,7 +378,7 @@ describe('the playback of an example', () => {
     await controller.setParameter('network.loss', 0.2);
     await controller.clock.seek(0.1);
     await controller.setParameter('network.loss', 0.3);
-    expect(controller.clock.status.getState()).toMatchObject({ time: 0, playing: true });
+    expect(controller.clock.status.getState()).toMatchObject({ time: 1.5, playing: true });
     expect(controller.state.document).toMatchObject({ commands: [], scenario: { network: { loss: 0.3 } } });
   });
 

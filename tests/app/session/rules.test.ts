@@ -89,7 +89,7 @@ describe('rules', () => {
     ['raft', 1, []],
     ['pbft', 1, ['A request waits too long']],
     ['partition', 7, []],
-    ['swim', 25, ['You are suspected']],
+    ['swim', 30, ['You are suspected']],
     ['push-sum', 2, []],
     ['erasure-coding', 5, ['It arrives again']],
     ['self-healing', 15, []],

@@ -152,7 +152,7 @@ describe('glyphs', () => {
 describe('pictures of a mechanism', () => {
   it('colours SWIM members by what they know of a crash', () => {
     const swim = exampleScenario('swim');
-    expect(new Set(readChannel(swim, 'belief', 1.1))).toEqual(new Set([0]));
+    expect(new Set(readChannel(swim, 'belief', 2.1))).toEqual(new Set([0]));
     expect(readChannel(swim, 'belief', 10)).toContain(1);
     expect(new Set(readChannel(swim, 'belief', 40))).toEqual(new Set([2]));
   });

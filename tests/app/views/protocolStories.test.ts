@@ -331,7 +331,7 @@ it.each([
   expect((100 * countOf('stale')) / reads).toBeCloseTo(metrics['protocol.stale']);
 });
 
-it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware at %f s', (time) => {
+it.each([10, 11, 16, 50])('SWIM’s tree has a line to each member that is aware at %f s', (time) => {
   const run = look('swim', time);
   const [{ lines, points }] = run.ofKind('plot');
   expect(points.filter(({ size }) => size === 'node')).toHaveLength(12);
@@ -376,7 +376,7 @@ it('SWIM’s rings end with the last member, however soon it knows', () => {
     network: { id: 'constant', meanSeconds: 0.002 },
     protocol: { id: 'swim', periodSeconds: 0.1, timeoutSeconds: 0.02 },
   };
-  const [scene] = look('swim', 3, 0, changes).ofKind('plot');
+  const [scene] = look('swim', 4, 0, changes).ofKind('plot');
   expect(Math.max(...scene.points.map(({ at }) => Math.hypot(...at)))).toBeCloseTo(1);
   expect(readTexts(scene).at(-1)).toMatch(/^Gossip: \d+ ms$/);
 });
@@ -401,12 +401,9 @@ it('SWIM’s tree says when each member learned of the crash, starting at the de
   expect(delays).toEqual(delays.toSorted((a, b) => a - b));
   const [first, last] = [delays[0], delays[10]];
   expect(first).toBeCloseTo(run.metrics['protocol.detection'], 1);
-  expect(readTexts(scene)).toEqual([
-    `Unnoticed: ${first.toFixed(1)} s`,
-    `Gossip: ${(last - first).toFixed(1)} s`,
-  ]);
-  // The crash is at 1 s.
-  const awareAfterNineSeconds = look('swim', 10).metrics['protocol.aware'];
+  expect(readTexts(scene)).toEqual([`Unnoticed: ${first} s`, `Gossip: ${(last - first).toFixed(1)} s`]);
+  // The crash is at 2 s.
+  const awareAfterNineSeconds = look('swim', 11).metrics['protocol.aware'];
   expect((100 * delays.filter((delay) => delay < 9).length) / 11).toBeCloseTo(awareAfterNineSeconds);
 });
 

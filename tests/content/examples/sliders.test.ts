@@ -15,11 +15,6 @@ const LATE_SECONDS = 20;
 /** The seconds of playback after the move at which pictures are compared. */
 const GLANCES = [0.7, 2.1, 4.3, 7.1, 10];
 
-/** Why a slider leaves the pictures' data as it is for ten seconds, by example and path. */
-const exceptions: Record<string, string> = {
-  'swim protocol.indirect': 'Without packet loss, it changes only the messages that travel over the picture.',
-};
-
 /** The data behind the opening picture at each glance. */
 function* watch({ scenario, commands }: RunSpec, view: ViewSettings, from: number): Generator {
   const { data, seek } = drive(scenario, commands, partsOf(scenario), view.duration);
@@ -60,7 +55,7 @@ function changesPicture(example: Example, run: RunSpec, path: string): boolean {
   if (!parameter) return false;
   const late = timeAfter(view, LATE_SECONDS);
   const isLive = parameter.param.live && late < slidersReplayFrom;
-  const from = isLive ? late : (view.start ?? 0);
+  const from = isLive ? late : (example.slidersResumeAt ?? view.start ?? 0);
   const key = JSON.stringify([scenario, commands, from]);
   const original = originals.get(key) ?? { seen: [], rest: watch(run, view, from) };
   originals.set(key, original);
@@ -85,9 +80,7 @@ describe.each(examples)('example $id', (example) => {
     const { controls = [] } = view;
     const runs = [example.document, ...example.document.pinned];
     expect(controls).not.toEqual([]);
-    expect(controls.filter((path) => !runs.some((run) => changesPicture(example, run, path)))).toEqual(
-      controls.filter((path) => `${example.id} ${path}` in exceptions),
-    );
+    expect(controls.filter((path) => !runs.some((run) => changesPicture(example, run, path)))).toEqual([]);
   });
 
   it('has something to show with reduced motion, and plays for ten seconds before it replays', () => {

@@ -336,7 +336,7 @@ export class PlaygroundController {
       this.lastReplay = { control, at: gesture.at };
       // A run that stays paused shows the same moment with the new value.
       const willPlay = this.playsByDefault(this.state.document.view, { isRevision: true });
-      const time = willPlay ? undefined : this.timeOf(gesture);
+      const time = willPlay ? exampleOf(this.state.document)?.slidersResumeAt : this.timeOf(gesture);
       return this.restartNow(gesture, withLiveValues(settings, values), { undo: control, time });
     }
     const isUnderWay = this.timeOf(gesture) > 0 && !this.isAtEnd;
