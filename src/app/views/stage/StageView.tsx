@@ -83,15 +83,9 @@ export function StageView({
       const alive = source?.data.aliveAt(clock.time);
       const { playing } = clock.status.getState();
       const replay = replays[row];
-      if (!isEmpty && !explained && source && replay && predatesCrash(source.data, replay, clock.time))
-        return {
-          selected,
-          alive,
-          isIdle: playing,
-          notice: playing ? 'Waiting for the next task' : 'A task from before the crash',
-        };
+      const isOvertaken = source && replay ? predatesCrash(source.data, replay, clock.time) : false;
       const notice = problem ?? (isEmpty || !source || replay ? '' : 'Has not finished this task yet');
-      return { selected, alive, notice };
+      return { selected, alive, notice, isIdle: isOvertaken && playing && !explained };
     });
   const figures = runs.map((run) => run.readFigures(replays));
   const outcomes = figures.flatMap(
