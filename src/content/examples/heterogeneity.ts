@@ -136,7 +136,6 @@ export const heterogeneityExamples: Example[] = defineExamples([
       scaling: { against: 'population.dishonest', from: 0, to: 0.6, steps: 7, spacing: 'linear' },
       colour: 'standing',
       controls: ['agents', 'population.dishonest', 'population.skill', 'remedies.0.below'],
-      start: 12,
       pace: 6,
       duration: 300,
       window: 0,

@@ -187,7 +187,8 @@ export function trustScene(
     .slice(0, MAX_AGENTS_SHOWN)
     .toSorted((a, b) => Number(b.isHonest) - Number(a.isHonest))
     .map((standing, place, all): Column => ({ ...standing, x: (place + 0.5) / all.length }));
-  const { ribbons, flows, bar } = drawResults(columns, latest);
+  const sources = columns.map((column) => (column.isDown ? { ...column, right: 0, wrong: 0 } : column));
+  const { ribbons, flows, bar } = drawResults(sources, latest);
   return {
     kind: 'plot',
     label: 'Trust',
