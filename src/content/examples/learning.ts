@@ -205,7 +205,7 @@ export const learningExamples: Example[] = defineExamples([
       network: { id: 'constant', meanSeconds: 0.35 },
       protocol: { id: 'broadcast' },
       environment: clientData,
-      learner: { id: 'fedavg', rate: 0.3, participation: 0.15 },
+      learner: { id: 'fedavg', rate: 0.12, participation: 0.15 },
     },
     runNotes: {
       'Uneven data': 'Each client holds mostly a few classes',
@@ -233,7 +233,7 @@ export const learningExamples: Example[] = defineExamples([
       colour: 'none',
       size: 'none',
       pace: 0.5,
-      fastForward: [0, 9],
+      fastForward: [0, 15],
       duration: 30,
     },
   },

@@ -61,8 +61,7 @@ export const replicationExamples: Example[] = defineExamples([
     },
     stillAt: 9,
     slidersReplayFrom: 0,
-    slidersResumeAt: 1.8,
-    replayAt: 11,
+    replayAt: 12,
     keywords:
       'conflict-free replicated data types, G-Counter, eventual consistency, lost update, LWW, version vector, merge',
     scenario: {
@@ -70,7 +69,7 @@ export const replicationExamples: Example[] = defineExamples([
       network: { id: 'constant', meanSeconds: 0.1 },
       protocol: { ...counter, kind: 'g-counter' },
       environment: { id: 'facts', meanSeconds: 0.4, limit: 20, memory: 32 },
-      faults: [{ id: 'partition', how: 'named', named: '2,3', law: 'once', atSeconds: 2, lastsSeconds: 6 }],
+      faults: [{ id: 'partition', how: 'named', named: '2,3', law: 'once', atSeconds: 0, lastsSeconds: 8 }],
     },
     runNotes: {
       'G-Counter: one count per replica': 'A merge keeps each replica’s highest count',
@@ -93,8 +92,8 @@ export const replicationExamples: Example[] = defineExamples([
       },
       events: ['heal'],
       controls: ['agents', 'faults.0.lastsSeconds', 'protocol.periodSeconds', 'protocol.kind'],
-      pace: 0.65,
-      fastForward: [2, 8],
+      pace: 0.7,
+      fastForward: [0, 8],
       duration: 24,
     },
   },

@@ -77,7 +77,7 @@ it('Figure 8 has a caption before the majority, and rings the entry that is then
   expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
 });
 
-it('the merged stack has a tile for each update, and the single total loses one side’s work in the partition', () => {
+it('the merged stack has a tile for each update, and the single total loses all of one side’s', () => {
   const updatesAt = (time: number, run: number) => look('crdts', time, run).scenes.at(-1) as PlotScene;
   const merged = [0, 1].map((run) => updatesAt(12, run));
   const countTiles = (name: RegExp): number[] =>
@@ -86,8 +86,7 @@ it('the merged stack has a tile for each update, and the single total loses one 
   expect(total).toBeLessThan(20);
   expect(countTiles(/Update kept/)).toEqual([20, total]);
   expect(countTiles(/Lost in a merge/)).toEqual([0, 20 - total]);
-  // The one that remains is from before the partition.
-  expect(countTiles(/Agent [01]: Update kept/)).toEqual([5, 1]);
+  expect(countTiles(/Agent [01]: Update kept/).map(Boolean)).toEqual([true, false]);
   expect(merged[1].points.flatMap(({ text }) => text ?? [])).toEqual(
     [0, 1, 2, 3].map((agent) => `+${countTiles(new RegExp(`Agent ${agent}:`))[1]}`),
   );

@@ -401,7 +401,10 @@ it('SWIM’s tree says when each member learned of the crash, starting at the de
   expect(delays).toEqual(delays.toSorted((a, b) => a - b));
   const [first, last] = [delays[0], delays[10]];
   expect(first).toBeCloseTo(run.metrics['protocol.detection'], 1);
-  expect(readTexts(scene)).toEqual([`Unnoticed: ${first} s`, `Gossip: ${(last - first).toFixed(1)} s`]);
+  expect(readTexts(scene)).toEqual([
+    `Unnoticed: ${Number(first.toFixed(1))} s`,
+    `Gossip: ${(last - first).toFixed(1)} s`,
+  ]);
   // The crash is at 2 s.
   const awareAfterNineSeconds = look('swim', 11).metrics['protocol.aware'];
   expect((100 * delays.filter((delay) => delay < 9).length) / 11).toBeCloseTo(awareAfterNineSeconds);
