@@ -119,8 +119,12 @@ function drawLane(
     surface.path({ fill: palette.paper, stroke: palette.series[GREEN], width: 2 }, (path) =>
       circle(path, layout.xOf(agent), y, markSize),
     );
+  // The caption counts finished items only, so the cross of the one in progress is faint.
+  const opacity = movingAt === undefined ? 1 : 0.35;
   if (item.lostAt !== null)
-    surface.path({ stroke: palette.series[ORANGE], width: 2 }, (path) => cross(path, end, y, markSize));
+    surface.path({ stroke: palette.series[ORANGE], width: 2, opacity }, (path) =>
+      cross(path, end, y, markSize),
+    );
   else if (movingAt === undefined) surface.path({ fill: blue }, (path) => circle(path, end, y, markSize));
   else drawComet(surface, palette.live, { x: Math.max(start, end - 14), y }, { x: end, y }, markSize);
 }
