@@ -4,7 +4,8 @@ import { type DemoFamily, demoFamilies } from '../../../engine/contract/demo.ts'
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { finderOf } from '../../../engine/contract/description.ts';
 import { fitsSystem } from '../../../worker/playground/fit.ts';
-import type { PlaygroundController, Turn } from './controller.ts';
+import type { PlaygroundController } from './controller.ts';
+import type { Turn } from './turn.ts';
 import { prepareDemo } from './demos.ts';
 import { counterpart } from './differences.ts';
 import { callEditor } from './editorClient.ts';

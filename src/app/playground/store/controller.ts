@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
 import { fastSpeed } from '../../../content/documents/pacing.ts';
-import { type Command, namesMessage } from '../../../engine/contract/command.ts';
+import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';
@@ -24,18 +24,9 @@ import { exampleOf, initialHorizon, learningPace } from './presentation.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { completeCatalog } from './programCatalog.ts';
 import { reviseDocument } from './revise.ts';
-import {
-  acceptedSettings,
-  currentSettings,
-  initialState,
-  type PendingEdit,
-  type PlaygroundState,
-  type Report,
-} from './state.ts';
+import { acceptedSettings, initialState, type PendingEdit, type PlaygroundState } from './state.ts';
 import { switchCommands } from './switches.ts';
-
-/** What a document started from: itself before any change, and which settings of a demo the user had chosen. */
-type Origin = Pick<PlaygroundState, 'opened' | 'chosen'>;
+import { type Change, type Gesture, isOutdated, type OpenOptions, type Origin, type Turn } from './turn.ts';
 
 interface UndoStep {
   document: PlaygroundDocument;
@@ -47,69 +38,6 @@ interface UndoStep {
 const MAX_WAIT_MS = 2000;
 /** Values of one slider that follow each other within this time belong to one drag. */
 const DRAG_GAP_MS = 1000;
-
-export interface OpenOptions {
-  /** Default: play, unless the document names a time or the user prefers reduced motion. */
-  play?: boolean;
-  time?: number;
-  /** Keeps the speed, a pause and the selected agent, as for a variation of the current run. */
-  isRevision?: boolean;
-  /** Default: the document itself, or for a revision what the current one started from. */
-  origin?: Origin;
-  /** The control that made the change, so that a drag is one undo step. False records no step. */
-  undo?: string | false;
-  report?: Report | null;
-  /** The commands before a restart. With it, invalid commands are left out, and a notice counts the losses. */
-  carriedFrom?: readonly Command[];
-  /** The document is a user's own work, so Reset keeps its switches and drawing as if they had just been set. */
-  isOwnWork?: boolean;
-}
-
-/** Parameter values by path, and actions that follow them at the same instant. */
-export interface Change {
-  set?: PendingEdit['values'];
-  actions?: readonly LiveCommand[];
-}
-
-/** What an edit can do in its turn. Once it has been cancelled, the asynchronous methods reject. */
-export interface Turn {
-  /** Runs a document. Rejects if it is invalid, and the current run then continues. */
-  open: (document: PlaygroundDocument, options?: OpenOptions) => Promise<void>;
-  /** Starts again with another scenario. Actions stay on the timeline if they are still valid. */
-  restart: (scenario: Scenario, options?: OpenOptions) => Promise<void>;
-  apply: (change: Change, control?: string) => Promise<void>;
-  setPinned: (pinned: PlaygroundDocument['pinned']) => void;
-}
-
-/** How things stood when the user made an edit, which may be long before its turn. */
-interface Gesture {
-  state: PlaygroundState;
-  moment: Moment | undefined;
-  /** Wall-clock milliseconds. */
-  at: number;
-  signal: AbortSignal;
-}
-
-/** Whether a change would now act on something other than what the user saw. */
-function isOutdated(
-  { set = {}, actions = [] }: Change,
-  seen: PlaygroundState,
-  now: PlaygroundState,
-): boolean {
-  if (now.session === seen.session) return false;
-  const { scenario } = now.document;
-  const hasLostParameter = Object.keys(set).some(
-    (path) =>
-      path !== 'agents' &&
-      findParameter(seen.catalog, currentSettings(seen), path)?.param.label !==
-        findParameter(now.catalog, scenario, path)?.param.label,
-  );
-  // A demo takes over the user's actions within one environment. Any other document takes none.
-  const isOtherSystem =
-    scenario.environment.id !== seen.document.scenario.environment.id ||
-    (now.opened !== seen.opened && !now.chosen);
-  return hasLostParameter || actions.some((action) => isOtherSystem || namesMessage(action));
-}
 
 /**
  * One Playground: its document, the session that runs it, the clock and the undo history. It never touches the URL.

@@ -22,7 +22,7 @@ import type { DemoChoice } from '../../../worker/playground/chooseDemo.ts';
 import type { Editor } from '../../../worker/playground/editor.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
 import { carryCommands } from './carriedCommands.ts';
-import type { OpenOptions } from './controller.ts';
+import type { OpenOptions } from './turn.ts';
 import { commandsWithout, countAgents } from './differences.ts';
 import { findMovingCharts } from './movingCharts.ts';
 import { type Catalog, findParameter, isSameValue, modulesOf, ownerOf } from './parameters.ts';

@@ -2,7 +2,8 @@
 import type { PinnedRun } from '../../../content/documents/document.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';
 import { canTakeEffect } from '../../session/genericCommands.ts';
-import type { PlaygroundController, Turn } from './controller.ts';
+import type { PlaygroundController } from './controller.ts';
+import type { Turn } from './turn.ts';
 import { commandsWithout } from './differences.ts';
 import { appliesTo } from './linkedRuns.ts';
 import { reviseDocument } from './revise.ts';

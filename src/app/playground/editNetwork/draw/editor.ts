@@ -12,7 +12,8 @@ import {
 } from '../store/drawnGraph.ts';
 import { editDocument } from '../store/editDocument.ts';
 import { findExcess, findFixedNetwork } from '../store/editLimits.ts';
-import type { PlaygroundController, Turn } from '../../store/controller.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { Turn } from '../../store/turn.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { announce } from '../../../common/store/announce.ts';
 import type { Point } from '../../../views/drawing/draw/surface.ts';

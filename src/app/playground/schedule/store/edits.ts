@@ -7,7 +7,8 @@ import type { PlaygroundDocument } from '../../../../content/documents/document.
 import type { Command } from '../../../../engine/contract/command.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { roundNoise } from '../../../common/store/quantity.ts';
-import type { PlaygroundController, Turn } from '../../store/controller.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { Turn } from '../../store/turn.ts';
 import { commandsWithout } from '../../store/differences.ts';
 import { followCommands } from '../../store/linkedRuns.ts';
 import { type Catalog, findParameter, isSameValue, withValue } from '../../store/parameters.ts';
