@@ -83,9 +83,9 @@ it('the merged stack has a tile for each update, and the single total loses all 
   const countTiles = (name: RegExp): number[] =>
     merged.map(({ points }) => points.filter((point) => name.test(point.name)).length);
   const [total] = look('crdts', 12, 1).glyph('number').values;
-  expect(total).toBeLessThan(20);
-  expect(countTiles(/Update kept/)).toEqual([20, total]);
-  expect(countTiles(/Lost in a merge/)).toEqual([0, 20 - total]);
+  expect(total).toBeLessThan(25);
+  expect(countTiles(/Update kept/)).toEqual([25, total]);
+  expect(countTiles(/Lost in a merge/)).toEqual([0, 25 - total]);
   expect(countTiles(/Agent [01]: Update kept/).map(Boolean)).toEqual([true, false]);
   expect(merged[1].points.flatMap(({ text }) => text ?? [])).toEqual(
     [0, 1, 2, 3].map((agent) => `+${countTiles(new RegExp(`Agent ${agent}:`))[1]}`),
@@ -126,10 +126,10 @@ it('every later case of an epidemic is linked to one nearer the centre', () => {
 it('a counter’s value and its overwritten increments account for every increment', () => {
   const [grown, overwritten] = [0, 1].map((run) => look('crdts', 24, run));
   const terms = grown.glyph('caption').texts?.[0].split('+') ?? [];
-  expect(terms.reduce((sum, term) => sum + Number(term), 0)).toBe(20);
-  expect([...grown.glyph('number').values]).toEqual([20, 20, 20, 20]);
+  expect(terms.reduce((sum, term) => sum + Number(term), 0)).toBe(25);
+  expect([...grown.glyph('number').values]).toEqual([25, 25, 25, 25]);
   expect(overwritten.glyph('caption').texts?.[0]).toBe(
-    `${20 - overwritten.glyph('number').values[0]} overwritten`,
+    `${25 - overwritten.glyph('number').values[0]} overwritten`,
   );
 });
 

@@ -38,9 +38,9 @@ export const protocolEffects: Record<string, (read: ReadMetric) => void> = {
   },
   crdts(read) {
     const pinned = 'One total: last writer wins';
-    expect(read('protocol.divergence', { at: 7.9 })).toBe(100);
+    expect(read('protocol.divergence', { at: 9.9 })).toBe(100);
     expect([read('protocol.values'), read('protocol.values', { pinned })]).toEqual([1, 1]);
-    expect([read('protocol.operations'), read('protocol.lost')]).toEqual([20, 0]);
+    expect([read('protocol.operations'), read('protocol.lost')]).toEqual([25, 0]);
     expect(read('protocol.lost', { pinned })).toBeGreaterThanOrEqual(6);
     expect(read('protocol.lost', { pinned, set: { 'faults.0.lastsSeconds': 1 } })).toBeLessThan(
       read('protocol.lost', { pinned }),
