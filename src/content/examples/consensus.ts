@@ -56,7 +56,7 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Raft’s Figure 8: a majority is not enough',
     question: 'Is an entry safe once a majority has it?',
     description:
-      'The leader crashes, and a server with a rival entry asks for votes. Nobody votes for a log older than its own.',
+      'A script cuts off and crashes leaders, which leaves rival entries. Nobody votes for a log older than its own.',
     summary:
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
     suggestion: 'turn on No-op on election.',
@@ -65,6 +65,7 @@ export const consensusExamples: Example[] = defineExamples([
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
     stillAt: 1.3,
     slidersReplayFrom: 0,
+    slidersResumeAt: 0.8,
     keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
     scenario: {
       agents: 5,
@@ -85,7 +86,8 @@ export const consensusExamples: Example[] = defineExamples([
           'This example follows a script for exactly five servers, so it has no size to vary. The example “Raft leader election” shows how Raft scales.',
       },
       controls: ['network.meanSeconds', 'network.loss', 'protocol.noOp'],
-      pace: 0.07,
+      pace: 0.08,
+      fastForward: [0, 1.1],
       duration: 1.7,
     },
   },

@@ -70,6 +70,7 @@ function describeLatency(services: Reading, monolith: Reading): string | undefin
 
 /** Not read with `value`, which would count as quoting a figure from before a live change. */
 const countAgentsUp = (run: Reading): number => run.bySeed('world.alive')[0];
+const countAgentsDown = (run: Reading): number => Number(run.setting('agents')) - countAgentsUp(run);
 
 function describeSharedLock(run: Reading, base: Reading): string | undefined {
   if (countAgentsUp(run) + countAgentsUp(base) === 0)
@@ -136,6 +137,8 @@ function describeParity(...runs: Reading[]): string | undefined {
 /** Until the first repair, equal figures do not mean that healing is useless. */
 function describeHealing(healing: Reading, plain: Reading): string | undefined {
   const connected = 'faults.0.connected';
+  if ([healing, plain].every((run) => countAgentsDown(run) === 0 && run.value(connected) === 100))
+    return 'Every agent is running, and both networks are in one piece.';
   const isUnrepaired = healing.value(connected) < 100 && healing.value('remedies.0.joined') === 0;
   if (isUnrepaired && healing.text(connected) === plain.text(connected))
     return `${healing.text(connected)} of the survivors are connected, and no link has been repaired yet.`;
@@ -294,15 +297,18 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   },
   swim(run) {
     if (!run.has('protocol.aware')) return undefined;
+    const down = countAgentsDown(run);
+    // The metric follows only the member that crashed last.
+    const crash = down > 1 ? `the latest of ${down} crashes` : 'the crash';
     if (run.value('protocol.aware') === 0 && run.value('protocol.false-suspicions') === 0)
-      return 'No member suspects a crash so far.';
+      return down === 0 ? 'Every member is running.' : `News of ${crash} has not spread yet.`;
     if (
       run.value('protocol.aware') === 100 &&
       run.value('protocol.false-suspicions') === 0 &&
       run.has('protocol.detection')
     )
       return `Noticing a crash took ${run.text('protocol.detection')}, and the news has since reached every member.`;
-    const aware = `${run.text('protocol.aware')} of the members now suspect or know of the crash`;
+    const aware = `${run.text('protocol.aware')} of the members now suspect or know of ${crash}`;
     return run.value('protocol.false-suspicions') > 0
       ? `${aware}, with ${count(run, 'protocol.false-suspicions', 'false alarm')}.`
       : `${aware}.`;
@@ -312,6 +318,18 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     const lost = 'protocol.overwritten';
     if (cutOff.value(lost) === 1 && replicated.value(lost) === 0)
       return 'A majority held 1 entry and still lost it. With a newer entry on top, it lost none.';
+    const logs = cutOff.scenes.find((scene) => scene.kind === 'matrix');
+    const hasOverwrite = logs?.rows.some(({ cells }) =>
+      cells.some((cell) => cell?.style?.colour === 'wrong'),
+    );
+    // Without a legend, the caption only stands in for it.
+    if (
+      cutOff.value(lost) + replicated.value(lost) === 0 &&
+      logs?.caption &&
+      !logs.hidesLegend &&
+      !hasOverwrite
+    )
+      return `In the first run, ${logs.caption.toLowerCase()}.`;
     return cutOff.value(lost) + replicated.value(lost) === 0
       ? 'No entry that reached a majority has been overwritten so far.'
       : `Entries lost from a majority: ${cutOff.value(lost)} if the leader is cut off, and ${replicated.value(lost)} if not.`;

@@ -118,6 +118,7 @@ export const robustnessExamples: Example[] = defineExamples([
     sliderRanges: { agents: [50, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
     stillAt: 9,
     slidersReplayFrom: 5,
+    slidersResumeAt: 4,
     replayAt: 15,
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {

@@ -221,8 +221,19 @@ describe('the result sentence', () => {
     expect(stateAt(findExample('erasure-coding').document, time)).toMatch(/was still spreading\.$/);
   });
 
+  it('says which crash SWIM has not noticed', () => {
+    const commands: Command[] = [{ time: 20, do: 'crash', agent: 0 }];
+    const document = { ...findExample('swim').document, commands };
+    expect([1.5, 5, 21].map((time) => stateAt(document, time))).toEqual([
+      'Every member is running.',
+      'News of the crash has not spread yet.',
+      'News of the latest of 2 crashes has not spread yet.',
+    ]);
+  });
+
   it('does not judge healing between the attack and the first repair', () => {
     const { document } = findExample('self-healing');
+    expect(stateAt(document, 4)).toMatch(/^Every agent is running/);
     expect(stateAt(document, 7)).toMatch(/no link has been repaired yet\.$/);
     expect(stateAt(document, 10)).toMatch(/^100% of the survivors are connected with healing/);
   });

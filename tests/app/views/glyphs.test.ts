@@ -74,7 +74,7 @@ describe('glyphs', () => {
     const summary = summaries[4];
     expect(summary.legend.some(({ label }) => label === 'Candidate')).toBe(width < 600);
     expect(summary.legend.length).toBeLessThanOrEqual(5);
-    expect(summary.legend.map(({ label }) => label)).toContain('Log (pale: uncommitted)');
+    expect(summary.legend.map(({ label }) => label)).toContain('End of log (pale: uncommitted)');
     expect(summary.description).toContain(
       'Latest at Agent 0: 1 × committed entry of term 1, 1 × uncommitted entry of term 1.',
     );

@@ -128,8 +128,8 @@ it('a small network names its types of message in the picture, and a large one u
   const labelsOf = (agents: number): string[] =>
     splitLegend(show({ ...raft, agents }, 2).summary.legend).shown.map(({ label }) => label);
   expect(labelsOf(5).toSorted()).toEqual([
+    'End of log (pale: uncommitted)',
     'From the leader',
-    'Log (pale: uncommitted)',
     'Message',
     'Time to election timeout',
   ]);

@@ -378,7 +378,18 @@ it('SWIM’s rings end with the last member, however soon it knows', () => {
   };
   const [scene] = look('swim', 4, 0, changes).ofKind('plot');
   expect(Math.max(...scene.points.map(({ at }) => Math.hypot(...at)))).toBeCloseTo(1);
-  expect(readTexts(scene).at(-1)).toMatch(/^Gossip: \d+ ms$/);
+  expect(readTexts(scene).at(-2)).toMatch(/^Gossip: \d+ ms$/);
+});
+
+it('SWIM keeps the seats until a crash is noticed, and names each crash', () => {
+  const [before, after, second] = [1, 3, 20.1].map(
+    (time) => look('swim', time, 0, {}, crash(20, 0)).ofKind('plot')[0],
+  );
+  expect(after.points.slice(0, 11)).toEqual(before.points.slice(0, 11));
+  expect(second.landmarks?.slice(1)).toMatchObject([
+    { text: 'Agent 0, the latest' },
+    { text: 'Agent 11', note: '10 aware' },
+  ]);
 });
 
 it('SWIM names no way of spreading before a member was told', () => {
@@ -404,6 +415,7 @@ it('SWIM’s tree says when each member learned of the crash, starting at the de
   expect(readTexts(scene)).toEqual([
     `Unnoticed: ${Number(first.toFixed(1))} s`,
     `Gossip: ${(last - first).toFixed(1)} s`,
+    'Agent 11',
   ]);
   // The crash is at 2 s.
   const awareAfterNineSeconds = look('swim', 11).metrics['protocol.aware'];

@@ -74,11 +74,11 @@ function drawMilestones(
   for (const [index, { informed, seconds }] of milestones.toReversed().entries()) {
     const radius = seconds * dial.pixelsPerSecond;
     surface.path({ stroke: palette.muted }, (path) => circle(path, x, y, radius));
-    const isGrowing = index === 0 && informed < agents;
-    if (isGrowing || labelledRadius - radius < LABEL_HEIGHT) continue;
+    if (labelledRadius - radius < LABEL_HEIGHT) continue;
     labelledRadius = radius;
     const count = formatNumber(informed);
-    const text = index === 0 ? `All ${count} know` : count;
+    const share = informed < agents ? `${count} of ${formatNumber(agents)}` : `All ${count}`;
+    const text = index === 0 ? `${share} know` : count;
     const style = { size: 13, bold: true, fill: palette.ink, anchor: 'middle' } as const;
     surface.text(text, x, y - radius - LABEL_HEIGHT / 2, style);
   }

@@ -28,7 +28,12 @@ function labelHub(surface: Surface, frame: NetworkFrame, hub: number): void {
   const [x, y] = [LEADER_INSET, 2 + 2 * LINE_HEIGHT];
   const [dx, dy] = [frame.projection.x[hub] - x, frame.projection.y[hub] - y];
   const share = 1 - (outerRadius(frame, hub) + RING_GAP) / Math.hypot(dx, dy);
-  surface.path({ stroke: ink }, (path) => segment(path, x, y, x + share * dx, y + share * dy));
+  // The casing keeps the line apart from the links and nodes that it crosses.
+  for (const line of [
+    { stroke: paper, width: 6 },
+    { stroke: ink, width: 1.5 },
+  ])
+    surface.path(line, (path) => segment(path, x, y, x + share * dx, y + share * dy));
   const style = { fill: ink, halo: paper };
   surface.text('Hub', 2, y - 1.5 * LINE_HEIGHT, { ...style, size: 16, bold: true });
   surface.text(`${degree(frame.data.graph, hub)} links`, 2, y - LINE_HEIGHT / 2, { ...style, size: 14 });

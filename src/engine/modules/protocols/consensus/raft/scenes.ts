@@ -31,7 +31,7 @@ const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
 const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
-const ENTRY_KEY: SceneStyle = { label: 'Log (pale: uncommitted)', colour: 'blue', glyph: '✓' };
+const ENTRY_KEY: SceneStyle = { label: 'End of log (pale: uncommitted)', colour: 'blue', glyph: '✓' };
 const TERM_KEY: SceneStyle = { label: 'Log terms (pale: uncommitted)', colour: 'blue', glyph: '1' };
 
 /** A crash resets a server's commit index. Until it has caught up, the picture shows what is in fact committed. */

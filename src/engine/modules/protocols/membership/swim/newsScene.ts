@@ -17,6 +17,10 @@ const MAX_DIAMETER = 0.17;
 const LABEL_GAP = 0.12;
 /** A narrower ring has no room for its name. */
 const MIN_LABELLED_WIDTH = 0.15;
+/** The names of more crashed members would cover the tree. */
+const MAX_NAMED_CRASHES = 3;
+/** The distance from a crashed member to its name. */
+const NAME_OFFSET = 0.25;
 const CIRCLE_STEPS = 96;
 const CURVE_STEPS = 16;
 
@@ -110,31 +114,53 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       y: { range: [-EXTENT, EXTENT] },
       lines: [...phases.map((phase) => shadePhase(phase, end)), ...drawEdges(tree, places)],
       points,
-      landmarks: phases.flatMap((phase) => labelPhase(phase, end)),
+      landmarks: [...phases.flatMap((phase) => labelPhase(phase, end)), ...labelCrashes(state, host, places)],
     },
   ];
 }
 
 /** Gives every member a direction of its own. Near the centre, the same distance takes a wider angle. */
 function placeMembers(
-  { crashed, delays }: NewsTree,
+  { crashed, parents, delays }: NewsTree,
   onRim: readonly number[],
   end: number,
 ): Map<number, Place> {
-  const members = [...delays.keys(), ...onRim].filter((agent) => agent !== crashed);
-  const radii = members.map((agent) => toRadius(delays.get(agent) ?? end, end));
+  const all = [...delays.keys(), ...onRim];
+  // Until the crash is noticed, its seat stays empty, so that no other member moves.
+  const members =
+    parents.size === 0 ? all.toSorted((a, b) => a - b) : all.filter((agent) => agent !== crashed);
+  const radii = members.map((agent) => (agent === crashed ? 1 : toRadius(delays.get(agent) ?? end, end)));
   let total = 0;
   const offsets = radii.map((radius, index) => {
     if (index > 0) total += 1 / Math.max(radii[index - 1], radius);
     return total;
   });
   const margin = (LABEL_GAP + (1 - LABEL_GAP) / members.length) / 2;
-  return new Map(
+  const places = new Map(
     members.map((agent, index) => [
       agent,
       { radius: radii[index], turn: margin + ((1 - 2 * margin) * offsets[index]) / (total || 1) },
     ]),
   );
+  places.delete(crashed);
+  return places;
+}
+
+/** Names the crosses. An earlier crash has no tree, so its note says how far that news has spread. */
+function labelCrashes(
+  { suspectedBy, deadBy }: SwimState,
+  { alive }: Host,
+  places: ReadonlyMap<number, Place>,
+): Landmark[] {
+  const down = [...alive.keys()].filter((agent) => !alive[agent]);
+  return down.flatMap((agent): Landmark[] => {
+    const text = `Agent ${agent}`;
+    const place = places.get(agent);
+    if (!place) return [{ at: [0, -NAME_OFFSET], text: down.length > 1 ? `${text}, the latest` : text }];
+    if (down.length > MAX_NAMED_CRASHES) return [];
+    const note = `${suspectedBy[agent] + deadBy[agent]} aware`;
+    return [{ at: toPosition({ ...place, radius: 1 - NAME_OFFSET }), text, note }];
+  });
 }
 
 function buildTree(state: SwimState, host: Host): NewsTree {
