@@ -84,17 +84,19 @@ export function drawMessages(
       });
     const isFaulty = state === 'dropped' || messages.wrong[row];
     const fill = isFaulty ? palette.series[ORANGE] : palette.live;
-    const name = state === 'dropped' ? 'Dropped' : messageStyles(data).of(row).label;
+    const name = messageStyles(data).of(row).label;
     if (state === 'dropped') surface.path({ stroke: fill, width: 2 }, (path) => cross(path, tip.x, tip.y, 4));
     else
       drawComet(surface, fill, route(Math.max(0, progress - TAIL_LENGTH / distance(from, to))), tip, radius);
-    if (isFaulty)
-      legend.set(name, { label: name, mark: state === 'dropped' ? 'cross' : 'comet', colour: fill });
+    if (isFaulty && state !== 'dropped') legend.set(name, { label: name, mark: 'comet', colour: fill });
     const font = { fill, halo: palette.paper, anchor: 'middle' } as const;
     if (hasNames && !isFaulty && !named.has(name) && placer.place(name, tip.x, tip.y - NAME_OFFSET, font))
       named.add(name);
   }
-  return [{ label: 'Message (sampled if many)', mark: 'comet', colour: palette.live }, ...legend.values()];
+  return [
+    { label: 'Message (sampled; × if dropped)', mark: 'comet', colour: palette.live },
+    ...legend.values(),
+  ];
 }
 
 /** A dot for each recent departure, with an edge that sets it off from a ribbon of its own colour. */
