@@ -42,15 +42,17 @@ function fieldScene(state: PursuitState, rules: PursuitRules, alive: Uint8Array)
     locatePrey(state, rules, hunter, alive),
   );
   const informed = knowledge.filter(({ source }) => source !== BLIND).length;
+  const runningCells = state.cells.subarray(0, state.hunters).filter((_, hunter) => alive[hunter] === 1);
   return {
     kind: 'grid',
     label: 'Pursuit',
-    caption: `${informed} of ${state.hunters} hunters know where the prey is; a capture takes ${captors}`,
+    caption: `${informed} of ${runningCells.length} hunters know where the prey is; a capture takes ${captors}`,
     main: true,
-    showsMessages: true,
+    // Fast playback prolongs a message's flight, so reports would outlast the sighting.
+    showsMessages: rules.senses !== 'told' || informed > 0,
     width: size,
     height: size,
-    cells: classifyCells(state, rules),
+    cells: classifyCells(state, rules, runningCells),
     cellKinds: CELL_KINDS,
     styles: { 'in sight': { label: 'In sight', colour: 'blue', pale: true } },
     // The prey are drawn as cells, so -1 hides their agent markers.
@@ -58,13 +60,17 @@ function fieldScene(state: PursuitState, rules: PursuitRules, alive: Uint8Array)
     agentStyles: knowledge.map(({ source }) => (source === BLIND ? SEARCHING : INFORMED)),
     marks: markCapture(state),
     placeable: [],
-    arrows: listReportArrows(state, knowledge),
+    arrows: listReportArrows(state, rules, knowledge),
   };
 }
 
 /** For each cell of the grid, an index into `CELL_KINDS`. */
-function classifyCells({ cells, hunters }: PursuitState, rules: PursuitRules): Uint8Array {
-  const hunterCells = [...new Set(cells.subarray(0, hunters))];
+function classifyCells(
+  { cells, hunters }: PursuitState,
+  rules: PursuitRules,
+  runningCells: Int32Array,
+): Uint8Array {
+  const hunterCells = [...new Set(runningCells)];
   const kinds = new Uint8Array(rules.size * rules.size);
   for (let cell = 0; cell < kinds.length; cell++)
     if (hunterCells.some((from) => canSee(rules, from, cell))) kinds[cell] = CELL_KINDS.indexOf('in sight');
@@ -78,25 +84,22 @@ function markCapture({ captureCell: cell, stepsSinceCapture }: PursuitState): Gr
   return [{ cell, style, text: 'caught' }];
 }
 
-/**
- * An arrow to each hunter that was told where the prey is. It starts at the hunter that saw the prey, or at the
- * reported cell if that hunter cannot be identified.
- */
-function listReportArrows(state: PursuitState, knowledge: readonly Knowledge[]): GridArrow[] {
-  const scoutCell = findScoutCell(state);
+/** An arrow to each hunter that was told where the prey is, from one that has reported it and still sees it. */
+function listReportArrows(
+  { history, cells }: PursuitState,
+  { senses }: PursuitRules,
+  knowledge: readonly Knowledge[],
+): GridArrow[] {
+  // A report takes a step to arrive, unlike shared vision.
+  const scout = knowledge.findIndex(
+    ({ source }, hunter) =>
+      source === SEES && (senses === 'shared' || history[latestStepIndex(hunter)] === SEES),
+  );
+  if (scout < 0) return [];
   const arrows: GridArrow[] = [];
-  for (const [hunter, { source, preyCell }] of knowledge.slice(0, MAX_HUNTERS_DRAWN).entries())
-    if (source === TOLD)
-      arrows.push({ from: scoutCell ?? preyCell, to: state.cells[hunter], style: SIGHTING });
+  for (const [hunter, { source }] of knowledge.slice(0, MAX_HUNTERS_DRAWN).entries())
+    if (source === TOLD) arrows.push({ from: cells[scout], to: cells[hunter], style: SIGHTING });
   return arrows;
-}
-
-/** The cell of the hunter that saw the prey before the latest step, if there was exactly one. */
-function findScoutCell({ history, cells }: PursuitState): number | undefined {
-  const scoutCells = cells
-    .subarray(0, countHistoryHunters(history))
-    .filter((_, hunter) => history[latestStepIndex(hunter)] === SEES);
-  return scoutCells.length === 1 ? scoutCells[0] : undefined;
 }
 
 /** One row per hunter and one column per step, coloured by what the hunter knew. */
