@@ -9,7 +9,7 @@ import { sum } from '../../../../math/sum.ts';
 import type { MatchRecord } from './state.ts';
 import { DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
-/** A larger population is drawn in proportion. */
+/** Of a larger population, always the same sample is drawn, so that an agent can be followed. */
 const MAX_DISCS = 100;
 const CROWD = { bottom: 0.06, height: 0.19, columnsPerRow: 6.25 };
 const STACK = { height: 0.22, gap: 0.005, labelOffset: 0.165 };
@@ -39,12 +39,12 @@ interface Stack {
 
 /** The band fills column by column, so that the defectors' width is their share. */
 function drawCrowd(strategies: readonly number[]): PlotPoint[] {
-  const sorted = [...strategies.keys()].sort((a, b) => strategies[b] - strategies[a]);
-  const count = Math.min(MAX_DISCS, sorted.length);
+  const count = Math.min(MAX_DISCS, strategies.length);
+  const sample = Array.from({ length: count }, (_, i) => Math.floor((i * strategies.length) / count));
+  sample.sort((a, b) => strategies[b] - strategies[a]);
   const rows = Math.ceil(Math.sqrt(count / CROWD.columnsPerRow));
   const [width, height] = [1 / Math.ceil(count / rows), CROWD.height / rows];
-  return Array.from({ length: count }, (_, place) => {
-    const agent = sorted[Math.floor(((place + 0.5) * sorted.length) / count)];
+  return sample.map((agent, place) => {
     const strategy = strategies[agent];
     return {
       name: STRATEGIES[strategy].label,
@@ -52,7 +52,10 @@ function drawCrowd(strategies: readonly number[]): PlotPoint[] {
       at: [(Math.floor(place / rows) + 0.5) * width, CROWD.bottom + (rows - (place % rows) - 0.5) * height],
       size: 'node',
       room: [width, height],
-      style: { label: '', colour: strategy === DEFECTOR ? 'wrong' : 'blue' },
+      style:
+        strategy === DEFECTOR
+          ? { label: 'Always defects', colour: 'wrong' }
+          : { label: 'Cooperates at first', colour: 'blue' },
     };
   });
 }
