@@ -10,8 +10,8 @@ function followMark(canGlide = true) {
 describe('a mark', () => {
   it('appears at its place, and glides to the next', () => {
     const drawAt = followMark();
-    expect(drawAt(0, 10)).toBe(10);
-    expect(drawAt(1000, 110)).toBe(10);
+    expect(drawAt(984, 10)).toBe(10);
+    expect(drawAt(1000, 110)).toBeLessThan(30);
     const between = drawAt(1000 + GLIDE_MS / 2, 110);
     expect(between).toBeGreaterThan(10);
     expect(between).toBeLessThan(110);
@@ -25,9 +25,15 @@ describe('a mark', () => {
     expect([drawAt(32, 200), drawAt(48, 0)]).toEqual([200, 0]);
   });
 
+  it('does not lag behind a slow frame', () => {
+    const drawAt = followMark();
+    drawAt(0, 0);
+    expect(drawAt(GLIDE_MS, 100)).toBe(100);
+  });
+
   it('jumps where the way between would mislead', () => {
     const drawAt = followMark(false);
-    drawAt(0, 0);
+    drawAt(984, 0);
     expect(drawAt(1000, 100)).toBe(100);
   });
 });
