@@ -173,7 +173,7 @@ export const learningExamples: Example[] = defineExamples([
       controls: ['agents', 'learner.alpha', 'learner.epsilon', 'learner.gamma'],
       scaling: { seeds: 3, tile: false },
       pace: 8,
-      fastForward: [0, 192],
+      fastForward: [0, 240],
       duration: 400,
     },
   },

@@ -19,6 +19,8 @@ const CROWD = { width: 0.42, height: 0.17 };
 const SAFE: SceneStyle = { label: '', colour: 'grey' };
 const ESTIMATE: SceneStyle = { label: '', colour: 'green' };
 const TRUTH: SceneStyle = { ...ESTIMATE, isMissing: true };
+const BEST_PAIR: SceneStyle = { label: 'Pair on the best move', colour: 'blue' };
+const OTHER_PAIR: SceneStyle = { label: 'Pair that earns less', colour: 'wrong' };
 
 /** The arrays are indexed by joint action. */
 export interface Game {
@@ -86,7 +88,7 @@ function drawPairs(game: Game, x: number, best: number, allPairs: number): PlotP
         at: [centre + 0.18 * direction * width, (row + 0.5) * height],
         size: 'node',
         room: [0.5 * width, height],
-        style: { label: '', colour: payoff === best ? 'blue' : 'wrong' },
+        style: payoff === best ? BEST_PAIR : OTHER_PAIR,
       }),
     );
   });
