@@ -69,8 +69,10 @@ function addVoteNotes(
 /** Each agent of a column sends its answer along a line of its own. */
 function sendSeparately(draft: Draft, answers: readonly Answer[], target: Point): Delivery[] {
   const deliveries = answers.map((answer) => deliver(draft, answer, curve(answer.port, target)));
-  for (const { route, from, to } of deliveries)
-    draft.script.links.push({ kind: 'solid', route, ...since(from) }, { kind: 'used', route, ...since(to) });
+  for (const { route, from, to } of deliveries) {
+    addLink(draft, 'solid', route, since(from));
+    draft.script.links.push({ kind: 'used', route, ...since(to) });
+  }
   return deliveries;
 }
 
@@ -132,9 +134,11 @@ const addVotePill = (draft: Draft, { end }: Ends): Pill =>
 export function addDirectVote(draft: Draft, ends: Ends, cast: Cast, answers: readonly Answer[]): void {
   const { replay, script, when } = draft;
   const pill = addVotePill(draft, ends);
+  const hasDebate = replay.debates.length > 0;
+  if (!hasDebate) for (const { port } of answers) addLink(draft, 'solid', curve(port, pill.entry));
   const deliveries = sendSeparately(draft, answers, pill.entry);
   for (const delivery of deliveries) script.tiles.push({ ...delivery, size: cast.tileSize, step: ONLY_STEP });
-  addInitialLinks(draft, cast, deliveries, pill);
+  if (hasDebate) addInitialLinks(draft, cast, deliveries, pill);
   const countedAt = Math.max(when(replay.endedAt), ...deliveries.map(({ to }) => to));
   const [winners, ...losers] = groupAnswers(answers, replay.steps[ONLY_STEP].result, Infinity);
   const outvoted = losers.flat().find(({ attempt }) => attempt.result === RIGHT);
