@@ -138,7 +138,7 @@ function drawMeanTimes(
     }
     const wait = { ...track, x: track.x + width, width: track.width - width };
     painter.drawTile(wait, copyStyles.early, rank === 0 ? 'waits' : '');
-    painter.drawTile({ ...track, width }, copyStyles.done);
+    painter.drawTile({ ...track, width }, { label: 'Mean time', colour: 'grey' });
   }
   const [right, bottom] = [rect.x + rect.width, rect.y + height];
   surface.path({ stroke: palette.ink, width: CRITICAL_WIDTH }, (path) =>

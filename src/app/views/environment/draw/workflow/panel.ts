@@ -96,7 +96,8 @@ function listStrands(
       return {
         line: [...curve(start, neck), end],
         isCritical: isOnPath,
-        secondsAgo,
+        // A quick copy is done before the dot of its hand-off would reach it.
+        secondsAgo: node === to - 1 && nodes[node].copies[copy].state === 'done' ? undefined : secondsAgo,
         isFaint: !isOnPath && height < MIN_ARROW_PITCH,
       };
     });
