@@ -8,6 +8,9 @@ import { drawStrips } from './drawStrips.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 import { drawTiles } from './tiles/drawTiles.ts';
 
+/** In a smaller circle a cross blurs into a grey dot, so the cross is dark and reaches beyond it. */
+const MIN_ENCLOSING_RADIUS = 6;
+
 /**
  * A running agent is a symbol in the style of its colour class, under any glyphs (marks that its modules add). A crashed
  * one is a crossed circle. A Byzantine one also gets a small triangle at its upper right, unless it is a triangle itself.
@@ -29,6 +32,8 @@ function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: 
       circle(path, x, y, radius);
       cross(path, x, y, 0.42 * radius);
     });
+    if (radius < MIN_ENCLOSING_RADIUS && !appliesWhenCrashed)
+      surface.path({ stroke: palette.ink, width: 0.4 * radius }, (path) => cross(path, x, y, radius));
   }
   if (frame.byzantine[agent] && shape !== 'triangle') {
     const badgeSize = clamp(0.48 * radius, 3.5, 11);
