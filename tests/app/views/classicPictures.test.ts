@@ -77,7 +77,7 @@ it('Figure 8 has a caption before the majority, and rings the entry that is then
   expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
 });
 
-it('the merged stack has a tile for each update, and the single total loses all of one side’s', () => {
+it('the merged stack has a tile for each update, and the single total loses one side’s partitioned ones', () => {
   const updatesAt = (time: number, run: number) => look('crdts', time, run).scenes.at(-1) as PlotScene;
   const merged = [0, 1].map((run) => updatesAt(12, run));
   const countTiles = (name: RegExp): number[] =>
@@ -86,7 +86,9 @@ it('the merged stack has a tile for each update, and the single total loses all 
   expect(total).toBeLessThan(25);
   expect(countTiles(/Update kept/)).toEqual([25, total]);
   expect(countTiles(/Lost in a merge/)).toEqual([0, 25 - total]);
-  expect(countTiles(/Agent [01]: Update kept/).map(Boolean)).toEqual([true, false]);
+  const leftKept = /Agent [01]: Update kept/;
+  const beforePartition = updatesAt(1.99, 1).points.filter(({ name }) => leftKept.test(name)).length;
+  expect(countTiles(leftKept)).toEqual([countTiles(/Agent [01]:/)[0], beforePartition]);
   expect(merged[1].points.flatMap(({ text }) => text ?? [])).toEqual(
     [0, 1, 2, 3].map((agent) => `+${countTiles(new RegExp(`Agent ${agent}:`))[1]}`),
   );
@@ -96,7 +98,7 @@ it('the merged stack has a tile for each update, and the single total loses all 
   ]);
   const listValues = ({ landmarks = [] }: PlotScene) => landmarks.map(({ text }) => text);
   expect(listValues(updatesAt(4, 0)).join()).toMatch(/^Value: \d+,Value: \d+$/);
-  expect(merged.flatMap(listValues)).toEqual(['Merged value: 20', `Merged value: ${total}`]);
+  expect(merged.flatMap(listValues)).toEqual(['Merged value: 25', `Merged value: ${total}`]);
 });
 
 it('a case’s contacts infect in proportion to the susceptible share of the population', () => {
