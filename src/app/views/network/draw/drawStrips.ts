@@ -14,6 +14,8 @@ import type { NetworkFrame } from './frame.ts';
 const PITCH = 0.68;
 const GAP = 2;
 const MIN_GLYPH_SIDE = 11;
+/** From this radius on, a node has room for tiles that are large enough for their glyphs. */
+const MIN_GLYPH_RADIUS = 15;
 
 export const findStrips = ({ data, time }: Pick<NetworkFrame, 'data' | 'time'>): MatrixScene['strips'] =>
   data
@@ -56,7 +58,8 @@ export function drawStrips(surface: Surface, frame: NetworkFrame, agents: readon
   const strips = findStrips(frame);
   if (!strips) return [];
   const { x, y, centre, radius } = frame.projection;
-  const pitch = Math.max(2 * GAP, Math.round(PITCH * radius));
+  const minSide = radius >= MIN_GLYPH_RADIUS ? MIN_GLYPH_SIDE : GAP;
+  const pitch = Math.max(minSide + GAP, Math.round(PITCH * radius));
   const side = pitch - GAP;
   return agents.map((agent) => {
     const tiles = strips.tiles.at(agent) ?? [];
