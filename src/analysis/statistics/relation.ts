@@ -1,0 +1,37 @@
+/** The one meaning of a lead and of a tie. Every page and command that compares two results decides it here. */
+import { difference, type Estimate, meanOf } from './interval.ts';
+
+/** Of a first result to a second. "unknown" is no tie: the data allow both no difference and one that matters. */
+export type Relation = 'ahead' | 'behind' | 'tied' | 'unknown';
+
+/** By default, results tie within this fraction of the smaller one. */
+export const RELATIVE_MARGIN = 0.1;
+
+export const relativeMargin = (a: number, b: number): number =>
+  RELATIVE_MARGIN * Math.min(Math.abs(a), Math.abs(b));
+
+/**
+ * Judges a lead, the first result less the second. `margin` is the largest difference that does not matter. A tie
+ * needs the whole interval inside the margin, so noise never makes one. Otherwise, a lead must exclude zero.
+ */
+export function relate({ mean, half }: Estimate, margin: number): Relation {
+  if (Math.abs(mean) + half <= margin) return 'tied';
+  if (mean > half) return 'ahead';
+  return -mean > half ? 'behind' : 'unknown';
+}
+
+/** For results that share no seeds. An exact value has a `half` of 0. */
+export const relateEstimates = (
+  a: Estimate,
+  b: Estimate,
+  margin = relativeMargin(a.mean, b.mean),
+): Relation => relate({ mean: a.mean - b.mean, half: Math.hypot(a.half, b.half) }, margin);
+
+/** For outcomes that are paired by seed. "ahead" means higher. */
+export const relateSeeds = (
+  a: readonly number[],
+  b: readonly number[],
+  margin = relativeMargin(meanOf(a), meanOf(b)),
+): Relation => relate(difference(a, b), margin);
+
+export const isLead = (relation: Relation): boolean => relation === 'ahead' || relation === 'behind';
