@@ -7,8 +7,11 @@ export type Relation = 'ahead' | 'behind' | 'tied' | 'unknown';
 /** By default, results tie within this fraction of the smaller one. */
 export const RELATIVE_MARGIN = 0.1;
 
-export const relativeMargin = (a: number, b: number): number =>
-  RELATIVE_MARGIN * Math.min(Math.abs(a), Math.abs(b));
+/** By default, percentages tie within this many points. */
+export const PERCENT_MARGIN = 2;
+
+export const defaultMargin = (a: number, b: number, isPercent = false): number =>
+  isPercent ? PERCENT_MARGIN : RELATIVE_MARGIN * Math.min(Math.abs(a), Math.abs(b));
 
 /**
  * Judges a lead, the first result less the second. `margin` is the largest difference that does not matter. A tie
@@ -21,17 +24,14 @@ export function relate({ mean, half }: Estimate, margin: number): Relation {
 }
 
 /** For results that share no seeds. An exact value has a `half` of 0. */
-export const relateEstimates = (
-  a: Estimate,
-  b: Estimate,
-  margin = relativeMargin(a.mean, b.mean),
-): Relation => relate({ mean: a.mean - b.mean, half: Math.hypot(a.half, b.half) }, margin);
+export const relateEstimates = (a: Estimate, b: Estimate, margin = defaultMargin(a.mean, b.mean)): Relation =>
+  relate({ mean: a.mean - b.mean, half: Math.hypot(a.half, b.half) }, margin);
 
 /** For outcomes that are paired by seed. "ahead" means higher. */
 export const relateSeeds = (
   a: readonly number[],
   b: readonly number[],
-  margin = relativeMargin(meanOf(a), meanOf(b)),
+  margin = defaultMargin(meanOf(a), meanOf(b)),
 ): Relation => relate(difference(a, b), margin);
 
 export const isLead = (relation: Relation): boolean => relation === 'ahead' || relation === 'behind';

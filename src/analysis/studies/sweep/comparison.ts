@@ -4,10 +4,8 @@
  * verdict. `compareDesigns` is the entry point.
  */
 import { difference, type Estimate, estimate, meanOf } from '../../statistics/interval.ts';
+import { defaultMargin, isLead, type Relation, relate } from '../../statistics/relation.ts';
 import { allDesigns, type DesignLabel, type Sample, type Sweep, type SweepMetric } from './sweep.ts';
-
-/** Unless a metric sets its own margin, means tie within this fraction of the smaller one. */
-export const RELATIVE_MARGIN = 0.1;
 
 /**
  * Every third seed only selects the best design, and the others give the reported means and intervals.
@@ -34,7 +32,7 @@ export interface Result extends Estimate {
 export interface Lead extends Estimate {
   first: Result;
   second: Result;
-  relation: 'ahead' | 'behind' | 'tied' | 'unknown';
+  relation: Relation;
 }
 
 export interface Verdict {
@@ -65,7 +63,7 @@ export interface Comparison {
 }
 
 export function tieMargin(metric: SweepMetric, a: number, b: number): number {
-  return metric.margin ?? RELATIVE_MARGIN * Math.min(Math.abs(a), Math.abs(b));
+  return metric.margin ?? defaultMargin(a, b);
 }
 
 /** Whether each run may give just 0% or 100%, which needs an interval for proportions. */
@@ -90,7 +88,6 @@ export function summarizeSample(sweep: Sweep, design: DesignLabel, at: number, s
   };
 }
 
-/** A tie needs the whole confidence interval inside the margin, so a wide interval is never a tie. */
 export function measureLead(metric: SweepMetric, first: Result, second: Result): Lead {
   if (first.unfinished > 0 || second.unfinished > 0) {
     // A design that finishes every run is ahead of one that does not.
@@ -100,16 +97,12 @@ export function measureLead(metric: SweepMetric, first: Result, second: Result):
   }
   const paired = difference(first.values, second.values, mayBeBinary(metric));
   const lead = { first, second, mean: direction(metric) * paired.mean, half: paired.half };
-  const size = Math.abs(lead.mean);
-  if (size + lead.half <= tieMargin(metric, first.mean, second.mean)) return { ...lead, relation: 'tied' };
-  if (size <= lead.half) return { ...lead, relation: 'unknown' };
-  return { ...lead, relation: lead.mean > 0 ? 'ahead' : 'behind' };
+  return { ...lead, relation: relate(lead, tieMargin(metric, first.mean, second.mean)) };
 }
 
 /** Whether a lead is significant, but by its estimate no larger than the tie margin. */
 export function isNarrowLead(metric: SweepMetric, { relation, mean, first, second }: Lead): boolean {
-  const isSignificant = relation === 'ahead' || relation === 'behind';
-  return isSignificant && Math.abs(mean) <= tieMargin(metric, first.mean, second.mean);
+  return isLead(relation) && Math.abs(mean) <= tieMargin(metric, first.mean, second.mean);
 }
 
 /** The best of one or more results on the selection seeds. */

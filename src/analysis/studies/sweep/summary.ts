@@ -1,7 +1,8 @@
 /**
  * Puts a comparison of designs into sentences: one verdict, one axis value, or a whole Map of two parameters.
  */
-import { type Column, type Comparison, RELATIVE_MARGIN, type Verdict } from './comparison.ts';
+import { RELATIVE_MARGIN } from '../../statistics/relation.ts';
+import { type Column, type Comparison, type Verdict } from './comparison.ts';
 import {
   axisPhrase,
   formatDifference,
