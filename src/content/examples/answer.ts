@@ -1,0 +1,74 @@
+/** How an example answers its question in one sentence, and what that sentence can read. */
+import type { Value } from '../../engine/contract/params.ts';
+import type { ReadSetting } from './example.ts';
+
+/** One of the compared runs, finished, over all its seeds. A sentence that quotes a missing value is not shown. */
+export interface Reading {
+  label: string;
+  /** The simulated seconds that a run may last. */
+  duration: number;
+  /** The same, with its unit. */
+  time: string;
+  setting: ReadSetting;
+  /** Whether a setting differs from the example's, apart from its own controls and the seed. */
+  hasOtherSettings?: boolean;
+  /** The id of the run's architecture, if it has one. */
+  architecture?: string;
+  has(metric: string): boolean;
+  isCharted(metric: string): boolean;
+  /** The mean of the seeds' final values. A mean, a percentile or a "rate:" covers the whole run. */
+  value(metric: string): number;
+  /** Half of the value's 95% interval, or NaN if it is unknown. */
+  margin(metric: string): number;
+  /** The value in each seed, or NaN. Compared runs have the same seeds. */
+  bySeed(metric: string): readonly number[];
+  /** Why a mean is missing: it has no samples, or too few. */
+  shortage(metric: string): 'none' | 'few' | undefined;
+  /** The metric's value, or else `value`, rounded and with the metric's unit. */
+  text(metric: string, value?: number): string;
+  /** The run at second `to`, where a mean, a percentile or a "rate:" covers only the time since `from`. */
+  during(from: number, to: number): Reading;
+  /**
+   * Each seed at its first sample, from second `from` on, in which a metric's chart is at a level. "world.seconds" is
+   * then the time taken. A seed that never gets there has no values.
+   */
+  when(metric: string, level: { atLeast?: number; atMost?: number; from?: number }): Reading;
+  /** Present if the reading comes from the curve's experiment. */
+  curve?: {
+    /** The level at which its runs end, if the measure has one. */
+    target?: number;
+    /** The level that its formula approaches as agents are added. */
+    plateau?: number;
+    /** The run at each value of the axis, in order. Empty unless the answer's source is "curve". */
+    points: readonly { at: number; run: Reading }[];
+  };
+}
+
+/** Takes the example's own run and then each pinned run. Undefined leaves the sentence to the general wording. */
+export type ResultStatement = (...runs: Reading[]) => string | undefined;
+
+export interface Answer {
+  state: ResultStatement;
+  /**
+   * What `state` reads. Default: "runs".
+   * - "runs": the runs on screen, to the end of their timeline, over several seeds.
+   * - "point": the scaling curve's experiment and seeds, at the user's settings. The measure's metric has the value
+   *   that the curve plots. Other metrics have only a mean, and `during` and `when` find nothing.
+   * - "curve": the same, and all points of the curve.
+   * - "script": only the seed on screen, which the example's commands were written for.
+   */
+  source?: 'runs' | 'point' | 'curve' | 'script';
+  /** For "runs". Default: `view.seeds`, and at least 6. */
+  seeds?: number;
+  /** For "point": the metrics that `state` reads besides the measure's. */
+  metrics?: readonly string[];
+  /** Further runs for `state`, after the compared ones: the first run with these values, by path. */
+  baselines?: readonly Readonly<Record<string, Value>>[];
+  /**
+   * Follows "In this run", after a manual action or where more runs would take too long. It reads the seed on screen
+   * to the end of its timeline, without `baselines`. Default: `state`, unless there are baselines.
+   */
+  inThisRun?: ResultStatement;
+  /** The statements find their runs by their settings, so they hold for any number, names and order of runs. */
+  isUnordered?: boolean;
+}
