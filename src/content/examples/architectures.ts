@@ -28,6 +28,7 @@ const teamControls = ['agents', 'environment.parallelShare', 'environment.diffic
 export const architectureExamples: Example[] = defineExamples([
   {
     id: 'team-designs',
+    listing: { topic: 'LLM agent teams', question: 'architecture', lesson: 'more-agents', rank: 1 },
     title: 'Five team designs on a divisible task',
     question: 'Where does a team gain, and what does it cost?',
     description:
@@ -57,6 +58,7 @@ export const architectureExamples: Example[] = defineExamples([
   },
   {
     id: 'sequential-task',
+    listing: { topic: 'LLM agent teams', question: 'how-many', lesson: 'more-agents', rank: 2 },
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
@@ -84,6 +86,7 @@ export const architectureExamples: Example[] = defineExamples([
   },
   {
     id: 'llm-relay',
+    listing: { topic: 'LLM agent teams', question: 'check', lesson: 'more-agents', rank: 3 },
     title: 'A relay that loses content',
     question: 'How much survives a chain of rewrites?',
     description:
@@ -114,6 +117,7 @@ export const architectureExamples: Example[] = defineExamples([
   },
   {
     id: 'microservices',
+    listing: { topic: 'Services', question: 'services', lesson: 'microservices', rank: 1 },
     title: 'Monolith and microservices',
     question: 'What do microservices cost in latency?',
     description:

@@ -27,6 +27,7 @@ const view = {
 export const attemptExamples: Example[] = defineExamples([
   {
     id: 'votes-level-off',
+    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 6 },
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
@@ -51,6 +52,7 @@ export const attemptExamples: Example[] = defineExamples([
   },
   {
     id: 'finding-and-choosing',
+    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 7 },
     title: 'Finding an answer is easier than choosing it',
     question: 'Is a checker worth more than a vote?',
     description:
@@ -80,6 +82,7 @@ export const attemptExamples: Example[] = defineExamples([
   },
   {
     id: 'cheap-or-strong',
+    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 8 },
     title: 'Many cheap attempts or one strong one',
     question: 'A cheap model many times, or a strong one once?',
     description:
@@ -118,6 +121,7 @@ export const attemptExamples: Example[] = defineExamples([
   },
   {
     id: 'debate-or-vote',
+    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 9 },
     title: 'Debate against voting at equal cost',
     question: 'Is debate better than voting at equal cost?',
     description:

@@ -17,6 +17,7 @@ function timeoutsOf(setting: ReadSetting): [number, number] {
 export const consensusExamples: Example[] = defineExamples([
   {
     id: 'raft',
+    listing: { topic: 'Consensus and replication', question: 'leader', lesson: 'consensus', rank: 1 },
     title: 'Raft leader election',
     question: 'How do agents agree on a leader?',
     description:
@@ -53,6 +54,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'raft-figure-8',
+    listing: { topic: 'Consensus and replication', question: 'leader', lesson: 'consensus', rank: 2 },
     title: 'Raft’s Figure 8: a majority is not enough',
     question: 'Is an entry safe once a majority has it?',
     description:
@@ -93,6 +95,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'paxos-duel',
+    listing: { topic: 'Consensus and replication', question: 'leader', lesson: 'consensus', rank: 3 },
     title: 'Duelling proposers in Paxos',
     question: 'Can Paxos keep voting and never decide?',
     description: 'A proposer that times out starts a new ballot, which cancels the last one.',
@@ -151,6 +154,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'pbft',
+    listing: { topic: 'Consensus and replication', question: 'liars', lesson: 'consensus', rank: 4 },
     title: 'PBFT with a Byzantine replica',
     question: 'Can servers agree when one of them lies?',
     description:
@@ -187,6 +191,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'two-phase-commit',
+    listing: { topic: 'Consensus and replication', question: 'receipts', lesson: 'consensus', rank: 5 },
     title: 'Two-phase commit blocks',
     question: 'What happens when the coordinator crashes?',
     description:
@@ -227,6 +232,12 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'partition',
+    listing: {
+      topic: 'Consensus and replication',
+      question: 'how-many-copies',
+      lesson: 'consensus',
+      rank: 6,
+    },
     title: 'Paxos and two-phase commit in a partition',
     question: 'Who keeps working when the network splits?',
     description:

@@ -2,6 +2,7 @@ import type { PlaygroundDocument } from '../documents/document.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario, SingleFamily } from '../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
+import type { QuestionEntry } from '../questions/question.ts';
 
 /** What an example's Try button does. */
 export interface TryAction {
@@ -46,10 +47,21 @@ export interface Alternatives {
 /** A run's present value of a parameter, by its path. Undefined if the run has no such parameter. */
 export type ReadSetting = (path: string) => Value | undefined;
 
-/** A ready-made Playground scenario. `gallery/topics.ts` gives it a topic, a question and a lesson. */
+/** An example's place on the Examples page. */
+interface Listing {
+  topic: QuestionEntry['topic'];
+  /** The ids of the question that measures its effect, and of the lesson that teaches it. */
+  question: string;
+  lesson: string;
+  /** Its position within the topic, from 1. Default: last. */
+  rank?: number;
+}
+
+/** A ready-made Playground scenario. */
 export interface Example {
   /** Appears in links and on the command line; must differ from every question id. */
   id: string;
+  listing: Listing;
   title: string;
   /** The heading in the Playground. */
   question: string;

@@ -11,6 +11,7 @@ const outbreak = { id: 'sir', recoverySeconds: 4 };
 export const gossipExamples: Example[] = defineExamples([
   {
     id: 'scale-free-gossip',
+    listing: { topic: 'Gossip and communication', question: 'hubs', lesson: 'gossip', rank: 1 },
     title: 'Gossip on a scale-free graph',
     question: 'How does a rumour cross a network with hubs?',
     description:
@@ -46,6 +47,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'small-world-gossip',
+    listing: { topic: 'Gossip and communication', question: 'four-villages', lesson: 'gossip', rank: 2 },
     title: 'Shortcuts make a small world',
     question: 'Do a few shortcuts speed up a rumour?',
     description:
@@ -79,6 +81,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'large-gossip',
+    listing: { topic: 'Gossip and communication', question: 'gossip', lesson: 'gossip', rank: 3 },
     title: 'Gossip among 10,000 agents',
     question: 'How much longer does gossip take in a crowd?',
     description:
@@ -123,6 +126,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'sir-epidemic',
+    listing: { topic: 'Gossip and communication', question: 'hubs', lesson: 'gossip', rank: 5 },
     title: 'An SIR epidemic',
     question: 'Do fewer contacts flatten the curve?',
     description: 'Infected agents meet others at random until they recover. After that, they are immune.',
@@ -170,6 +174,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'plumtree',
+    listing: { topic: 'Gossip and communication', question: 'talk', lesson: 'gossip', rank: 6 },
     title: 'Plumtree prunes a flood to a tree',
     question: 'Can a flood do without its duplicates?',
     description:
@@ -214,6 +219,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'push-sum',
+    listing: { topic: 'Gossip and communication', question: 'crowd-average', lesson: 'gossip', rank: 4 },
     title: 'Averaging with push-sum',
     question: 'Can agents find their average without a leader?',
     description:
@@ -251,6 +257,12 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'swim',
+    listing: {
+      topic: 'Consensus and replication',
+      question: 'who-is-still-there',
+      lesson: 'consensus',
+      rank: 9,
+    },
     title: 'SWIM failure detection',
     question: 'How does a group find out about a crash?',
     description:

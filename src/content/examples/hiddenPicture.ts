@@ -8,6 +8,7 @@ const newPicture: LiveCommand = { do: 'act', action: 'new-picture', agent: 0 };
 export const [hiddenPicture] = defineExamples([
   {
     id: 'hidden-picture',
+    listing: { topic: 'Federated learning', question: 'poisoned', lesson: 'whole-system', rank: 1 },
     title: 'The hidden picture',
     question: 'Can they find the hidden picture?',
     description: 'Each agent sees a few of these 49 pixels, and shows its guess at the whole.',

@@ -34,6 +34,7 @@ const moderation = {
 export const industryExamples: Example[] = defineExamples([
   {
     id: 'healthcare',
+    listing: { topic: 'Industries', question: 'doctors', lesson: 'industries', rank: 1 },
     title: 'Healthcare: emergency triage',
     question: 'Who gains when the sickest go first?',
     description:
@@ -65,6 +66,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'finance',
+    listing: { topic: 'Industries', question: 'payments', lesson: 'industries', rank: 2 },
     title: 'Finance: fraud review',
     question: 'Which payments should reviewers check first?',
     description: 'Suspicious payments queue for review, and go through unchecked if they wait too long.',
@@ -88,6 +90,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'herding',
+    listing: { topic: 'Industries', question: 'analysts', lesson: 'industries', rank: 3 },
     title: 'Finance: herding among analysts',
     question: 'Does hearing others improve a forecast?',
     description:
@@ -121,6 +124,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'manufacturing',
+    listing: { topic: 'Industries', question: 'assign', lesson: 'industries', rank: 4 },
     title: 'Manufacturing: job-shop scheduling',
     question: 'Do machines need a central plan?',
     description:
@@ -148,6 +152,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'entertainment',
+    listing: { topic: 'Industries', question: 'posts', lesson: 'industries', rank: 5 },
     title: 'Entertainment: feed moderation',
     question: 'Which posts should moderators review first?',
     description:

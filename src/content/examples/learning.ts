@@ -36,6 +36,7 @@ const EVEN_ALPHA = 10;
 export const learningExamples: Example[] = defineExamples([
   {
     id: 'shared-learning',
+    listing: { topic: 'Reinforcement learning', question: 'neighbours', lesson: 'learning', rank: 5 },
     title: 'Learning together on a small-world graph',
     question: 'Does sharing speed up learning?',
     description:
@@ -71,6 +72,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'q-learning',
+    listing: { topic: 'Reinforcement learning', question: 'learn', lesson: 'learning', rank: 1 },
     title: 'Q-learning in a maze',
     question: 'How does an agent learn its way through a maze?',
     description:
@@ -99,6 +101,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'shared-q-learning',
+    listing: { topic: 'Reinforcement learning', question: 'learn', lesson: 'learning', rank: 4 },
     title: 'Q-learning with shared Q-values',
     question: 'Do agents learn a maze faster together?',
     description:
@@ -134,6 +137,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'value-factorization',
+    listing: { topic: 'Reinforcement learning', question: 'climbing', lesson: 'learning', rank: 6 },
     title: 'IQL, VDN and QMIX',
     question: 'Which learner finds the best joint move?',
     description:
@@ -179,6 +183,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'fedavg',
+    listing: { topic: 'Federated learning', question: 'data', lesson: 'learning', rank: 2 },
     title: 'Federated learning with non-IID data',
     question: 'Does uneven data slow federated learning?',
     description:
@@ -239,6 +244,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'model-poisoning',
+    listing: { topic: 'Federated learning', question: 'poisoned', lesson: 'learning', rank: 3 },
     title: 'Model poisoning and robust aggregation',
     question: 'Can a few clients ruin a shared model?',
     description:

@@ -21,6 +21,7 @@ const parameterServer = { id: 'parameter-server', rate: 0.01, stepSeconds: 0.1, 
 export const classicLearningExamples: Example[] = defineExamples([
   {
     id: 'cliff',
+    listing: { topic: 'Reinforcement learning', question: 'learn', lesson: 'learning', rank: 2 },
     title: 'Cliff walking: SARSA and Q-learning',
     question: 'Is the shortest path the best one to learn?',
     description:
@@ -70,6 +71,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'bandit-strategies',
+    listing: { topic: 'Reinforcement learning', question: 'neighbours', lesson: 'learning', rank: 3 },
     title: 'Bandit strategies: explore or exploit',
     question: 'Explore, or stay with what pays?',
     description:
@@ -117,6 +119,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'prisoners-dilemma',
+    listing: { topic: 'Reinforcement learning', question: 'climbing', lesson: 'learning', rank: 7 },
     title: 'The iterated prisoner’s dilemma',
     question: 'When does cooperation pay?',
     description:
@@ -162,6 +165,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'predator-prey',
+    listing: { topic: 'Reinforcement learning', question: 'hunters', lesson: 'learning', rank: 8 },
     title: 'Predators and prey',
     question: 'Do hunters gain from sharing what they see?',
     description:
@@ -207,6 +211,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'training-stragglers',
+    listing: { topic: 'Federated learning', question: 'stragglers', lesson: 'learning', rank: 4 },
     title: 'Stragglers in distributed training',
     question: 'What does a slow worker cost in training?',
     description:

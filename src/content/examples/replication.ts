@@ -7,6 +7,12 @@ const counter = { id: 'crdt', periodSeconds: 0.25 };
 export const replicationExamples: Example[] = defineExamples([
   {
     id: 'quorums',
+    listing: {
+      topic: 'Consensus and replication',
+      question: 'how-many-copies',
+      lesson: 'consensus',
+      rank: 7,
+    },
     title: 'Read and write quorums',
     question: 'When does a read miss the latest write?',
     description:
@@ -47,6 +53,12 @@ export const replicationExamples: Example[] = defineExamples([
   },
   {
     id: 'crdts',
+    listing: {
+      topic: 'Consensus and replication',
+      question: 'how-many-copies',
+      lesson: 'consensus',
+      rank: 8,
+    },
     title: 'A CRDT counter in a partition',
     question: 'Can both sides of a partition keep counting?',
     description: 'A G-Counter merges one count per replica. Last writer wins keeps only the newest total.',

@@ -24,6 +24,7 @@ const percent = (share: unknown): string => `${Number((100 * Number(share)).toPr
 export const robustnessExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
+    listing: { topic: 'Fault tolerance', question: 'redundancy', lesson: 'robustness', rank: 1 },
     title: 'Redundancy by majority vote',
     question: 'When does a vote beat a single answer?',
     description:
@@ -65,6 +66,7 @@ export const robustnessExamples: Example[] = defineExamples([
   },
   {
     id: 'erasure-coding',
+    listing: { topic: 'Fault tolerance', question: 'repeat-or-correct', lesson: 'robustness', rank: 2 },
     title: 'Error correction on a lossy network',
     question: 'Can a message survive lost packets?',
     description:
@@ -106,6 +108,7 @@ export const robustnessExamples: Example[] = defineExamples([
   },
   {
     id: 'self-healing',
+    listing: { topic: 'Fault tolerance', question: 'mend-itself', lesson: 'robustness', rank: 3 },
     title: 'A network that heals itself',
     question: 'Can a network survive the loss of its hubs?',
     description:
@@ -151,6 +154,7 @@ export const robustnessExamples: Example[] = defineExamples([
   },
   {
     id: 'retry-storm',
+    listing: { topic: 'Services', question: 'why-fall', lesson: 'microservices', rank: 2 },
     title: 'Retry storm',
     question: 'Why does an overload outlast its cause?',
     description:

@@ -6,6 +6,7 @@ const monolith = { id: 'monolith', layout: 'pooled' };
 export const scalingExamples: Example[] = defineExamples([
   {
     id: 'how-far',
+    listing: { topic: 'Services', question: 'talk', lesson: 'scaling', rank: 3 },
     title: 'How far does it scale?',
     question: 'How far does it scale?',
     description:

@@ -6,6 +6,7 @@ const limited = { id: 'workflow', concurrency: 4, burst: 6000, periodSeconds: 20
 export const workflowExamples: Example[] = defineExamples([
   {
     id: 'workflow-patterns',
+    listing: { topic: 'LLM agent teams', question: 'how-many', lesson: 'scaling', rank: 4 },
     title: 'Workflow patterns',
     question: 'What happens if I widen my workflow?',
     description:
@@ -36,6 +37,7 @@ export const workflowExamples: Example[] = defineExamples([
   },
   {
     id: 'rate-limit',
+    listing: { topic: 'LLM agent teams', question: 'how-many', lesson: 'scaling', rank: 5 },
     title: 'Hitting a rate limit',
     question: 'What does a rate limit cost my workflow?',
     description:
