@@ -4,11 +4,11 @@ import { numberOptions, percentMetric, percentOptions, sizeAxis } from './common
 import type { Design, Parameter, Patch, Question } from './question.ts';
 
 /** The path of how many times a single agent solves the whole task before it votes. */
-const PASSES = 'architecture.again';
+export const PASSES = 'architecture.again';
 /** The deadline's key in links. */
 const DEADLINE = 'bell';
 /** The ids of the two single-agent baselines. */
-const FULL_BUDGET = 'alone';
+export const FULL_BUDGET = 'alone';
 const ONE_TRY = 'stops';
 
 /**
@@ -37,7 +37,10 @@ export const decomposability: Parameter = {
   options: percentOptions([1, 0.5, 0]),
 };
 
-export const correctSteps = percentMetric('environment.stepsRight', 'Steps correct');
+export const correctSteps = {
+  ...percentMetric('environment.stepsRight', 'Steps correct'),
+  phrase: 'got # of steps right',
+};
 export const tokensPerTask: MetricLabel = { id: 'environment.tokens', label: 'Tokens per task', unit: '' };
 export const communicationTokens: MetricLabel = {
   id: 'architecture.tokensListening',

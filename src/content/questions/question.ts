@@ -102,7 +102,7 @@ export interface Question extends QuestionEntry, Sweep {
   parameters: readonly Parameter[];
   /** Secondary metrics that explain the result. */
   details: readonly MetricLabel[];
-  /** Absent: "winner". */
+  /** How the details describe the whole curve. Absent: "winner". */
   headline?: HeadlineKind;
   /** What the title asks about. By default, the selected design at `guess.at`. */
   subject?: Partial<Subject>;
@@ -115,6 +115,8 @@ export interface Question extends QuestionEntry, Sweep {
   /** Simulated seconds of a measured run. Absent: until it ends. */
   seconds?: number;
   seeds: number;
+  /** Set where a lesson shows one design. The headline then describes its curve, and not the guess. */
+  isNarrowed?: boolean;
   /** Id of a design that the reader added from the catalog. */
   addedDesign?: string;
   /** For the advisor's question, its inputs as the `task` key of a link holds them. It has no precomputed answers. */

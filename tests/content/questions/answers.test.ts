@@ -6,11 +6,13 @@ import {
   type Result,
   resultsOf,
 } from '../../../src/analysis/studies/sweep/comparison.ts';
+import { axisPhrase } from '../../../src/analysis/studies/sweep/format.ts';
 import type { Headline } from '../../../src/analysis/studies/sweep/headlineParts.ts';
 import { describeColumn } from '../../../src/analysis/studies/sweep/summary.ts';
 import { allDesigns, sweptValues } from '../../../src/analysis/studies/sweep/sweep.ts';
 import {
   answerKey,
+  curveHeadline,
   headlineScope,
   narrowQuestion,
   questionHeadline,
@@ -65,7 +67,7 @@ describe.each(questions)('shipped answers of $id', (question) => {
   it('name a best design only with all that tie with it, and quote few figures', () => {
     for (const { values } of presetSettings(question)) {
       const { comparison } = shipped(question.id, values);
-      const headline = questionHeadline(question, comparison, question.designs[0].id);
+      const headline = curveHeadline(question, comparison, question.designs[0].id);
       const { answer = '', details = '', claim, focus } = headline ?? {};
       const isNamed = ({ design }: Result): boolean => answer.includes(design.label);
       const praised = question.headline === 'baseline' ? focus : claim?.first;
@@ -87,6 +89,25 @@ describe.each(questions)('shipped answers of $id', (question) => {
       const prose = names.reduce((text, name) => text.replaceAll(name, ''), details);
       expect(prose.match(/\d[\d,.]*/g)?.length ?? 0, details).toBeLessThanOrEqual(5);
       expect(details.startsWith(question.metric.label) || details === '', details).toBe(true);
+    }
+  });
+
+  it('answer the guess in one sentence, whichever design is selected', () => {
+    const { guess, axis, designs, metric } = question;
+    expect(metric.phrase).toContain('#');
+    for (const { values } of presetSettings(question)) {
+      const { comparison, result } = shipped(question.id, values);
+      const [answer = '', ...others] = new Set(
+        designs.map(({ id }) => questionHeadline(question, comparison, id)?.answer),
+      );
+      expect(others).toEqual([]);
+      expect(answer).not.toContain('. ');
+      if (guess.kind === 'axis') continue;
+      expect(answer).toContain(axisPhrase(axis, guess.at));
+      const best = comparison.columns.find(({ at }) => at === guess.at)?.verdict?.best ?? [];
+      const named = guess.kind === 'value' ? [result(guess.design ?? designs[0].id, guess.at)] : best;
+      if (!answer.includes(`all ${named.length} designs`))
+        for (const { design } of named) expect(answer).toContain(design.label);
     }
   });
 
@@ -122,7 +143,21 @@ it.each([
   ['how-many-copies', '1', /0% up to 3 replicas for W=2 R=2 and W=3 R=1, and up to 5 replicas for W=3 R=3/],
 ])('%s reproduces the textbook result', (id, design, text) => {
   const { question, comparison } = shipped(id);
-  expect(fullText(questionHeadline(question, comparison, design))).toMatch(text);
+  expect(fullText(curveHeadline(question, comparison, design))).toMatch(text);
+});
+
+it.each([
+  ['learn', {}, /^Yes: with 16 agents, Q-value sharing took \d+ steps per agent, against/],
+  ['redundancy', {}, /^With 9 agents, Independent \(voting\) got \d+% of steps right/],
+  ['doctors', {}, /^With 8 clinicians, 1 opinion did best/],
+  ['hubs', {}, /^No: .* for Scale-free/],
+  ['how-many', {}, /^Teams gained little beyond 6 agents/],
+  ['how-many', { bell: 0 }, /^No team size clearly helped: .* a tie with/],
+  ['analysts', { dial: 0.5 }, /^With 40 analysts, .* too close to call/],
+  ['gossip', { lost: 0.05 }, /Broadcast missed nodes in every run/],
+])('%s at %j answers what was asked', (id, values, text) => {
+  const { question, setting, comparison } = shipped(id, values);
+  expect(questionHeadline(question, comparison, setting.design)?.answer).toMatch(text);
 });
 
 it('states the deadline with the headline, and its caveat only for the preset task', () => {
@@ -135,7 +170,7 @@ it('states the deadline with the headline, and its caveat only for the preset ta
 
 it('names no single winner among teams that tie', () => {
   const { question, setting, comparison } = shipped('how-many');
-  const { answer, focus } = questionHeadline(question, comparison, setting.design) ?? {};
+  const { answer, focus } = curveHeadline(question, comparison, setting.design) ?? {};
   expect(comparison.columns.find(({ at }) => at === focus?.at)?.verdict?.best).toHaveLength(3);
   expect(answer).toMatch(/^Every team design with \d agents beat Single agent/);
 });

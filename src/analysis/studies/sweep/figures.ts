@@ -20,7 +20,7 @@ export function formatRoughly(metric: SweepMetric, value: number, magnitude = va
 }
 
 /** Two values in one unit, with more digits if rounding would distort their difference. */
-function formatPair(metric: SweepMetric, first: number, second: number): [string, string] {
+export function formatPair(metric: SweepMetric, first: number, second: number): [string, string] {
   const isClose =
     metric.unit === '%'
       ? formatRoughly(metric, first) === formatRoughly(metric, second)
@@ -30,7 +30,7 @@ function formatPair(metric: SweepMetric, first: number, second: number): [string
   return [format(metric, first, magnitude), format(metric, second, magnitude)];
 }
 
-const describeMissing = ({ unfinished, values }: Result): string =>
+export const describeMissing = ({ unfinished, values }: Result): string =>
   `had no result in ${unfinished === values.length ? 'any run' : 'some runs'}`;
 
 interface Figures {

@@ -146,11 +146,12 @@ function writeGrowth(comparison: Comparison, subject: Subject): Headline {
   const lastSlope = slopeOf(line.slice(-2));
   const previousSlope = slopeOf(line.slice(-3, -1));
   const isPowerLaw = lastSlope <= MAX_SLOPE_RATIO * previousSlope;
-  const law = isPowerLaw ? ` ${GROWTH_NAMES[slope.toFixed(1)] ?? 'polynomially'}, not exponentially:` : '';
+  const law = isPowerLaw ? ` ${GROWTH_NAMES[slope.toFixed(1)] ?? 'polynomially'}, not exponentially` : '';
   const factor = formatNumber(Number((2 ** slope).toPrecision(2)));
   const range = axisPhrase(axis, upper[0].at, upper.at(-1)?.at);
   return {
-    answer: `For ${line[0].design.label}, ${inSentence(metric.label)} grew${law} ${factor}× per doubling from ${range}.`,
+    answer: `For ${line[0].design.label}, ${inSentence(metric.label)} grew${law && `${law}:`} ${factor}× per doubling from ${range}.`,
+    law: isPowerLaw ? `It grew${law}` : undefined,
   };
 }
 

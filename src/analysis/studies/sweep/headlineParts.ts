@@ -7,8 +7,10 @@ import type { SweepMetric } from './sweep.ts';
 export interface Headline {
   /** The result in one short sentence. */
   answer: string;
-  /** The figures behind it, and any exceptions. It starts with the metric's label. */
+  /** The figures behind it, and any exceptions. */
   details?: string;
+  /** How the metric grew, if by a power law: "It grew linearly, not exponentially". */
+  law?: string;
   /** If the answer is an axis value: the lowest and highest that count as right. */
   range?: readonly [number, number];
   /** The result that the text names, if it names one. */

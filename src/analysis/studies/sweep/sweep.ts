@@ -31,6 +31,10 @@ export interface MetricLabel {
 /** The metric by which designs are compared. */
 export interface SweepMetric extends MetricLabel {
   better: 'more' | 'less';
+  /** What a design did, in the past tense; # stands for the value: "got # of steps right". */
+  phrase?: string;
+  /** What happened in a run that has no value: "missed nodes". */
+  breakdown?: string;
   /** The largest difference that counts as a tie, in the metric's unit. Absent: 10% of the smaller mean. */
   margin?: number;
   logScale?: boolean;

@@ -79,6 +79,7 @@ const leader: Question = {
   metric: {
     id: 'protocol.leaderless',
     label: 'Time without a leader',
+    phrase: 'had a new leader in #',
     unit: 's',
     better: 'less',
     logScale: true,
@@ -138,7 +139,11 @@ const liars: Question = {
   ],
   headline: 'threshold',
   parameters: [{ id: 'all', path: 'agents', label: 'Nodes', options: numberOptions([19, 16, 13, 10]) }],
-  metric: { ...percentMetric('environment.decided', 'Successful decisions', 10), averaged: false },
+  metric: {
+    ...percentMetric('environment.decided', 'Successful decisions', 10),
+    phrase: 'succeeded in # of decisions',
+    averaged: false,
+  },
   details: [
     { id: 'protocol.viewChanges', label: 'View changes', unit: '' },
     { id: 'world.broken', label: 'Runs with a safety violation', unit: '%' },
@@ -185,6 +190,7 @@ const votesToOne: Question = {
   metric: {
     id: 'protocol.messagesEach',
     label: 'Messages per command',
+    phrase: 'sent # messages per command',
     unit: '',
     better: 'less',
     logScale: true,
@@ -227,6 +233,7 @@ const howManyCopies: Question = {
   metric: {
     id: 'protocol.stale',
     label: 'Stale reads',
+    phrase: 'had # stale reads',
     unit: '%',
     better: 'less',
     margin: 3,
@@ -266,7 +273,13 @@ const whoIsStillThere: Question = {
     { id: '3', label: 'Phi accrual', patch: { 'protocol.id': 'phi-accrual' } },
   ],
   parameters: [packetLoss([0, 0.05, 0.1])],
-  metric: { id: 'protocol.detection', label: 'Detection time', unit: 's', better: 'less' },
+  metric: {
+    id: 'protocol.detection',
+    label: 'Detection time',
+    phrase: 'noticed a crash in #',
+    unit: 's',
+    better: 'less',
+  },
   details: [messagesSent, { id: 'protocol.false-suspicions', label: 'False suspicions', unit: '' }],
   guess: { kind: 'design', at: 60, prompt: 'Which detector notices the crash first among 60 nodes?' },
   run: { pace: 2 },

@@ -6,7 +6,7 @@
 import { messagesSent, noLinks, numberOptions, percentMetric, sizeAxis, SOLE_PARAMETER } from '../common.ts';
 import type { Question } from '../question.ts';
 
-const accuracy = percentMetric('learner.accuracy', 'Test accuracy');
+const accuracy = { ...percentMetric('learner.accuracy', 'Test accuracy'), phrase: 'reached # accuracy' };
 const epsilon = { id: 'learner.epsilon', label: 'Privacy loss ε (0: no guarantee)', unit: '' };
 /** Keeps the number of clients, and so the amount of data, equal to that of the designs without a server. */
 const serverIsClient = { 'learner.serverTrains': true };
@@ -237,7 +237,14 @@ const poisoned: Question = {
       options: numberOptions([7.5, 15, 30, 60, 120]),
     },
   ],
-  metric: { id: 'learner.loss', label: 'Training loss', unit: '', better: 'less', logScale: true },
+  metric: {
+    id: 'learner.loss',
+    label: 'Training loss',
+    phrase: 'reached a loss of #',
+    unit: '',
+    better: 'less',
+    logScale: true,
+  },
   details: [],
   guess: { kind: 'design', at: 48, prompt: 'Which aggregation gives the lower loss with 48 clients?' },
   run: { pace: 5 },
@@ -280,7 +287,14 @@ const stragglers: Question = {
       options: numberOptions([0, 0.25, 0.5, 0.8, 1]),
     },
   ],
-  metric: { id: 'learner.loss', label: 'Training loss', unit: '', better: 'less', logScale: true },
+  metric: {
+    id: 'learner.loss',
+    label: 'Training loss',
+    phrase: 'reached a loss of #',
+    unit: '',
+    better: 'less',
+    logScale: true,
+  },
   details: [
     { id: 'learner.staleness', label: 'Staleness', unit: '' },
     { id: 'learner.idle', label: 'Idle time', unit: '%' },

@@ -106,6 +106,7 @@ const services: Question = {
   metric: {
     id: 'environment.missed',
     label: 'Failed or late requests',
+    phrase: 'missed # of requests',
     unit: '%',
     better: 'less',
     margin: 1,
@@ -196,7 +197,10 @@ const whyFall: Question = {
       options: numberOptions([1, 2, 5, 10], ' s'),
     },
   ],
-  metric: percentMetric('environment.availability', 'Requests answered in time'),
+  metric: {
+    ...percentMetric('environment.availability', 'Requests answered in time'),
+    phrase: 'answered # of requests in time',
+  },
   details: [{ id: 'architecture.attempts', label: 'Calls per request', unit: '' }],
   subject: { design: 'again', reference: 'once' },
   condition: 'long',
@@ -249,6 +253,7 @@ const askTwice: Question = {
   metric: {
     id: 'environment.missed',
     label: 'Failed or late requests',
+    phrase: 'missed # of requests',
     unit: '%',
     better: 'less',
     margin: 0.5,
@@ -303,7 +308,10 @@ const turnAway: Question = {
       formerOptions: numberOptions([40]),
     },
   ],
-  metric: percentMetric('environment.availability', 'Requests answered in time'),
+  metric: {
+    ...percentMetric('environment.availability', 'Requests answered in time'),
+    phrase: 'answered # of requests in time',
+  },
   details: [],
   headline: 'contrast',
   subject: { design: '2', reference: '1', replies: yesIfBetter },

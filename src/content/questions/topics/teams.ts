@@ -37,7 +37,7 @@ const redundancy: Question = {
   description:
     'The agents model LLMs. Each brings its own 19,000 tokens to the same 12-step task, and every design repeats steps while its tokens last.',
   notes:
-    'Redundancy removes only the errors that agents do not share. Correlated agents fail on the same steps; identical wrong answers reinforce each other in a vote. The full-budget single agent may spend as much as the largest team, 171,000 tokens, and votes over 8 passes.',
+    'Redundancy removes only the errors that agents do not share. Tasks differ in difficulty, so even uncorrelated agents fail on the same hard ones. Correlated agents also fail on the same steps; identical wrong answers reinforce each other in a vote. The full-budget single agent may spend as much as the largest team, 171,000 tokens, and votes over 8 passes.',
   // Gains from voting over one model imply that 30% of errors coincide (arXiv:2203.11171, 2310.01798).
   // The 60% in arXiv:2506.07962 is for four-choice questions, where a third coincide by chance.
   scenario: {
@@ -363,7 +363,7 @@ const recording: Question = {
       options: numberOptions([0.8, 0.7, 0.6, 0.5, 0.4]),
     },
   ],
-  metric: percentMetric('environment.allRight', 'Task success rate', 5),
+  metric: { ...percentMetric('environment.allRight', 'Task success rate', 5), phrase: 'solved # of tasks' },
   details: [tokensPerTask, outOfTokens],
   guess: {
     kind: 'design',
