@@ -1,42 +1,46 @@
-import { type CSSProperties, type ReactNode, useEffect, useState } from 'react';
+import { type CSSProperties, type ReactNode, useEffect, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
+import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../store/announcements.ts';
-import { hasAssumedKinds } from '../store/customWorkflow.ts';
-import { useLevelling } from './useLevelling.ts';
-import { useResultCode, useSnapshot } from './useSnapshot.ts';
+import { noFeed, useSnapshot } from './useSnapshot.ts';
 
-/** The result of the runs at the playhead. It is empty while there is nothing sound to say, and dimmed while stale. */
-export function ResultSentence({ className = '' }: { className?: string }): ReactNode {
-  const controller = useController();
+/** Where there is no headline: the figures at the playhead, but only while that holds still. */
+function usePausedSentence(isNeeded: boolean): string {
   const catalog = usePlayground('catalog');
-  const session = usePlayground('session');
-  const snapshot = useSnapshot();
-  const sentenceModule = useResultCode(() => import('./store/sentence.ts'));
-  // The sentence of `votes-level-off` states the limit of ever larger votes, which is computed asynchronously.
-  const levelling = useLevelling(snapshot);
-  const sentence =
-    snapshot && sentenceModule ? sentenceModule.stateResult(catalog, snapshot, levelling.value) : '';
-  const isAssumed = snapshot && hasAssumedKinds(snapshot.document.scenario);
-  const caveats = [isAssumed && 'assumed', snapshot?.isProvisional && 'provisional']
-    .filter(Boolean)
-    .join(', ');
-  const stated = sentence && caveats ? sentence.replace(/\.$/, ` (${caveats}).`) : sentence;
-  // An empty text means that there is nothing to say. Null means that the figures or that limit are being computed
-  // again after a change; the last sentence of this session is then shown, dimmed.
-  const text = levelling.isCurrent ? stated : null;
-  const [last, setLast] = useState({ session, text: '' });
-  if (text !== null && (text !== last.text || session !== last.session)) setLast({ session, text });
+  const { example } = usePlayground('document');
+  const isPlaying = useStore(useController().clock.status, ({ playing }) => playing);
+  const snapshot = useSnapshot(isNeeded && !isPlaying);
+  const code = useAsync(String(isNeeded), async () =>
+    isNeeded ? import('./store/sentence.ts') : undefined,
+  ).value;
+  if (isNeeded && isPlaying && example)
+    return 'This run is too slow to compute ahead. Pause to read its result so far.';
+  return snapshot && code ? code.statePlayhead(catalog, snapshot) : '';
+}
+
+/** The headline: the result of finished runs at the user's settings. It is dimmed until that of new settings is known. */
+export function ResultSentence(): ReactNode {
+  const controller = useController();
+  const code = useAsync('code', () => import('./store/headlineFeed.ts')).value;
+  const { subscribe, getSnapshot } = code?.feedOf(controller) ?? noFeed;
+  const { headline, isStale = true } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
+  const paused = usePausedSentence(!headline && !isStale);
+  const text = headline?.text ?? paused;
   // Lets the announcements for screen readers use the sentence.
   useEffect(() => {
-    if (text) shownResults.set(controller, text);
+    if (text && !isStale) shownResults.set(controller, text);
     return () => void shownResults.delete(controller);
-  }, [controller, text]);
-  const shown = text ?? (session === last.session ? last.text : '');
-  // The length sets the font size. Short numbers count alike, so that it does not change with every digit.
-  const style = { '--letters': shown.replaceAll(/\d[\d.]{0,3}/g, '000').length || 1 } as CSSProperties;
+  }, [controller, text, isStale]);
+  const method =
+    headline && headline.seeds > 1
+      ? `From finished runs with these settings, over ${headline.seeds} seeds`
+      : 'From the run on screen, computed to the end of its timeline';
+  // The length sets the font size.
+  const style = { '--letters': text.length || 1 } as CSSProperties;
   return (
-    <p className={`playground-result ${className}`} style={style} data-stale={text === null}>
-      {shown}
+    <p className="playground-result" style={style} data-stale={isStale} title={headline && method}>
+      {text}
     </p>
   );
 }

@@ -4,10 +4,10 @@ import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { useController } from '../context.ts';
 import type { Snapshot } from './store/snapshot.ts';
 
-const noFeed = { subscribe: () => () => {}, getSnapshot: () => undefined };
+export const noFeed = { subscribe: () => () => {}, getSnapshot: () => undefined };
 
 /** Loads code that states results. A network on its own has none to state at first, so it is drawn before. */
-export function useResultCode<Module>(load: () => Promise<Module>): Module | undefined {
+function useResultCode<Module>(load: () => Promise<Module>): Module | undefined {
   const controller = useController();
   return useAsync('code', async () => {
     if (controller.state.document.view.main === 'network') await afterFirstPicture();

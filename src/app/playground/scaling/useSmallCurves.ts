@@ -12,10 +12,13 @@ import { useSimulatedCurves } from './useSimulatedCurves.ts';
 /** A slider that rests for less time than this is probably still being moved. */
 const REST_MS = 600;
 
-/** Whether the settings have stopped changing, and the runs on screen have been computed since. */
+/** Whether the settings have stopped changing, and the headline and the runs on screen have been computed since. */
 function useIsAtRest(scaling: Scaling): boolean {
   const key = cacheKey(scalingStudies(scaling));
-  const isIdle = useStore(useController().background.store, ({ remaining }) => remaining === 0);
+  const isIdle = useStore(
+    useController().background.store,
+    ({ remaining, isGivingWay }) => remaining === 0 && !isGivingWay,
+  );
   const [restedKey, setRestedKey] = useState('');
   useEffect(() => {
     const timer = isIdle ? setTimeout(() => setRestedKey(key), REST_MS) : undefined;

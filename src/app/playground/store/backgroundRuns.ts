@@ -52,6 +52,8 @@ export interface BackgroundResults {
   runs: readonly RunResults[];
   /** The jobs, of one seed each, that have not reached the horizon. */
   remaining: number;
+  /** True while the headline's runs go first. */
+  isGivingWay?: boolean;
 }
 
 /** Computes the metrics of pinned runs and of further seeds, one job at a time, when the runs on screen can spare it. */
@@ -69,6 +71,8 @@ export class BackgroundRuns {
   /** Resolves when work may go on. `release` is set while it is held back. */
   private turn: Promise<unknown> = Promise.resolve();
   private release: (() => void) | null = null;
+  /** Resolves when the work that goes before further seeds has ended. */
+  private priority: Promise<unknown> | undefined;
 
   /** Gives way to edits, jumps and studies, and takes over what the pictures' sessions have computed. */
   follow({ edits, pinnedSessions }: PlaygroundState, { caughtUp, isSuspended }: ClockStatus): void {
@@ -114,6 +118,37 @@ export class BackgroundRuns {
     const job = existing ?? { spec, scenarioKey, completedHorizon: 0, outdated };
     this.jobs.set(key, job);
     return job;
+  }
+
+  /** Starts `work` once the picture can spare the time. Further seeds of the charts wait for it. */
+  async prioritize<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.waitForTurn().then(work);
+    const priority = result.catch(() => undefined);
+    this.priority = priority;
+    this.store.setState({ isGivingWay: true });
+    await priority;
+    if (this.priority === priority) this.store.setState({ isGivingWay: false });
+    return result;
+  }
+
+  /** Computes a run up to `seconds`. If a chart needs the same run, the two share its result. */
+  async finish(spec: RunSpec, seconds: number, signal: AbortSignal): Promise<MetricSeries> {
+    signal.throwIfAborted();
+    const job = this.jobs.get(keyOf(spec));
+    if (job?.result && job.completedHorizon === seconds) return job.result;
+    const isShared = job !== undefined && !job.isPlayed && seconds === this.horizon;
+    const simulation =
+      (isShared ? job.simulation : undefined) ?? openSeries(spec, { horizon: this.duration });
+    // The job finds its simulation finished when its own turn comes.
+    if (isShared) job.simulation = simulation;
+    const aborted = new Promise<never>((_, reject) =>
+      signal.addEventListener('abort', () => reject(signal.reason)),
+    );
+    try {
+      return await Promise.race([simulation.extend(seconds, () => this.waitForTurn()), aborted]);
+    } finally {
+      if (!isShared) simulation.close();
+    }
   }
 
   close(): void {
@@ -190,6 +225,7 @@ export class BackgroundRuns {
     const computation = { job };
     this.active = computation;
     await this.waitForTurn();
+    if (!this.jobsByRun.some(([first]) => first === job)) await this.priority;
     if (this.active !== computation) return;
     const { horizon } = this;
     try {

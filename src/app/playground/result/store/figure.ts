@@ -79,7 +79,12 @@ function batchMargin(window: TrailingWindow, from: number, to: number): number {
 }
 
 /** One seed's figure. A chart shows the rate of a total, a statistic over a trailing window, or a plain value. */
-function readSeed(seed: SeedSource, chart: string, options: FigureOptions, seedCount: number): SeedReading {
+export function readSeed(
+  seed: SeedSource,
+  chart: string,
+  options: FigureOptions,
+  seedCount: number,
+): SeedReading {
   const { time, horizon, changes, minSamples } = options;
   const { metrics, series, current } = seed;
   const row = bisectRight(series.times, time) - 1;
@@ -133,15 +138,19 @@ function marginOverSeeds(readings: readonly SeedReading[], values: number[]): nu
 /** The value at which a chart's line ends, over all seeds of a run. */
 export function measureFigure(seeds: readonly SeedSource[], chart: string, options: FigureOptions): Figure {
   if (seeds.length === 0 || !chartMetric(seeds[0].metrics, chart)) return missingFigure;
-  const readings = seeds.map((seed) => readSeed(seed, chart, options, seeds.length));
+  return combineReadings(seeds.map((seed) => readSeed(seed, chart, options, seeds.length)));
+}
+
+/** The mean of one reading per seed. */
+export function combineReadings(readings: readonly SeedReading[]): Figure {
   const [{ span, spansChange, isShare }] = readings;
   const bySeed = readings.map(({ value }) => value);
   const count = readings.reduce((total, reading) => total + reading.count, 0);
-  const figure = { ...missingFigure, count, seeds: seeds.length, bySeed, span, spansChange };
+  const figure = { ...missingFigure, count, seeds: readings.length, bySeed, span, spansChange };
 
   // A statistic over a window may be missing in some seeds. Any other value is needed from all of them.
   const values = bySeed.filter((value) => !Number.isNaN(value));
-  const neededSeeds = span ? Math.ceil(MIN_SEED_SHARE * seeds.length) : seeds.length;
+  const neededSeeds = span ? Math.ceil(MIN_SEED_SHARE * readings.length) : readings.length;
   if (values.length < neededSeeds) return figure;
 
   const value = mean(values) ?? NaN;

@@ -1,241 +1,229 @@
 /**
- * Writes the Playground's result sentence. A statement is a template that reads the runs' figures through one `Reading`
- * per run. This file chooses the statement, and withholds its sentence if a figure that it read is missing or stale.
+ * Writes the result sentence. A statement is a template that reads the runs' results through one `Reading` per run.
+ * This file chooses the statement, and passes over one that quotes a missing value.
  */
+import {
+  defaultMargin,
+  isLead,
+  type Relation,
+  relateEstimates,
+  relateSeeds,
+} from '../../../../analysis/statistics/relation.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
-import {
-  areFarApart,
-  endWithTie,
-  inRuns,
-  isWithinNoise,
-  type Reading,
-  type ResultStatement,
-} from '../../../../content/examples/resultPhrases.ts';
-import {
-  comparisonStatements,
-  environmentStatements,
-  resultStatements,
-  unorderedStatements,
-} from '../../../../content/examples/results.ts';
-import type { MetricInfo } from '../../../../engine/contract/frame.ts';
-import { formatCount, formatNumber, formatReading, formatTime } from '../../../common/format.ts';
-import { defaultWindow } from '../../../session/trailingWindow.ts';
+import type { Answer, Reading, ResultStatement } from '../../../../content/examples/answer.ts';
+import { comparisonStatements, environmentStatements } from '../../../../content/examples/results.ts';
+import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { changeTimes, countedNoun } from '../../store/curves.ts';
-import { settingsOf } from '../../store/givenLabels.ts';
-import { runLabels } from '../../store/runLabels.ts';
+import { hasAssumedKinds } from '../../store/customWorkflow.ts';
 import { changesBeyondControls } from '../../store/differences.ts';
+import { settingsOf } from '../../store/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../../store/parameters.ts';
-import { chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
+import { chartOfRun, chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
+import { runLabels } from '../../store/runLabels.ts';
 import type { Figure } from './figure.ts';
+import { runsOf } from './request.ts';
+import { noResults, type Results, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** A metric that is 100 (%) once a safety property has been violated. */
-const SAFETY_VIOLATED = 'world.broken';
+interface Evidence {
+  catalog: Catalog;
+  document: PlaygroundDocument;
+  /** The document's runs, and then the answer's baselines. */
+  runs: readonly RunSpec[];
+  results: readonly Results[];
+  seconds: number;
+  seeds: number;
+  /** Names the playhead, if the runs are read there and not at their end. */
+  moment?: string;
+}
 
 /** Keeps a number and its unit on one line. */
 const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
 
-/** The example's own wording, as long as the runs are still those that it names. */
-function findExampleStatement(catalog: Catalog, document: PlaygroundDocument): ResultStatement | undefined {
-  const example = exampleOf(document);
-  if (!example || !document.pinned.every(({ linked }) => linked)) return undefined;
-  // `resultStatements` take the runs in the example's own order. An example without one may have an entry in
-  // `unorderedStatements`, which compare the runs in any order.
-  const statement = resultStatements[example.id];
-  if (!statement) return document.pinned.length > 0 ? unorderedStatements[example.id] : undefined;
+/** The example's answer for the document's order of runs, as long as they are still those that it names. */
+export function findAnswer(catalog: Catalog, document: PlaygroundDocument): Answer | undefined {
+  const answer = exampleOf(document)?.answer;
+  if (!answer || !document.pinned.every(({ linked }) => linked)) return undefined;
+  if (answer.isUnordered) return document.pinned.length > 0 ? answer : undefined;
   // Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first.
   const order = findExampleRuns(catalog, document);
   if (order.length !== 1 + document.pinned.length || order.includes(-1)) return undefined;
-  return (...runs) => statement(...order.map((index) => runs[index]));
-}
-
-/** Which of several runs is best, if it leads by a tenth and by more than the noise. */
-function describeBest({ id, label, better }: MetricInfo, runs: readonly Reading[]): string | undefined {
-  if (!better) return undefined;
-  const sign = better === 'more' ? -1 : 1;
-  const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
-  return areFarApart(best.value(id), next.value(id)) && !isWithinNoise(id, best, next)
-    ? `${label}: “${best.label}” now does best.`
-    : `${label}: no run is clearly best now.`;
-}
-
-/**
- * States one metric: its value in one or two runs, or which of more is best. Its label need not be a noun.
- * The value is "at" a moment, since "after" would suggest that a trailing window covers the whole run.
- */
-function createGenericStatement(metric: MetricInfo, counter?: MetricInfo): ResultStatement {
-  const { id, label } = metric;
-  const noun = counter && countedNoun(counter);
-  const describeMoment = (run: Reading): string =>
-    noun ? keepTogether(`${noun} ${formatNumber(Math.floor(run.value(counter.id)))}`) : run.time;
-  return (...runs) => {
-    const short = runs.filter((run) => run.shortage(id));
-    if (short.length > 0)
-      return `${label}: too little has completed lately${inRuns(short, runs)} for a result.`;
-    const [first, second] = runs;
-    if (runs.length === 1) return `${label}: ${first.text(id)} at ${describeMoment(first)}.`;
-    if (runs.length > 2) return describeBest(metric, runs);
-    if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
-    const values = runs.map((run) => `${run.text(id)} for “${run.label}”`);
-    return `${label}: ${values.join(', and ')}${endWithTie(id, first, second)}`;
+  const reorder =
+    (statement: ResultStatement): ResultStatement =>
+    (...runs) =>
+      statement(...order.map((index) => runs[index]), ...runs.slice(order.length));
+  return {
+    ...answer,
+    state: reorder(answer.state),
+    inThisRun: answer.inThisRun && reorder(answer.inThisRun),
   };
 }
 
+/** The wording for any scenario in this environment: one table describes a single run, and one compares several. */
+export const findEnvironmentStatement = ({
+  scenario,
+  pinned,
+}: PlaygroundDocument): ResultStatement | undefined =>
+  (pinned.length === 0 ? environmentStatements : comparisonStatements)[scenario.environment.id];
+
+function relateRuns(id: string, unit: string, a: Reading, b: Reading): Relation {
+  const margin = defaultMargin(a.value(id), b.value(id), unit === '%');
+  const isPaired = [a, b].every((run) => run.bySeed(id).length > 1 && run.bySeed(id).every(Number.isFinite));
+  if (isPaired) return relateSeeds(a.bySeed(id), b.bySeed(id), margin);
+  // A count in a single run is exact.
+  const [first, second] = [a, b].map((run) => ({ mean: run.value(id), half: run.margin(id) || 0 }));
+  return relateEstimates(first, second, margin);
+}
+
+const endings: Record<Relation, string> = {
+  ahead: '.',
+  behind: '.',
+  tied: ': a tie.',
+  unknown: ': too close to call.',
+};
+
+/** States one metric: its value in one or two runs, or which of more is best. Its label need not be a noun. */
+function stateMetric(
+  { results, moment }: Evidence,
+  id: string,
+  runs: readonly Reading[],
+): string | undefined {
+  const metric = results[0].describe(id);
+  if (!metric) return undefined;
+  const { label, unit, better } = metric;
+  const [first, second] = runs;
+  const short = runs.find((run) => run.shortage(id));
+  if (short) return `${label}: too little has completed${second ? ` in “${short.label}”` : ''} for a result.`;
+  if (runs.length === 1) return `${label}: ${first.text(id)}${moment ? ` at ${moment}` : ''}.`;
+  if (runs.length === 2) {
+    if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
+    const values = runs.map((run) => `${run.text(id)} for “${run.label}”`);
+    return `${label}: ${values.join(', and ')}${endings[relateRuns(id, unit, first, second)]}`;
+  }
+  if (!better) return undefined;
+  const sign = better === 'more' ? -1 : 1;
+  const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
+  return isLead(relateRuns(id, unit, best, next))
+    ? `${label}: “${best.label}” does best.`
+    : `${label}: no run is clearly best.`;
+}
+
 /** Says that a run has stopped, since its figures then no longer compare with those of the others. */
-function describeStop(snapshot: Snapshot, labels: readonly string[]): string | undefined {
-  const isAlone = labels.length === 1;
-  for (const [run, label] of labels.entries()) {
-    const { value, isStale } = snapshot.read(run, SAFETY_VIOLATED);
-    if (value === 100 && !isStale)
-      return `Safety was violated${isAlone ? '' : ` in “${label}”`}, which stopped the run.`;
-    if (snapshot.runs[run].error)
+function describeStop({ catalog, document, results, seeds }: Evidence): string | undefined {
+  const isAlone = document.pinned.length === 0;
+  for (const [run, label] of runLabels(catalog, document).entries()) {
+    const violations = Math.round((seeds * results[run].read(SAFETY_VIOLATED).value) / 100);
+    if (violations > 0)
+      return seeds > 1
+        ? `Safety was violated in ${violations} of ${seeds} runs${isAlone ? '' : ` of “${label}”`}.`
+        : `Safety was violated${isAlone ? '' : ` in “${label}”`}, which stopped the run.`;
+    if (results[run].hasFailed)
       return isAlone ? 'The run stopped early.' : `“${label}” stopped early, so the runs cannot be compared.`;
   }
   return undefined;
 }
 
-/** How a statement gets at the figures. `draftSentence` explains the difference. */
-interface FigureAccess {
-  consult(run: number, chart: string): Figure;
-  quote(run: number, chart: string): number;
-}
-
-/** One `Reading` per run. Its `value`, `text` and counted `time` quote a figure, and the rest only consult one. */
-function createReadings(
-  catalog: Catalog,
-  snapshot: Snapshot,
-  counter: MetricInfo | undefined,
-  { consult, quote }: FigureAccess,
-): Reading[] {
-  const { document, time, horizon } = snapshot;
-  const labels = runLabels(catalog, document);
-  const noun = counter && countedNoun(counter);
-  return [document, ...document.pinned].map((spec, run): Reading => {
-    const moment = noun
-      ? formatCount(Math.floor(quote(run, counter.id)), noun)
-      : formatTime(time, horizon, 2);
-    const commands = spec.commands.filter((one) => one.time <= time);
-    return {
-      label: labels[run],
-      time: keepTogether(moment),
-      setting: settingsOf(catalog, { ...spec, commands }),
-      get hasOtherSettings() {
-        const scenario = withLiveValues(spec.scenario, commands);
-        return changesBeyondControls(catalog, exampleOf(document), scenario).length > 0;
-      },
-      architecture: spec.scenario.architecture?.id,
-      scenes: snapshot.runs[run].scenes ?? [],
-      has: (chart) => Number.isFinite(consult(run, chart).value),
-      isCharted: (chart) => chartsOf(catalog, document).includes(chart),
-      value: (chart) => quote(run, chart),
-      margin: (chart) => consult(run, chart).margin,
-      bySeed: (chart) => consult(run, chart).bySeed ?? [],
-      shortage(chart) {
-        const figure = consult(run, chart);
-        // `count` is the number of samples in the trailing window, or NaN for a metric that does not count them.
-        const lacksSamples = Number.isNaN(figure.value) && !Number.isNaN(figure.count);
-        // Before the first window is full, too few samples are to be expected.
-        if (!lacksSamples || time < defaultWindow(horizon)) return undefined;
-        return figure.count === 0 ? 'none' : 'few';
-      },
-      text: (chart) => keepTogether(formatReading(quote(run, chart), snapshot.describe(run, chart)?.unit)),
-    };
-  });
-}
-
-/** A sentence that has yet to be checked against the figures behind it. */
-interface Draft {
-  sentence: string | undefined;
-  /** Every figure that the statement looked at. None may be stale, since any could have decided the wording. */
-  consulted: Figure[];
-  /** Those whose value it took. Each must have one, whereas `has` or `margin` may well find none. */
-  quoted: Figure[];
-}
-
-/** Runs a statement and records the figures that it reads, since a template does not declare which it needs. */
-function draftSentence(
-  catalog: Catalog,
-  snapshot: Snapshot,
-  counter: MetricInfo | undefined,
-  statement: ResultStatement | undefined,
-): Draft {
-  const consulted: Figure[] = [];
-  const quoted: Figure[] = [];
-  function consult(run: number, chart: string): Figure {
-    const figure = snapshot.read(run, chart);
-    consulted.push(figure);
-    return figure;
-  }
-  function quote(run: number, chart: string): number {
-    const figure = consult(run, chart);
+/** `value` and `text` add their figure to `quoted`, since a template does not declare which it needs. */
+function createReading(evidence: Evidence, run: number, results: Results, quoted: Figure[]): Reading {
+  const { catalog, document, seconds } = evidence;
+  const spec = evidence.runs[run];
+  const { curve } = results;
+  const read = (chart: string): Figure => results.read(chartOfRun(document, run, chart));
+  const derive = (part = noResults): Reading => createReading(evidence, run, part, quoted);
+  function quote(figure: Figure): number {
     quoted.push(figure);
     return figure.value;
   }
-  const readings = createReadings(catalog, snapshot, counter, { consult, quote });
-  return { sentence: statement?.(...readings), consulted, quoted };
+  return {
+    label: runLabels(catalog, document).at(run) ?? '',
+    duration: seconds,
+    time: keepTogether(formatTime(seconds, seconds, 2)),
+    setting: settingsOf(catalog, spec),
+    get hasOtherSettings() {
+      const scenario = withLiveValues(spec.scenario, spec.commands);
+      return changesBeyondControls(catalog, exampleOf(document), scenario).length > 0;
+    },
+    architecture: spec.scenario.architecture?.id,
+    has: (chart) => Number.isFinite(read(chart).value),
+    isCharted: (chart) => chartsOf(catalog, document).includes(chart),
+    value: (chart) => quote(read(chart)),
+    margin: (chart) => read(chart).margin,
+    bySeed: (chart) => read(chart).bySeed ?? [],
+    shortage(chart) {
+      // `count` is the number of samples, or NaN for a metric that does not count them.
+      const { value, count } = read(chart);
+      if (!Number.isNaN(value) || Number.isNaN(count)) return undefined;
+      return count === 0 ? 'none' : 'few';
+    },
+    text(chart, value) {
+      const figure = { ...read(chart), ...(value !== undefined && { value }) };
+      return keepTogether(
+        formatReading(quote(figure), results.describe(chartOfRun(document, run, chart))?.unit),
+      );
+    },
+    during: (from, to) => derive(results.during?.(from, to)),
+    when: (metric, level) => derive(results.when?.(metric, level)),
+    curve: curve && {
+      ...curve,
+      points: curve.points.map((one) => ({ at: one.at, run: derive(one.results) })),
+    },
+  };
 }
 
-/** Whether a change during playback has given a run another name than the one that it started under. */
-function isRenamed(catalog: Catalog, { document, time }: Snapshot): boolean {
-  const atStart = <Run extends RunSpec>(run: Run): Run => ({
-    ...run,
-    commands: run.commands.filter((command) => command.do !== 'set' || command.time === 0),
-  });
-  if (document.pinned.length === 0 || !changeTimes(document).some((change) => change < time)) return false;
-  const before = runLabels(catalog, { ...atStart(document), pinned: document.pinned.map(atStart) });
-  return runLabels(catalog, document).some((label, run) => label !== before[run]);
-}
-
-/** Whether a figure partly reflects the settings before a change during playback. */
-function includesTimeBeforeChange(catalog: Catalog, snapshot: Snapshot, figure: Figure): boolean {
-  // `spansChange` marks a mean since the start that could not be restarted at the change.
-  if (figure.spansChange) return true;
-  // `span` is the period that a windowed figure covers. A figure without one, such as a total, carries on through the
-  // change, which misleads if the run is named after the new setting.
-  return !figure.span && isRenamed(catalog, snapshot);
-}
-
-/** The wording for any scenario in this environment: one table describes a single run, and one compares several. */
-function findEnvironmentStatement({ document, runs }: Snapshot): ResultStatement | undefined {
-  const { id } = document.scenario.environment;
-  return runs.length === 1 ? environmentStatements[id] : comparisonStatements[id];
-}
-
-/**
- * The result in one sentence. It is empty if there is nothing sound to say, and null while a figure in it is stale.
- * `preferred` is tried before any other wording.
- */
-export function stateResult(
-  catalog: Catalog,
-  snapshot: Snapshot,
-  preferred?: ResultStatement,
-): string | null {
-  const { document, runs } = snapshot;
-  if (snapshot.time === 0) return '';
-  if (runs[0].isRecomputing) return null;
-  const stop = describeStop(snapshot, runLabels(catalog, document));
+/** The result in one sentence, or an empty text if there is nothing sound to say. `own` is the example's wording. */
+export function writeSentence(evidence: Evidence, own?: ResultStatement): string {
+  const { catalog, document, results, seeds, seconds, moment } = evidence;
+  const stop = describeStop(evidence);
   if (stop) return stop;
-  const leading = chartsOf(catalog, document)
-    .flatMap((chart) => snapshot.describe(0, chart) ?? [])
-    .at(0);
-  const mainFigure = runs.length > 1 ? snapshot.describe(0, mainFigureOf(document) ?? '') : undefined;
-  // A counter, such as episodes, names the moment of a single run only, as several runs reach different counts.
-  const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
-  // From the most specific wording to the most general. The first whose figures all have values is used.
-  const statements = [
-    preferred,
-    findExampleStatement(catalog, document),
-    findEnvironmentStatement(snapshot),
-    mainFigure && createGenericStatement(mainFigure),
-    leading && createGenericStatement(leading, counter),
-  ];
-  for (const statement of statements) {
-    const { sentence, consulted, quoted } = draftSentence(catalog, snapshot, counter, statement);
-    if (consulted.some(({ isStale }) => isStale)) return null;
-    if (!sentence || !quoted.every(({ value }) => Number.isFinite(value))) continue;
-    return quoted.some((figure) => includesTimeBeforeChange(catalog, snapshot, figure))
-      ? `${sentence} This includes the time before your change.`
-      : sentence;
+  const leading = chartsOf(catalog, document).find((chart) => results[0].describe(chart));
+  const general = [document.pinned.length > 0 ? mainFigureOf(document) : undefined, leading]
+    .filter((id) => id !== undefined)
+    .map(
+      (id): ResultStatement =>
+        (...runs) =>
+          stateMetric(evidence, id, runs),
+    );
+  const wasChanged = changeTimes(document).some((time) => time < seconds);
+  // The curve's experiment has its own workload and end, which only the example's wording accounts for.
+  const others = results[0].curve ? [] : [findEnvironmentStatement(document), ...general];
+  for (const statement of [own, ...others]) {
+    const quoted: Figure[] = [];
+    const stated = statement === own ? results : results.slice(0, 1 + document.pinned.length);
+    let text = statement?.(...stated.map((one, run) => createReading(evidence, run, one, quoted)));
+    if (!text || !quoted.every(({ value }) => Number.isFinite(value))) continue;
+    if (seeds === 1 && !moment)
+      text = general.some((one) => one === statement)
+        ? text.replace(': ', ' in this run: ')
+        : `In this run: ${text}`;
+    if (hasAssumedKinds(document.scenario)) text = text.replace(/\.$/, ' (assumed).');
+    // A figure without a span, such as a total, carries on through a change. Most means start again.
+    const isMixed = quoted.some(({ span, spansChange }) => spansChange || (!span && !moment));
+    return wasChanged && isMixed ? `${text} This includes the time before your change.` : text;
   }
   return '';
+}
+
+/** The general wording at the playhead of a paused run. Empty while its figures are being computed. */
+export function statePlayhead(catalog: Catalog, snapshot: Snapshot): string {
+  const { document, time, horizon } = snapshot;
+  if (time === 0 || snapshot.runs.some(({ isRecomputing }) => isRecomputing)) return '';
+  const results = snapshot.runs.map(
+    ({ error }, run): Results => ({
+      read(chart) {
+        const figure = snapshot.read(run, chart);
+        return figure.isStale ? noResults.read(chart) : figure;
+      },
+      describe: (chart) => snapshot.describe(run, chart),
+      hasFailed: Boolean(error),
+    }),
+  );
+  const counter = snapshot.describe(0, document.view.xAxis ?? '');
+  const noun = counter && countedNoun(counter);
+  const moment = keepTogether(
+    noun
+      ? `${noun} ${formatNumber(Math.floor(snapshot.read(0, counter.id).value))}`
+      : formatTime(time, horizon, 2),
+  );
+  const seeds = Math.max(1, snapshot.read(0, SAFETY_VIOLATED).seeds);
+  return writeSentence({ catalog, document, runs: runsOf(document), results, seconds: time, seeds, moment });
 }

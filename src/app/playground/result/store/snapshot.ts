@@ -1,11 +1,10 @@
 /**
- * A snapshot reads the figures (values of metrics) of all compared runs at one instant and over one window. The result
- * sentence and the large numbers share one, so that they agree. `SnapshotFeed` decides when to take the next.
+ * A snapshot reads the figures (values of metrics) of all compared runs at one instant and over one window. The live
+ * numbers on screen share one, so that they agree. `SnapshotFeed` decides when to take the next.
  */
 import { bisectRight } from 'd3';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
-import type { Scene } from '../../../../engine/contract/scene.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { defaultWindow } from '../../../session/trailingWindow.ts';
 import { changeTimes, chartMetric } from '../../store/curves.ts';
@@ -20,8 +19,6 @@ const MAX_PICTURED_COUNT = 1000;
 export interface RunInput {
   /** The seeds that have reached the instant with the present settings. None while the run is recomputed. */
   seeds: readonly (SeedSource & MetricSeries)[];
-  /** The run's pictures at the playhead, if it is live. */
-  scenes?: readonly Scene[];
   /** Why the run stopped early or could not start. */
   error?: string;
 }
@@ -41,7 +38,7 @@ export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   /** Simulated seconds: the playhead, or the latest sample before it that all runs have. */
   time: number;
   horizon: number;
-  runs: readonly (Pick<RunInput, 'scenes' | 'error'> & { isRecomputing: boolean })[];
+  runs: readonly (Pick<RunInput, 'error'> & { isRecomputing: boolean })[];
   /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
   read(run: number, chart: string, minSamples?: number): Figure;
   describe(run: number, chart: string): MetricInfo | undefined;
@@ -74,9 +71,8 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     (input.runs.at(run)?.seeds ?? []).map((seed) =>
       time === input.time ? seed : { ...seed, current: undefined },
     );
-  const runs = input.runs.map(({ seeds, scenes, error }) => ({
+  const runs = input.runs.map(({ seeds, error }) => ({
     isRecomputing: seeds.length === 0 && !error,
-    scenes,
     error,
   }));
   const changes = changeTimes(document).filter((change) => change <= input.time);

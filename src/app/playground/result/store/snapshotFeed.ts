@@ -124,8 +124,7 @@ export class SnapshotFeed {
       if (seedCount > 1 && computed[run].length > 0)
         return { seeds: computed[run].slice(0, seedCount), error };
       const liveSeed = live && readSession(live, time);
-      if (liveSeed && hasReached(liveSeed))
-        return { seeds: [liveSeed], scenes: live.data.scenesAt(time), error };
+      if (liveSeed && hasReached(liveSeed)) return { seeds: [liveSeed], error };
       return { seeds: computed[run].slice(0, 1), error };
     });
   }

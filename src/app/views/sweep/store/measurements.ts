@@ -21,6 +21,8 @@ export interface Measurement {
   /** From 0 to 1; exactly 1 when the study has finished or failed. */
   progress: number;
   error?: string;
+  /** The axis value whose sample came from `providePoint`. */
+  providedAt?: Sample['at'];
 }
 
 export const notMeasured: Measurement = { samples: [], progress: 0 };
@@ -37,6 +39,22 @@ function publish(key: string, measurement: Measurement): void {
 export function provideSamples(study: Study, samples: readonly Sample[]): void {
   const key = cacheKey(study);
   if (measurementStore.getState().get(key)?.samples !== samples) publish(key, { samples, progress: 1 });
+}
+
+/** Supplies the result at one axis value of a study that has not started, which then runs only the others. */
+export function providePoint(study: Study, sample: Sample): void {
+  const key = cacheKey(study);
+  const [values = [null]] = Object.values<readonly unknown[]>(study.vary);
+  if (measurementStore.getState().has(key) || !values.includes(sample.at)) return;
+  publish(key, { samples: [sample], progress: values.length === 1 ? 1 : 0, providedAt: sample.at });
+}
+
+function withoutPoint(study: Study, at: Measurement['providedAt']): Study {
+  const vary = Object.entries(study.vary).map(([path, values]) => [
+    path,
+    values.filter((value) => value !== at),
+  ]);
+  return { ...study, vary: Object.fromEntries(vary) };
 }
 
 function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sample[]): number {
@@ -78,7 +96,7 @@ async function measureStudy(study: Study, signal: AbortSignal, options: PoolOpti
     clearTimeout(timer);
     timer = undefined;
     const progress = estimateProgress(study, samples.reduce(withSample, provisional));
-    publish(key, { samples, provisional, progress });
+    publish(key, { samples, provisional, progress, providedAt: known.providedAt });
   };
   const onPoint = (point: Point): void => {
     // A one-seed result is final if no more seeds are wanted, or if its run had no value and is not repeated.
@@ -96,7 +114,7 @@ async function measureStudy(study: Study, signal: AbortSignal, options: PoolOpti
   };
   signal.addEventListener('abort', onAbort);
   try {
-    await studyPool.run(study, onPoint, signal, options);
+    await studyPool.run(withoutPoint(study, known.providedAt), onPoint, signal, options);
     if (signal.aborted) return;
     if (options.isFirstSeedOnly) publishProgress();
     else publish(key, { samples, progress: 1 });

@@ -1,0 +1,76 @@
+/** Computes the finished runs behind a headline. The page and `npm run headlines` supply their own `Runner`. */
+import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
+import type { MetricSeries } from '../../../../engine/contract/session.ts';
+import { changeTimes } from '../../store/curves.ts';
+import type { Catalog } from '../../store/parameters.ts';
+import { applySettings, exampleOf, findExampleRuns } from '../../store/presentation.ts';
+import { measurePoints, type StudyRunner } from './curvePoint.ts';
+import { type Headline, runsOf } from './request.ts';
+import { type Results, resultsOfSeries } from './results.ts';
+import { findAnswer, writeSentence } from './sentence.ts';
+
+const MIN_SEEDS = 6;
+
+export interface Runner extends StudyRunner {
+  catalog: Catalog;
+  finish(run: RunSpec, seconds: number): Promise<MetricSeries>;
+}
+
+/** Seed by seed, so that the runs on screen come first. */
+async function finishRuns(
+  runner: Runner,
+  document: PlaygroundDocument,
+  runs: readonly RunSpec[],
+  { seeds, seconds }: { seeds: number; seconds: number },
+): Promise<Results[]> {
+  const finished = runs.map((): MetricSeries[] => []);
+  for (let offset = 0; offset < seeds; offset++)
+    for (const [run, { scenario, commands }] of runs.entries()) {
+      const spec = { scenario: { ...scenario, seed: scenario.seed + offset }, commands };
+      finished[run].push(await runner.finish(spec, seconds));
+    }
+  const period = { horizon: seconds, window: document.view.window, changes: changeTimes(document) };
+  return finished.map((series) => resultsOfSeries(series, period));
+}
+
+/** The result of the seed on screen, with all its commands, at the end of a timeline of `seconds`. */
+export async function stateThisRun(
+  runner: Runner,
+  document: PlaygroundDocument,
+  seconds: number,
+): Promise<Headline> {
+  const { catalog } = runner;
+  const runs = runsOf(document);
+  const answer = findAnswer(catalog, document);
+  const statement = answer?.inThisRun ?? (answer?.baselines ? undefined : answer?.state);
+  const results = await finishRuns(runner, document, runs, { seeds: 1, seconds });
+  return {
+    text: writeSentence({ catalog, document, runs, results, seconds, seeds: 1 }, statement),
+    seeds: 1,
+  };
+}
+
+/** The result of a settled document over several seeds. Undefined if only the run on screen can be stated. */
+export async function stateSettings(
+  runner: Runner,
+  document: PlaygroundDocument,
+  seconds: number,
+): Promise<Headline | undefined> {
+  const { catalog } = runner;
+  const answer = findAnswer(catalog, document);
+  if (exampleOf(document)?.answer?.source === 'script') return undefined;
+  const own = runsOf(document)[Math.max(0, findExampleRuns(catalog, document)[0])];
+  const baselines = (answer?.baselines ?? []).map((set) => ({
+    ...own,
+    scenario: applySettings(own.scenario, { set }),
+  }));
+  const runs = [...runsOf(document), ...baselines];
+  const extent = { seconds, seeds: answer?.seeds ?? Math.max(MIN_SEEDS, document.view.seeds ?? 1) };
+  const measured =
+    answer?.source === 'point' || answer?.source === 'curve'
+      ? await measurePoints(runner, document, runs, answer)
+      : { ...extent, results: await finishRuns(runner, document, runs, extent) };
+  if (!measured) return undefined;
+  const text = writeSentence({ catalog, document, runs, ...measured }, answer?.state);
+  return text ? { text, seeds: measured.seeds } : undefined;
+}

@@ -1,0 +1,120 @@
+/** Measures each run as the scaling curve does, with its experiment and seeds, but at the run's own settings. */
+import { findMeasure } from '../../../../analysis/studies/scaling/experiment.ts';
+import { deriveSample } from '../../../../analysis/studies/scaling/quantity.ts';
+import type { Study } from '../../../../analysis/studies/study.ts';
+import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
+import type { Answer } from '../../../../content/examples/answer.ts';
+import {
+  type PlannedVariant,
+  type ScalingService,
+  type ScalingSetup,
+  scalingStudies,
+} from '../../scaling/store/setup.ts';
+import { listVariants } from '../../scaling/store/variants.ts';
+import { scenarioDifferences } from '../../store/differences.ts';
+import { findParameter } from '../../store/parameters.ts';
+import { exampleOf } from '../../store/presentation.ts';
+import { combineReadings, missingFigure } from './figure.ts';
+import { type Results, SAFETY_VIOLATED } from './results.ts';
+
+/** Runs studies, and shares their samples with the curves. */
+export interface StudyRunner {
+  service: ScalingService;
+  setUp(document: PlaygroundDocument): Promise<ScalingSetup>;
+  measure(study: Study): Promise<readonly Sample[]>;
+  findSamples(study: Study): readonly Sample[];
+  providePoint?(study: Study, sample: Sample): void;
+}
+
+/** `at` is the run's own value on the curve's axis, or null if it does not have that parameter. */
+type PlannedPoint = PlannedVariant & { at: number | null };
+
+async function planPoint(
+  service: ScalingService,
+  setup: ScalingSetup,
+  run: RunSpec,
+  design: string,
+): Promise<PlannedPoint | undefined> {
+  const { catalog, axis, grid } = setup;
+  const plan = await service.scalingPlan(run.scenario, {});
+  const measure = findMeasure(plan, setup.measure.id);
+  if (!measure) return undefined;
+  const value = measure.set?.[axis.path] ?? findParameter(catalog, run.scenario, axis.path)?.value;
+  const at = typeof value === 'number' ? value : null;
+  const request = { path: at === null ? null : axis.path, values: axis.values.concat(at ?? []), grid };
+  const along = await service.axisPlan(run.scenario, {}, measure, request);
+  return { ...run, label: design, design, index: 0, plan, measure, along, at, isSwept: at !== null };
+}
+
+function resultsOfSample(
+  { axis }: ScalingSetup,
+  { measure, plan, scenario }: PlannedPoint,
+  sample: Sample,
+): Results {
+  const agents = axis.path === 'agents' ? Number(sample.at) : scenario.agents;
+  const { outcomes, violated = 0 } = deriveSample(measure, sample, agents);
+  const means: Sample['means'] = { ...sample.means, [SAFETY_VIOLATED]: (100 * violated) / outcomes.length };
+  const measured = combineReadings(outcomes.map((value) => ({ ...missingFigure, value: value ?? NaN })));
+  return {
+    read: (id) => (id === measure.metric ? measured : { ...missingFigure, value: means[id] ?? NaN }),
+    describe: (id) => (id === measure.metric ? measure : plan.metrics.find((metric) => metric.id === id)),
+  };
+}
+
+async function measurePoint(
+  runner: StudyRunner,
+  setup: ScalingSetup,
+  point: PlannedPoint,
+  { source, metrics = [] }: Answer,
+): Promise<Results> {
+  const { at, plan, along } = point;
+  // The first variant supplies the seed.
+  const pair = { ...setup, variants: [setup.variants[0], point] };
+  const [, curveStudy] = scalingStudies(pair);
+  const [, pointStudy] = scalingStudies(pair, at === null ? undefined : [at]);
+  const curveSamples = source === 'curve' ? await runner.measure(curveStudy) : [];
+
+  const added = metrics.filter(
+    (id) => !pointStudy.measure.includes(id) && plan.metrics.some((one) => one.id === id),
+  );
+  const known = [curveStudy, pointStudy]
+    .flatMap((study) => runner.findSamples(study))
+    .find(
+      (one) => one.at === at && one.outcomes.length === setup.seeds && added.every((id) => id in one.means),
+    );
+  // A curve gives up after one unfinished run, which is too few to report a breakdown.
+  const study = { ...pointStudy, measure: [...pointStudy.measure, ...added], skipsUnfinished: false };
+  const sample = known ?? (await runner.measure(study))[0];
+  if (sample.outcomes[0] !== null)
+    for (const other of [curveStudy, pointStudy]) runner.providePoint?.(other, sample);
+
+  const points = curveSamples
+    .flatMap((one) => (one.at === null ? [] : { at: one.at, results: resultsOfSample(setup, point, one) }))
+    .sort((a, b) => a.at - b.at);
+  return {
+    ...resultsOfSample(setup, point, sample),
+    curve: { target: setup.target, plateau: along.plateau?.y, points },
+  };
+}
+
+/** Undefined if the experiment cannot be run, or if it would override one of the user's settings. */
+export async function measurePoints(
+  runner: StudyRunner,
+  document: PlaygroundDocument,
+  runs: readonly RunSpec[],
+  answer: Answer,
+): Promise<{ results: Results[]; seeds: number; seconds: number } | undefined> {
+  const setup = await runner.setUp(document);
+  const { catalog, measure, seeds, problem } = setup;
+  const original = exampleOf(document)?.document ?? document;
+  const changes = scenarioDifferences(catalog, document.scenario, original.scenario);
+  if (problem || changes.some(({ path }) => path in (measure.set ?? {}))) return undefined;
+  const variants = listVariants(catalog, document);
+  const points = await Promise.all(
+    runs.map((run, i) => planPoint(runner.service, setup, run, variants.at(i)?.design ?? String(i))),
+  );
+  if (!points.every((point) => point !== undefined)) return undefined;
+  const results = await Promise.all(points.map((point) => measurePoint(runner, setup, point, answer)));
+  return { results, seeds, seconds: typeof measure.until === 'number' ? measure.until : setup.seconds };
+}

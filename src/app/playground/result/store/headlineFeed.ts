@@ -1,0 +1,126 @@
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { cacheKey } from '../../../../content/documents/longTexts.ts';
+import shipped from '../../../../content/examples/headlines.json';
+import { Listeners } from '../../../session/listeners.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import { exampleOf } from '../../store/presentation.ts';
+import type { PlaygroundState } from '../../store/state.ts';
+import { hasDefaultSettings, type Headline, settle, withoutViewChoices } from './request.ts';
+
+const MAX_REMEMBERED = 100;
+const shippedHeadlines: Readonly<Partial<Record<string, Headline>>> = shipped;
+
+export interface ShownHeadline {
+  /** Undefined where no finished run is to be had. A paused run is then read at its playhead. */
+  headline?: Headline;
+  /** True while the headline belongs to earlier settings. */
+  isStale: boolean;
+}
+
+const isChanging = ({ draft, edits }: PlaygroundState): boolean =>
+  draft !== null || edits.some(({ values }) => values);
+
+/** An external store for React that holds a Playground's headline. It computes only while it has a listener. */
+export class HeadlineFeed {
+  private readonly controller: PlaygroundController;
+  private readonly listeners = new Listeners();
+  /** Headlines over several seeds, by their settled document. */
+  private readonly remembered = new Map<string, Headline>();
+  private shown: ShownHeadline;
+  /** Identifies what is shown or being computed. */
+  private key = '';
+  private computation: AbortController | undefined;
+
+  constructor(controller: PlaygroundController) {
+    this.controller = controller;
+    const headline = this.findKnown(this.readDocuments().settled);
+    this.shown = { headline, isStale: !headline };
+  }
+
+  readonly getSnapshot = (): ShownHeadline => this.shown;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const subscriptions = [
+      this.listeners.subscribe(listener),
+      this.controller.store.subscribe(({ opened }, previous) => {
+        if (opened !== previous.opened) {
+          this.cancel();
+          this.shown = { isStale: true };
+        }
+        this.update();
+      }),
+    ];
+    this.update();
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe();
+      if (this.shown.isStale) this.cancel();
+    };
+  };
+
+  private readDocuments(): { document: PlaygroundDocument; settled?: PlaygroundDocument } {
+    const { state } = this.controller;
+    const document = withoutViewChoices(state.document);
+    // Like the sliders, the headline leaves out the changes that lie ahead of the playhead.
+    return { document, settled: settle(document, document.commands.at(state.appliedCommands)?.time) };
+  }
+
+  private findKnown(settled?: PlaygroundDocument): Headline | undefined {
+    if (!settled) return undefined;
+    const isDefault = hasDefaultSettings(this.controller.state.catalog, settled);
+    return (
+      (isDefault ? shippedHeadlines[settled.example ?? ''] : undefined) ??
+      this.remembered.get(cacheKey(settled))
+    );
+  }
+
+  private show(headline: Headline | undefined, isStale: boolean): void {
+    this.shown = { headline, isStale };
+    this.listeners.notify();
+  }
+
+  private cancel(): void {
+    this.computation?.abort();
+    this.key = '';
+  }
+
+  private update(): void {
+    const { state } = this.controller;
+    if (isChanging(state)) {
+      this.cancel();
+      return this.show(this.shown.headline, true);
+    }
+    const { document, settled } = this.readDocuments();
+    const key = cacheKey([document, settled ?? state.horizon, state.session !== null]);
+    if (key === this.key) return;
+    this.cancel();
+    this.key = key;
+    const known = this.findKnown(settled);
+    this.show(known ?? this.shown.headline, !known);
+    if (!known && state.session) void this.compute(document, settled);
+  }
+
+  private async compute(document: PlaygroundDocument, settled?: PlaygroundDocument): Promise<void> {
+    const { controller, remembered } = this;
+    this.computation = new AbortController();
+    const { signal } = this.computation;
+    async function work(): Promise<Headline | undefined> {
+      const { findEnvironmentStatement } = await import('./sentence.ts');
+      // Further runs are worth their time only where there is a question to answer.
+      if (!exampleOf(document) && !findEnvironmentStatement(document)) return undefined;
+      return (await import('./pageRunner.ts')).computeHeadline(controller, document, settled, signal);
+    }
+    const headline = await controller.background.prioritize(work).catch(() => undefined);
+    if (signal.aborted) return;
+    if (settled && headline && headline.seeds > 1) remembered.set(cacheKey(settled), headline);
+    for (const old of [...remembered.keys()].slice(0, -MAX_REMEMBERED)) remembered.delete(old);
+    this.show(headline, false);
+  }
+}
+
+const feeds = new WeakMap<PlaygroundController, HeadlineFeed>();
+
+export function feedOf(controller: PlaygroundController): HeadlineFeed {
+  const feed = feeds.get(controller) ?? new HeadlineFeed(controller);
+  feeds.set(controller, feed);
+  return feed;
+}

@@ -1,0 +1,63 @@
+/** Separates a document's settings, which a headline is about, from the actions that belong to one run only. */
+import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
+import type { Command } from '../../../../engine/contract/command.ts';
+import { commandsWithout, runDifferences } from '../../store/differences.ts';
+import { type Catalog, withLiveValues } from '../../store/parameters.ts';
+import { exampleOf } from '../../store/presentation.ts';
+import { runLabels } from '../../store/runLabels.ts';
+import { switchCommands } from '../../store/switches.ts';
+
+export interface Headline {
+  /** Empty if there is nothing sound to say. */
+  text: string;
+  /** The number of finished runs of each design behind it. */
+  seeds: number;
+}
+
+export const runsOf = (document: PlaygroundDocument): RunSpec[] => [document, ...document.pinned];
+
+/** Leaves out how the user looks at the runs, which must not change the headline. */
+export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocument {
+  const { duration, charts, seeds } = document.view;
+  return { ...document, view: { ...(exampleOf(document)?.document.view ?? { charts, seeds }), duration } };
+}
+
+/**
+ * The document as if its runs had started with the values that were set before the second `until`. Undefined after a
+ * manual action, which other seeds cannot repeat.
+ */
+export function settle(document: PlaygroundDocument, until = Infinity): PlaygroundDocument | undefined {
+  const example = exampleOf(document);
+  const script = example ? runsOf(example.document).flatMap(({ commands }) => commands) : [];
+  const addedTo = ({ commands }: RunSpec): Command[] => commandsWithout(commands, script);
+  const hasAction = (run: RunSpec): boolean =>
+    commandsWithout(addedTo(run), switchCommands(example, run.commands)).some((one) => one.do !== 'set');
+  const hasLiveChange = (run: RunSpec): boolean => addedTo(run).length > 0;
+  if (runsOf(document).some(example?.answer?.source === 'script' ? hasLiveChange : hasAction))
+    return undefined;
+
+  function settleRun<Run extends RunSpec>(run: Run): Run {
+    const added = addedTo(run);
+    const applied = added.filter(({ time }) => time < until);
+    return {
+      ...run,
+      scenario: withLiveValues(run.scenario, applied),
+      commands: commandsWithout(run.commands, added),
+    };
+  }
+  return { ...settleRun(document), pinned: document.pinned.map(settleRun) };
+}
+
+/** Whether a settled document has the runs of its example, also if a setting was changed and changed back. */
+export function hasDefaultSettings(catalog: Catalog, document: PlaygroundDocument): boolean {
+  const original = exampleOf(document)?.document;
+  if (!original || original.view.duration !== document.view.duration) return false;
+  if (original.pinned.length !== document.pinned.length) return false;
+  const labels = runLabels(catalog, document);
+  const originalLabels = runLabels(catalog, original);
+  return runsOf(original).every((base, index) => {
+    // Editing a pinned run makes it the first.
+    const position = labels.indexOf(originalLabels[index]);
+    return position >= 0 && runDifferences(catalog, runsOf(document)[position], base).length === 0;
+  });
+}
