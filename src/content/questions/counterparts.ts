@@ -40,7 +40,7 @@ export const counterparts: Readonly<Partial<Record<string, Counterpart>>> = {
   gossip: { example: 'large-gossip', has: [smallWorld, latency(0.6)] },
   hubs: {
     example: 'scale-free-gossip',
-    has: [size(200, 'nodes'), ['protocol.mode', 'push-pull', 'push-pull gossip']],
+    has: [size(200, 'nodes'), latency(0.6)],
   },
   'crowd-average': { example: 'push-sum', has: [size(24, 'nodes'), latency(0.9)] },
   leader: { example: 'raft', has: [size(5, 'servers'), ['network.id', 'uniform', 'random latency']] },

@@ -7,13 +7,11 @@ import { counterparts, settingNote } from '../../../src/content/questions/counte
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Patch } from '../../../src/content/questions/question.ts';
 import { defaultSetting, valueAtPath } from '../../../src/content/questions/setting.ts';
-import type { Scenario } from '../../../src/engine/contract/scenario.ts';
-import { record } from '../../../src/engine/open.ts';
+import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
 
 const findQuestion = (id: string) => questions.filter((one) => one.id === id)[0];
 const findDocument = (id?: string) => examples.filter((one) => one.id === id)[0].document;
-const withDefaults = (scenario: Scenario): Scenario => record(scenario, [], 0).scenario;
 const simulate = (link: string) => runTasks(loadLink(link).document.scenario, 150, 1);
 
 function noteFor(id: string, values: Patch = {}, changes: Patch = {}): string | undefined {
@@ -27,8 +25,8 @@ it.each(Object.keys(counterparts))('%s names settings that its example has and i
   const link = `${id}?${axis.path.split('.').at(-1)}=${guess.at}&side=${guess.design ?? designs[0].id}`;
   expect(has).not.toEqual([]);
   for (const [path, value, text] of has) {
-    expect(valueAtPath(withDefaults(findDocument(example).scenario), path), path).toBe(value);
-    expect(valueAtPath(withDefaults(loadLink(link).document.scenario), path), path).not.toBe(value);
+    expect(valueAtPath(completeScenario(findDocument(example).scenario), path), path).toBe(value);
+    expect(valueAtPath(completeScenario(loadLink(link).document.scenario), path), path).not.toBe(value);
     expect(noteFor(id)).toContain(text);
   }
 });
@@ -47,7 +45,7 @@ it('names what the three pages on teams set differently', () => {
   const advisor = advisorQuestion(defaultInputs);
   expect(advisor.baselines?.map(({ id }) => id)).toEqual(['alone', 'stops']);
   for (const { scenario } of [pinned[0], advisor])
-    expect(withDefaults(scenario)).toMatchObject({
+    expect(completeScenario(scenario)).toMatchObject({
       environment: { deadlineSeconds: 0 },
       architecture: { again: 1 },
     });
