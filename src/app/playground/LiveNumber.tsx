@@ -55,6 +55,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
       </strong>{' '}
       <span>
         {metric.short ?? metric.label}
+        {(document.view.seeds ?? 1) > 1 ? ' so far' : ', this\u00a0run'}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}
       </span>

@@ -3,11 +3,11 @@ import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { changeTimes } from '../../store/curves.ts';
 import type { Catalog } from '../../store/parameters.ts';
-import { applySettings, exampleOf, findExampleRuns } from '../../store/presentation.ts';
+import { applySettings, exampleOf } from '../../store/presentation.ts';
 import { measurePoints, type StudyRunner } from './curvePoint.ts';
 import { type Headline, runsOf } from './request.ts';
 import { type Results, resultsOfSeries } from './results.ts';
-import { findAnswer, writeSentence } from './sentence.ts';
+import { findAnswer, orderRuns, writeSentence } from './sentence.ts';
 
 const MIN_SEEDS = 6;
 
@@ -59,7 +59,7 @@ export async function stateSettings(
   const { catalog } = runner;
   const answer = findAnswer(catalog, document);
   if (exampleOf(document)?.answer?.source === 'script') return undefined;
-  const own = runsOf(document)[Math.max(0, findExampleRuns(catalog, document)[0])];
+  const own = runsOf(document)[Math.max(0, orderRuns(catalog, document)[0])];
   const baselines = (answer?.baselines ?? []).map((set) => ({
     ...own,
     scenario: applySettings(own.scenario, { set }),

@@ -1,6 +1,6 @@
 /** Measures each run as the scaling curve does, with its experiment and seeds, but at the run's own settings. */
 import { findMeasure } from '../../../../analysis/studies/scaling/experiment.ts';
-import { deriveSample } from '../../../../analysis/studies/scaling/quantity.ts';
+import { recordedName } from '../../../../analysis/studies/scaling/quantity.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
 import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
@@ -47,18 +47,14 @@ async function planPoint(
   return { ...run, label: design, design, index: 0, plan, measure, along, at, isSwept: at !== null };
 }
 
-function resultsOfSample(
-  { axis }: ScalingSetup,
-  { measure, plan, scenario }: PlannedPoint,
-  sample: Sample,
-): Results {
-  const agents = axis.path === 'agents' ? Number(sample.at) : scenario.agents;
-  const { outcomes, violated = 0 } = deriveSample(measure, sample, agents);
+function resultsOfSample({ measure, plan }: PlannedPoint, sample: Sample): Results {
+  const { outcomes, violated = 0 } = sample;
+  const name = recordedName(measure);
   const means: Sample['means'] = { ...sample.means, [SAFETY_VIOLATED]: (100 * violated) / outcomes.length };
   const measured = combineReadings(outcomes.map((value) => ({ ...missingFigure, value: value ?? NaN })));
   return {
-    read: (id) => (id === measure.metric ? measured : { ...missingFigure, value: means[id] ?? NaN }),
-    describe: (id) => (id === measure.metric ? measure : plan.metrics.find((metric) => metric.id === id)),
+    read: (id) => (id === name ? measured : { ...missingFigure, value: means[id] ?? NaN }),
+    describe: (id) => plan.metrics.find((metric) => metric.id === id) ?? (id === name ? measure : undefined),
   };
 }
 
@@ -90,10 +86,10 @@ async function measurePoint(
     for (const other of [curveStudy, pointStudy]) runner.providePoint?.(other, sample);
 
   const points = curveSamples
-    .flatMap((one) => (one.at === null ? [] : { at: one.at, results: resultsOfSample(setup, point, one) }))
+    .flatMap((one) => (one.at === null ? [] : { at: one.at, results: resultsOfSample(point, one) }))
     .sort((a, b) => a.at - b.at);
   return {
-    ...resultsOfSample(setup, point, sample),
+    ...resultsOfSample(point, sample),
     curve: { target: setup.target, plateau: along.plateau?.y, points },
   };
 }

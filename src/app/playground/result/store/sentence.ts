@@ -40,13 +40,24 @@ interface Evidence {
 /** Keeps a number and its unit on one line. */
 const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
 
+/** Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first. */
+export function orderRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
+  const order = findExampleRuns(catalog, document);
+  const settings = runsOf(document).map((run) => settingsOf(catalog, run));
+  // A run that the example itself has renamed is still one of its own.
+  const renamed = [...settings.keys()].filter(
+    (run) =>
+      !order.includes(run) && exampleOf(document)?.nameRun?.(settings[run], settings.toSpliced(run, 1)),
+  );
+  return order.map((run) => (run >= 0 ? run : (renamed.shift() ?? -1)));
+}
+
 /** The example's answer for the document's order of runs, as long as they are still those that it names. */
 export function findAnswer(catalog: Catalog, document: PlaygroundDocument): Answer | undefined {
   const answer = exampleOf(document)?.answer;
   if (!answer || !document.pinned.every(({ linked }) => linked)) return undefined;
   if (answer.isUnordered) return document.pinned.length > 0 ? answer : undefined;
-  // Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first.
-  const order = findExampleRuns(catalog, document);
+  const order = orderRuns(catalog, document);
   if (order.length !== 1 + document.pinned.length || order.includes(-1)) return undefined;
   const reorder =
     (statement: ResultStatement): ResultStatement =>
@@ -129,6 +140,8 @@ function createReading(evidence: Evidence, run: number, results: Results, quoted
   const spec = evidence.runs[run];
   const { curve } = results;
   const read = (chart: string): Figure => results.read(chartOfRun(document, run, chart));
+  const unit = (chart: string): string | undefined =>
+    results.describe(chartOfRun(document, run, chart))?.unit;
   const derive = (part = noResults): Reading => createReading(evidence, run, part, quoted);
   function quote(figure: Figure): number {
     quoted.push(figure);
@@ -147,6 +160,7 @@ function createReading(evidence: Evidence, run: number, results: Results, quoted
     has: (chart) => Number.isFinite(read(chart).value),
     isCharted: (chart) => chartsOf(catalog, document).includes(chart),
     value: (chart) => quote(read(chart)),
+    unit,
     margin: (chart) => read(chart).margin,
     bySeed: (chart) => read(chart).bySeed ?? [],
     shortage(chart) {
@@ -157,9 +171,7 @@ function createReading(evidence: Evidence, run: number, results: Results, quoted
     },
     text(chart, value) {
       const figure = { ...read(chart), ...(value !== undefined && { value }) };
-      return keepTogether(
-        formatReading(quote(figure), results.describe(chartOfRun(document, run, chart))?.unit),
-      );
+      return keepTogether(formatReading(quote(figure), unit(chart)));
     },
     during: (from, to) => derive(results.during?.(from, to)),
     when: (metric, level) => derive(results.when?.(metric, level)),
@@ -191,14 +203,14 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     const stated = statement === own ? results : results.slice(0, 1 + document.pinned.length);
     let text = statement?.(...stated.map((one, run) => createReading(evidence, run, one, quoted)));
     if (!text || !quoted.every(({ value }) => Number.isFinite(value))) continue;
-    if (seeds === 1 && !moment)
-      text = general.some((one) => one === statement)
-        ? text.replace(': ', ' in this run: ')
-        : `In this run: ${text}`;
     if (hasAssumedKinds(document.scenario)) text = text.replace(/\.$/, ' (assumed).');
     // A figure without a span, such as a total, carries on through a change. Most means start again.
-    const isMixed = quoted.some(({ span, spansChange }) => spansChange || (!span && !moment));
-    return wasChanged && isMixed ? `${text} This includes the time before your change.` : text;
+    const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
+    if (!isMixed && (seeds > 1 || moment)) return text;
+    const scope = isMixed ? 'this run, changed midway' : 'this run';
+    return general.some((one) => one === statement)
+      ? text.replace(': ', ` in ${scope}: `)
+      : `In ${scope}: ${text}`;
   }
   return '';
 }
