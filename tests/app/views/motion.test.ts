@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { layOutTicks } from '../../../src/app/views/charts/draw/axis.ts';
 import { GLIDE_MS, Motion } from '../../../src/app/views/environment/draw/live/motion.ts';
+import { locateLine, measureShifts } from '../../../src/app/views/environment/draw/live/plotMotion.ts';
 
 /** Returns a function that gives one mark a place at a time, and says where it is drawn. */
 function followMark(canGlide = true) {
@@ -36,4 +38,29 @@ describe('a mark', () => {
     drawAt(984, 0);
     expect(drawAt(1000, 100)).toBe(100);
   });
+});
+
+it('an arrow ends on its gliding agent, and a curve of data stays in place', () => {
+  const motion = new Motion();
+  const style = { label: '', colour: 'blue' } as const;
+  const axis = layOutTicks(
+    { label: '', title: '', domain: [0, 100], factor: 1, integer: false },
+    [0, 100],
+    'x',
+  );
+  const layout = { x: axis, y: axis };
+  const shiftsAt = (now: number, x: number) =>
+    measureShifts(
+      { label: 'News', points: [{ name: '', style, agent: 0, at: [x, 0] }] },
+      () => ({ x, y: 0 }),
+      motion.startFrame(now),
+    );
+  shiftsAt(1000, 20);
+  // After half of its time, a cubic glide has an eighth of its 80 pixels left.
+  const shifts = shiftsAt(1000 + GLIDE_MS / 2, 100);
+  const positions = [0, 50, 100].map((x): [number, number] => [x, 0]);
+  expect(locateLine({ positions, style, isArrow: true }, layout, shifts).map(([x]) => x)).toEqual([
+    0, 45, 90,
+  ]);
+  expect(locateLine({ positions, style }, layout, shifts)).toEqual(positions);
 });

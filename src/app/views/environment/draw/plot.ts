@@ -1,5 +1,5 @@
 /** Draws a module's plot scene: coloured regions, axes, lines, points and text labels, in that order. */
-import { group, max } from 'd3';
+import { max } from 'd3';
 import type { PlotAxis, PlotPoint, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { layOutTicks, type Ticks } from '../../charts/draw/axis.ts';
@@ -16,6 +16,7 @@ import {
   TICK_PADDING,
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
+import { measureShifts, NO_SHIFT, type Shifts } from './live/plotMotion.ts';
 import { drawFlow } from './live/traffic.ts';
 import { boxAround, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { drawLine } from './plotLines.ts';
@@ -135,6 +136,11 @@ function describePoint(
 const toPixelY = ({ plot, y }: PlotLayout, value: number): number =>
   clamp(y.scale(value), plot.y, plot.y + plot.height);
 
+const placePoint = (layout: PlotLayout, { at }: PlotPoint): Point => ({
+  x: clamp(layout.x.scale(at[0]), layout.plot.x, layout.plot.x + layout.plot.width),
+  y: toPixelY(layout, at[1]),
+});
+
 /** Draws a point as a rectangle, and returns the rectangle. */
 function drawTilePoint(painter: ScenePainter, point: PlotPoint, centre: Point, layout: PlotLayout): Rect {
   const { width, height } = measureRoom(point, layout);
@@ -177,24 +183,22 @@ function drawIcon(surface: Surface, palette: Palette, icon: PlotPoint['icon'], b
 
 function drawPoints(
   surface: Surface,
-  { palette, motion }: PanelContext,
+  palette: Palette,
   scene: PlotScene,
   layout: PlotLayout,
+  shifts: Shifts,
 ): Pick<DrawnPanel, 'areas' | 'legend'> {
-  const { plot, x } = layout;
   const painter = new ScenePainter(surface, palette);
   const rings = new Map<string, LegendItem>();
-  const pointsByAgent = group(scene.points, ({ agent }) => agent);
   const areas = scene.points.map((point): HitArea => {
-    const { at, agent, size = 'medium' } = point;
-    const place = { x: clamp(x.scale(at[0]), plot.x, plot.x + plot.width), y: toPixelY(layout, at[1]) };
+    const { agent, size = 'medium' } = point;
+    const place = placePoint(layout, point);
     const describe = (): string[] => describePoint(scene, point);
     if (size === 'tile')
       return { rect: drawTilePoint(painter, point, place, layout), agent, shape: 'box', describe };
 
-    // The several points of one agent cannot be told apart from frame to frame.
-    const glides = motion && agent !== undefined && pointsByAgent.get(agent)?.length === 1;
-    const centre = glides ? motion.place(`${scene.label} ${agent}`, place) : place;
+    const shift = shifts.get(point) ?? NO_SHIFT;
+    const centre = { x: place.x + shift.x, y: place.y + shift.y };
     const radius = measureRadius(point, size, layout);
     if (point.interval) {
       const [low, high] = point.interval.map((end) => toPixelY(layout, end));
@@ -259,19 +263,20 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   const { palette } = context;
   const layout = layOut(scene, rect);
   const { plot } = layout;
+  const shifts = measureShifts(scene, (point) => placePoint(layout, point), context.motion);
   const lineLegend = new Map<string, LegendItem>();
   drawRegions(surface, palette, scene, plot);
   drawAxes(surface, rect, palette, scene, layout);
   surface.clip({ x: plot.x - 2, y: plot.y - 2, width: plot.width + 4, height: plot.height + 4 }, () => {
     for (const line of scene.lines)
-      lineLegend.set(line.style.label, drawLine(surface, palette, scene, line, layout));
+      lineLegend.set(line.style.label, drawLine(surface, palette, scene, line, layout, shifts));
   });
   for (const flow of scene.flows ?? []) {
     const item = drawFlow(surface, context, flow, layout);
     lineLegend.set(item.label, item);
   }
   lineLegend.delete('');
-  const { areas, legend } = drawPoints(surface, context, scene, layout);
+  const { areas, legend } = drawPoints(surface, palette, scene, layout, shifts);
   drawLandmarks(surface, palette, scene, layout);
   return { areas, legend: [...legend, ...lineLegend.values()], description: describePlot(scene) };
 }

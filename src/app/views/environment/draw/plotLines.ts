@@ -4,6 +4,7 @@ import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Surface } from '../../drawing/draw/surface.ts';
+import { locateLine, type Shifts } from './live/plotMotion.ts';
 import { outlineRibbon } from './plotRibbon.ts';
 import { measureRadius, type PlotLayout } from './plotSizes.ts';
 
@@ -35,11 +36,15 @@ function drawCapsule(surface: Surface, corners: number[][], stroke: string): voi
 }
 
 /** A ribbon's outline, fitted to the node at its end, or else to one of the default size. */
-function fitRibbon({ points }: PlotScene, { positions, isArrow }: PlotLine, layout: PlotLayout): number[][] {
+function fitRibbon(
+  { points }: PlotScene,
+  { positions, isArrow }: PlotLine,
+  layout: PlotLayout,
+  pixels: number[][],
+): number[][] {
   const end = positions.at(-1);
   const node = points.find(({ at, size }) => size === 'node' && at[0] === end?.[0] && at[1] === end[1]);
   const radius = measureRadius(node ?? {}, 'node', layout);
-  const pixels = positions.map(([across, up]) => [layout.x.scale(across), layout.y.scale(up)]);
   const tipGap = node ? radius : 0;
   return outlineRibbon(pixels, RIBBON_SHARE * radius, isArrow ? tipGap : undefined);
 }
@@ -50,19 +55,20 @@ export function drawLine(
   scene: PlotScene,
   line: PlotLine,
   layout: PlotLayout,
+  shifts: Shifts,
 ): LegendItem {
-  const { plot, x, y } = layout;
-  const { positions, style, look, isArrow } = line;
+  const { plot } = layout;
+  const { style, look, isArrow } = line;
+  const pixels = locateLine(line, layout, shifts);
   const full = resolveColour(palette, hueColours[style.colour]);
   const colour = style.pale ? mix(palette.paper, full, 0.5) : full;
   if (look === 'ribbon') {
     surface.path({ fill: colour }, (path) => {
-      for (const [index, [left, top]] of fitRibbon(scene, line, layout).entries())
+      for (const [index, [left, top]] of fitRibbon(scene, line, layout, pixels).entries())
         path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
     });
     return { label: style.label, mark: isArrow ? 'arrow' : 'line', colour };
   }
-  const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
   if (look === 'capsule') {
     drawCapsule(surface, pixels, colour);
     return { label: style.label, mark: 'outline', colour };

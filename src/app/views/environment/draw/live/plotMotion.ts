@@ -1,0 +1,50 @@
+/** Moves a plot's agents to their new places, and with them the links that end on them. */
+import { group } from 'd3';
+import type { PlotLine, PlotPoint, PlotScene } from '../../../../../engine/contract/scene.ts';
+import type { Point } from '../../../drawing/draw/surface.ts';
+import type { PlotLayout } from '../plotSizes.ts';
+import { distance, type Motion } from './motion.ts';
+
+/** For each point that is on its way, the pixels from its place to where it is drawn. */
+export type Shifts = ReadonlyMap<PlotPoint, Point>;
+
+export const NO_SHIFT: Point = { x: 0, y: 0 };
+
+export function measureShifts(
+  scene: Pick<PlotScene, 'label' | 'points'>,
+  placeOf: (point: PlotPoint) => Point,
+  motion?: Motion,
+): Shifts {
+  const shifts = new Map<PlotPoint, Point>();
+  if (!motion) return shifts;
+  for (const [agent, [point, second]] of group(scene.points, (one) => one.agent)) {
+    // The several points of one agent cannot be told apart from frame to frame.
+    if (agent === undefined || second || point.size === 'tile') continue;
+    const place = placeOf(point);
+    const shown = motion.place(`${scene.label} ${agent}`, place);
+    if (distance(place, shown) > 0) shifts.set(point, { x: shown.x - place.x, y: shown.y - place.y });
+  }
+  return shifts;
+}
+
+function findShift(shifts: Shifts, [across, up]: PlotPoint['at']): Point {
+  for (const [{ at }, shift] of shifts) if (at[0] === across && at[1] === up) return shift;
+  return NO_SHIFT;
+}
+
+/** A line in pixels. A link follows the points at its ends, and a curve of data stays where it is. */
+export function locateLine(
+  { positions, look, isArrow }: PlotLine,
+  { x, y }: Pick<PlotLayout, 'x' | 'y'>,
+  shifts: Shifts,
+): number[][] {
+  const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
+  const last = positions.length - 1;
+  const isLink = last === 1 || look === 'ribbon' || isArrow;
+  if (!isLink || last < 1 || shifts.size === 0) return pixels;
+  const [start, end] = [findShift(shifts, positions[0]), findShift(shifts, positions[last])];
+  return pixels.map(([left, top], index) => [
+    left + start.x + ((end.x - start.x) * index) / last,
+    top + start.y + ((end.y - start.y) * index) / last,
+  ]);
+}
