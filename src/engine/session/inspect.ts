@@ -1,3 +1,4 @@
+import type { ChannelInfo } from '../contract/frame.ts';
 import type { Detail, Inspection } from '../contract/inspection.ts';
 import { type Resumable, resultOf } from '../contract/resumable.ts';
 import { degree } from '../contract/graph.ts';
@@ -19,12 +20,23 @@ export function* inspectAgent(world: World, agent: number): Resumable<Inspection
       const isAlreadyListed = moduleDetails.some(({ label }) => label === channel.label);
       if (isAlreadyListed) continue;
       const value = (yield* resultOf(channel.read(state, host, values)))[agent];
-      details.push({ label: channel.label, value: channel.categories?.[value] ?? value });
+      details.push({ label: channel.label, value: nameValue(layer, channel, value) });
     }
     details.push(...moduleDetails, ...actionValues(layer, agent));
     if (details.length > 0) sections.push({ label: module.label, details });
   }
   return sections;
+}
+
+/** A learner's `action` channel numbers the actions between its first and last category. The environment names them. */
+function nameValue(
+  { module, host }: Layer,
+  { id, categories = [] }: ChannelInfo,
+  value: number,
+): string | number {
+  const isAction = module.policy && id === 'action' && value < categories.length - 1;
+  const actionName = isAction ? host.play?.actionNames?.()?.[value - 1] : undefined;
+  return actionName ?? categories[value] ?? value;
 }
 
 function statusOf({ alive, byzantine, graph, links, wire }: World, agent: number): Detail[] {

@@ -6,7 +6,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { ratio } from '../../../../math/ratio.ts';
-import { DIRECTIONS } from '../../rl/gridMap.ts';
+import { DIRECTION_NAMES, DIRECTIONS } from '../../rl/gridMap.ts';
 import { recordStep, returnMetrics, createReturns, episodeCount } from '../../rl/episodeReturns.ts';
 import { finishHunt, recordHuntStep } from './hunts.ts';
 import {
@@ -140,6 +140,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   },
 
   actionCount: () => DIRECTIONS.length,
+  actionNames: () => DIRECTION_NAMES,
   stateCount: (_state, _host, values) => countStates(values),
   // The observation of a hunter, as a state index. Prey have none.
   sense: ({ cells, hunters }, host, values, agent) =>
