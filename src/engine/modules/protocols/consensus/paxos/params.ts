@@ -59,7 +59,7 @@ export function warnings({ n, graph }: Pick<Host, 'n' | 'graph'>, values: Values
       'The graph is disconnected; only a component with a majority of the acceptors can make progress.',
     );
   if (values.timeoutMax <= values.timeoutMin && acceptors > 2)
-    found.push('All election timeouts are equal, so proposers will keep pre-empting each other.');
+    found.push('All election timeouts are equal, so proposers may keep pre-empting each other.');
   if (values.diskSeconds >= values.timeoutMin && acceptors > 1)
     found.push('Disk writes take longer than the election timeout, so few ballots will complete.');
   if (values.heartbeatSeconds >= values.timeoutMin)
