@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
-import type { Plugin } from 'vite';
+import { build, type Plugin, type Rolldown } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { buildConstants } from './src/node/tools/build.mjs';
 import { policy } from './src/node/server/headers.mjs';
@@ -33,6 +33,25 @@ const bootFirst: Plugin = {
       '<script',
       `<script type="module" crossorigin src="./${boot}"></script>\n    <script`,
     );
+  },
+};
+
+/** Writes a file per example, with which the page shows its controls and curve before the engine has loaded. */
+const examplePreviews: Plugin = {
+  name: 'example-previews',
+  apply: 'build',
+  async generateBundle() {
+    const { output } = (await build({
+      configFile: false,
+      logLevel: 'error',
+      define: buildConstants(),
+      ssr: { noExternal: true },
+      build: { ssr: 'src/app/playground/store/buildPreviews.ts', write: false },
+    })) as Rolldown.RolldownOutput;
+    const code = Buffer.from(`${output[0].code}\n//# sourceURL=buildPreviews.js`).toString('base64');
+    const { buildPreviews } = await import(`data:text/javascript;base64,${code}`);
+    for await (const [id, source] of buildPreviews())
+      this.emitFile({ type: 'asset', fileName: `previews/${id}.json`, source });
   },
 };
 
@@ -72,6 +91,7 @@ export default defineConfig({
     react(),
     policyInPage,
     bootFirst,
+    examplePreviews,
     standaloneManifest(),
     contentsForOffline,
     collectLicences(),

@@ -6,7 +6,7 @@ import { agentChartId } from './store/presentation.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
-import { ChartOverridesContext, useCharts, usePlayground, useSession } from './context.ts';
+import { ChartOverridesContext, useCharts, useOptionalSession, usePlayground } from './context.ts';
 import { afterFirstPicture, reportPictureDrawn } from '../views/drawing/firstPicture.ts';
 
 const loadRunChart = () => afterFirstPicture().then(async () => (await import('./RunChart.tsx')).RunChart);
@@ -46,7 +46,7 @@ function ChartMenus(props: { index: number; metric: MetricInfo; isPerAgent: bool
 
 /** The document's charts, or at most `limit` of them after the first `from`. */
 export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit?: number }): ReactNode {
-  const { metrics, channels } = useSession().data.recording;
+  const session = useOptionalSession();
   const charts = useCharts();
   const goals = use(ChartGoalsContext);
   const { titles } = use(ChartOverridesContext);
@@ -56,6 +56,8 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
     if (!hasPicture) reportPictureDrawn();
   }, [hasPicture]);
   const tiles = charts.map((chart, index) => {
+    if (!session) return <div key={index} className="playground-tile" />;
+    const { metrics, channels } = session.data.recording;
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
     const isPerAgent = channel >= 0;
     const metric = isPerAgent ? channelMetric(chart, channels[channel].label) : chartMetric(metrics, chart);

@@ -4,10 +4,11 @@ import { Lazy } from '../common/Lazy.tsx';
 import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { useFailure } from '../views/drawing/useFailure.ts';
 import { ChartList } from './ChartList.tsx';
-import { usePlayground, useSession } from './context.ts';
+import { useOptionalSession, usePlayground } from './context.ts';
 import { FrameCharts } from './FrameCharts.tsx';
 import { Tally } from './result/Tally.tsx';
 import { RunView } from './RunView.tsx';
+import { exampleOf } from './store/presentation.ts';
 import { isPicture, tabOf } from './store/views.ts';
 import type { Panels } from './usePanels.ts';
 import type { Views } from './useViews.ts';
@@ -31,7 +32,8 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   const { offered, main } = views;
   const document = usePlayground('document');
   const isEnlarged = panels.enlarged.isOn;
-  const offersScaling = offered.includes('scaling');
+  const hasRun = useOptionalSession() !== null;
+  const offersScaling = hasRun && offered.includes('scaling');
   useEffect(() => {
     // Loaded ahead, the tab opens at once. It reports a failure to load when it is opened.
     if (offersScaling)
@@ -39,8 +41,8 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
         .then(loadScaling)
         .catch(() => null);
   }, [offersScaling]);
-  if (isPicture(main)) return <RunView picture={main} toolbarTarget={toolbarTarget} />;
-  if (main === 'scaling') return <Lazy load={loadScaling} props={{ editable }} />;
+  if (isPicture(main)) return hasRun && <RunView picture={main} toolbarTarget={toolbarTarget} />;
+  if (main === 'scaling') return hasRun && <Lazy load={loadScaling} props={{ editable }} />;
   if (main === 'code') {
     const wideSide = isEnlarged ? 'hidden' : 'beside';
     const side = isNarrow ? 'below' : wideSide;
@@ -72,8 +74,8 @@ const hasStateTile = ({ views, panels, isNarrow }: LayoutProps): boolean =>
 
 /** What the agents store, as a small view that accompanies the network. */
 export function StateTile(props: LayoutProps): ReactNode {
-  const { data } = useSession();
-  const hasOnlyBars = data.scenesAt(data.end).every(({ main, kind }) => !main || kind === 'bars');
+  const data = useOptionalSession()?.data;
+  const hasOnlyBars = data?.scenesAt(data.end).every(({ main, kind }) => !main || kind === 'bars');
   return (
     hasStateTile(props) && (
       <div className="playground-tile playground-state" data-low={hasOnlyBars}>
@@ -95,9 +97,11 @@ interface SidePanelsProps extends LayoutProps {
 export function SidePanels(props: SidePanelsProps): ReactNode {
   const { views, panels, isNarrow, allowsScenes, maxCharts, card } = props;
   const { offered, main } = views;
-  const { data } = useSession();
+  const data = useOptionalSession()?.data;
   const isExplainingFailure = useFailure(data) !== undefined;
   const hasRoom = !isNarrow && !panels.enlarged.isOn;
+  // The rules come with the run, and would push aside a curve that was there before.
+  const awaitsRules = exampleOf(usePlayground('opened'))?.opensRules && !data;
   if (main === 'code')
     return (
       hasRoom && (
@@ -110,7 +114,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
     );
   const showsState = allowsScenes && hasStateTile(props);
   const showsFailureNetwork =
-    hasRoom && main === 'environment' && isExplainingFailure && offered.includes('network') && data.n > 1;
+    hasRoom && main === 'environment' && isExplainingFailure && offered.includes('network') && data?.n !== 1;
   const showsRules = tabOf(main) === 'run' && !panels.enlarged.isOn && panels.rules?.isOn;
   const showsCharts = hasRoom && isPicture(main) && offered.includes('charts');
   const showsProgress = showsState || (hasRoom && main === 'network' && panels.isStateInNetwork);
@@ -138,7 +142,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
         )}
         {showsCharts && <Tally />}
         {card}
-        {showsCharts && (
+        {showsCharts && !awaitsRules && (
           <FrameCharts offered={offered} limit={isFull || card ? 1 : maxCharts} prefersCurve={isFull} />
         )}
       </div>

@@ -11,13 +11,16 @@ import {
   ActionsContext,
   EditableContext,
   useController,
+  useOptionalSession,
   usePlayground,
   useRunSuffix,
-  useSession,
 } from './context.ts';
 
 const loadTrack = async () => (await import('./schedule/ScheduleTrack.tsx')).ScheduleTrack;
 const loadDialog = async () => (await import('./schedule/ScheduleDialog.tsx')).ScheduleDialog;
+
+/** The layout makes room for the track as soon as this is there. */
+const emptyTrack = <div className="schedule-track" hidden />;
 
 interface PlaybackBarProps {
   shortcuts: boolean;
@@ -27,11 +30,11 @@ interface PlaybackBarProps {
 
 /** The clock's reading where the charts count steps, rounds or episodes. Compared runs share only the time. */
 function useCountedClock(time: number): string | undefined {
-  const { data } = useSession();
+  const data = useOptionalSession()?.data;
   const { view, pinned } = usePlayground('document');
-  const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
+  const counter = data?.recording.metrics.find(({ id }) => id === view.xAxis);
   const noun = pinned.length === 0 && counter && countedNoun(counter);
-  if (!noun) return undefined;
+  if (!data || !noun) return undefined;
   return `${capitalize(noun)} ${formatNumber(Math.floor(data.metricAt(counter.id, time)) || 0)}`;
 }
 
@@ -44,7 +47,8 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
   const isHolding = usePlayground('isHolding');
   const viewSpeed = usePlayground('viewSpeed');
   const { seed } = (usePlayground('draft') ?? document).scenario;
-  const { notes, names } = useSession().data.recording;
+  const session = useOptionalSession();
+  const { notes, names } = session?.data.recording ?? {};
   const canAct = use(ActionsContext);
   const canEdit = use(EditableContext) && canAct;
   // The key of the item at which the schedule dialog is open.
@@ -53,7 +57,7 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
   const hasSchedule = document.commands.length > 0 || hasFaults;
   const suffix = useRunSuffix();
   const shownNotes = useMemo(() => {
-    const kept = timelineNotes(notes, document.commands);
+    const kept = timelineNotes(notes ?? [], document.commands);
     return names || suffix
       ? kept.map((note) => ({ ...note, text: withAgentNames(note.text, names) + suffix }))
       : kept;
@@ -68,7 +72,16 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
         speed={speed}
         isFastForward={speed > 1 && speed === viewSpeed}
         renderTrack={(end) =>
-          hasSchedule && <Lazy load={loadTrack} props={{ end, onEdit: canEdit ? choose : undefined }} />
+          hasSchedule &&
+          (session ? (
+            <Lazy
+              load={loadTrack}
+              props={{ end, onEdit: canEdit ? choose : undefined }}
+              placeholder={emptyTrack}
+            />
+          ) : (
+            emptyTrack
+          ))
         }
         notes={shownNotes}
         seed={showsSeed ? seed : undefined}

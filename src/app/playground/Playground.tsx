@@ -4,6 +4,7 @@ import { announcePlayground } from './store/announcements.ts';
 import type { PlaygroundController } from './store/controller.ts';
 import { isReplacingRun } from './store/state.ts';
 import { presentingStore } from '../common/store/presentation.ts';
+import { usePreview } from './usePreview.ts';
 import { useSearchableAgents } from './useSearchableAgents.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { ActionsContext, ControllerContext, SessionContext } from './context.ts';
@@ -51,6 +52,8 @@ export function Playground({
   const [layout, setLayout] = useState(chooseLayout(innerWidth));
   const isNarrow = layout !== 'wide';
   const isSlide = useStore(presentingStore) && !isNarrow;
+  const hasHeading = options.heading !== undefined && !options.controls && !isSlide && !isStarting;
+  const preview = usePreview(controller, hasHeading);
   useEffect(() => announcePlayground(controller), [controller]);
   useSearchableAgents(controller);
   useLayoutEffect(() => {
@@ -59,18 +62,26 @@ export function Playground({
     return () => observer.disconnect();
   }, []);
   return (
-    <div ref={box} className={isNarrow ? 'playground playground-narrow' : 'playground'} aria-busy={isBusy}>
-      <ControllerContext value={controller}>
+    <div
+      ref={box}
+      className={isNarrow ? 'playground playground-narrow' : 'playground'}
+      aria-busy={isBusy}
+      aria-hidden={preview && true}
+      inert={preview && true}
+    >
+      <ControllerContext value={preview ?? controller}>
         <SessionContext value={session}>
           <ActionsContext value={actions}>
             {session && isSlide && <Lazy load={loadPresented} props={options} />}
-            {session && !isSlide && <Workspace {...options} isNarrow={isNarrow} isLow={layout === 'low'} />}
-            {!session && isBusy && (
-              <StartingFrame
-                hasHeading={options.heading !== undefined && !options.controls && !isSlide && !isStarting}
+            {(session ?? preview) && !isSlide && (
+              <Workspace
+                {...options}
+                shortcuts={preview ? false : options.shortcuts}
                 isNarrow={isNarrow}
+                isLow={layout === 'low'}
               />
             )}
+            {!session && !preview && isBusy && <StartingFrame hasHeading={hasHeading} isNarrow={isNarrow} />}
           </ActionsContext>
         </SessionContext>
       </ControllerContext>

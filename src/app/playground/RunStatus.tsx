@@ -157,6 +157,14 @@ function useOutcomeText(): string {
   return playing || time === 0 || isStage ? '' : describeMessagesAt(data, time);
 }
 
+/** Takes the room of `RunStatus` until there is a run. */
+export const StartingStatus = ({ hasLine }: { hasLine: boolean }): ReactNode => (
+  <div className="playground-status">
+    <Caveats />
+    {hasLine && <p />}
+  </div>
+);
+
 interface RunStatusProps {
   hasCharts: boolean;
   /** Where the status line goes, if not beside the caveats and warnings. */

@@ -18,6 +18,7 @@ import {
   FixedScenarioContext,
   useCaption,
   useController,
+  useOptionalSession,
   usePlayground,
   useSession,
 } from './context.ts';
@@ -31,13 +32,14 @@ const renderEditor = (props: EditorProps): ReactNode => <Lazy load={loadEditBar}
 
 /** Whether the run has an environment view. Once it has, it keeps it through rewinds and restarts. */
 export function useHasEnvironment(): boolean {
-  const { data } = useSession();
+  const data = useOptionalSession()?.data;
   const { scenario, view } = usePlayground('document');
   const { id } = scenario.environment;
   // The id of the environment that was last seen to have a view.
   const [seenIn, setSeenIn] = useState<string | null>(null);
-  const isPresent = useStore(useController().clock.status, ({ time }) =>
-    hasEnvironment(data, time, view.panel),
+  const isPresent = useStore(
+    useController().clock.status,
+    ({ time }) => data !== undefined && hasEnvironment(data, time, view.panel),
   );
   if (isPresent && seenIn !== id) setSeenIn(id);
   return isPresent || seenIn === id;

@@ -3,7 +3,7 @@ import { BrowseExamples } from '../gallery/BrowseExamples.tsx';
 import { usePlayground } from './context.ts';
 import { exampleOf } from './store/presentation.ts';
 
-/** The Playground's frame with the example's question, until the worker has opened the first run. */
+/** The Playground's frame with the example's question, until its preview or its first run has arrived. */
 export function StartingFrame({
   hasHeading,
   isNarrow,

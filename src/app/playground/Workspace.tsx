@@ -6,7 +6,7 @@ import { capitalize } from '../common/format.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { useSlots } from '../common/useSlots.ts';
 import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
-import { useController, usePlayground } from './context.ts';
+import { useController, useOptionalSession, usePlayground } from './context.ts';
 import { type ColumnOptions, ControlColumn, useAllParameters } from './controls/ControlColumn.tsx';
 import { FrameCharts } from './FrameCharts.tsx';
 import { MainView, SidePanels, StateTile } from './MainView.tsx';
@@ -17,7 +17,7 @@ import { PlaybackBar } from './PlaybackBar.tsx';
 import { FindingRow } from './result/FindingRow.tsx';
 import { ResultSentence } from './result/ResultSentence.tsx';
 import { Tally } from './result/Tally.tsx';
-import { EditReport, RunStatus } from './RunStatus.tsx';
+import { EditReport, RunStatus, StartingStatus } from './RunStatus.tsx';
 import { comparedPicture, exampleOf } from './store/presentation.ts';
 import { firstRunView, isPicture, keepRun, tabOf } from './store/views.ts';
 import { type Panels, usePanels } from './usePanels.ts';
@@ -147,6 +147,7 @@ function useLayout(
  */
 export function Workspace(props: WorkspaceProps): ReactNode {
   const { controls, heading, sidebar, isNarrow, isLow, shortcuts = true } = props;
+  const session = useOptionalSession();
   const { example } = usePlayground('document');
   const selection = usePlayground('selection');
   // The full Playground, as opposed to a lesson or an embed that offers only some controls.
@@ -215,11 +216,16 @@ export function Workspace(props: WorkspaceProps): ReactNode {
           <ErrorBoundary key={main} name={capitalize(main)}>
             <MainView {...{ views, panels, isEditor, isNarrow, toolbar }} />
           </ErrorBoundary>
+          {!session && <p className="playground-hint">Starting the simulation…</p>}
           {layout.hasPicture && <HealButton />}
         </div>
         {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
         {!isLow && chart}
-        <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
+        {session ? (
+          <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
+        ) : (
+          <StartingStatus hasLine={!layout.isStatusInBar} />
+        )}
       </div>
       <SidePanels
         {...{ views, panels, isNarrow }}

@@ -46,6 +46,9 @@ export function useController(): PlaygroundController {
   return controller;
 }
 
+/** Null in the preview of an example, which the workspace shows until the worker has opened the run. */
+export const useOptionalSession = (): LiveSession | null => use(SessionContext);
+
 export function useSession(): LiveSession {
   const session = use(SessionContext);
   if (!session) throw new Error('useSession must be called inside a Playground.');

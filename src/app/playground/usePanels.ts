@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useController, usePlayground, useSession } from './context.ts';
+import { useController, useOptionalSession, usePlayground } from './context.ts';
 import { exampleOf, findDemo, subjectOf } from './store/presentation.ts';
 
 /** The small view of what agents store has no room for a row per agent beyond this. */
@@ -39,7 +39,7 @@ export function useDocumentSwitch(isOnByDefault: boolean): Switch {
 
 /** `hasRoom` is false where the Rules would crowd out a lesson's text or a phone's sliders. */
 export function usePanels(hasRoom: boolean): Panels {
-  const { data } = useSession();
+  const data = useOptionalSession()?.data;
   const catalog = usePlayground('catalog');
   const opened = usePlayground('opened');
   const example = exampleOf(opened);
@@ -49,13 +49,13 @@ export function usePanels(hasRoom: boolean): Panels {
   const subject = subjectOf(usePlayground('document').scenario);
   const rules = useDocumentSwitch(hasRoom && (demo ?? example)?.opensRules === true);
   const enlarged = useDocumentSwitch(false);
-  const scenes = data.scenesAt(data.end).filter(({ main }) => main);
+  const scenes = data?.scenesAt(data.end).filter(({ main }) => main) ?? [];
   const isStateInNetwork = scenes.some((scene) => scene.kind === 'matrix' && scene.strips);
   const state = useDocumentSwitch(!isStateInNetwork && (!example || example.showsState === true));
   const fitsTile =
-    data.n <= (example?.showsState ? MAX_STRIPED_AGENTS : MAX_STATE_TILE_AGENTS) ||
+    (data?.n ?? 0) <= (example?.showsState ? MAX_STRIPED_AGENTS : MAX_STATE_TILE_AGENTS) ||
     scenes.every(({ kind }) => kind === 'bars');
-  const hasRules = Boolean(data.recording.rules?.length);
+  const hasRules = Boolean(data?.recording.rules?.length);
   return {
     rules: hasRules ? rules : null,
     state: subject === 'protocol' && scenes.length > 0 && fitsTile ? state : null,

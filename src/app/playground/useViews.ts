@@ -3,7 +3,7 @@ import { finderOf } from '../../engine/contract/description.ts';
 import { profileOf } from '../../engine/contract/profile.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
-import { useController, usePlayground, useSession } from './context.ts';
+import { useController, useOptionalSession, usePlayground } from './context.ts';
 import { lacksPanel, useHasEnvironment } from './RunView.tsx';
 import { hasStage } from './store/presentation.ts';
 import { mainView } from './store/views.ts';
@@ -35,8 +35,9 @@ export function useViews({ allowed = viewNames, canWriteCode, shortcuts }: Views
     compare: document.pinned.length > 0,
     code: canWriteCode || programsOf(document.scenario).length > 0,
   };
-  const { data } = useSession();
-  const isReplaced = hasNetwork && allowed.includes('network') && lacksPanel(document.view.panel, data);
+  const data = useOptionalSession()?.data;
+  const isReplaced =
+    data && hasNetwork && allowed.includes('network') && lacksPanel(document.view.panel, data);
   const offered = allowed
     .filter((name) => name !== 'environment' || !isReplaced)
     .filter((name) => name === document.view.main || (isAvailable[name] ?? true));

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 const unused = new Set(['index.html', 'offline.js', 'scenario.schema.json']);
 
 /** Left out to keep an exported file small enough to send by mail. */
-const MANUAL_PICTURES = 'docs/images/';
+const optionalFolders = ['docs/images/', 'previews/'];
 
 /** The files of `public`, as URL paths. @returns {string[]} */
 export const publicFiles = () =>
@@ -41,7 +41,7 @@ export const standaloneManifest = () => ({
     }
     for (const root of roots) visit(root);
     const files = [...Object.keys(bundle), ...publicFiles()].filter(
-      (path) => !unused.has(path) && !path.startsWith(MANUAL_PICTURES),
+      (path) => !unused.has(path) && !optionalFolders.some((folder) => path.startsWith(folder)),
     );
     /** @type {import('../../worker/offline/launcher.ts').Manifest} */
     const manifest = { entry, launcher, modules: [...modules], styles: [...styles], files };

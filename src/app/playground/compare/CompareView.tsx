@@ -8,12 +8,19 @@ import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { useController, useFollowedChanges, usePlayground, useRunLabels, useSession } from '../context.ts';
+import {
+  useController,
+  useFollowedChanges,
+  useOptionalSession,
+  usePlayground,
+  useRunLabels,
+} from '../context.ts';
 import { LiveFigures, LiveNumber } from '../LiveNumber.tsx';
 import { RunView } from '../RunView.tsx';
 import type { Picture } from '../store/views.ts';
 import { Pane, SideBySide } from './SideBySide.tsx';
 import { useShownSession } from './useShownSession.ts';
+import '../stage/stage.css';
 
 const loadRows = async () => (await import('./CompareRows.tsx')).CompareRows;
 const loadStage = async () => (await import('../stage/Stage.tsx')).Stage;
@@ -142,22 +149,23 @@ export function StageFrame({
   children,
   ...props
 }: Omit<CompareViewProps, 'maxPanes' | 'isNarrow'> & { isCompared: boolean }): ReactNode {
+  const session = useOptionalSession();
   return (
     <div className="playground-staged" data-compared={props.isCompared}>
-      <Lazy load={loadStage} props={props} />
+      {session && <Lazy load={loadStage} props={props} />}
       {children}
     </div>
   );
 }
 
 /** The data of the current run, followed by that of the pinned runs whose panes have added theirs. */
-function usePeers(session: LiveSession): Pick<PinnedPaneProps, 'peers' | 'addPeer'> {
+function usePeers(session: LiveSession | null): Pick<PinnedPaneProps, 'peers' | 'addPeer'> {
   const [others, setOthers] = useState<readonly RunData[]>([]);
   const addPeer = useCallback((data: RunData) => {
     setOthers((all) => [...all, data]);
     return () => setOthers((all) => all.filter((other) => other !== data));
   }, []);
-  const peers = useMemo(() => [session.data, ...others], [session, others]);
+  const peers = useMemo(() => (session ? [session.data, ...others] : []), [session, others]);
   return { peers, addPeer };
 }
 
@@ -172,7 +180,7 @@ export function CompareView({
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const { pinned } = document;
-  const session = useSession();
+  const session = useOptionalSession();
 
   const { peers, addPeer } = usePeers(session);
   const picture = comparedPicture(catalog, document);
@@ -181,7 +189,7 @@ export function CompareView({
   if (picture === 'rows')
     return (
       <div className="playground-compare">
-        <Lazy load={loadRows} props={{ toolbarTarget }} />
+        {session && <Lazy load={loadRows} props={{ toolbarTarget }} />}
       </div>
     );
   const paneCount = shown.length + 1;
@@ -190,8 +198,8 @@ export function CompareView({
   const pane = { picture, peers, hasNumber: !hasSummary };
   return (
     <div className="playground-compare">
-      {hasSummary && <Summary count={paneCount} />}
-      {picture === 'environment' && <Lazy load={loadPanelPicker} props={{}} />}
+      {session && hasSummary && <Summary count={paneCount} />}
+      {session && picture === 'environment' && <Lazy load={loadPanelPicker} props={{}} />}
       <SideBySide
         count={paneCount}
         picture={picture}
@@ -201,10 +209,11 @@ export function CompareView({
           `Showing the first ${maxPanes === 1 ? 'run' : `${maxPanes} runs`}. The charts show all ${pinned.length + 1}.`
         }
       >
-        <RunPane index={0} {...pane} session={session} />
-        {shown.map((run, index) => (
-          <PinnedPane key={index} index={index + 1} {...pane} {...{ run, editable, addPeer }} />
-        ))}
+        {session && <RunPane index={0} {...pane} session={session} />}
+        {session &&
+          shown.map((run, index) => (
+            <PinnedPane key={index} index={index + 1} {...pane} {...{ run, editable, addPeer }} />
+          ))}
       </SideBySide>
       {children}
     </div>

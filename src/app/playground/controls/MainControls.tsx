@@ -4,7 +4,7 @@ import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { customWorkflowOf } from '../store/customWorkflow.ts';
 import { askForEvaluation } from '../../common/store/dialogs.ts';
-import { useController, useSession } from '../context.ts';
+import { useController, useOptionalSession } from '../context.ts';
 import {
   findParameter,
   isListFamily,
@@ -34,11 +34,15 @@ function ListedControls({ module, paths }: { module: ScenarioModule; paths: read
 
 /** One parameter by its path, or a module picker by its family's name. */
 export function NamedControl({ path }: { path: string }): ReactNode {
-  const { n } = useSession().data;
+  const session = useOptionalSession();
   const state = useStore(useController().store);
   const scenario = currentSettings(state);
   if (path === 'agents' && scenario.topology.id === 'given')
-    return <p className="muted playground-agents">{formatCount(n, 'agent')}, set by the graph</p>;
+    return (
+      <p className="muted playground-agents">
+        {formatCount(session?.data.n ?? scenario.agents, 'agent')}, set by the graph
+      </p>
+    );
   // The catalog has one section per module family, so a path without one names a parameter.
   const section = state.catalog.find(({ family }) => family === path);
   if (!section) {

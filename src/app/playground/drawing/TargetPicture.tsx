@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { PIXEL_SIDE } from '../../../engine/contract/pixels.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { useSession } from '../context.ts';
+import { useOptionalSession } from '../context.ts';
 import './drawing.css';
 
 const loadEditor = async () => (await import('./PixelEditor.tsx')).PixelEditor;
@@ -16,10 +16,13 @@ const outline = (pixels: ArrayLike<number> = []): string =>
 
 /** The picture that the agents are to learn. It opens an editor for the drawing, the parameter at `path`. */
 export function TargetPicture({ path }: { path: string }): ReactNode {
-  const session = useSession();
-  const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
+  const session = useOptionalSession();
+  const subscribe = useCallback(
+    (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
+    [session],
+  );
   const shape = useSyncExternalStore(subscribe, () =>
-    outline(session.data.glyphs.find(({ target }) => target)?.target),
+    outline(session?.data.glyphs.find(({ target }) => target)?.target),
   );
   const label = (
     <>

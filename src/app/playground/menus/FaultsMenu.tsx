@@ -7,7 +7,7 @@ import { Menu } from '../../common/Menu.tsx';
 import { MenuGroup, MenuItem } from '../../common/MenuItems.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { canTakeEffect, partitionFrom } from '../../session/genericCommands.ts';
-import { ActionsContext, EditableContext, useController, useSession } from '../context.ts';
+import { ActionsContext, EditableContext, useController, useOptionalSession } from '../context.ts';
 import { editModeStore } from '../editNetwork/store/editMode.ts';
 
 const loadModuleList = async () => (await import('./ModuleList.tsx')).ModuleList;
@@ -18,8 +18,9 @@ const HEAL_HELP = 'Restore all cut, slowed and partitioned links';
 /** Restores the network. Null while nothing is cut or slowed, or where actions are not allowed. */
 function useHeal(): (() => void) | null {
   const controller = useController();
-  const { data } = useSession();
+  const data = useOptionalSession()?.data;
   const isDamaged = useStore(controller.clock.status, ({ time }) => {
+    if (!data) return false;
     const { links, agents, groups } = data.linksAt(time);
     return links.length > 0 || agents.length > 0 || groups !== null;
   });
@@ -47,17 +48,17 @@ export function HealButton(): ReactNode {
 /** Everything that breaks or protects the system. `canAddModules` is false where a lesson or embed names the controls. */
 export function FaultsMenu({ canAddModules }: { canAddModules: boolean }): ReactNode {
   const controller = useController();
-  const { data } = useSession();
+  const data = useOptionalSession()?.data;
   const heal = useHeal();
   const canAct = use(ActionsContext);
   const canSchedule = use(EditableContext) && canAct;
-  const canPartition = canAct && data.n > 1 && canTakeEffect(data.recording, { do: 'partition' });
+  const canPartition = canAct && data && data.n > 1 && canTakeEffect(data.recording, { do: 'partition' });
   const [isScheduling, setScheduling] = useState(false);
   if (!canPartition && !canAddModules) return null;
-  function partition(): void {
+  function partition(agents: number): void {
     const { selection } = controller.state;
     controller
-      .send(partitionFrom(data.n, selection?.kind === 'agent' ? selection.agent : 0))
+      .send(partitionFrom(agents, selection?.kind === 'agent' ? selection.agent : 0))
       .catch(showError);
   }
   const rows = (
@@ -68,7 +69,7 @@ export function FaultsMenu({ canAddModules }: { canAddModules: boolean }): React
             label="Partition the network"
             help="Split it in two, with the selected agent in the smaller half"
             keywords="fault, split, cut"
-            onSelect={partition}
+            onSelect={() => partition(data.n)}
           />
         )}
         {heal && <MenuItem label="Heal the network" help={HEAL_HELP} onSelect={heal} />}

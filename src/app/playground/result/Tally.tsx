@@ -1,19 +1,22 @@
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
-import { usePlayground, useSession } from '../context.ts';
+import { useOptionalSession, usePlayground } from '../context.ts';
 import { exampleOf } from '../store/presentation.ts';
 
 /** The large figure of an example that counts agents, read from the same update as the picture. */
 export function Tally(): ReactNode {
-  const session = useSession();
+  const session = useOptionalSession();
   const tally = exampleOf(usePlayground('document'))?.tally;
-  const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
+  const subscribe = useCallback(
+    (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
+    [session],
+  );
   const figure = useSyncExternalStore(subscribe, () => {
     if (!tally) return '';
-    const counts = [tally.count, tally.of].map((metric) => session.data.metricAt(metric, session.data.time));
+    const counts = [tally.count, tally.of].map((metric) => session?.data.metricAt(metric, session.data.time));
     return counts.every(Number.isFinite) ? counts.join(' of ') : '–';
   });
   if (!tally) return null;
-  const total = session.data.recording.metrics.find(({ id }) => id === tally.of);
+  const total = session?.data.recording.metrics.find(({ id }) => id === tally.of);
   return (
     <p className="playground-tally" title={total?.help}>
       <strong>{figure}</strong> {tally.text}

@@ -8,6 +8,7 @@ import { useAsync } from '../../common/useAsync.ts';
 import { usePlayground } from '../context.ts';
 import { type Catalog, isSameValue } from '../store/parameters.ts';
 import { exampleOf } from '../store/presentation.ts';
+import { loadedPreviews } from '../store/previews.ts';
 import { withoutSwitches } from '../store/switches.ts';
 import {
   costChartOf,
@@ -30,7 +31,7 @@ const shippedFiles = import.meta.glob<ShippedCurves>('../../../content/examples/
 });
 
 /** Sets the studies up, and supplies the results that ship with the document's example. Others are computed. */
-async function prepare(
+export async function prepare(
   catalog: Catalog,
   document: PlaygroundDocument,
   horizon: number,
@@ -41,9 +42,11 @@ async function prepare(
   const original = exampleOf(document)?.document;
   const isUnchanged =
     document.pinned === original?.pinned && isSameValue(document.scenario, original.scenario);
+  const planner = isUnchanged ? sessionPlanner : scalingService;
+  const preview = loadedPreviews.get(document.example);
   const service: ScalingService = {
-    ...scalingService,
-    ...(isUnchanged && sessionPlanner),
+    scalingPlan: (...args) => preview?.scalingPlans[shippedKey(args)] ?? planner.scalingPlan(...args),
+    axisPlan: (...args) => preview?.axisPlans[shippedKey(args)] ?? planner.axisPlan(...args),
     findTarget: async (...args) =>
       (await loading)?.targets[shippedKey(args)] ?? scalingService.findTarget(...args),
   };
