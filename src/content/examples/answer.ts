@@ -1,6 +1,5 @@
 /** How an example answers its question in one sentence, and what that sentence can read. */
 import type { Value } from '../../engine/contract/params.ts';
-import type { ReadSetting } from './example.ts';
 
 /** One of the compared runs, finished, over all its seeds. A sentence that quotes a missing value is not shown. */
 export interface Reading {
@@ -9,12 +8,13 @@ export interface Reading {
   duration: number;
   /** The same, with its unit. */
   time: string;
-  setting: ReadSetting;
+  setting: (path: string) => Value | undefined;
   /** Whether a setting differs from the example's, apart from its own controls and the seed. */
   hasOtherSettings?: boolean;
   /** The id of the run's architecture, if it has one. */
   architecture?: string;
   has(metric: string): boolean;
+  unit(metric: string): string | undefined;
   isCharted(metric: string): boolean;
   /** The mean of the seeds' final values. A mean, a percentile or a "rate:" covers the whole run. */
   value(metric: string): number;

@@ -1,5 +1,17 @@
+import type { Answer } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import {
+  contrast,
+  count,
+  inRuns,
+  multiple,
+  NOTABLE_FAILURES,
+  numberOf,
+  range,
+  relationOf,
+  unlessMissing,
+} from './resultPhrases.ts';
 import { handoffReview, relayScenario } from './teamSettings.ts';
 
 const network = { id: 'constant', meanSeconds: 0.2 };
@@ -25,6 +37,47 @@ const nameTeam: Example['nameRun'] = (setting, [other, ...more]) =>
   more.length === 0 && other?.('agents') === 1 && setting('agents') !== 1 ? 'Team' : undefined;
 const teamControls = ['agents', 'environment.parallelShare', 'environment.difficulty'];
 
+const SOLVED = 'environment.allRight';
+const TOKENS = 'environment.tokens';
+const OVERLOOKED = 'architecture.failedByOverlooked';
+const STATE_LOST = 'architecture.failedByStateLost';
+
+/** Names a kind of failure only if it amounts to most of the gap. */
+const compareTeam = contrast(SOLVED, {}, ([together, alone], [group, single]) => {
+  const lead = group.value(SOLVED) - single.value(SOLVED);
+  const explains = (failure: string): boolean => (single.value(failure) - group.value(failure)) / lead > 0.5;
+  const relation = relationOf(SOLVED, group, single);
+  if (relation === 'behind' && explains(STATE_LOST))
+    return `the team loses ${group.text(STATE_LOST)} of tasks at handoffs, and solves ${together} to one agent’s ${alone}`;
+  const gain = relation === 'ahead' && explains(OVERLOOKED) ? 'overlooks less, and ' : '';
+  return `the team ${gain}solves ${together} of tasks to one agent’s ${alone}, for ${multiple(TOKENS, group, single)} tokens`;
+});
+
+/** Any number of teams against one agent. */
+const teamAnswer: Answer = {
+  source: 'point',
+  metrics: [TOKENS, OVERLOOKED, STATE_LOST],
+  isUnordered: true,
+  state: unlessMissing(SOLVED, 'Tasks do not finish', (...runs) => {
+    const teams = runs.filter(({ architecture }) => architecture !== 'single');
+    const single = runs.find(({ architecture }) => architecture === 'single');
+    if (!single || teams.length === 0 || teams.length !== runs.length - 1) return undefined;
+    return teams.length === 1
+      ? compareTeam(teams[0], single)
+      : `Teams solve ${range(SOLVED, teams)} of tasks, and one agent ${single.text(SOLVED)}.`;
+  }),
+};
+
+const compareLatency = unlessMissing(
+  'environment.sojourn',
+  'Requests do not finish',
+  contrast(
+    'environment.sojourn',
+    {},
+    ([split, whole]) => `a request takes ${split} with microservices, and ${whole} in the monolith`,
+  ),
+);
+
 export const architectureExamples: Example[] = defineExamples([
   {
     id: 'team-designs',
@@ -35,6 +88,7 @@ export const architectureExamples: Example[] = defineExamples([
       'Simulated LLM agents split a task into parts. The model assumes that one agent alone can overlook some.',
     summary:
       'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks. It does not say which design suits your task.',
+    answer: teamAnswer,
     suggestion: 'set Decomposability to 0%.',
     action: { set: { 'environment.parallelShare': 0 } },
     runNotes: {
@@ -65,6 +119,7 @@ export const architectureExamples: Example[] = defineExamples([
       'The default loss fits one planning benchmark. Real coding agents sharing files solved a 16-step chain in 30 of 30 runs.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
+    answer: teamAnswer,
     suggestion: 'set State loss per handoff to 0%.',
     action: { set: { 'architecture.stateLoss': 0 } },
     runNotes: { 'Single agent': 'no handoffs' },
@@ -93,6 +148,15 @@ export const architectureExamples: Example[] = defineExamples([
       'Each LLM rewrites the last one’s work. The loss is fitted to real edits; the review’s rates are assumed.',
     summary:
       'Every rewrite loses content. An assumed review of each handoff slows the loss, and costs tokens.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        'architecture.intact',
+        'Relays do not finish',
+        (reviewed, unchecked) =>
+          `After ${count(numberOf(unchecked, 'agents') - 1, 'rewrite')}, ${unchecked.text('architecture.intact')} of the content survives, or ${reviewed.text('architecture.intact')} with reviews.`,
+      ),
+    },
     suggestion: 'lower Review detection rate to 10%.',
     action: { set: { 'architecture.catches': 0.1 } },
     sliderRanges: { agents: [2, 48] },
@@ -124,6 +188,21 @@ export const architectureExamples: Example[] = defineExamples([
       'Both designs have the same machines and load. Each service adds a network call and a queue.',
     summary:
       'On the same six machines and load balancer, microservices pay for network calls and a queue per service with higher latency.',
+    answer: {
+      source: 'point',
+      metrics: ['environment.missed', 'architecture.load'],
+      state(...runs) {
+        const missed = 'environment.missed';
+        if (runs.some((run) => run.has(missed) && run.value(missed) >= NOTABLE_FAILURES))
+          return `${runs[0].text(missed)} of requests fail or are late with microservices, and ${runs[1].text(missed)} in the monolith.`;
+        const overloaded = runs.filter(
+          (run) => run.has('architecture.load') && run.value('architecture.load') > 1,
+        );
+        return overloaded.length > 0
+          ? `The servers cannot keep up${inRuns(overloaded, runs)}, so latency keeps growing.`
+          : compareLatency(...runs);
+      },
+    },
     suggestion: 'raise Request rate to 19 per second.',
     action: { set: { 'environment.rate': 19 }, from: 20 },
     menu: 'architecture',

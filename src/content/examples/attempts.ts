@@ -1,6 +1,17 @@
 /** Examples in which LLMs make several attempts at each task of a benchmark, and a strategy picks one answer. */
+import type { ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import {
+  asSentence,
+  contrast,
+  count,
+  findTop,
+  listOf,
+  numberOf,
+  unlessMissing,
+  YES_IF_HIGHER,
+} from './resultPhrases.ts';
 import { teamNetwork } from './teamSettings.ts';
 
 const benchmark = { id: 'attempts' };
@@ -24,6 +35,11 @@ const view = {
   seeds: 8,
 } as const;
 
+const SUCCESS = 'environment.success';
+const COST = 'environment.cost';
+const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
+  unlessMissing(SUCCESS, 'Tasks do not finish', statement);
+
 export const attemptExamples: Example[] = defineExamples([
   {
     id: 'votes-level-off',
@@ -34,6 +50,20 @@ export const attemptExamples: Example[] = defineExamples([
       'Copies of one LLM answer and vote. In real runs of gpt-oss-20b on GPQA and AIME, 8 votes came within 2 points of 64.',
     summary:
       'Eight voters get most of a vote’s gain, which levels off below 100%. Stopping once an answer leads by three does as well for less.',
+    answer: {
+      source: 'curve',
+      state: unlessUnfinished((run) => {
+        const own = `a vote of ${numberOf(run, 'agents')} solves ${run.text(SUCCESS)} of tasks`;
+        const top = findTop(run, SUCCESS);
+        if (!top || !run.curve) return asSentence(own);
+        const { points } = run.curve;
+        const ends = [points[0], points[points.length - 1]]
+          .filter(({ at }) => at !== run.setting('agents'))
+          .map((end) => `${end.run.text(SUCCESS)} for ${end.at}`);
+        const enough = top.from === 1 ? 'One is enough' : `About ${top.from} are enough`;
+        return `${top.from === top.last ? `${top.last} or more` : enough}: ${own}, against ${listOf(ends)}.`;
+      }),
+    },
     suggestion: 'raise Agents to 32.',
     action: { set: { agents: 32 } },
     keywords:
@@ -59,6 +89,20 @@ export const attemptExamples: Example[] = defineExamples([
       'Both groups of LLMs give the same answers. One has a checker that looks for wrong ones, and the other votes.',
     summary:
       'Some attempt is usually correct, but a vote often picks another. A good checker keeps gaining long after the vote has stopped.',
+    answer: {
+      source: 'curve',
+      state: unlessUnfinished(
+        contrast(SUCCESS, YES_IF_HIGHER, ([checked, voted], [run]) => {
+          const isPerfect =
+            run.setting('architecture.testCatches') === 1 && run.setting('architecture.testAlarms') === 0;
+          const top = findTop(run, SUCCESS);
+          const limit =
+            top && top.from < top.last ? `, and gains little past ${count(top.from, 'attempt')}` : '';
+          const price = run.setting('architecture.checkCost') === 0 ? 'free' : 'paid';
+          return `a ${price}, ${isPerfect ? 'perfect' : 'fallible'} checker solves ${checked} of tasks to a vote’s ${voted}${limit}`;
+        }),
+      ),
+    },
     suggestion: 'lower Checker detection rate to 50%.',
     action: { set: { 'architecture.testCatches': 0.5 } },
     runNotes: { Checker: 'an answer that passes wins', Vote: VOTE_NOTE },
@@ -89,6 +133,18 @@ export const attemptExamples: Example[] = defineExamples([
       'GPT-3.5 (cheap) and GPT-4 (strong) answer questions about code. Their error rates are measured; prices are assumed.',
     summary:
       'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. At these prices, a cascade gets most of the gain for less.',
+    answer: {
+      source: 'point',
+      metrics: [COST],
+      state: unlessUnfinished(
+        contrast(
+          SUCCESS,
+          { ahead: 'Cheap solves more', behind: 'Strong solves more', tied: 'Equally accurate' },
+          ([voted, once], [cheap, strong]) =>
+            `the strong model gets ${once} right for ${strong.text(COST)}, and ${count(numberOf(cheap, 'agents'), 'cheap vote')} ${voted} for ${cheap.text(COST)}`,
+        ),
+      ),
+    },
     suggestion: 'raise Strong model’s price to 30¢.',
     action: { set: { 'environment.strongPrice': 30 } },
     figures: ['environment.cost'],
@@ -127,6 +183,18 @@ export const attemptExamples: Example[] = defineExamples([
     description:
       'Three LLMs debate when they disagree, with defaults fitted to real debates of GPT-3.5 on MMLU. Four others only vote.',
     summary: 'One round of debate adds about a point, as much as its calls would add as further voters.',
+    answer: {
+      source: 'point',
+      metrics: [COST],
+      state: unlessUnfinished(
+        contrast(
+          SUCCESS,
+          { ahead: 'Debate is ahead', behind: 'Voting is ahead', tied: 'No' },
+          ([debated, voted], [debate, voting]) =>
+            `debate solves ${debated} of tasks for ${debate.text(COST)} each, and a vote ${voted} for ${voting.text(COST)}`,
+        ),
+      ),
+    },
     suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },
     keywords:

@@ -1,5 +1,8 @@
+import { formatNumber } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example, ReadSetting } from './example.ts';
+import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
 import { commitScript, overwriteScript } from './figure8.ts';
 
 const network = { id: 'uniform', meanSeconds: 0.015 };
@@ -14,6 +17,21 @@ function timeoutsOf(setting: ReadSetting): [number, number] {
   return [shortest, Math.max(shortest, Number(setting('protocol.timeoutMax')))];
 }
 
+const COMMITTED = 'protocol.committed';
+const COMMIT_RATE = 'environment.throughput';
+
+/** More terms than a split vote or a crashed leader accounts for. */
+const MANY_TERMS = 4;
+
+const countCommands = (run: Reading): string => count(run.value(COMMITTED), 'command');
+const lacksMajority = (run: Reading): boolean => 2 * run.value('world.alive') <= numberOf(run, 'agents');
+
+function compareInSplit(...runs: Reading[]): string {
+  const [paxos, twoPhase] = runs.map((run) => run.value(COMMIT_RATE));
+  if (paxos + twoPhase === 0) return 'Neither completes a command during the split.';
+  return `During the split, Multi-Paxos commits ${count(paxos, 'command')} a second, and two-phase commit ${twoPhase === 0 ? 'none' : formatNumber(twoPhase, 2)}.`;
+}
+
 export const consensusExamples: Example[] = defineExamples([
   {
     id: 'raft',
@@ -23,6 +41,19 @@ export const consensusExamples: Example[] = defineExamples([
     description:
       'An agent that hears no heartbeat calls an election. The winner copies its log to the others.',
     summary: 'A follower that hears no heartbeat starts an election, and the winner replicates the log.',
+    answer: {
+      state(run) {
+        const leaderless = 'protocol.leaderless';
+        if (lacksMajority(run)) return 'Without a majority running, no agent can win an election.';
+        if (run.value('protocol.elections') === 0) return `No agent calls an election in ${run.time}.`;
+        const gap = `there is no leader for ${run.text(leaderless)} of the ${run.time}`;
+        if (run.value('protocol.term') < MANY_TERMS)
+          return `An agent times out and asks a majority for votes; ${gap}.`;
+        return run.value(leaderless) > run.duration / 2
+          ? `Elections keep timing out: ${gap}.`
+          : `Agents keep timing out: they call ${count(run.value('protocol.elections'), 'election')} in ${run.time}, and commit ${countCommands(run)}.`;
+      },
+    },
     suggestion: 'crash the leader.',
     action: { crash: { latest: 'elected' }, from: 0.5, pauseAt: 'elected' },
     menu: 'protocol',
@@ -61,6 +92,19 @@ export const consensusExamples: Example[] = defineExamples([
       'A script cuts off and crashes leaders, which leaves rival entries. Nobody votes for a log older than its own.',
     summary:
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
+    answer: {
+      source: 'script',
+      state(...runs) {
+        const [isLostAlone, isLostUnderNewer] = runs.map((run) => run.value('protocol.overwritten') > 0);
+        if (isLostUnderNewer)
+          return 'A majority holds an entry and still loses it, as no newer entry commits it in time.';
+        if (isLostAlone)
+          return 'A majority holds an entry and still loses it, unless a newer entry is replicated on top.';
+        return runs[0].setting('protocol.noOp')
+          ? 'With a no-op after each election, no entry that a majority holds is lost.'
+          : 'The script takes another course, and no entry that a majority holds is lost.';
+      },
+    },
     suggestion: 'turn on No-op on election.',
     action: { set: { 'protocol.noOp': true }, from: 0.8 },
     hidesLiveChart: true,
@@ -101,6 +145,28 @@ export const consensusExamples: Example[] = defineExamples([
     description: 'A proposer that times out starts a new ballot, which cancels the last one.',
     summary:
       'If timeouts are shorter than a round trip, each new ballot cancels the last. Longer, random timeouts let one finish.',
+    answer: {
+      source: 'point',
+      metrics: ['protocol.ballots'],
+      state(...runs) {
+        const [worst, best] = runs.toSorted((a, b) => a.value(COMMITTED) - b.value(COMMITTED));
+        const ballots = worst.value('protocol.ballots');
+        if (worst.value(COMMITTED) === 0)
+          return conclude(
+            worst,
+            COMMITTED,
+            ballots > numberOf(worst, 'agents') ? 'Yes' : undefined,
+            `“${worst.label}” starts ${count(ballots, 'ballot')} in ${worst.time}, and decides nothing`,
+          );
+        const verdict = worst.bySeed(COMMITTED).includes(0) ? 'Sometimes' : 'Not with these timeouts';
+        return conclude(
+          worst,
+          COMMITTED,
+          verdict,
+          `in ${worst.time}, one group decides ${countCommands(worst)} and the other ${countCommands(best)}`,
+        );
+      },
+    },
     suggestion: 'raise Max election timeout to 1 s.',
     action: { set: { 'protocol.timeoutMax': 1 } },
     menu: 'protocol',
@@ -160,6 +226,18 @@ export const consensusExamples: Example[] = defineExamples([
     description:
       'Replicas vote on each command in three phases. Any Byzantine replica sends conflicting messages.',
     summary: 'Four replicas agree in three phases although the primary sends conflicting messages.',
+    answer: {
+      state(run) {
+        const [agents, liars] = [numberOf(run, 'agents'), numberOf(run, 'faults.0.liars') || 0];
+        if (3 * liars >= agents)
+          return 'A third or more of the replicas lie, so PBFT no longer guarantees agreement.';
+        if (3 * run.value('world.alive') < 2 * agents)
+          return `Too few replicas are left for a quorum, so agreement stops with ${countCommands(run)} committed.`;
+        const facts = `with ${count(liars, 'liar')} among ${agents}, the replicas agree on ${countCommands(run)} in ${run.time}`;
+        if (run.bySeed(COMMITTED).includes(0)) return conclude(run, COMMITTED, 'Voting can stall', facts);
+        return conclude(run, COMMITTED, liars > 0 ? 'Yes' : undefined, facts);
+      },
+    },
     suggestion: 'crash two honest replicas, so that no quorum is left.',
     action: { crash: [1, 2] },
     menu: 'protocol',
@@ -198,6 +276,15 @@ export const consensusExamples: Example[] = defineExamples([
       'A participant that voted yes must wait. A live coordinator can time out and abort; a crashed one leaves it blocked.',
     summary:
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        'protocol.in-doubt',
+        'Participants do not learn the decision',
+        (coordinator, participant) =>
+          `Participants wait up to ${coordinator.text('protocol.in-doubt')} for the decision, against ${participant.text('protocol.in-doubt')} if one of them crashes instead.`,
+      ),
+    },
     suggestion: 'restart the crashed agent after 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
     menu: 'protocol',
@@ -244,6 +331,19 @@ export const consensusExamples: Example[] = defineExamples([
       'Some servers are cut off for a while. Multi-Paxos needs a majority, and two-phase commit needs everyone.',
     summary:
       'When a minority is cut off, Multi-Paxos keeps committing, while two-phase commit has to wait for everyone.',
+    answer: {
+      source: 'point',
+      state: compareInSplit,
+      inThisRun(...runs) {
+        if (runs.every(lacksMajority)) return 'Once no majority is running, neither protocol can commit.';
+        const from = numberOf(runs[0], 'faults.0.atSeconds');
+        const to = Math.min(
+          from + (numberOf(runs[0], 'faults.0.lastsSeconds') || Infinity),
+          runs[0].duration,
+        );
+        return from < to ? compareInSplit(...runs.map((run) => run.during(from, to))) : undefined;
+      },
+    },
     suggestion: 'crash three servers, so that no majority is left.',
     action: { crash: [0, 1, 2] },
     menu: 'protocol',

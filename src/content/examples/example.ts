@@ -3,6 +3,7 @@ import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario, SingleFamily } from '../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import type { QuestionEntry } from '../questions/question.ts';
+import type { Answer, Reading } from './answer.ts';
 
 /** What an example's Try button does. */
 export interface TryAction {
@@ -26,7 +27,7 @@ export interface ExampleSwitch {
   on?: boolean;
   /** The tooltip. */
   help: string;
-  /** What happens while it is on, in one sentence. */
+  /** What happens while it is on, as a clause of the answer. */
   effect: string;
   /** Applied whenever it is switched on during a run. */
   action?: LiveCommand;
@@ -45,7 +46,7 @@ export interface Alternatives {
 }
 
 /** A run's present value of a parameter, by its path. Undefined if the run has no such parameter. */
-export type ReadSetting = (path: string) => Value | undefined;
+export type ReadSetting = Reading['setting'];
 
 /** An example's place on the Examples page. */
 interface Listing {
@@ -67,8 +68,10 @@ export interface Example {
   question: string;
   /** Sets the scene in plain words. It claims no result, so it still holds after a parameter has changed. */
   description: string;
-  /** The finding with the settings as they ship, for the gallery. `results.ts` states it from the actual run. */
+  /** The finding with the settings as they ship, for the gallery. */
   summary: string;
+  /** Answers `question` at the user's settings. */
+  answer: Answer;
   /** One thing to try, shown after "Try:". */
   suggestion: string;
   /** Makes the suggestion a button. */

@@ -1,23 +1,53 @@
 import { DEGREE_PICTURE } from '../../engine/contract/degreePicture.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import {
+  conclude,
+  contrast,
+  count,
+  multiple,
+  numberOf,
+  sortBySetting,
+  unlessMissing,
+  YES_IF_LOWER,
+} from './resultPhrases.ts';
 
 const oneRumour = { id: 'facts', meanSeconds: 0.01, limit: 1 };
 const noUpdates = { id: 'facts', updates: false };
 
 const outbreak = { id: 'sir', recoverySeconds: 4 };
 
+const COVERAGE = 'environment.spread';
+const TIME_TO_ALL = 'environment.allKnow';
+
+/** Push-sum has found the average once its largest error is this share of the first. */
+const CONVERGED = 0.01;
+/** A smaller error would need an exponent. */
+const NEGLIGIBLE_ERROR = 1e-4;
+
+const describeReach = (run: Reading): string =>
+  run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `${run.text(COVERAGE)} in ${run.time}`;
+
 export const gossipExamples: Example[] = defineExamples([
   {
     id: 'scale-free-gossip',
     listing: { topic: 'Gossip and communication', question: 'hubs', lesson: 'gossip', rank: 1 },
     title: 'Gossip on a scale-free graph',
-    question: 'How does a rumour cross a network with hubs?',
+    question: 'How fast does a rumour cross a network with hubs?',
     description:
       'Every round, each agent that knows the rumour tells neighbours at random. Hubs have many neighbours.',
     summary:
       'Every round, each informed agent tells one random neighbour. Hubs have many neighbours, so they hear first.',
+    answer: {
+      state(run) {
+        const half = run.when(COVERAGE, { atLeast: 50 });
+        return half.has('world.seconds')
+          ? `The rumour reaches half of the agents in ${half.text('world.seconds')}, and ${describeReach(run)}.`
+          : `The rumour reaches only ${run.text(COVERAGE)} of the agents in ${run.time}.`;
+      },
+    },
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
@@ -53,6 +83,21 @@ export const gossipExamples: Example[] = defineExamples([
     description:
       'Agents pass a rumour round a ring. In one of the rings, some links lead to a random agent instead.',
     summary: 'Rewiring a few links of a ring lets a rumour reach everyone much sooner.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        TIME_TO_ALL,
+        'The rumour does not reach everyone',
+        contrast(
+          TIME_TO_ALL,
+          YES_IF_LOWER,
+          ([rewired, ring], [run]) =>
+            `reaching everyone takes ${rewired} with ${run.setting('topology.rewired') === 0 ? 'nothing rewired' : 'shortcuts'}, and ${ring} on the plain ring`,
+        ),
+      ),
+      inThisRun: (rewired, ring) =>
+        `The rumour reaches ${describeReach(rewired)}, against ${describeReach(ring)} on the plain ring.`,
+    },
     suggestion: 'raise Rewiring probability to 80%.',
     action: { set: { 'topology.rewired': 0.8 } },
     menu: 'topology',
@@ -87,6 +132,19 @@ export const gossipExamples: Example[] = defineExamples([
     description:
       'Every round, each agent that knows the rumour tells random neighbours. The groups differ only in size.',
     summary: 'The number of rounds that gossip needs grows only with the logarithm of the number of agents.',
+    answer: {
+      isUnordered: true,
+      seeds: 4,
+      state(...runs) {
+        const [small, ...larger] = sortBySetting('agents', runs);
+        const large = larger.at(-1);
+        if (!large || large.setting('agents') === small.setting('agents')) return undefined;
+        if (!large.has(TIME_TO_ALL) || !small.has(TIME_TO_ALL))
+          return `Gossip reaches ${describeReach(large)} in the largest group, and ${describeReach(small)} in the smallest.`;
+        const factor = formatNumber(numberOf(large, 'agents') / numberOf(small, 'agents'));
+        return `Reaching ${factor} times as many agents takes ${multiple(TIME_TO_ALL, large, small)} time: ${large.text(TIME_TO_ALL)} against ${small.text(TIME_TO_ALL)}.`;
+      },
+    },
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'protocol',
@@ -132,6 +190,23 @@ export const gossipExamples: Example[] = defineExamples([
     description: 'Infected agents meet others at random until they recover. After that, they are immune.',
     summary:
       'An outbreak grows until immunity leaves each case less than one new case, so fewer contacts give a lower, later peak.',
+    answer: {
+      state(...runs) {
+        const peak = 'protocol.peak';
+        const [fewer, more] = sortBySetting('protocol.contactRate', runs);
+        if (fewer.setting('protocol.contactRate') === more.setting('protocol.contactRate')) return undefined;
+        const mayStillRise = runs.some(
+          (run) => run.value('protocol.reproduction') > 1 && run.value('protocol.infective') > 0,
+        );
+        const period = mayStillRise ? ` of the first ${fewer.time}` : '';
+        return contrast(
+          peak,
+          YES_IF_LOWER,
+          ([low, high]) =>
+            `at the peak${period}, ${low} are infected with fewer contacts, and ${high} with more`,
+        )(fewer, more);
+      },
+    },
     suggestion: 'cut the infectious period to 1.2 s, so that R₀ is below 1.',
     action: { set: { 'protocol.recoverySeconds': 1.2 } },
     sliderRanges: {
@@ -181,6 +256,17 @@ export const gossipExamples: Example[] = defineExamples([
       'Plumtree drops each link that brings a duplicate, which leaves a tree. Flooding keeps using every link.',
     summary:
       'Each duplicate removes a link, so later updates arrive about once. Overlapping updates prune too much, and grafts repair that.',
+    answer: {
+      state(tree, flood) {
+        const duplicates = 'world.redundant';
+        const facts = `${tree.text(duplicates)} of Plumtree’s messages are duplicates, and ${flood.text(duplicates)} of a flood’s`;
+        const grafts = tree.value('protocol.grafts');
+        if (numberOf(tree, 'network.loss') > 0 && grafts >= 1)
+          return `Lost packets keep breaking the tree: ${facts}.`;
+        const verdict = tree.value(duplicates) < flood.value(duplicates) / 2 ? 'Mostly' : 'Not here';
+        return conclude(tree, duplicates, verdict, facts);
+      },
+    },
     suggestion: 'crash two agents in the middle, and watch the tree mend.',
     action: { crash: [10, 17] },
     menu: 'protocol',
@@ -225,6 +311,21 @@ export const gossipExamples: Example[] = defineExamples([
     description:
       'Each agent starts with a number. Every round, it passes half of what it holds to a random neighbour.',
     summary: 'Agents converge on the average of their values without any coordinator.',
+    answer: {
+      state(run) {
+        const error = 'protocol.error';
+        const start = run.when(error, { atLeast: 0 });
+        const end = run.value(error) < NEGLIGIBLE_ERROR ? `under ${NEGLIGIBLE_ERROR}` : run.text(error);
+        const shortOfYes = numberOf(run, 'network.loss') > 0 ? 'Not exactly, as packets get lost' : 'Not yet';
+        const verdict = run.value(error) <= CONVERGED * start.value(error) ? 'Yes' : shortOfYes;
+        return conclude(
+          run,
+          error,
+          verdict,
+          `in ${run.time}, the worst estimate’s error goes from ${start.text(error)} to ${end}`,
+        );
+      },
+    },
     suggestion: 'lose 30% of the packets, so that the error stops shrinking.',
     action: { set: { 'network.loss': 0.3 }, from: 20 },
     menu: 'topology',
@@ -264,10 +365,23 @@ export const gossipExamples: Example[] = defineExamples([
       rank: 9,
     },
     title: 'SWIM failure detection',
-    question: 'How does a group find out about a crash?',
+    question: 'How soon does a group find out about a crash?',
     description:
       'Members ping each other at random. They suspect one that stays silent, and pass the suspicion on.',
     summary: 'Members probe each other and gossip their suspicions until everyone knows about a crash.',
+    answer: {
+      state(run) {
+        const alarms = run.value('protocol.false-suspicions');
+        const ending = alarms >= 1 ? `, amid ${count(alarms, 'false alarm')}.` : '.';
+        if (run.value('world.available') === 100) return `No member crashes in ${run.time}${ending}`;
+        if (!run.has('protocol.detection'))
+          return `A crash can go undetected for the rest of the ${run.time}${ending}`;
+        const spread = run.has('protocol.dissemination')
+          ? `and all are sure after ${run.text('protocol.dissemination')}`
+          : `but some may still be unsure at ${run.time}`;
+        return `One member suspects a crash after ${run.text('protocol.detection')}, ${spread}${ending}`;
+      },
+    },
     suggestion: 'lose 30% of the packets to cause false suspicions.',
     action: { set: { 'network.loss': 0.3 } },
     menu: 'protocol',

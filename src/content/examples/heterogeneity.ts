@@ -3,8 +3,10 @@
  * example.ts explains the fields, and public/docs/modules.md each module's parameters. In a `view`, `start`, `duration`
  * and `window` are simulated seconds, and `pace` is simulated seconds per second of playback.
  */
+import { relateSeeds } from '../../analysis/statistics/relation.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { conclude, contrast, count, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 import { MAJORITY_VOTE, taskStream, teamNetwork } from './teamSettings.ts';
 
 // Names for published ids.
@@ -36,6 +38,19 @@ export const heterogeneityExamples: Example[] = defineExamples([
     description: 'Each step of a task needs one skill, and an orchestrator decides which worker gets it.',
     summary:
       'Specialists beat generalists because the orchestrator gives each step to a worker with the skill for it.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        'environment.allRight',
+        'Tasks do not finish',
+        contrast(
+          'environment.allRight',
+          YES_IF_HIGHER,
+          ([specialists, generalists]) =>
+            `specialists solve ${specialists} of the tasks, and generalists ${generalists}`,
+        ),
+      ),
+    },
     suggestion: 'set Task allocation to “First available worker”.',
     action: { set: { 'architecture.giving': ALLOCATION.firstAvailable } },
     runNotes: {
@@ -76,6 +91,14 @@ export const heterogeneityExamples: Example[] = defineExamples([
       'Effort is costly, and workers learn how much pays. One team splits its reward, the other pays each for its part.',
     summary:
       'Selfish workers learn to shirk when the reward is split equally, and to work when paid for their own contribution.',
+    answer: {
+      source: 'point',
+      state: contrast(
+        'architecture.effort',
+        { behind: 'They ease off when pay is shared' },
+        ([shared, own]) => `effort is ${shared} for an equal share, and ${own} for their own reward`,
+      ),
+    },
     suggestion: 'set Reward scheme to “Difference reward”.',
     action: { set: { 'architecture.incentive': 'difference' } },
     sliderRanges: { agents: [2, 40], 'architecture.effortCost': [0, 1] },
@@ -115,6 +138,18 @@ export const heterogeneityExamples: Example[] = defineExamples([
       'Wrong results lower an agent’s trust score. With a low score, it is quarantined until its next chance.',
     summary:
       'Dishonest agents give wrong results, so their trust scores fall and they are quarantined until their next chance.',
+    answer: {
+      seeds: 12,
+      state(run) {
+        const [dishonest, honest] = ['remedies.0.trust-untrustworthy', 'remedies.0.trust-honest'];
+        if (!run.has(dishonest)) return 'The team has no dishonest member to find.';
+        if (!run.has(honest)) return 'The team has no honest member.';
+        const relation = relateSeeds(run.bySeed(dishonest), run.bySeed(honest));
+        const held = count(run.value('remedies.0.quarantined'), 'agent');
+        const facts = `trust ends at ${run.text(dishonest)} for the dishonest and ${run.text(honest)} for the honest, with ${held} in quarantine`;
+        return conclude(run, honest, relation === 'behind' ? 'Yes' : 'Not reliably', facts);
+      },
+    },
     suggestion: 'raise Dishonest agents to 60%.',
     action: { set: { 'population.dishonest': 0.6 }, from: 150 },
     sliderRanges: { agents: [5, 40], 'population.dishonest': [0.1, 0.8], 'population.skill': [0.4, 1] },

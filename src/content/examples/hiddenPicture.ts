@@ -1,9 +1,66 @@
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import { defineExamples } from './define.ts';
+import type { Obstacle } from './example.ts';
+import { answerHiddenPicture } from './hiddenPictureResult.ts';
 import { hiddenPictureScenario } from './hiddenPictureScenario.ts';
 
 /** Only liars harm a picture that is already learned, so the other obstacles start a new one. */
 const newPicture: LiveCommand = { do: 'act', action: 'new-picture', agent: 0 };
+
+const obstacles: readonly Obstacle[] = [
+  {
+    label: 'Stragglers',
+    path: 'faults.0.enabled',
+    action: newPicture,
+    help: 'A few agents become much slower. The group starts again.',
+    effect: 'every round waits for the stragglers',
+    remedy: {
+      label: 'Don’t wait',
+      path: 'learner.waits',
+      on: false,
+      help: 'Asynchronous training. Stragglers use their clues less often, which costs a group of 48 about 1 point of match.',
+      effect: 'nobody waits for the stragglers',
+    },
+  },
+  {
+    label: 'Liars',
+    path: 'faults.1.enabled',
+    help: 'Byzantine agents send a false picture. They exaggerate: it has twice the true contrast.',
+    effect: 'sharing spreads lies too',
+    remedy: {
+      label: 'Drop outliers',
+      path: 'learner.screens',
+      help: 'Robust aggregation, here a heuristic: ignore guesses over twice as far away as the median one. Honest ones get dropped too, which costs a group of 48 about 2 points of match after crashes.',
+      effect: 'agents drop guesses that are far from the rest',
+    },
+  },
+  {
+    label: 'Bit errors',
+    path: 'faults.2.enabled',
+    action: newPicture,
+    help: 'The network flips bits, and a damaged message is dropped. The group starts again.',
+    effect: 'bit errors destroy nearly every message',
+    remedy: {
+      label: 'Correct bits',
+      path: 'remedies.1.enabled',
+      help: 'Forward error correction with a Reed–Solomon code. It sends 16% more bytes.',
+      effect: 'check bytes repair the flipped bits',
+    },
+  },
+  {
+    label: 'Crashes',
+    path: 'faults.3.enabled',
+    action: newPicture,
+    help: 'Half of the agents stop. The rest start again.',
+    effect: 'crashed agents take their clues with them',
+    remedy: {
+      label: 'Reconnect',
+      path: 'remedies.0.enabled',
+      help: 'Overlay repair. The 24 survivors of 48 need about 40 repair links, and lost clues stay lost.',
+      effect: 'the survivors link up across the gaps',
+    },
+  },
+];
 
 export const [hiddenPicture] = defineExamples([
   {
@@ -13,6 +70,7 @@ export const [hiddenPicture] = defineExamples([
     question: 'Can they find the hidden picture?',
     description: 'Each agent sees a few of these 49 pixels, and shows its guess at the whole.',
     summary: 'A group learns a picture that no member could. Break it in four ways, and repair it.',
+    answer: answerHiddenPicture(obstacles),
     suggestion: 'switch on Liars.',
     action: { set: { 'faults.1.enabled': true } },
     keywords:
@@ -25,60 +83,7 @@ export const [hiddenPicture] = defineExamples([
       path: 'topology.links',
       options: { none: 'Nobody', neighbours: 'Neighbours', all: 'Everyone' },
     },
-    obstacles: [
-      {
-        label: 'Stragglers',
-        path: 'faults.0.enabled',
-        action: newPicture,
-        help: 'A few agents become much slower. The group starts again.',
-        effect: 'Every round waits for the slowest agent, so a few stragglers hold up everyone.',
-        remedy: {
-          label: 'Don’t wait',
-          path: 'learner.waits',
-          on: false,
-          help: 'Asynchronous training. Stragglers use their clues less often, which costs a group of 48 about 1 point of match.',
-          effect: 'Nobody waits for the stragglers, so the others keep their pace.',
-        },
-      },
-      {
-        label: 'Liars',
-        path: 'faults.1.enabled',
-        help: 'Byzantine agents send a false picture. They exaggerate: it has twice the true contrast.',
-        effect: 'Sharing spreads lies too: the liars’ neighbours pass the false picture on.',
-        remedy: {
-          label: 'Drop outliers',
-          path: 'learner.screens',
-          help: 'Robust aggregation, here a heuristic: ignore guesses over twice as far away as the median one. Honest ones get dropped too, which costs a group of 48 about 2 points of match after crashes.',
-          effect: 'The liars keep sending, but agents drop guesses that are far from the rest.',
-        },
-      },
-      {
-        label: 'Bit errors',
-        path: 'faults.2.enabled',
-        action: newPicture,
-        help: 'The network flips bits, and a damaged message is dropped. The group starts again.',
-        effect: 'Bit errors destroy nearly every message, which leaves each agent on its own.',
-        remedy: {
-          label: 'Correct bits',
-          path: 'remedies.1.enabled',
-          help: 'Forward error correction with a Reed–Solomon code. It sends 16% more bytes.',
-          effect: 'Messages carry check bytes, from which the receiver repairs the flipped bits.',
-        },
-      },
-      {
-        label: 'Crashes',
-        path: 'faults.3.enabled',
-        action: newPicture,
-        help: 'Half of the agents stop. The rest start again.',
-        effect: 'Crashed agents take their clues with them, and pass nothing on.',
-        remedy: {
-          label: 'Reconnect',
-          path: 'remedies.0.enabled',
-          help: 'Overlay repair. The 24 survivors of 48 need about 40 repair links, and lost clues stay lost.',
-          effect: 'The survivors link up across the gaps, and pool the clues that are left.',
-        },
-      },
-    ],
+    obstacles,
     isEndless: true,
     stillAt: 19,
     scenario: hiddenPictureScenario,

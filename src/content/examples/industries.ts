@@ -5,6 +5,7 @@
  */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { contrast, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 
 const HOUR = 3600;
 // Published values of the parameter `order`.
@@ -40,6 +41,15 @@ export const industryExamples: Example[] = defineExamples([
     description:
       'Patients arrive at five levels of urgency. One department sees them by urgency, the other in order of arrival.',
     summary: 'Seeing patients by urgency shortens the wait for the sickest, at the expense of mild cases.',
+    answer: {
+      source: 'point',
+      metrics: ['environment.wait-4'],
+      state: unlessMissing('environment.wait-2', 'Emergent cases are not seen', (triaged, inOrder) => {
+        const change = (wait: string): string => `${triaged.text(wait)} instead of ${inOrder.text(wait)}`;
+        const mild = triaged.has('environment.wait-4') ? change('environment.wait-4') : 'may never be seen';
+        return `Emergent cases wait ${change('environment.wait-2')}, and less urgent ones ${mild}.`;
+      }),
+    },
     suggestion: 'raise Agents (the clinicians) to 12.',
     action: { set: { agents: 12 } },
     sliderRanges: { agents: [6, 12], 'environment.perHour': [5, 25], 'environment.readers': [1, 3] },
@@ -72,6 +82,13 @@ export const industryExamples: Example[] = defineExamples([
     description: 'Suspicious payments queue for review, and go through unchecked if they wait too long.',
     summary:
       'With too few reviewers to check every payment, taking the largest expected loss first saves money.',
+    answer: {
+      state: contrast(
+        'environment.losses',
+        { behind: 'Those with most at risk', ahead: 'The oldest' },
+        ([byLoss, byAge]) => `fraud costs ${byLoss} in order of expected loss, and ${byAge} in order of age`,
+      ),
+    },
     suggestion: 'raise Agents (the reviewers) to 8.',
     action: { set: { agents: 8 } },
     sliderRanges: { agents: [1, 32], 'environment.rate': [5, 100], 'environment.reviewSeconds': [0.5, 20] },
@@ -96,6 +113,19 @@ export const industryExamples: Example[] = defineExamples([
     description:
       'Each analyst has a private clue. In one group, they also hear the earlier forecasts before giving their own.',
     summary: 'Analysts who hear earlier forecasts copy them, and this information cascade costs accuracy.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        'environment.right',
+        'The analysts do not reach a decision',
+        contrast(
+          'environment.right',
+          YES_IF_HIGHER,
+          ([hearing, alone]) =>
+            `the group is right ${hearing} of the time if analysts hear each other, and ${alone} if not`,
+        ),
+      ),
+    },
     suggestion: 'set Reporting order to “Independent”.',
     action: { set: { 'environment.order': INDEPENDENTLY } },
     sliderRanges: { agents: [3, 51], 'environment.precision': [0.5, 0.95], 'network.loss': [0, 0.6] },
@@ -130,6 +160,22 @@ export const industryExamples: Example[] = defineExamples([
     description:
       'Each job visits the machines in its own order. A machine picks its next job by a local rule or from a schedule.',
     summary: 'Machines that each follow a local dispatching rule finish later than with a central schedule.',
+    answer: {
+      state(...runs) {
+        const finish = 'environment.earliest-finish';
+        const [local, central] = runs;
+        if (local.setting('environment.rule') === 'plan' || central.setting('environment.rule') !== 'plan')
+          return undefined;
+        if (runs.some((run) => run.value('environment.operations') < 100))
+          return `The jobs need at least ${local.text(finish)} with the local rule, and at least ${central.text(finish)} with a plan.`;
+        return contrast(
+          finish,
+          { ahead: 'It helps', behind: 'No', tied: 'Hardly' },
+          ([byRule, byPlan]) =>
+            `this shop finishes in ${byPlan} with a plan, and in ${byRule} with the local rule`,
+        )(local, central);
+      },
+    },
     suggestion: 'use the rule “Most work left”.',
     action: { set: { 'environment.rule': 'most-work-left' } },
     sliderRanges: { 'network.meanSeconds': [0.5, 10] },
@@ -159,6 +205,15 @@ export const industryExamples: Example[] = defineExamples([
       'Harmful posts draw more clicks, and clicks lift a post in the feed. Flagged posts wait for a moderator.',
     summary:
       'A feed ranked by clicks makes harmful posts go viral, unless moderators review the worst first.',
+    answer: {
+      source: 'point',
+      state: contrast(
+        'environment.bad-views',
+        { behind: 'The most harmful', ahead: 'The oldest' },
+        ([worst, oldest]) =>
+          `bad posts get ${worst} of views if the worst go first, and ${oldest} if the oldest do`,
+      ),
+    },
     suggestion: 'turn on “Downrank risky items”.',
     action: { set: { 'environment.cautious': true } },
     sliderRanges: {

@@ -1,5 +1,17 @@
+import { formatShare } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import {
+  asSentence,
+  contrast,
+  count,
+  numberOf,
+  relationOf,
+  unlessMissing,
+  YES_IF_HIGHER,
+  YES_IF_LOWER,
+} from './resultPhrases.ts';
 
 const maze = { id: 'grid-world', board: 'maze' };
 /**
@@ -33,6 +45,14 @@ const FEW_CLASSES_ALPHA = 0.3;
 /** From this α on, a class's share of a client's data is typically within a third of the even share. */
 const EVEN_ALPHA = 10;
 
+const STEPS_TO_LEARN = 'environment.stepsToKnow';
+const ACCURACY = 'learner.accuracy';
+/** A model that loses more points of accuracy than this counts as ruined. */
+const RUINOUS_POINTS = 20;
+
+const describePoisoning = (median: Reading, mean: Reading): string =>
+  `with ${count(numberOf(mean, 'faults.0.liars') || 0, 'attacker')}, the mean is ${mean.text(ACCURACY)} accurate and the median ${median.text(ACCURACY)}`;
+
 export const learningExamples: Example[] = defineExamples([
   {
     id: 'shared-learning',
@@ -43,6 +63,15 @@ export const learningExamples: Example[] = defineExamples([
       'Each agent looks for the best option by trial and error. Only one of the two groups shares its results.',
     summary:
       'Agents search for the best of five options in a multi-armed bandit and share estimates with their neighbours.',
+    answer: {
+      source: 'point',
+      state: contrast('environment.regret', YES_IF_LOWER, (_, [sharing, alone]) => {
+        const [together, apart] = [sharing, alone].map((run) => run.value('environment.regret'));
+        if (apart === 0) return 'agents that learn alone lose no reward';
+        const change = formatShare(Math.abs(together / apart - 1));
+        return `agents that share lose ${change} ${together > apart ? 'more' : 'less'} reward while they look for the best option`;
+      }),
+    },
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 }, from: 8 },
     sliderRanges: { agents: [6, 300], 'network.meanSeconds': [0.1, 10] },
@@ -78,6 +107,20 @@ export const learningExamples: Example[] = defineExamples([
     description:
       'Every step has a cost. By trial and error, the agent learns what each move in each cell is worth.',
     summary: 'Every step costs 1, so the agent learns by trial and error to shorten its path.',
+    answer: {
+      source: 'point',
+      metrics: ['environment.walksToKnow'],
+      state: unlessMissing(
+        STEPS_TO_LEARN,
+        'The agent does not settle on a short route',
+        (run) =>
+          `By trial and error: it takes ${count(run.value('environment.walksToKnow'), 'trip')}, or ${count(run.value(STEPS_TO_LEARN), 'step')}, to settle on a short route.`,
+      ),
+      inThisRun: (run) =>
+        run.has('environment.routeSteps')
+          ? `In ${count(run.value('environment.episodes'), 'trip')}, the agent learns a route of ${run.text('environment.routeSteps')}.`
+          : `After ${run.time}, the agent’s best moves do not lead to the goal.`,
+    },
     suggestion: 'lower Learning rate to 0.1.',
     action: { set: { 'learner.alpha': 0.1 } },
     menu: 'learner',
@@ -107,6 +150,20 @@ export const learningExamples: Example[] = defineExamples([
     description:
       'Each agent explores its own copy of a maze. In one group, neighbours average what they have learned.',
     summary: 'Agents explore copies of a maze and exchange Q-values, so each needs fewer steps to learn it.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        STEPS_TO_LEARN,
+        'The agents do not settle on a short route',
+        contrast(
+          STEPS_TO_LEARN,
+          YES_IF_LOWER,
+          ([together, alone]) => `each learns the route in ${together} together, and in ${alone} alone`,
+        ),
+      ),
+      inThisRun: (together, alone) =>
+        `In ${together.time}, each agent makes ${count(together.value('environment.episodes'), 'trip')} to the goal with sharing, and ${count(alone.value('environment.episodes'), 'trip')} without.`,
+    },
     suggestion: 'raise Sharing interval to 1,000 steps.',
     action: { set: { 'learner.shareEvery': 1000 } },
     menu: 'learner',
@@ -144,6 +201,13 @@ export const learningExamples: Example[] = defineExamples([
       'Pairs of agents choose between a safe game and a risky one that pays more only if both act together.',
     summary:
       'From random play, QMIX learns the coordinated 8; VDN and independent Q-learning settle for a safe 7.',
+    answer: {
+      seeds: 3,
+      state(...runs) {
+        const [qmix, vdn, iql] = runs.map((run) => run.text('environment.optimalPairs'));
+        return `${qmix} of the pairs find the best move with QMIX, ${vdn} with VDN and ${iql} with IQL.`;
+      },
+    },
     suggestion: 'lower Exploration rate to 0.5.',
     action: { set: { 'learner.epsilon': 0.5 } },
     menu: 'learner',
@@ -190,6 +254,21 @@ export const learningExamples: Example[] = defineExamples([
       'One agent, the server, averages the models that the rest train. In one group, each sees only a few classes.',
     summary:
       'FedAvg trains one classifier across clients, and learns more slowly if each holds only a few classes.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        'learner.rounds',
+        'Training does not reach the target accuracy',
+        contrast('learner.rounds', YES_IF_HIGHER, (_, runs) => {
+          const [uneven, even] = runs.map(
+            (run) => `${count(run.value('learner.rounds'), 'round')} with ${run.label.toLowerCase()}`,
+          );
+          return `reaching ${runs[0].curve?.target}% accuracy takes ${uneven}, and ${even}`;
+        }),
+      ),
+      inThisRun: (uneven, even) =>
+        `After ${uneven.time}, accuracy is ${uneven.text(ACCURACY)} with ${uneven.label.toLowerCase()}, and ${even.text(ACCURACY)} with even data.`,
+    },
     suggestion: 'raise Client participation to 100%.',
     action: { set: { 'learner.participation': 1 } },
     menu: 'learner',
@@ -248,8 +327,20 @@ export const learningExamples: Example[] = defineExamples([
     title: 'Model poisoning and robust aggregation',
     question: 'Can a few clients ruin a shared model?',
     description:
-      'One agent, the server, takes the mean or the median of the others’ updates. Some of these are poisoned.',
+      'One agent, the server, takes the mean or the median of the others’ updates. Any attacker poisons its own.',
     summary: 'A few Byzantine clients ruin a model that is averaged, while the median ignores them.',
+    answer: {
+      source: 'point',
+      baselines: [{ 'faults.0.liars': 0, 'learner.merging': 'mean' }],
+      state(median, mean, honest) {
+        const facts = describePoisoning(median, mean);
+        if (!mean.setting('faults.0.liars')) return asSentence(facts);
+        const isHarmed = relationOf(ACCURACY, mean, honest) === 'behind';
+        const harm = honest.value(ACCURACY) - mean.value(ACCURACY) > RUINOUS_POINTS ? 'Yes' : 'They harm it';
+        return `${isHarmed ? harm : 'No clear harm'}: ${facts}, against ${honest.text(ACCURACY)} with none.`;
+      },
+      inThisRun: (median, mean) => asSentence(describePoisoning(median, mean)),
+    },
     suggestion: 'set Aggregation rule to “Mean”.',
     action: { set: { 'learner.merging': 'mean' } },
     sliderRanges: { agents: [8, 40], 'faults.0.liars': [1, 8], 'learner.attack': [-20, 20] },
@@ -268,7 +359,7 @@ export const learningExamples: Example[] = defineExamples([
     },
     runNotes: {
       'Median of the updates': 'The middle value follows the majority',
-      'Mean of the updates': 'The poison drags the average along',
+      'Mean of the updates': 'One extreme update can drag the average along',
     },
     label: 'Median of the updates',
     pinned: { 'Mean of the updates': { learner: poisonedFedAvg } },

@@ -4,6 +4,17 @@
  */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import {
+  conclude,
+  contrast,
+  count,
+  numberOf,
+  range,
+  relationOf,
+  sortBySetting,
+  unlessMissing,
+  YES_IF_LOWER,
+} from './resultPhrases.ts';
 
 const cliffLearning = { alpha: 0.4, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
 const banditSteps = { roundSeconds: 0.1 };
@@ -27,6 +38,20 @@ export const classicLearningExamples: Example[] = defineExamples([
     description:
       'To explore is to move at random. SARSA allows for such moves, and Q-learning assumes its best ones.',
     summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and earns more.',
+    answer: {
+      source: 'point',
+      metrics: ['environment.fallRate'],
+      state: unlessMissing(
+        'environment.meanReturn',
+        'Agents do not reach the goal',
+        contrast(
+          'environment.meanReturn',
+          YES_IF_LOWER,
+          ([safe, short], [, qLearning]) =>
+            `Q-learning aims for the shortest, falls on ${qLearning.text('environment.fallRate')} of trips, and scores ${short} to SARSA’s ${safe}`,
+        ),
+      ),
+    },
     suggestion: 'lower Exploration rate to 0.',
     action: { set: { 'learner.epsilon': 0 } },
     menu: 'learner',
@@ -77,6 +102,19 @@ export const classicLearningExamples: Example[] = defineExamples([
     description:
       'Each agent pulls one arm at a time, and does not know which pays best. The strategies explore differently.',
     summary: 'A greedy agent keeps the first arm that pays. Agents that explore find the best one.',
+    answer: {
+      seeds: 4,
+      state(...runs) {
+        const best = 'environment.optimal';
+        const greedy = runs.find((run) => run.setting('learner.epsilon') === 0);
+        const explorers = runs.filter((run) => run.setting('learner.epsilon') !== 0);
+        if (!greedy) return undefined;
+        const winners = explorers.filter((run) => relationOf(best, run, greedy) === 'ahead');
+        const advice = winners.length === explorers.length ? 'Explore' : 'It depends how';
+        const facts = `explorers spend ${range(best, explorers)} of all pulls on the best arm, and greedy agents ${greedy.text(best)}`;
+        return conclude(greedy, best, winners.length > 0 ? advice : undefined, facts);
+      },
+    },
     suggestion: 'lower Exploration rate to 0.01.',
     action: { set: { 'learner.epsilon': 0.01 } },
     runNotes: {
@@ -125,6 +163,24 @@ export const classicLearningExamples: Example[] = defineExamples([
     description:
       'Agents copy strategies that earn more. Tit for tat can punish a defector only if the two meet again.',
     summary: 'In long matches, tit for tat punishes defectors and spreads. In single rounds, defectors win.',
+    answer: {
+      source: 'point',
+      state(...runs) {
+        const chosen = 'learner.intended';
+        const [short, long] = sortBySetting('environment.matchRounds', runs);
+        const [few, many] = [short, long].map((run) =>
+          count(numberOf(run, 'environment.matchRounds'), 'round'),
+        );
+        const cause = relationOf(chosen, long, short) === 'ahead' ? 'In longer matches' : undefined;
+        const facts = `agents choose to cooperate in ${long.text(chosen)} of moves over ${many}, and ${short.text(chosen)} over ${few}`;
+        return conclude(
+          long,
+          chosen,
+          runs.every((run) => run.value(chosen) < 50) ? 'Defection leads' : cause,
+          facts,
+        );
+      },
+    },
     suggestion: 'shorten matches to 2 rounds.',
     action: { set: { 'environment.matchRounds': 2 } },
     menu: 'learner',
@@ -171,6 +227,17 @@ export const classicLearningExamples: Example[] = defineExamples([
     description:
       'One agent is the prey, and the rest hunt it. In one group, a hunter that sees the prey tells the others.',
     summary: 'Hunters see only adjacent cells. Those that report the prey to each other catch it sooner.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        'environment.meanSteps',
+        'The hunters do not catch the prey',
+        contrast('environment.meanSteps', YES_IF_LOWER, (_, runs) => {
+          const [sharing, silent] = runs.map((run) => count(run.value('environment.meanSteps'), 'step'));
+          return `a hunt averages ${sharing} if they share sightings, and ${silent} if not`;
+        }),
+      ),
+    },
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 } },
     menu: 'learner',
@@ -217,6 +284,22 @@ export const classicLearningExamples: Example[] = defineExamples([
     description:
       'A synchronous round waits for every worker. Asynchronous updates do not wait, but use an older model.',
     summary: 'One slow worker holds up a synchronous round. Asynchronous updates go on, but are stale.',
+    answer: {
+      source: 'point',
+      baselines: [{ 'faults.0.times': 1 }],
+      state(...runs) {
+        const [waiting, notWaiting, unslowed] = runs.map((run) => run.text('learner.efficiency'));
+        return runs[0].setting('faults.0.times') === 1
+          ? `With no slow worker, synchronous training runs at ${waiting} of full speed, and asynchronous at ${notWaiting}.`
+          : `Slow workers take synchronous training from ${unslowed} of full speed to ${waiting}; asynchronous runs at ${notWaiting}.`;
+      },
+      inThisRun: contrast(
+        'learner.efficiency',
+        {},
+        ([waiting, notWaiting]) =>
+          `synchronous training runs at ${waiting} of full speed, and asynchronous at ${notWaiting}`,
+      ),
+    },
     suggestion: 'lower Slowdown factor to 1.',
     action: { set: { 'faults.0.times': 1 } },
     sliderRanges: { agents: [3, 64], 'faults.0.times': [1, 20], 'faults.0.betweenSeconds': [2, 60] },

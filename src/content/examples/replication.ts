@@ -1,8 +1,37 @@
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
 
 const quorum = { id: 'partial-quorum', periodSeconds: 0.5 };
 const counter = { id: 'crdt', periodSeconds: 0.25 };
+
+const STALE = 'protocol.stale';
+
+const quorumsOf = (run: Reading): number[] => [
+  numberOf(run, 'protocol.write'),
+  numberOf(run, 'protocol.read'),
+];
+
+function asksCrashedReplicas(run: Reading): boolean {
+  const running = run.value('world.alive');
+  return (
+    run.setting('protocol.ask') === 'quorum' &&
+    running < numberOf(run, 'agents') &&
+    running >= Math.max(...quorumsOf(run))
+  );
+}
+
+const describeStaleReads = unlessMissing(STALE, 'Reads do not finish', (first, second) => {
+  const [own, other] = [first, second].map((run) => quorumsOf(run).join(' + '));
+  const verdict = first.value(STALE) + second.value(STALE) > 0 ? 'When they share no replica' : 'Never here';
+  return conclude(
+    first,
+    STALE,
+    verdict,
+    `${first.text(STALE)} of reads miss with ${own} of ${numberOf(first, 'agents')} replicas, and ${second.text(STALE)} with ${other}`,
+  );
+});
 
 export const replicationExamples: Example[] = defineExamples([
   {
@@ -19,6 +48,15 @@ export const replicationExamples: Example[] = defineExamples([
       'Each write and each read goes to a few replicas. A read finds the write only if they have one in common.',
     summary:
       'A read finds the latest write only if their quorums share a replica, which is certain when W + R exceeds the replicas.',
+    answer: {
+      source: 'point',
+      state: describeStaleReads,
+      // An operation that times out is never stale, so stale reads alone would hide what a crash does.
+      inThisRun: (...runs) =>
+        runs.some(asksCrashedReplicas)
+          ? 'Operations that ask a crashed replica time out. Set Ask to “All replicas”.'
+          : describeStaleReads(...runs),
+    },
     suggestion: 'raise Agents to 9, so that 3 + 3 is too few as well.',
     action: { set: { agents: 9 } },
     sliderRanges: {
@@ -64,6 +102,14 @@ export const replicationExamples: Example[] = defineExamples([
     description: 'A G-Counter merges one count per replica. Last writer wins keeps only the newest total.',
     summary:
       'Both sides keep counting. A G-Counter merges one count per replica and loses nothing, while last writer wins discards one side’s work.',
+    answer: {
+      source: 'point',
+      state(...runs) {
+        const [merged, overwritten] = runs.map((run) => run.value('protocol.lost'));
+        const facts = `a G-Counter loses ${count(merged, 'update')}, while a single total loses ${count(overwritten, 'update')}`;
+        return conclude(runs[0], 'protocol.lost', merged === 0 ? 'Yes' : undefined, facts);
+      },
+    },
     suggestion: 'shorten the partition to 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
     sliderRanges: {

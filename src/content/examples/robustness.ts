@@ -1,5 +1,14 @@
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import {
+  achieves,
+  asSentence,
+  conclude,
+  NOTABLE_FAILURES,
+  sortBySetting,
+  unlessMissing,
+} from './resultPhrases.ts';
 import { taskStream, teamNetwork } from './teamSettings.ts';
 
 const retrying = {
@@ -21,6 +30,28 @@ const voters = {
 
 const percent = (share: unknown): string => `${Number((100 * Number(share)).toPrecision(3))}%`;
 
+const RIGHT = 'environment.allRight';
+const MISSED = 'environment.missed';
+/** A system has recovered if it answers in time during these last seconds of the run. */
+const RECOVERY_SECONDS = 10;
+
+function describeVotes(...runs: Reading[]): string {
+  const [low, high] = sortBySetting('architecture.correlation', runs);
+  const correlationOf = (run: Reading): string => percent(run.setting('architecture.correlation'));
+  const first = correlationOf(low) === '0%' ? 'if mistakes differ' : `at ${correlationOf(low)} correlation`;
+  const second =
+    correlationOf(high) === '100%' ? 'if all err together' : `at ${correlationOf(high)} correlation`;
+  return `a vote gets ${low.text(RIGHT)} right ${first}, and ${high.text(RIGHT)} ${second}`;
+}
+
+const lastSeconds = (run: Reading): Reading =>
+  run.during(Math.max(0, run.duration - RECOVERY_SECONDS), run.duration);
+
+function describeFailures(own: Reading, other: Reading): string {
+  const budget = percent(other.setting('architecture.retryBudget'));
+  return `in the end, ${own.text(MISSED)} of requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
+}
+
 export const robustnessExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
@@ -31,6 +62,17 @@ export const robustnessExamples: Example[] = defineExamples([
       'Agents answer the same question and vote. In one group their mistakes differ; in the other they err together.',
     summary:
       'A vote is far more accurate than any one agent if their mistakes differ, and no better if they all err together.',
+    answer: {
+      source: 'point',
+      baselines: [{ agents: 1 }],
+      state: unlessMissing(
+        RIGHT,
+        'Votes do not finish',
+        (first, second, single) =>
+          `Against one answer’s ${single.text(RIGHT)}, ${describeVotes(first, second)}.`,
+      ),
+      inThisRun: (...runs) => asSentence(describeVotes(...runs)),
+    },
     suggestion: 'lower Agents to 3.',
     action: { set: { agents: 3 } },
     sliderRanges: { agents: [3, 31], 'environment.difficulty': [0.3, 0.9] },
@@ -73,6 +115,14 @@ export const robustnessExamples: Example[] = defineExamples([
       'An update travels down a tree, and nothing is sent twice. One run adds parity fragments to each message.',
     summary:
       'A Reed–Solomon code adds parity fragments, so that an update crosses a lossy tree without retransmission.',
+    answer: {
+      source: 'point',
+      state: achieves(
+        'environment.spread',
+        ([coded, plain], [run]) =>
+          `at ${percent(run.setting('network.loss'))} loss, the update reaches ${coded} of agents with parity, and ${plain} without`,
+      ),
+    },
     suggestion: 'lower Parity fragments to 1.',
     action: { set: { 'remedies.0.spares': 1 } },
     sliderRanges: {
@@ -115,6 +165,14 @@ export const robustnessExamples: Example[] = defineExamples([
       'An attack removes agents from a network with hubs. In one run, their neighbours form new links.',
     summary:
       'An attack on the hubs shatters a scale-free graph, unless their neighbours adapt by forming new links.',
+    answer: {
+      source: 'point',
+      state: achieves(
+        'faults.0.connected',
+        ([healed, unhealed]) =>
+          `${healed} of the survivors end up connected with healing, and ${unhealed} without`,
+      ),
+    },
     suggestion: 'remove the mitigation.',
     action: { replace: { remedies: [] }, from: 4 },
     menu: 'topology',
@@ -160,6 +218,22 @@ export const robustnessExamples: Example[] = defineExamples([
     description:
       'Traffic spikes briefly, and calls that time out may be sent again. One system limits these retries to a budget.',
     summary: 'A two-second traffic spike ends, but retries keep the services overloaded.',
+    answer: {
+      seeds: 4,
+      baselines: [{ 'architecture.retries': 0 }],
+      state(...runs) {
+        const [own, other, noRetries] = runs.map(lastSeconds);
+        const isFailing = (run: Reading): boolean => run.value(MISSED) >= NOTABLE_FAILURES;
+        // Some calls fail at any load, so without retries an overload shows in timeouts alone.
+        const isOverloaded = (run: Reading): boolean => run.value('rate:architecture.timeouts') >= 1;
+        const cause = isOverloaded(noRetries) ? 'It lasts even without retries' : 'Retries keep it going';
+        const verdict = [own, other].some((run) => isFailing(run) && isOverloaded(run))
+          ? cause
+          : 'Here it passes';
+        return conclude(own, MISSED, verdict, describeFailures(own, other));
+      },
+      inThisRun: (own, other) => asSentence(describeFailures(lastSeconds(own), lastSeconds(other))),
+    },
     suggestion: 'set Retries to 0.',
     action: { set: { 'architecture.retries': 0 }, from: 8 },
     sliderRanges: {

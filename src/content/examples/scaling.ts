@@ -1,5 +1,6 @@
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { count, findTop, numberOf } from './resultPhrases.ts';
 
 const monolith = { id: 'monolith', layout: 'pooled' };
 
@@ -13,6 +14,19 @@ export const scalingExamples: Example[] = defineExamples([
       'Servers take turns at a shared lock. In one design, its holder must also update every other server.',
     summary:
       'More servers add throughput until they queue for a shared lock, and lose it if the lock holder must update every other server.',
+    answer: {
+      source: 'curve',
+      state(run, base) {
+        const rate = 'environment.throughput';
+        const own = `throughput with ${numberOf(run, 'agents')} is ${run.text(rate)}, against ${base.text(rate)} for “${base.label}”`;
+        const top = findTop(run, rate);
+        if (!top)
+          return `Throughput averages ${run.text(rate)}, against ${base.text(rate)} for “${base.label}”.`;
+        if (top.from === top.last) return `It still gains at ${top.last} servers: ${own}.`;
+        if (top.to === top.last) return `It levels off by ${count(top.from, 'server')}: ${own}.`;
+        return `It peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}: ${own}.`;
+      },
+    },
     suggestion: 'set Coherency cost to 0%.',
     action: { set: { 'architecture.coherency': 0 } },
     sliderRanges: {

@@ -1,7 +1,13 @@
+import type { ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { asSentence, multiple, numberOf } from './resultPhrases.ts';
+import { describeRuns, FAILED_RUNS, isBroken, RUN_TIME } from './results.ts';
 
 const limited = { id: 'workflow', concurrency: 4, burst: 6000, periodSeconds: 20 };
+
+const compareLimits: ResultStatement = (queue, reject) =>
+  `With a queue, ${describeRuns(queue)}; with rejection, ${describeRuns(reject)}.`;
 
 export const workflowExamples: Example[] = defineExamples([
   {
@@ -13,6 +19,18 @@ export const workflowExamples: Example[] = defineExamples([
       'Model calls with assumed times and tokens. Edit a node, or drop your own Mermaid file or agent traces.',
     summary:
       'Workers run side by side, but the next step waits for the slowest. Time grows with the logarithm of the width, and tokens in proportion.',
+    answer: {
+      source: 'point',
+      metrics: [FAILED_RUNS, 'environment.tokens'],
+      baselines: [{ agents: 1 }],
+      state(wide, narrow) {
+        const width = numberOf(wide, 'agents');
+        if (width === 1 || isBroken(wide) || isBroken(narrow))
+          return asSentence(`at width ${width}, ${describeRuns(wide)}`);
+        const tokens = multiple('environment.tokens', wide, narrow);
+        return `At width ${width}, a run takes ${wide.text(RUN_TIME)} against ${narrow.text(RUN_TIME)} at width 1, and uses ${tokens} tokens.`;
+      },
+    },
     suggestion: 'raise Width to 32.',
     action: { set: { agents: 32 } },
     sliderRanges: { 'environment.concurrency': [0, 16], 'environment.failureRate': [0, 0.3] },
@@ -44,6 +62,22 @@ export const workflowExamples: Example[] = defineExamples([
       'Calls beyond a provider’s limit queue, or get a 429. Its call times are assumed, and the GPU’s are published.',
     summary:
       'Past the limit, each further wave of calls adds a full call time. Backing off after a 429 is slower than a queue, because slots stand empty.',
+    answer: {
+      source: 'point',
+      metrics: [FAILED_RUNS],
+      baselines: [
+        {
+          'environment.concurrency': 0,
+          'environment.tokensPerMinute': 0,
+          'environment.requestsPerMinute': 0,
+        },
+      ],
+      state: (queue, reject, _ownGpu, unlimited) =>
+        [queue, reject, unlimited].some(isBroken)
+          ? compareLimits(queue, reject)
+          : `A run takes ${unlimited.text(RUN_TIME)} without the limit, ${queue.text(RUN_TIME)} if calls queue, and ${reject.text(RUN_TIME)} if they are rejected.`,
+      inThisRun: compareLimits,
+    },
     suggestion: 'raise Concurrent calls to 6.',
     action: { set: { 'environment.concurrency': 6 } },
     sliderRanges: { 'environment.concurrency': [1, 32], 'environment.tokensPerMinute': [0, 1_000_000] },
