@@ -85,7 +85,7 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'Five team designs on a divisible task',
     question: 'Where does a team gain, and what does it cost?',
     description:
-      'Simulated LLM agents split a task into parts. The model assumes that one agent alone can overlook some.',
+      'Simulated LLM agents split a task into parts. One agent alone gets one pass, and is assumed to overlook some.',
     summary:
       'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks. It does not say which design suits your task.',
     answer: teamAnswer,

@@ -105,7 +105,7 @@ export const consensusExamples: Example[] = defineExamples([
           : 'The script takes another course, and no entry that a majority holds is lost.';
       },
     },
-    suggestion: 'turn on No-op on election.',
+    suggestion: 'turn on No-op on election, so that a newer entry comes at once.',
     action: { set: { 'protocol.noOp': true }, from: 0.8 },
     hidesLiveChart: true,
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },

@@ -148,7 +148,7 @@ export const learningExamples: Example[] = defineExamples([
     title: 'Q-learning with shared Q-values',
     question: 'Do agents learn a maze faster together?',
     description:
-      'Each agent explores its own copy of a maze. In one group, neighbours average what they have learned.',
+      'Each agent explores its own copy of a maze. In one group, neighbours on a ring average what they have learned.',
     summary: 'Agents explore copies of a maze and exchange Q-values, so each needs fewer steps to learn it.',
     answer: {
       source: 'point',
@@ -341,8 +341,8 @@ export const learningExamples: Example[] = defineExamples([
       },
       inThisRun: (median, mean) => asSentence(describePoisoning(median, mean)),
     },
-    suggestion: 'set Aggregation rule to “Mean”.',
-    action: { set: { 'learner.merging': 'mean' } },
+    suggestion: 'raise Byzantine agents to 7, so that they are a majority.',
+    action: { set: { 'faults.0.liars': 7 } },
     sliderRanges: { agents: [8, 40], 'faults.0.liars': [1, 8], 'learner.attack': [-20, 20] },
     stillAt: 12,
     slidersReplayFrom: 9,

@@ -59,7 +59,7 @@ export const robustnessExamples: Example[] = defineExamples([
     title: 'Redundancy by majority vote',
     question: 'When does a vote beat a single answer?',
     description:
-      'Agents answer the same question and vote. In one group their mistakes differ; in the other they err together.',
+      'Agents vote on equally hard questions. In one group their mistakes differ; in the other they err together.',
     summary:
       'A vote is far more accurate than any one agent if their mistakes differ, and no better if they all err together.',
     answer: {
@@ -173,8 +173,8 @@ export const robustnessExamples: Example[] = defineExamples([
           `${healed} of the survivors end up connected with healing, and ${unhealed} without`,
       ),
     },
-    suggestion: 'remove the mitigation.',
-    action: { replace: { remedies: [] }, from: 4 },
+    suggestion: 'lower Edges per new node to 1, so that the network is a tree.',
+    action: { set: { 'topology.links': 1 }, from: 4 },
     menu: 'topology',
     sliderRanges: { agents: [50, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
     stillAt: 9,
@@ -234,8 +234,8 @@ export const robustnessExamples: Example[] = defineExamples([
       },
       inThisRun: (own, other) => asSentence(describeFailures(lastSeconds(own), lastSeconds(other))),
     },
-    suggestion: 'set Retries to 0.',
-    action: { set: { 'architecture.retries': 0 }, from: 8 },
+    suggestion: 'lower Request rate to 6 per second.',
+    action: { set: { 'environment.rate': 6 }, from: 8 },
     sliderRanges: {
       'environment.rate': [4, 40],
       'environment.spikeFactor': [1.5, 20],

@@ -27,8 +27,8 @@ export const scalingExamples: Example[] = defineExamples([
         return `It peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}: ${own}.`;
       },
     },
-    suggestion: 'set Coherency cost to 0%.',
-    action: { set: { 'architecture.coherency': 0 } },
+    suggestion: 'raise Agents (the servers) to 48.',
+    action: { set: { agents: 48 } },
     sliderRanges: {
       agents: [1, 64],
       'architecture.lockShare': [0, 0.5],
