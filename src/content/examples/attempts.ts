@@ -139,9 +139,9 @@ export const attemptExamples: Example[] = defineExamples([
       state: unlessUnfinished(
         contrast(
           SUCCESS,
-          { ahead: 'Cheap solves more', behind: 'Strong solves more', tied: 'Equally accurate' },
+          { ahead: 'Cheap is more accurate', behind: 'Strong is more accurate', tied: 'Equally accurate' },
           ([voted, once], [cheap, strong]) =>
-            `the strong model gets ${once} right for ${strong.text(COST)}, and ${count(numberOf(cheap, 'agents'), 'cheap vote')} ${voted} for ${cheap.text(COST)}`,
+            `one strong answer gets ${once} right for ${strong.text(COST)}, and ${count(numberOf(cheap, 'agents'), 'cheap vote')} ${voted} for ${cheap.text(COST)}`,
         ),
       ),
     },
@@ -189,7 +189,7 @@ export const attemptExamples: Example[] = defineExamples([
       state: unlessUnfinished(
         contrast(
           SUCCESS,
-          { ahead: 'Debate is ahead', behind: 'Voting is ahead', tied: 'No' },
+          { ahead: 'Debate is ahead', behind: 'Voting is ahead', tied: 'They tie' },
           ([debated, voted], [debate, voting]) =>
             `debate solves ${debated} of tasks for ${debate.text(COST)} each, and a vote ${voted} for ${voting.text(COST)}`,
         ),

@@ -47,8 +47,8 @@ export const consensusExamples: Example[] = defineExamples([
         if (lacksMajority(run)) return 'Without a majority running, no agent can win an election.';
         if (run.value('protocol.elections') === 0) return `No agent calls an election in ${run.time}.`;
         const gap = `there is no leader for ${run.text(leaderless)} of the ${run.time}`;
-        if (run.value('protocol.term') < MANY_TERMS)
-          return `An agent times out and asks a majority for votes; ${gap}.`;
+        if (run.value('protocol.term') < MANY_TERMS && run.value(leaderless) < run.duration / 2)
+          return `One times out and wins a majority’s votes, which leaves them leaderless for ${run.text(leaderless)} in all.`;
         return run.value(leaderless) > run.duration / 2
           ? `Elections keep timing out: ${gap}.`
           : `Agents keep timing out: they call ${count(run.value('protocol.elections'), 'election')} in ${run.time}, and commit ${countCommands(run)}.`;

@@ -7,7 +7,6 @@ import {
   conclude,
   contrast,
   count,
-  multiple,
   numberOf,
   sortBySetting,
   unlessMissing,
@@ -142,7 +141,7 @@ export const gossipExamples: Example[] = defineExamples([
         if (!large.has(TIME_TO_ALL) || !small.has(TIME_TO_ALL))
           return `Gossip reaches ${describeReach(large)} in the largest group, and ${describeReach(small)} in the smallest.`;
         const factor = formatNumber(numberOf(large, 'agents') / numberOf(small, 'agents'));
-        return `Reaching ${factor} times as many agents takes ${multiple(TIME_TO_ALL, large, small)} time: ${large.text(TIME_TO_ALL)} against ${small.text(TIME_TO_ALL)}.`;
+        return `Reaching ${factor} times as many agents takes ${large.text(TIME_TO_ALL)} instead of ${small.text(TIME_TO_ALL)}.`;
       },
     },
     suggestion: 'raise Fanout to 3.',

@@ -40,7 +40,7 @@ function explain(run: Reading, obstacles: readonly Obstacle[]): string | undefin
   if (effect) return effect;
   return links === 'all' && agents >= CROWDED_AGENTS
     ? `telling everyone takes ${agents - 1} messages each`
-    : 'none could alone, so they share their guesses';
+    : 'each has too few clues alone, so they share their guesses';
 }
 
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({

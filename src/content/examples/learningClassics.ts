@@ -111,7 +111,7 @@ export const classicLearningExamples: Example[] = defineExamples([
         if (!greedy) return undefined;
         const winners = explorers.filter((run) => relationOf(best, run, greedy) === 'ahead');
         const advice = winners.length === explorers.length ? 'Explore' : 'It depends how';
-        const facts = `explorers spend ${range(best, explorers)} of all pulls on the best arm, and greedy agents ${greedy.text(best)}`;
+        const facts = `the best arm gets ${range(best, explorers)} of the explorers’ pulls, and ${greedy.text(best)} of the greedy agents’`;
         return conclude(greedy, best, winners.length > 0 ? advice : undefined, facts);
       },
     },

@@ -44,14 +44,6 @@ function describeVotes(...runs: Reading[]): string {
   return `a vote gets ${low.text(RIGHT)} right ${first}, and ${high.text(RIGHT)} ${second}`;
 }
 
-const lastSeconds = (run: Reading): Reading =>
-  run.during(Math.max(0, run.duration - RECOVERY_SECONDS), run.duration);
-
-function describeFailures(own: Reading, other: Reading): string {
-  const budget = percent(other.setting('architecture.retryBudget'));
-  return `in the end, ${own.text(MISSED)} of requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
-}
-
 export const robustnessExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
@@ -219,20 +211,21 @@ export const robustnessExamples: Example[] = defineExamples([
       'Traffic spikes briefly, and calls that time out may be sent again. One system limits these retries to a budget.',
     summary: 'A two-second traffic spike ends, but retries keep the services overloaded.',
     answer: {
-      seeds: 4,
-      baselines: [{ 'architecture.retries': 0 }],
+      seeds: 3,
       state(...runs) {
-        const [own, other, noRetries] = runs.map(lastSeconds);
-        const isFailing = (run: Reading): boolean => run.value(MISSED) >= NOTABLE_FAILURES;
-        // Some calls fail at any load, so without retries an overload shows in timeouts alone.
-        const isOverloaded = (run: Reading): boolean => run.value('rate:architecture.timeouts') >= 1;
-        const cause = isOverloaded(noRetries) ? 'It lasts even without retries' : 'Retries keep it going';
-        const verdict = [own, other].some((run) => isFailing(run) && isOverloaded(run))
-          ? cause
-          : 'Here it passes';
-        return conclude(own, MISSED, verdict, describeFailures(own, other));
+        const [own, other] = runs.map((run) =>
+          run.during(Math.max(0, run.duration - RECOVERY_SECONDS), run.duration),
+        );
+        // Some calls fail at any load, so an overload needs timeouts too.
+        const overloaded = [own, other].filter(
+          (run) => run.value(MISSED) >= NOTABLE_FAILURES && run.value('rate:architecture.timeouts') >= 1,
+        );
+        // The runs differ only in their retries, so these are the cause if just one recovers.
+        const verdict = ['Here it passes', 'Retries keep it going', 'Neither recovers'][overloaded.length];
+        const budget = percent(other.setting('architecture.retryBudget'));
+        const facts = `in the end, ${own.text(MISSED)} of requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
+        return conclude(own, MISSED, verdict, facts);
       },
-      inThisRun: (own, other) => asSentence(describeFailures(lastSeconds(own), lastSeconds(other))),
     },
     suggestion: 'lower Request rate to 6 per second.',
     action: { set: { 'environment.rate': 6 }, from: 8 },
