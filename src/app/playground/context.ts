@@ -10,6 +10,7 @@ import { chartsOf, exampleOf, headingOf } from './store/presentation.ts';
 import type { PlaygroundState } from './store/state.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
+import type { Colour } from '../views/drawing/draw/palette.ts';
 
 /** Changes of one slider within this share of the timeline get one marker. */
 const MARKER_GAP = 0.04;
@@ -28,6 +29,8 @@ export const FixedScenarioContext = createContext(false);
 export interface ChartOverrides {
   /** The fewest samples from which a mean is drawn, where the default would leave a chart empty. */
   minSamples?: number;
+  /** By run. */
+  colours?: readonly Colour[];
   /** By chart. */
   titles?: Readonly<Record<string, string>>;
   /** Leaves out the scaling curves, which would give a lesson's answer away. */

@@ -1,20 +1,23 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
-import { axisPhrase, formatResult, inSentence } from '../../analysis/studies/sweep/format.ts';
+import { axisPhrase, formatResult } from '../../analysis/studies/sweep/format.ts';
 import type { Headline } from '../../analysis/studies/sweep/headlineParts.ts';
 import { headlineScope } from '../../content/questions/answers.ts';
+import { settingNote } from '../../content/questions/counterparts.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { applicableGuess } from './store/model.ts';
 import { guessFeedback } from './store/guesses.ts';
 import type { Measuring } from '../views/sweep/useMeasurements.ts';
 import { useQuestion } from './context.ts';
+import { Finding } from './QuestionFrame.tsx';
+import { useOwnPageId } from './QuestionLinks.tsx';
 
 function pendingText({ progress, isStopped }: Measuring): string {
   if (progress === 1) return 'This scenario could not be measured.';
   return isStopped ? 'Stopped before all seeds had run.' : 'Simulating…';
 }
 
-/** The headline, the value at the selected point, and how the reader's guess fared. */
+/** The headline and how the reader's guess fared. A screen reader also gets the value at the selected point. */
 export function Answer({
   comparison,
   headline,
@@ -29,6 +32,11 @@ export function Answer({
   const column = comparison.columns[question.axis.values.indexOf(setting.at)];
   const selected = column.results.find(({ design }) => design === selectedDesign(question, setting));
   const guess = applicableGuess(state);
+  // The last sentence stays, dimmed, while that of a new setting is measured.
+  const [last, setLast] = useState(headline?.answer);
+  if (headline && headline.answer !== last) setLast(headline.answer);
+  const stale = measuring.progress < 1 && !measuring.isStopped ? last : undefined;
+  const isPage = useOwnPageId() !== null;
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Revealing removes the focused button.
@@ -44,19 +52,13 @@ export function Answer({
       aria-busy={measuring.progress < 1}
       tabIndex={-1}
     >
-      <p className="question-headline">{headline?.answer ?? pendingText(measuring)}</p>
-      {headline && (
-        <p>
-          <span className="muted">
-            {headlineScope(question, setting)}
-            {headline.details ? ',' : '.'}
-          </span>{' '}
-          {inSentence(headline.details ?? '')}
-        </p>
-      )}
-      {guess && <p className="question-feedback">{guessFeedback(question, guess, comparison)}</p>}
+      <Finding sentence={headline?.answer ?? stale ?? pendingText(measuring)} isStale={stale !== undefined}>
+        {guess && <strong>{guessFeedback(question, guess, comparison)} </strong>}
+        {question.condition && `${headlineScope(question, setting)}. `}
+        {isPage && settingNote(question, setting)}
+      </Finding>
       {selected && (
-        <p className="question-summary">
+        <p className="visually-hidden">
           Selected: {selected.design.label} with {axisPhrase(question.axis, column.at)},{' '}
           {formatResult(question.metric, selected)}.
         </p>

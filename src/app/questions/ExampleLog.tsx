@@ -11,7 +11,6 @@ import type { Selection } from '../views/network/draw/selection.ts';
 import { SequenceDiagram } from '../views/sequence/SequenceDiagram.tsx';
 import { Transport } from '../views/transport/Transport.tsx';
 import { useQuestion } from './context.ts';
-import { RunsFrame } from './RunsFrame.tsx';
 
 const LABEL = 'Example log';
 
@@ -44,7 +43,7 @@ export function ExampleLog({ name }: { name: string }): ReactNode {
     </div>
   );
   return (
-    <RunsFrame card={card}>
+    <div className="playground-view question-runs">
       <div className="playground-compare">
         <SideBySide count={1} picture="sequence" note={<a href="#traces">Open your own log in Traces</a>}>
           <Pane label={LABEL} header={<h2 className="playground-run-name">{LABEL}</h2>} error={error}>
@@ -60,8 +59,9 @@ export function ExampleLog({ name }: { name: string }): ReactNode {
             )}
           </Pane>
         </SideBySide>
+        {card}
       </div>
-    </RunsFrame>
+    </div>
   );
 }
 

@@ -39,7 +39,7 @@ export function FaultMenu(): ReactNode {
         </>
       }
     >
-      <p className="question-menu-note muted">
+      <p className="playground-menu-note muted">
         Starts at the current time in every design and seed. Adjust it under All parameters. For this run
         only, select an agent.
       </p>

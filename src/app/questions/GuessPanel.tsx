@@ -2,6 +2,7 @@ import { type PointerEvent, type ReactNode, useId, useState } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { formatTick } from '../../analysis/studies/sweep/format.ts';
 import { allDesigns } from '../../analysis/studies/sweep/sweep.ts';
+import type { QuestionView } from '../../content/documents/questionLink.ts';
 import type { Question } from '../../content/questions/question.ts';
 import type { Guess } from './store/guesses.ts';
 import { clamp } from '../views/drawing/draw/surface.ts';
@@ -48,6 +49,7 @@ function ValueGuess({ comparison, guess, onChange }: GuessInputProps): ReactNode
         markers={[{ x: at, label: 'Drag the point up or down' }]}
         labels="direct"
         toolbar={false}
+        intervalInLegend={false}
         // oxlint-disable-next-line react/no-unstable-nested-components -- a render function, not a component
         overlay={(geometry) => (
           <div
@@ -86,7 +88,7 @@ function ChoiceGuess({ guess, onChange }: GuessInputProps): ReactNode {
   const name = useId();
   return (
     <fieldset className="question-choices">
-      <legend className="muted">{question.guess.kind === 'design' ? 'Design' : question.axis.label}</legend>
+      <legend>Your guess{question.guess.kind === 'axis' && `: ${question.axis.label}`}</legend>
       {listChoices(question).map(({ label, at, side }) => (
         <label key={label} className="button">
           <input
@@ -103,25 +105,30 @@ function ChoiceGuess({ guess, onChange }: GuessInputProps): ReactNode {
 }
 
 /** Asks the reader to guess a question's answer before it is revealed. */
-export function GuessPanel({ comparison }: { comparison: Comparison }): ReactNode {
+export function GuessPanel({
+  comparison,
+  nextView,
+}: {
+  comparison: Comparison;
+  nextView?: QuestionView;
+}): ReactNode {
   const [{ question }, model] = useQuestion();
   const [guess, setGuess] = useState<Guess | null>(null);
-  usePendingGuess(() => model.reveal(guess, comparison));
+  usePendingGuess(() => model.reveal(guess, comparison, nextView));
   const Input = question.guess.kind === 'value' ? ValueGuess : ChoiceGuess;
   return (
-    <div className="question-guess">
-      <h2>{question.guess.prompt}</h2>
+    <div className="question-guess" role="group" aria-label={question.guess.prompt}>
       <Input comparison={comparison} guess={guess} onChange={setGuess} />
       <div className="question-actions">
         <button
           type="button"
           className="button primary"
           disabled={!guess}
-          onClick={() => model.reveal(guess, comparison)}
+          onClick={() => model.reveal(guess, comparison, nextView)}
         >
           Reveal the answer
         </button>
-        <button type="button" className="button" onClick={() => model.reveal(null, comparison)}>
+        <button type="button" className="button" onClick={() => model.reveal(null, comparison, nextView)}>
           Skip the guess
         </button>
       </div>

@@ -17,10 +17,12 @@ const loadLaws = async () => (await import('./QuestionLaws.tsx')).QuestionLaws;
 interface QuestionCurveProps {
   comparison: Comparison;
   provisional?: readonly Sample[];
+  /** Only the chart, as under an example's picture. */
+  isSmall?: boolean;
 }
 
 /** The Curve, with the reader's guess and the selected design's line before the latest change. */
-export function QuestionCurve({ comparison, provisional }: QuestionCurveProps): ReactNode {
+export function QuestionCurve({ comparison, provisional, isSmall }: QuestionCurveProps): ReactNode {
   const [state, model] = useQuestion();
   const { question, setting, previous, catalog } = state;
   const design = selectedDesign(question, setting);
@@ -29,7 +31,7 @@ export function QuestionCurve({ comparison, provisional }: QuestionCurveProps): 
   const { results } = useMeasurements(previousStudies, false);
   const extraSeries = results.map(({ samples }): ChartSeries => {
     const { x, y } = curveSeries(compareDesigns(question, samples))[allDesigns(question).indexOf(design)];
-    return { label: `${design.label} before`, x, y, colour: 'muted', dashed: true };
+    return { label: 'Before your change', x, y, colour: 'muted', dashed: true };
   });
   // "Law and cause" replaces the Curve with scaling laws fitted to it, so it needs results at every size.
   const [showsLaws, setShowsLaws] = useState(false);
@@ -62,6 +64,7 @@ export function QuestionCurve({ comparison, provisional }: QuestionCurveProps): 
       extraSeries={extraSeries}
       caption={captionOf(state)}
       actions={actions}
+      isSmall={isSmall}
       onSelect={(point) => model.select(point)}
     />
   );

@@ -16,7 +16,7 @@ import { measureLike, measureOfMetric, type ScalingPlan } from '../../analysis/s
 import { deriveSample } from '../../analysis/studies/scaling/quantity.ts';
 import { type Comparison, resultsOf } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatMetricValue } from '../../analysis/studies/sweep/format.ts';
-import { designColour } from '../views/sweep/draw/curve.ts';
+import { lineColour } from '../views/sweep/draw/curve.ts';
 import { Answer } from '../playground/scaling/Answer.tsx';
 import type { ColouredCurve } from '../playground/scaling/draw/series.ts';
 import { sizeAxis } from '../playground/scaling/LawChart.tsx';
@@ -75,7 +75,7 @@ function fitDesigns(
   const curves = question.designs.map(({ id, label }) => {
     const results = resultsOf(comparison, id).filter(({ unfinished }) => unfinished === 0);
     const pairs = results.flatMap(({ at, values }) => values.map((value) => [at, value] as const));
-    return { ...withWeighedFit(createCurve(label, pairs), options), id, colour: designColour(question, id) };
+    return { ...withWeighedFit(createCurve(label, pairs), options), id, colour: lineColour(question, id) };
   });
   return curves.filter(({ points }) => points.length > 0);
 }

@@ -6,9 +6,14 @@ import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 /** The id of the question that owns the URL. Questions in lessons and embeds have none. */
 export const RoutedIdContext = createContext<string | null>(null);
 
-/** The menu of related examples and lessons beside a question's title. */
-export function QuestionLinks(): ReactNode {
+/** The question's id, unless it is part of a lesson, an embed or a slide, which point to no other page. */
+export function useOwnPageId(): string | null {
   const id = use(RoutedIdContext);
-  const isPresenting = useStore(presentingStore);
-  return id !== null && !isPresenting && <RelatedMenu kind="question" id={id} />;
+  return useStore(presentingStore) ? null : id;
+}
+
+/** The menu of related examples and lessons. */
+export function QuestionLinks(): ReactNode {
+  const id = useOwnPageId();
+  return id !== null && <RelatedMenu kind="question" id={id} />;
 }

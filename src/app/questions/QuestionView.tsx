@@ -10,12 +10,14 @@ import { interactiveStudy } from '../../content/questions/study.ts';
 import { Dialog } from '../common/Dialog.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { QuestionContext, useQuestion } from './context.ts';
+import { hasChanges } from './store/changes.ts';
 import { openLink } from './store/openLink.ts';
 import type { RunScope } from './store/runSync.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { Caveat } from '../evidence/Caveat.tsx';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { SlideLegend, SlideLegendScope } from '../playground/present/SlideLegend.tsx';
+import { RunStatus } from '../playground/RunStatus.tsx';
 import { SweepStatus } from '../views/sweep/SweepStatus.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { useSlots } from '../common/useSlots.ts';
@@ -23,16 +25,15 @@ import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
 import { useMeasurements } from '../views/sweep/useMeasurements.ts';
 import { Answer } from './Answer.tsx';
 import { ExampleLog, LogPlayback } from './ExampleLog.tsx';
+import { FaultMenu } from './FaultMenu.tsx';
 import { GuessPanel } from './GuessPanel.tsx';
 import { QuestionCurve } from './QuestionCurve.tsx';
-import { QuestionLinks } from './QuestionLinks.tsx';
+import { Finding, Method, QuestionFrame, useIsNarrow } from './QuestionFrame.tsx';
 import { QuestionMap } from './QuestionMap.tsx';
-import { PlaygroundScope, RunCharts, RunPanes, RunPlayback } from './RunStage.tsx';
+import { PlaygroundScope, RunCard, RunCharts, RunNote, RunPanes, RunPlayback } from './RunStage.tsx';
 import { Sidebar } from './Sidebar.tsx';
 import { Toolbar } from './Toolbar.tsx';
 import { useRuns } from './useRuns.ts';
-import './question.css';
-import './runs.css';
 
 const allViews: readonly ViewName[] = ['run', 'curve', 'map'];
 
@@ -93,16 +94,22 @@ function Notice(): ReactNode {
   );
 }
 
-function Title(): ReactNode {
+function QuestionMethod({ plotted, headline }: Results): ReactNode {
   const [{ question }] = useQuestion();
   return (
-    <div className="question-title">
-      <h1>{question.title}</h1>
-      <p className="muted">
-        <WithTerms text={question.subtitle} />
+    <Method>
+      <p>
+        <WithTerms text={`${question.subtitle}. ${question.description}`} />
       </p>
-      <QuestionLinks />
-    </div>
+      <h3>Result</h3>
+      <p>
+        {headline?.answer} {headline?.details} {describeSeeds(plotted)}
+      </p>
+      <h3>Explanation and assumptions</h3>
+      <p>
+        <WithTerms text={question.notes} />
+      </p>
+    </Method>
   );
 }
 
@@ -155,17 +162,14 @@ function Layout({
 }: QuestionViewProps): ReactNode {
   const [state] = useQuestion();
   const { question, setting, isRevealed } = state;
-  const { measuring, comparison, plotted, headline } = useResults(design);
+  const results = useResults(design);
+  const { measuring, comparison, plotted, headline } = results;
+  const isNarrow = useIsNarrow();
   const [{ provisional }] = measuring.results;
   // A tab that is not offered gives way to the first that is, once the reader has guessed.
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
   const usesTeamModel = question.topic === 'LLM agent teams' && question.scenario.environment.id === 'tasks';
-  const status = (
-    <SweepStatus measuring={measuring}>
-      {describeSeeds(plotted)} {usesTeamModel && <Caveat />}
-    </SweepStatus>
-  );
   const isPresenting = useStore(presentingStore);
   const mainControls = [...question.parameters.map(({ id }) => id), question.axis.path, 'design'];
   const controls = requestedControls ?? (isPresenting ? mainControls : undefined);
@@ -177,58 +181,70 @@ function Layout({
   const session = useRuns(scope, isMeasuring);
   const showsRuns = scope !== null && session !== null;
 
+  const hasCurve = views.includes('curve');
+  const isLive = showsRuns && view === 'run';
+
+  const answer = isRevealed ? (
+    <Answer
+      comparison={comparison}
+      headline={headline && view === 'map' ? withCondition(question, setting, headline) : headline}
+      measuring={measuring}
+    />
+  ) : (
+    <Finding sentence={question.guess.prompt} />
+  );
+  const bar = isRevealed && (
+    <Toolbar {...{ views, view, shortcuts }} hasDialogs={hasAllControls} slotRefs={menuSlotRefs}>
+      <QuestionMethod {...results} />
+    </Toolbar>
+  );
+
   return (
     <ViewMenuContext value={menuSlots}>
-      <div className="question">
-        <div className="question-heading">
-          <Title />
-          {isRevealed ? (
-            <Answer
-              comparison={comparison}
-              headline={headline && view === 'map' ? withCondition(question, setting, headline) : headline}
-              measuring={measuring}
-            />
-          ) : (
-            <p className="question-setup">
-              <WithTerms text={question.description} />
-            </p>
-          )}
-          {view === 'run' && measuring.progress < 1 && status}
-          <Notice />
-          {isRevealed && (
-            <Toolbar
-              views={views}
-              view={view}
-              hasDialogs={hasAllControls}
-              slotRefs={menuSlotRefs}
-              shortcuts={shortcuts}
-            />
-          )}
-        </div>
-        <div className="question-stage">
+      <QuestionFrame
+        title={question.title}
+        description={!(isNarrow && isRevealed) && <WithTerms text={question.description} />}
+        controls={isRevealed && <Sidebar controls={controls}>{showsRuns && <FaultMenu />}</Sidebar>}
+        card={showsRuns && <RunCard />}
+        {...{ bar, answer }}
+        playback={
+          log ? <LogPlayback shortcuts={shortcuts} /> : showsRuns && <RunPlayback shortcuts={shortcuts} />
+        }
+      >
+        <Notice />
+        <div className="question-stage" data-view={isRevealed ? view : 'guess'}>
           {log && <ExampleLog name={log} />}
-          {scope && !session && <p className="question-runs muted">Starting…</p>}
+          {scope && !session && <p className="playground-view question-runs muted">Starting…</p>}
           {showsRuns && <RunPanes />}
-          {showsRuns && view === 'run' && <RunCharts comparison={comparison} />}
-          {view !== 'run' && (
+          {!isRevealed && (
+            <GuessPanel
+              comparison={comparison}
+              nextView={views.includes('run') && !isPresenting ? 'run' : undefined}
+            />
+          )}
+          {view === 'run' && (
+            <div className="playground-compare-charts">
+              {showsRuns && <RunCharts hasCurve={hasCurve} />}
+              {hasCurve && <QuestionCurve comparison={plotted} provisional={provisional} isSmall />}
+            </div>
+          )}
+          {isRevealed && view !== 'run' && (
             <div className="sweep-results question-results">
-              {!isRevealed && <GuessPanel comparison={comparison} />}
-              {isRevealed && view === 'curve' && (
-                <>
-                  <QuestionCurve comparison={plotted} provisional={provisional} />
-                  {status}
-                </>
-              )}
+              {view === 'curve' && <QuestionCurve comparison={plotted} provisional={provisional} />}
               {view === 'map' && <QuestionMap measuring={measuring} />}
             </div>
           )}
         </div>
-        {isRevealed && controls?.length !== 0 && <Sidebar controls={controls} />}
         <SlideLegend />
-        {log && <LogPlayback shortcuts={shortcuts} />}
-        {showsRuns && <RunPlayback shortcuts={shortcuts} canEdit={hasAllControls} />}
-        <QuestionDialogs comparison={comparison} />
-      </div>
+        {isRevealed && view !== 'map' && (
+          <div className="playground-status question-status" data-changed={hasChanges(setting)}>
+            {isLive && <RunNote comparison={comparison} />}
+            <SweepStatus measuring={measuring}>{view === 'curve' && usesTeamModel && <Caveat />}</SweepStatus>
+            {isLive && <RunStatus hasCharts={false} />}
+          </div>
+        )}
+      </QuestionFrame>
+      <QuestionDialogs comparison={comparison} />
     </ViewMenuContext>
   );
 }

@@ -15,27 +15,27 @@ import {
 } from '../playground/context.ts';
 import { seriesOf } from '../session/series.ts';
 import { useQuestion } from './context.ts';
-import { hasChanges } from './store/changes.ts';
-import { chartOverrides, metricOf, orderedDesigns } from './store/runDocument.ts';
+import { chartOverrides, metricOf, orderedDesigns, singleAgentOf } from './store/runDocument.ts';
 import { MenuItem } from '../common/MenuItems.tsx';
+import { Tooltip } from '../common/Tooltip.tsx';
 import { ViewMenuItems } from '../common/ViewMenuItems.tsx';
 import { ChartList } from '../playground/ChartList.tsx';
 import { CompareView } from '../playground/compare/CompareView.tsx';
 import { HealButton } from '../playground/menus/FaultsMenu.tsx';
 import { ChartSettingsGroup, InspectGroup } from '../playground/menus/ViewMenu.tsx';
 import { PlaybackBar } from '../playground/PlaybackBar.tsx';
-import { RunStatus } from '../playground/RunStatus.tsx';
 import { useHasEnvironment } from '../playground/RunView.tsx';
 import { SelectionCard } from '../playground/SelectionCard.tsx';
+import { hasStage } from '../playground/store/presentation.ts';
 import { type Picture, runChoiceLabels } from '../playground/store/views.ts';
-import { FaultMenu } from './FaultMenu.tsx';
-import { RunsFrame } from './RunsFrame.tsx';
-import '../playground/playground.css';
-import '../playground/panels.css';
+import { useIsNarrow } from './QuestionFrame.tsx';
 import { useHasEnded } from './useRuns.ts';
 
-/** Warns if the single runs on screen may rank the designs differently from the answer, which averages many runs. */
-function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
+const MAX_STAGE_ROWS = 3;
+const MAX_PHONE_NETWORKS = 2;
+
+/** Says that the pictures are single runs, which may rank the designs differently from the answer's means. */
+export function RunNote({ comparison }: { comparison: Comparison }): ReactNode {
   const [state] = useQuestion();
   const { question, setting } = state;
   const { data } = useSession();
@@ -49,14 +49,23 @@ function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
     return isFinal && value !== undefined ? [[design.id, value]] : [];
   });
   const column = comparison.columns.find(({ at }) => at === setting.at);
-  return column && describeRunNoise(question, column, Object.fromEntries(outcomes));
+  const notes = [
+    'The pictures and their figures show one seed. The answer and the curve average many.',
+    question.scenario.architecture?.turnSeconds === 1 && 'A turn takes 1 s.',
+    column && describeRunNoise(question, column, Object.fromEntries(outcomes)),
+  ];
+  return (
+    <Tooltip term text={notes.filter(Boolean).join(' ')}>
+      One run with {axisPhrase(question.axis, setting.at)}
+    </Tooltip>
+  );
 }
 
 /** Provides the question's own Playground to the other components of this file, which also need a started run. */
 export function PlaygroundScope({ children }: { children: ReactNode }): ReactNode {
-  const [{ question }, { playground }] = useQuestion();
+  const [{ question, setting }, { playground }] = useQuestion();
   const session = useStore(playground.store, (state) => state.session);
-  const overrides = useMemo(() => chartOverrides(question), [question]);
+  const overrides = useMemo(() => chartOverrides({ question, setting }), [question, setting]);
   return (
     <ControllerContext value={playground}>
       <SessionContext value={session}>
@@ -71,8 +80,12 @@ export function PlaygroundScope({ children }: { children: ReactNode }): ReactNod
 /** The View menu's choice of how the runs are drawn. */
 function PictureItems(): ReactNode {
   const controller = useController();
-  const { compared } = usePlayground('document').view;
-  const pictures: Picture[] = ['network', 'sequence'];
+  const {
+    scenario,
+    view: { compared },
+  } = usePlayground('document');
+  const pictures: (Picture | 'stage')[] = ['network', 'sequence'];
+  if (hasStage(usePlayground('catalog'), scenario)) pictures.unshift('stage');
   if (useHasEnvironment() || compared === 'environment') pictures.push('environment');
   return pictures.map((picture) => (
     <MenuItem
@@ -85,50 +98,60 @@ function PictureItems(): ReactNode {
   ));
 }
 
-export function RunPanes(): ReactNode {
+/** How many of the ordered designs get a picture. The charts show all. */
+function usePaneCount(isNarrow: boolean): number {
   const [state] = useQuestion();
   const { question, setting } = state;
-  const selection = usePlayground('selection');
-  // Baselines are always on the chart, but beside teams they take a pane only when selected.
-  const designsWithPane = orderedDesigns(state).filter(
-    (design, index) => index === 0 || question.designs.includes(design),
-  );
-  const isAtBaseline = setting.at === question.axis.baselineAt;
-  const maxPanes = isAtBaseline ? undefined : designsWithPane.length;
+  const { compared } = usePlayground('document').view;
+  const designs = orderedDesigns(state);
+  if (setting.at === question.axis.baselineAt) return designs.length;
+  if (singleAgentOf(question)) return 2;
+  // Any other baseline takes a pane only when selected.
+  const count = designs.filter((design, index) => index === 0 || question.designs.includes(design)).length;
+  if (compared === 'stage') return Math.min(count, MAX_STAGE_ROWS);
+  return isNarrow && compared === 'network' ? Math.min(count, MAX_PHONE_NETWORKS) : count;
+}
+
+export function RunPanes(): ReactNode {
+  const isNarrow = useIsNarrow();
+  const maxPanes = usePaneCount(isNarrow);
   return (
-    <RunsFrame card={selection && <SelectionCard selection={selection} />}>
+    <div className="playground-view question-runs">
       <ViewMenuItems slot="pictures">
         <PictureItems />
       </ViewMenuItems>
       <ViewMenuItems>
         <InspectGroup />
       </ViewMenuItems>
-      <CompareView toolbarTarget={null} editable={false} maxPanes={maxPanes} />
+      <CompareView toolbarTarget={null} editable={false} {...{ maxPanes, isNarrow }} />
       <HealButton />
-    </RunsFrame>
-  );
-}
-
-export function RunCharts({ comparison }: { comparison: Comparison }): ReactNode {
-  const [{ question, setting }] = useQuestion();
-  const countsTurns = question.scenario.architecture?.turnSeconds === 1;
-  return (
-    <div className="question-run-chart" data-changed={hasChanges(setting)}>
-      <ViewMenuItems>
-        <ChartSettingsGroup />
-      </ViewMenuItems>
-      <ChartList />
-      <p className="question-run-note muted">
-        One run with {axisPhrase(question.axis, setting.at)}. {countsTurns && 'A turn takes 1 s. '}
-        <RunNoise comparison={comparison} />
-      </p>
-      <RunStatus hasCharts />
     </div>
   );
 }
 
-export function RunPlayback({ shortcuts, canEdit }: { shortcuts: boolean; canEdit: boolean }): ReactNode {
-  const [{ commands, designActions = [], isRevealed }, model] = useQuestion();
+export function RunCard(): ReactNode {
+  const selection = usePlayground('selection');
+  return selection && <SelectionCard selection={selection} />;
+}
+
+/** The charts of the runs on screen. The stage and a phone leave their room to the curve, unless a chart was chosen. */
+export function RunCharts({ hasCurve }: { hasCurve: boolean }): ReactNode {
+  const [{ metric }] = useQuestion();
+  const { compared, charts = [] } = usePlayground('document').view;
+  const lacksRoom = useIsNarrow() || compared === 'stage';
+  const isChosen = Boolean(metric) || charts.length > 1;
+  return (
+    <>
+      <ViewMenuItems>
+        <ChartSettingsGroup />
+      </ViewMenuItems>
+      {(isChosen || !hasCurve || !lacksRoom) && <ChartList />}
+    </>
+  );
+}
+
+export function RunPlayback({ shortcuts }: { shortcuts: boolean }): ReactNode {
+  const [{ commands, designActions = [] }, model] = useQuestion();
   return (
     <PlaybackBar shortcuts={shortcuts} showsSeed={false}>
       {commands.length + designActions.length > 0 && (
@@ -136,7 +159,6 @@ export function RunPlayback({ shortcuts, canEdit }: { shortcuts: boolean; canEdi
           Undo action
         </button>
       )}
-      {isRevealed && canEdit && <FaultMenu />}
     </PlaybackBar>
   );
 }

@@ -5,7 +5,6 @@ import { formatTick } from '../../analysis/studies/sweep/format.ts';
 import type { Parameter, ParameterOption } from '../../content/questions/question.ts';
 import { acceptedOptions, designsAt, selectedDesign } from '../../content/questions/setting.ts';
 import { describeChanges, withoutChange } from './store/changes.ts';
-import { WithTerms } from '../help/WithTerms.tsx';
 import { Picker } from '../common/controls/Picker.tsx';
 import { PresetSlider } from '../common/controls/PresetSlider.tsx';
 import { SeedField } from '../views/transport/SeedField.tsx';
@@ -112,19 +111,22 @@ function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
 }
 
 /** A button that reveals the seed and the rest of the scenario's parameters. */
-function AllParameters(): ReactNode {
+function AllParameters({ children }: { children: ReactNode }): ReactNode {
   const [{ panel }, model] = useQuestion();
   const isOpen = panel === 'change';
   return (
     <>
-      <button
-        type="button"
-        className="button"
-        aria-expanded={isOpen}
-        onClick={() => model.update({ panel: isOpen ? null : 'change' })}
-      >
-        <SlidersHorizontal /> All parameters
-      </button>
+      <div className="playground-actions">
+        <button
+          type="button"
+          className="button playground-all"
+          aria-expanded={isOpen}
+          onClick={() => model.update({ panel: isOpen ? null : 'change' })}
+        >
+          <SlidersHorizontal /> All parameters
+        </button>
+        {children}
+      </div>
       {isOpen && (
         <>
           <SeedField
@@ -138,53 +140,49 @@ function AllParameters(): ReactNode {
   );
 }
 
-/**
- * A question's setup and controls. If `controls` is given, only those are shown, without All parameters and the
- * notes.
- */
-export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNode {
+/** A question's controls, or only those that `controls` names. `children` stand beside All parameters. */
+export function Sidebar({
+  controls,
+  children,
+}: {
+  controls?: readonly string[];
+  children: ReactNode;
+}): ReactNode {
   const [{ question, setting }, model] = useQuestion();
   const { axis, parameters } = question;
   const shows = (...names: string[]) => !controls || names.some((name) => controls.includes(name));
   return (
-    <section className="question-sidebar" aria-label="Setup">
-      <p>
-        <WithTerms text={question.description} />
-      </p>
-      {parameters
-        .filter(({ id, path }) => shows(id, path))
-        .map((parameter) => (
-          <PresetControl key={parameter.id} parameter={parameter} />
-        ))}
-      {shows(axis.path) && (
-        <PresetSlider
-          label={axis.label}
-          value={setting.at}
-          options={axis.values.map((value) => ({ value, label: formatTick(axis, value) }))}
-          onChange={(at) => model.select({ at })}
-        />
-      )}
-      {shows('design') && (
-        <Picker
-          label="Design"
-          value={selectedDesign(question, setting).id}
-          options={designsAt(question, setting.at).map(({ id, label }) => ({ value: id, label }))}
-          onChange={(design) => model.select({ design })}
-        />
-      )}
+    <>
+      <div className="playground-panel">
+        {parameters
+          .filter(({ id, path }) => shows(id, path))
+          .map((parameter) => (
+            <PresetControl key={parameter.id} parameter={parameter} />
+          ))}
+        {shows(axis.path) && (
+          <PresetSlider
+            label={axis.label}
+            value={setting.at}
+            options={axis.values.map((value) => ({ value, label: formatTick(axis, value) }))}
+            onChange={(at) => model.select({ at })}
+          />
+        )}
+        {shows('design') && (
+          <Picker
+            label="Design"
+            value={selectedDesign(question, setting).id}
+            options={designsAt(question, setting.at).map(({ id, label }) => ({ value: id, label }))}
+            onChange={(design) => model.select({ design })}
+          />
+        )}
+      </div>
       {!controls && (
         <>
           <ChangeList />
           <FollowUp />
-          <AllParameters />
-          <div>
-            <h2>Explanation and assumptions</h2>
-            <p className="muted">
-              <WithTerms text={question.notes} />
-            </p>
-          </div>
+          <AllParameters>{children}</AllParameters>{' '}
         </>
       )}
-    </section>
+    </>
   );
 }

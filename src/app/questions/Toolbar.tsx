@@ -11,6 +11,7 @@ import { MenuItem } from '../common/MenuItems.tsx';
 import type { SlotRefs } from '../common/useSlots.ts';
 import { ExportGroup, type ViewMenuSlots } from '../common/ViewMenuItems.tsx';
 import { useQuestion } from './context.ts';
+import { useIsNarrow } from './QuestionFrame.tsx';
 
 const dialogs = [
   { panel: 'data', label: 'Data table' },
@@ -29,12 +30,15 @@ interface ToolbarProps {
   hasDialogs: boolean;
   shortcuts: boolean;
   slotRefs: SlotRefs<keyof ViewMenuSlots>;
+  /** Shown before the menu. */
+  children: ReactNode;
 }
 
 /** A question's Run, Curve and Map tabs, its View menu, and the button that opens it in the Playground. */
-export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs }: ToolbarProps): ReactNode {
+export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs, children }: ToolbarProps): ReactNode {
   const { pictures, settings, exports } = slotRefs;
   const [, model] = useQuestion();
+  const isNarrow = useIsNarrow();
   // The keys 1, 2 and 3 choose a tab.
   const tabKeys = Object.fromEntries(
     views.map((name, index) => [index + 1, () => model.update({ view: name })]),
@@ -50,12 +54,13 @@ export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs }: Toolba
           dialogs.map(({ panel, label }) => (
             <MenuItem key={panel} label={label} onSelect={() => model.update({ panel })} />
           ))}
+        {isNarrow && <MenuItem label="Open in Playground" onSelect={() => void open()} />}
         <ExportGroup slotRef={exports} />
       </div>
     </>
   );
   return (
-    <div className="question-toolbar">
+    <>
       <div className="segments" role="group" aria-label="View">
         {views.map((name) => (
           <button
@@ -69,6 +74,7 @@ export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs }: Toolba
         ))}
       </div>
       <div className="question-actions">
+        {children}
         <Menu
           label={
             <>
@@ -78,10 +84,12 @@ export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs }: Toolba
           className="text-button"
           rows={rows}
         />
-        <button type="button" className="text-button" onClick={() => void open()}>
-          Open in Playground
-        </button>
+        {!isNarrow && (
+          <button type="button" className="text-button" onClick={() => void open()}>
+            Open in Playground
+          </button>
+        )}
       </div>
-    </div>
+    </>
   );
 }

@@ -9,7 +9,7 @@ import { studiesUseAllCores } from '../views/sweep/store/workers.ts';
 import { useQuestion } from './context.ts';
 
 const REPLAY_DELAY_MS = 2500;
-/** The frame rate of the run beside the Curve while it competes with the study for processor time. */
+/** The frame rate of the runs while they compete with the study for processor time. */
 const BUSY_FRAME_RATE = 16;
 
 /** Whether playback rests at the end of the question's runs. */
@@ -26,16 +26,16 @@ function useRepeat({ store, clock }: PlaygroundController, isEnabled: boolean): 
   useEffect(() => {
     if (!repeats) return;
     const timer = setTimeout(() => {
-      void clock.seek(0);
+      void clock.seek(store.getState().document.view.start ?? 0);
       clock.play();
     }, REPLAY_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [repeats, clock]);
+  }, [repeats, clock, store]);
 }
 
 /** Runs the question's designs in its Playground, or none without a `scope`. Returns the selected design's run. */
 export function useRuns(scope: RunScope | null, isMeasuring: boolean): LiveSession | null {
-  const [, model] = useQuestion();
+  const [{ commands, designActions = [] }, model] = useQuestion();
   const { playground } = model;
   const { clock } = playground;
   const sync = useMemo(() => new RunSync(model), [model]);
@@ -44,11 +44,9 @@ export function useRuns(scope: RunScope | null, isMeasuring: boolean): LiveSessi
   useEffect(() => (isShown ? () => sync.close() : undefined), [sync, isShown]);
   useSearchableAgents(playground);
 
-  // Beside the Curve only the selected design runs. It is an illustration, so it repeats.
-  const isIllustration = scope === 'selected';
-  useRepeat(playground, isIllustration);
+  useRepeat(playground, isShown && commands.length + designActions.length === 0);
 
-  const yieldsToStudy = isIllustration && isMeasuring && studiesUseAllCores;
+  const yieldsToStudy = isShown && isMeasuring && studiesUseAllCores;
   useEffect(
     () => (yieldsToStudy ? clock.limitFrameRate(BUSY_FRAME_RATE) : undefined),
     [yieldsToStudy, clock],

@@ -148,7 +148,7 @@ interface CompareViewProps {
 export function StageFrame({
   children,
   ...props
-}: Omit<CompareViewProps, 'maxPanes' | 'isNarrow'> & { isCompared: boolean }): ReactNode {
+}: Omit<CompareViewProps, 'isNarrow'> & { isCompared: boolean }): ReactNode {
   const session = useOptionalSession();
   return (
     <div className="playground-staged" data-compared={props.isCompared}>
@@ -173,7 +173,7 @@ function usePeers(session: LiveSession | null): Pick<PinnedPaneProps, 'peers' | 
 export function CompareView({
   toolbarTarget,
   editable,
-  maxPanes = MAX_COMPARED_RUNS,
+  maxPanes,
   isNarrow = false,
   children,
 }: CompareViewProps): ReactNode {
@@ -184,8 +184,9 @@ export function CompareView({
 
   const { peers, addPeer } = usePeers(session);
   const picture = comparedPicture(catalog, document);
-  const shown = pinned.slice(0, maxPanes - 1);
-  if (picture === 'stage') return <StageFrame isCompared {...{ toolbarTarget, editable, children }} />;
+  const shown = pinned.slice(0, (maxPanes ?? MAX_COMPARED_RUNS) - 1);
+  if (picture === 'stage')
+    return <StageFrame isCompared {...{ toolbarTarget, editable, maxPanes, children }} />;
   if (picture === 'rows')
     return (
       <div className="playground-compare">
@@ -206,7 +207,7 @@ export function CompareView({
         caption={`${headingOf(catalog, document).title}. Simulated.`}
         note={
           pinned.length > shown.length &&
-          `Showing the first ${maxPanes === 1 ? 'run' : `${maxPanes} runs`}. The charts show all ${pinned.length + 1}.`
+          `Showing the first ${paneCount === 1 ? 'run' : `${paneCount} runs`}. The charts show all ${pinned.length + 1}.`
         }
       >
         {session && <RunPane index={0} {...pane} session={session} />}

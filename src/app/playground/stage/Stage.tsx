@@ -17,6 +17,8 @@ const loadPinnedRun = async () => (await import('../compare/PinnedRuns.tsx')).Pi
 interface StageProps {
   /** Shows the pinned runs too. */
   isCompared: boolean;
+  /** Default: a row for every run. */
+  maxPanes?: number;
   editable: boolean;
   toolbarTarget: HTMLElement | null;
 }
@@ -63,7 +65,7 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
  * Connects the stage, the animated picture of teams at work, to the Playground's runs. The figures are those of its
  * first two charts.
  */
-export function Stage({ isCompared, editable, toolbarTarget }: StageProps): ReactNode {
+export function Stage({ isCompared, maxPanes = Infinity, editable, toolbarTarget }: StageProps): ReactNode {
   const { clock, select } = useController();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
@@ -72,7 +74,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
   const snapshot = useSnapshot();
   const labels = useRunLabels();
   const charts = useCharts().slice(0, 2);
-  const pinned = isCompared ? document.pinned : [];
+  const pinned = isCompared ? document.pinned.slice(0, maxPanes - 1) : [];
   // Each `PinnedSource` below simulates one pinned run, and reports its session or error here, by its index.
   const [results, setResults] = useState<Record<number, PinnedResult | undefined>>({});
   const setResult = useCallback(

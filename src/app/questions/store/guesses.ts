@@ -3,12 +3,7 @@
  * file stores that guess in the browser, and says how good it was.
  */
 import { type Comparison, resultsOf, type Verdict } from '../../../analysis/studies/sweep/comparison.ts';
-import {
-  axisPhrase,
-  formatResult,
-  formatMetricValue,
-  listDesigns,
-} from '../../../analysis/studies/sweep/format.ts';
+import { axisPhrase, formatMetricValue, listDesigns } from '../../../analysis/studies/sweep/format.ts';
 import { gradeAgainstRange, gradeValue } from '../../../analysis/studies/sweep/guess.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import { questionHeadline } from '../../../content/questions/answers.ts';
@@ -69,7 +64,7 @@ function gradeDesign(guessedId: string, { kind, best }: Verdict): string {
   return kind === 'tie' ? `it tied with ${names}.` : `too close to call against ${names}.`;
 }
 
-/** Whether the guess was right. The headline has the figures, except for a guessed value. */
+/** Whether the guess was right. The headline has the figures. */
 export function guessFeedback(question: Question, guess: Guess, comparison: Comparison): string {
   const { axis, metric } = question;
   // `guess.at` is an index into the axis values, and `at` the value itself, such as 6 agents.
@@ -89,6 +84,5 @@ export function guessFeedback(question: Question, guess: Guess, comparison: Comp
   const result = resultsOf(comparison, design).find((one) => one.at === at);
   if (!result) return `${opening}.`;
   const grade = result.unfinished === 0 ? gradeValue(metric, guess.value, result) : undefined;
-  // The result takes the unit of the guess.
-  return `${withGrade(grade)} The result was ${formatResult(metric, result, guess.value)}.`;
+  return withGrade(grade);
 }

@@ -59,14 +59,14 @@ export class QuestionModel {
   }
 
   /** Shows the answer at the point that the headline names, or else at the point that was asked about. */
-  reveal(guess: Guess | null, comparison: Comparison): void {
+  reveal(guess: Guess | null, comparison: Comparison, view = this.state.view): void {
     const { question } = this.state;
     if (guess) storeGuess(question, guess);
     // `side` is the design that the reader guessed would win.
     const design = guess?.side ?? promptedDesign(question);
     const focus = questionHeadline(question, comparison, design)?.focus;
     this.select({ at: focus?.at ?? question.guess.at, design: focus?.design.id ?? design });
-    this.update({ isRevealed: true, guess });
+    this.update({ isRevealed: true, guess, view });
   }
 
   /**

@@ -1,5 +1,9 @@
 /** A question's designs as a Playground document: the selected one is the current run, and the others are pinned. */
-import { MAX_PINNED_RUNS, type PlaygroundDocument } from '../../../content/documents/document.ts';
+import {
+  MAX_PINNED_RUNS,
+  type PlaygroundDocument,
+  type ViewSettings,
+} from '../../../content/documents/document.ts';
 import type { Recording } from '../../../engine/contract/recording.ts';
 import type { Design, Patch, Question } from '../../../content/questions/question.ts';
 import { designsAt, selectedDesign } from '../../../content/questions/setting.ts';
@@ -7,12 +11,16 @@ import type { ChartOverrides } from '../../playground/context.ts';
 import { chartMetric } from '../../playground/store/curves.ts';
 import { followCommands } from '../../playground/store/linkedRuns.ts';
 import { agentChartId } from '../../playground/store/presentation.ts';
+import { lineColour } from '../../views/sweep/draw/curve.ts';
 import { loadCatalog, measureDuration } from '../../views/sweep/store/workers.ts';
 import { type PageState, seedOf } from './model.ts';
+import { choosePicture } from './picture.ts';
 import { resolveSetting } from './scenarios.ts';
 
 /** Longer runs get a timeline that grows. On a fixed one, their start would be too compressed to see. */
 const MAX_PLAYBACK_SECONDS = 120;
+/** The stage replays finished tasks, so it opens after this share of the shortest run. */
+const STAGE_START_SHARE = 0.3;
 
 /** Names that links of earlier releases gave to a team's progress. */
 const formerCharts = new Map([
@@ -22,21 +30,32 @@ const formerCharts = new Map([
 
 export const metricOf = (question: Question, design: Design): string => design.metric ?? question.metric.id;
 
-/** The selected design, then the others that run at the selected point. Baselines come last. */
-export function orderedDesigns({ question, setting }: PageState): Design[] {
+/** The single agent that a question measures its teams against, if it does. */
+export const singleAgentOf = ({ scenario, axis, baselines }: Question): Design | undefined =>
+  scenario.architecture && axis.baselineAt !== undefined ? baselines?.[0] : undefined;
+
+type Selection = Pick<PageState, 'question' | 'setting'>;
+
+/** The selected design, the single agent that it is measured against, and the others that run at the selected point. */
+export function orderedDesigns({ question, setting }: Selection): Design[] {
   const selected = selectedDesign(question, setting);
-  const others = designsAt(question, setting.at).filter((design) => design !== selected);
-  return [selected, ...others.slice(0, MAX_PINNED_RUNS)];
+  const designs = new Set([
+    selected,
+    singleAgentOf(question) ?? selected,
+    ...designsAt(question, setting.at),
+  ]);
+  return [...designs].slice(0, 1 + MAX_PINNED_RUNS);
 }
 
-/** Charts call the question's metric by the name that its answer uses. */
-export function chartOverrides(question: Question): ChartOverrides {
+/** Charts call the question's metric by the name that its answer uses, and colour the designs as its Curve does. */
+export function chartOverrides({ question, setting }: Selection): ChartOverrides {
   const { scenario, run, designs, metric } = question;
   // Charts normally wait for several samples. A team yields one per task, which takes seconds of playback, and a run
   // that `run.patch` has shortened yields few in all, so these are drawn from the first.
   const hasFewSamples = scenario.environment.id === 'tasks' || run.patch !== undefined;
   return {
     minSamples: hasFewSamples ? 1 : undefined,
+    colours: orderedDesigns({ question, setting }).map(({ id }) => lineColour(question, id)),
     titles: Object.fromEntries(designs.map((design) => [metricOf(question, design), metric.label])),
   };
 }
@@ -90,28 +109,46 @@ export async function playgroundDocument(
   return { ...document, commands, pinned: followCommands(await loadCatalog(), document, commands) };
 }
 
+const measureDurations = (document: PlaygroundDocument): Promise<number[]> =>
+  Promise.all(
+    [document, ...document.pinned].map(({ scenario }) => measureDuration({ scenario, commands: [] })),
+  );
+
+/** The stage plays while every team still has tasks, so that any agent can be crashed. */
+async function timeStage(document: PlaygroundDocument, pace: number): Promise<ViewSettings> {
+  const duration = document.view.duration ?? Math.min(...(await measureDurations(document)));
+  if (!Number.isFinite(duration)) return {};
+  return {
+    duration,
+    start: STAGE_START_SHARE * duration,
+    pace: Math.max(pace, duration / MAX_PLAYBACK_SECONDS),
+  };
+}
+
 /** The length of the longest run without manual actions. Undefined if the timeline should grow with the runs instead. */
-async function findDuration(
-  { scenario, pinned }: PlaygroundDocument,
-  pace: number,
-): Promise<number | undefined> {
-  const { id, limit } = scenario.environment;
+async function findDuration(document: PlaygroundDocument, pace: number): Promise<number | undefined> {
+  const { id, limit } = document.scenario.environment;
   // `limit` is the number of tasks. Only a single task is played to a known end.
   if (id === 'tasks' && limit !== 1) return undefined;
-  const scenarios = [scenario, ...pinned.map((run) => run.scenario)];
-  const durations = await Promise.all(
-    scenarios.map((one) => measureDuration({ scenario: one, commands: [] })),
-  );
-  const longest = Math.max(...durations);
+  const longest = Math.max(...(await measureDurations(document)));
   return longest / pace <= MAX_PLAYBACK_SECONDS ? longest : undefined;
 }
 
 /** The document that a question's own page plays: the shortened runs, in the Compare view. */
 export async function runDocument(state: PageState, designs: Design[]): Promise<PlaygroundDocument> {
-  const { run } = state.question;
-  const document = await playgroundDocument(state, designs, run.patch);
-  const duration = document.view.duration ?? (await findDuration(document, run.pace));
-  // A network of one agent shows nothing of its work.
-  const picture = run.view ?? (document.scenario.agents === 1 ? 'environment' : 'network');
-  return { ...document, view: { ...document.view, main: 'compare', compared: picture, duration } };
+  const { question, setting } = state;
+  const { run } = question;
+  // Only baselines run at `baselineAt`.
+  const at = setting.at === question.axis.baselineAt ? question.guess.at : setting.at;
+  const [catalog, document, whole] = await Promise.all([
+    loadCatalog(),
+    playgroundDocument(state, designs, run.patch),
+    playgroundDocument({ ...state, setting: { ...setting, at }, commands: [] }, [...question.designs]),
+  ]);
+  const picture = choosePicture(catalog, whole, run);
+  const timing =
+    picture.compared === 'stage'
+      ? await timeStage(document, run.pace)
+      : { duration: document.view.duration ?? (await findDuration(document, run.pace)) };
+  return { ...document, view: { ...document.view, ...picture, ...timing, main: 'compare' } };
 }

@@ -50,7 +50,14 @@ export class RunSync {
   show(scope: RunScope): () => void {
     const { store, playground } = this.model;
     const keyOf = (state: PageState) =>
-      cacheKey([state.setting, seedOf(state), state.commands, state.designActions ?? []]);
+      cacheKey([
+        state.question.scenario,
+        orderedDesigns(state).map(({ id }) => id),
+        state.setting,
+        seedOf(state),
+        state.commands,
+        state.designActions ?? [],
+      ]);
     const subscriptions = [
       store.subscribe((state, before) => keyOf(state) !== keyOf(before) && void this.open(scope)),
       playground.store.subscribe((state, before) => this.followPlayground(state, before)),
@@ -128,7 +135,14 @@ export class RunSync {
     const { state, playground } = model;
     const { setting, commands, designActions = [], metric } = state;
     const designs = orderedDesigns(state).slice(0, scope === 'all' ? undefined : 1);
-    const scenarioKey = cacheKey([setting.at, setting.values, setting.changes, seedOf(state)]);
+    const scenarioKey = cacheKey([
+      state.question.scenario,
+      setting.at,
+      setting.values,
+      setting.changes,
+      seedOf(state),
+      state.isRevealed,
+    ]);
     const designsKey = designs.map(({ id }) => id).join();
     const isSameScenario = opened?.scenarioKey === scenarioKey;
     const isShown =

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { type Comparison, resultsOf } from '../../../analysis/studies/sweep/comparison.ts';
+import { formatMetricValue } from '../../../analysis/studies/sweep/format.ts';
 import { describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
 import { allDesigns, type Sample } from '../../../analysis/studies/sweep/sweep.ts';
 import type { ChartSeries } from '../charts/draw/types.ts';
@@ -23,6 +24,8 @@ interface CurveProps {
   caption?: string;
   /** Further controls in the chart's toolbar. */
   actions?: ReactNode;
+  /** Leaves out the toolbar and the winner row. */
+  isSmall?: boolean;
   onSelect(point: CurvePoint): void;
 }
 
@@ -34,6 +37,7 @@ export function Curve({
   extraSeries = [],
   caption = '',
   actions,
+  isSmall = false,
   onSelect,
 }: CurveProps): ReactNode {
   const { axis, metric } = comparison.sweep;
@@ -45,30 +49,44 @@ export function Curve({
   const method = isProvisional
     ? 'Provisional: points without an interval have one seed.'
     : describeSeeds(comparison);
+  const lines = curveSeries(comparison, provisional);
+  const point = {
+    series: designs.findIndex(({ id }) => id === selected.design),
+    index: axis.values.indexOf(selected.at),
+  };
+  const value = lines[point.series]?.y[point.index];
+  const reading: ChartSeries[] = Number.isFinite(value)
+    ? [
+        {
+          label: 'Selected',
+          x: [selected.at],
+          y: [value],
+          valueLabel: formatMetricValue(metric, value),
+          colour: lines[point.series].colour,
+          decoration: true,
+          live: true,
+        },
+      ]
+    : [];
+  const direction = metric.better === 'more' ? 'higher' : 'lower';
   return (
     <div className="sweep-curve">
       <Chart
         x={curveAxis(axis)}
         y={{ label: metric.label, unit: metric.unit, log: metric.logScale }}
-        series={[...curveSeries(comparison, provisional), ...extraSeries]}
+        series={[...lines, ...extraSeries, ...reading]}
         labels="direct"
         caption={`${caption} ${method}`.trim()}
-        actions={
-          <>
-            <span className="muted">
-              {isProvisional && 'Provisional · '}
-              {metric.better === 'more' ? 'Higher' : 'Lower'} is better
-            </span>
-            {actions}
-          </>
-        }
-        selected={{
-          series: designs.findIndex(({ id }) => id === selected.design),
-          index: axis.values.indexOf(selected.at),
-        }}
+        subtitle={`${isProvisional ? 'provisional' : 'mean of all runs'}; ${direction} is better`}
+        actions={actions}
+        toolbar={!isSmall}
+        intervalInLegend={!isSmall}
+        setting={selected.at}
+        selected={point}
         onSelect={({ series, x }) => onSelect({ at: x, design: designs[series]?.id ?? selected.design })}
         // oxlint-disable-next-line react/no-unstable-nested-components -- a render function, not a component
         footer={({ x }) =>
+          !isSmall &&
           designs.length > 1 && (
             <WinnerRow
               comparison={comparison}

@@ -8,12 +8,21 @@ import {
 import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import { allDesigns, type Axis, type Sample, type Sweep } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ChartAxis, ChartSeries } from '../../charts/draw/types.ts';
-import type { Colour } from '../../drawing/draw/palette.ts';
+import { type Colour, runColour } from '../../drawing/draw/palette.ts';
 
-/** A design has its own colour, or the palette's at its index. Baselines are neutral. */
-export function designColour({ designs, baselines = [] }: Sweep, id: string): Colour {
+/** Designs take the colours of compared runs. The second of those, grey, is left to a baseline if there is one. */
+export function lineColour({ designs, baselines = [] }: Sweep, id: string): Colour {
   const index = designs.findIndex((design) => design.id === id);
-  if (index >= 0) return designs[index].colour ?? index;
+  if (index < 0) return baselines[0]?.id === id ? runColour(1) : 'muted';
+  return runColour(index > 0 && baselines.length > 0 ? index + 1 : index);
+}
+
+/** The tint of a design's cells: its own colour, its line's hue, or else the palette's. Baselines are neutral. */
+export function designColour(sweep: Sweep, id: string): Colour {
+  const { designs, baselines = [] } = sweep;
+  const line = lineColour(sweep, id);
+  const index = designs.findIndex((design) => design.id === id);
+  if (index >= 0) return designs[index].colour ?? (typeof line === 'number' ? line : index);
   return baselines[0]?.id === id ? 'ink' : 'soft';
 }
 
@@ -58,7 +67,7 @@ export function curveSeries(
       x: sweep.axis.values,
       y: results.map((result, i) => (result ?? findResult(provisionalColumns[i]))?.mean ?? Number.NaN),
       ...confidenceBand(results, sweep),
-      colour: designColour(sweep, id),
+      colour: lineColour(sweep, id),
       mark: isBaseline ? 'line' : 'line+points',
       dashed: isBaseline,
     };
