@@ -1,5 +1,6 @@
 /** Compares models at the price of one attempt of the most expensive. */
 import { scaleLog } from 'd3';
+import { PERCENT_MARGIN, relateEstimates } from '../statistics/relation.ts';
 import { quote } from '../../input/report.ts';
 import {
   describeCost,
@@ -23,8 +24,8 @@ interface Entry {
   /** The number of attempts. */
   n: number;
   /** The tasks solved, in percent, and half of the 90% interval. */
-  value: number;
-  margin: number;
+  mean: number;
+  half: number;
   /** False if the value is a forecast. */
   isRecorded: boolean;
 }
@@ -44,9 +45,9 @@ function resultWith(report: ModelReport, kind: Selection, affordable: number): E
   const n = Math.min(affordable, most);
   // With single attempts there is no forecast, only the accuracy and its binomial interval.
   if (most === 1) {
-    const value = report.curve[0].pass;
-    const margin = Z_90 * Math.sqrt((value * (100 - value)) / report.tasks);
-    return { report, n, value, margin, isRecorded: true };
+    const mean = report.curve[0].pass;
+    const half = Z_90 * Math.sqrt((mean * (100 - mean)) / report.tasks);
+    return { report, n, mean, half, isRecorded: true };
   }
   const sizes = forecast.map((point) => point.n);
   const interpolate = (values: number[]): number => scaleLog(sizes, values)(n);
@@ -57,8 +58,8 @@ function resultWith(report: ModelReport, kind: Selection, affordable: number): E
   return {
     report,
     n,
-    value: recorded ?? interpolate(forecast.map(({ value }) => value)),
-    margin: interpolate(forecast.map(({ low, high }) => (high - low) / 2)) / Math.sqrt(runs),
+    mean: recorded ?? interpolate(forecast.map(({ value }) => value)),
+    half: interpolate(forecast.map(({ low, high }) => (high - low) / 2)) / Math.sqrt(runs),
     isRecorded: recorded !== undefined,
   };
 }
@@ -76,19 +77,20 @@ export function describeEqualCost({ models, sharesTasks }: AttemptsReport): stri
     .map((report, i) => resultWith(report, affordable[i] > 1 ? kind : 'pass', affordable[i]))
     .filter((entry) => entry !== undefined);
   if (entries.length < models.length) return '';
-  const [best, next] = entries.toSorted((a, b) => b.value - a.value);
+  const [best, next] = entries.toSorted((a, b) => b.mean - a.mean);
   const condition = canVote ? 'On the same budget' : 'On the same budget and with a perfect checker';
   return `${condition}, ${describeLead(best, next)}: ${describeEntry(best, kind)}, and ${describeEntry(next, kind)}.`;
 }
 
 function describeLead(best: Entry, next: Entry): string {
   const first = quote(best.report.model);
-  if (best.value - next.value > Math.hypot(best.margin, next.margin)) return `${first} does best`;
-  return `${first} and ${quote(next.report.model)} are too close to call`;
+  const relation = relateEstimates(best, next, PERCENT_MARGIN);
+  if (relation === 'ahead') return `${first} does best`;
+  return `${first} and ${quote(next.report.model)} ${relation === 'tied' ? 'tie' : 'are too close to call'}`;
 }
 
-function describeEntry({ report, n, value, isRecorded }: Entry, kind: Selection): string {
+function describeEntry({ report, n, mean, isRecorded }: Entry, kind: Selection): string {
   const verb = isRecorded ? 'solves' : 'is forecast to solve';
   const attempts = n === 1 ? 'one attempt' : nameSelection(kind, n);
-  return `${quote(report.model)} ${verb} ${formatScore(value)} with ${attempts}${describeCost(report, n)}`;
+  return `${quote(report.model)} ${verb} ${formatScore(mean)} with ${attempts}${describeCost(report, n)}`;
 }

@@ -1,4 +1,5 @@
 /** Compares a group of runs with the baseline group in score, cost, tokens and time, and puts the result in words. */
+import { isLead, type Relation, relate } from '../../analysis/statistics/relation.ts';
 import { formatScore } from '../display.ts';
 import { type Difference, estimateDifference, type Measure, MIN_SAMPLE } from './estimates.ts';
 import type { Run, ScoreDirection } from './runs.ts';
@@ -27,11 +28,10 @@ const RESOURCES = [
   ['seconds', 'time'],
 ] as const;
 
-/** The sign of a difference if its interval excludes zero and it rests on enough runs, and otherwise 0. */
-function direction(difference: Difference): -1 | 0 | 1 {
-  if (difference.n < MIN_SAMPLE) return 0;
-  if ((difference.low ?? 0) > 0) return 1;
-  return (difference.high ?? 0) < 0 ? -1 : 0;
+/** A user's scores have no known scale, and so no tie margin. The interval need not be centred on the mean. */
+function relationOf({ n, low, high }: Difference): Relation {
+  if (n < MIN_SAMPLE || low === null || high === null) return 'unknown';
+  return relate({ mean: (low + high) / 2, half: (high - low) / 2 }, 0);
 }
 
 /** "2.4× the cost", by the first resource that is known. "Roughly" means that the difference may be chance. */
@@ -42,7 +42,7 @@ function describeResources(differences: Record<Measure, Difference | null>): str
     const [groupMean, baselineMean] = difference.means;
     if (baselineMean <= 0) continue;
     const ratio = Number((groupMean / baselineMean).toPrecision(2));
-    return `${direction(difference) === 0 ? 'roughly ' : ''}${ratio}× the ${noun}`;
+    return `${isLead(relationOf(difference)) ? '' : 'roughly '}${ratio}× the ${noun}`;
   }
   return undefined;
 }
@@ -89,8 +89,8 @@ export function compareGroups(
     };
   }
   const detail = describeScores(score, isShare);
-  const sign = direction(score) * (better === 'lower' ? -1 : 1);
-  if (sign === 0) {
+  const relation = relationOf(score);
+  if (!isLead(relation)) {
     const hasMany = [group, baseline].every(
       ({ runs }) => runs.filter((run) => run.score !== null).length >= MANY_RUNS,
     );
@@ -100,6 +100,7 @@ export function compareGroups(
     const text = resources ? `${finding} It took ${resources}.` : finding;
     return { ...common, verdict: 'unclear', text, detail };
   }
-  const text = `${a} ${sign > 0 ? 'beat' : 'did worse than'} ${b}${resources ? `, at ${resources}` : ''}.`;
-  return { ...common, verdict: sign > 0 ? 'better' : 'worse', text, detail };
+  const isBetter = relation === (better === 'lower' ? 'behind' : 'ahead');
+  const text = `${a} ${isBetter ? 'beat' : 'did worse than'} ${b}${resources ? `, at ${resources}` : ''}.`;
+  return { ...common, verdict: isBetter ? 'better' : 'worse', text, detail };
 }

@@ -55,7 +55,7 @@ test('a point is not called the cheapest if a cheaper one misses only within the
   expect(describe(63.5)).toMatch(/^One cheap way .* 3 agents, at 5¢\.$/);
 });
 
-test('two leaders within the noise are called a tie', () => {
+test('two leaders within the noise are too close to call', () => {
   const [strong, cascade] = [curve('Strong', [10, 77], [16, 77]), curve('Cascade', [10, 78], [16, 78])];
-  expect(compare(cheap, strong, cascade)).toContain('“Cascade” and “Strong” tie within the noise.');
+  expect(compare(cheap, strong, cascade)).toContain('“Cascade” and “Strong” are too close to call.');
 });

@@ -115,7 +115,7 @@ describe('the standings', () => {
       n: 8,
       place: 'widest',
       ranks: [[{ label: 'Median' }], [{ label: 'Mean' }]],
-      tiesFrom: 32,
+      closeFrom: 32,
     });
   });
 

@@ -103,7 +103,7 @@ describe('the comparison', () => {
   it('says where the gap is widest, and from where the designs tie', () => {
     const curves = [noisy('A', () => 80), noisy('B', (n) => (n < 8 ? 70 - 10 * n : 80))];
     expect(describeDesigns(curves, subject)).toBe(
-      'The gap is widest with 4 agents: 80 for “A”, 30 for “B”. With 8 to 64 agents, they tie within the noise.',
+      'The gap is widest with 4 agents: 80 for “A”, 30 for “B”. With 8 to 64 agents, they tie within 10%.',
     );
   });
 

@@ -128,7 +128,7 @@ describe('two systems', () => {
         [4, 20],
         [4, 40],
       ],
-      '"b" and "a" scale about equally: from n = 1 to 4, their speedups are 3 and 2.',
+      '"b" and "a" are too close to call: from n = 1 to 4, their speedups are 3 and 2.',
     ],
     [
       'time',
@@ -177,29 +177,29 @@ describe('two designs', () => {
   const exact = (label: string, values: number[]) => design(label, [values, values]);
 
   it.each<[number[], number[], string]>([
-    [[100, 100], [100, 101], 'With 1 to 2 agents, “A” and “B” tie.'],
-    [[100, 100], [100, 102], 'With 2 agents: 100 for “A”, 102 for “B”.'],
+    [[100, 100], [100, 110], 'With 1 to 2 agents, “A” and “B” tie within 10%.'],
+    [[100, 100], [100, 111], 'With 2 agents: 100 for “A”, 111 for “B”.'],
     [[100, 100], [200, 180], 'With 2 agents: 100 for “A”, 180 for “B”.'],
     [[100, 100], [200, 179], 'The gap is widest with 1 agents: 100 for “A”, 200 for “B”.'],
     [
       [100, 100],
       [200, 100],
-      'The gap is widest with 1 agents: 100 for “A”, 200 for “B”. With 2 agents, they tie.',
+      'The gap is widest with 1 agents: 100 for “A”, 200 for “B”. With 2 agents, they tie within 10%.',
     ],
-    [[100, 100], [97, 200], 'With 2 agents: 100 for “A”, 200 for “B”.'],
+    [[100, 100], [85, 600], 'With 2 agents: 100 for “A”, 600 for “B”.'],
     [
       [100, 100],
-      [96, 200],
-      'With 2 agents: 100 for “A”, 200 for “B”. “A” overtakes “B” between 1 and 2 agents.',
+      [84, 600],
+      'With 2 agents: 100 for “A”, 600 for “B”. “A” overtakes “B” between 1 and 2 agents.',
     ],
     [[100, 100], [], ''],
   ])('with %j and %j: "%s"', (a, b, sentence) => {
     expect(describeDesigns([exact('A', a), exact('B', b)], subject)).toBe(sentence);
   });
 
-  it('differ within their noise only if every seed shows 5%, and never by one seed', () => {
+  it('differ within their noise only if every seed shows more than the margin, and never by one seed', () => {
     const seeds = (lead: number) => [[50 + lead], [150 + lead]];
-    expect([5, 6].map((lead) => behaveAlike(design('A', seeds(0)), design('B', seeds(lead))))).toEqual([
+    expect([10, 11].map((lead) => behaveAlike(design('A', seeds(0)), design('B', seeds(lead))))).toEqual([
       true,
       false,
     ]);

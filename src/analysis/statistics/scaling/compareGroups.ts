@@ -1,8 +1,7 @@
 /** Says which of several measured systems gains most from size. */
+import { defaultMargin, type Relation, relate } from '../relation.ts';
 import { groupBySize, type Measurement, type Size, varianceOfMean } from './sizes.ts';
 
-/** Speedups that differ by less than this share are a tie, however exact the measurements seem. */
-const MIN_DIFFERENCE = 0.1;
 const STANDARD_ERRORS = 2;
 
 const relativeVariance = (size: Size): number => varianceOfMean(size) / size.mean ** 2;
@@ -53,12 +52,15 @@ export function compareSpeedups(
 }
 
 function describeBestTwo(best: Scaling, next: Scaling, sizeName: string): string {
-  const tieFactor = 1 + Math.max(MIN_DIFFERENCE, STANDARD_ERRORS * Math.sqrt(best.variance + next.variance));
+  const relativeError = STANDARD_ERRORS * Math.sqrt(best.variance + next.variance);
+  const compare = (a: number, b: number): Relation =>
+    relate({ mean: a - b, half: relativeError * b }, defaultMargin(a, b));
+  const relation = compare(best.speedup, next.speedup);
   const [high, low] = [best, next].map(({ speedup }) => Number(speedup.toPrecision(2)));
   const figures = `from ${sizeName} = ${best.first.n} to ${best.last.n}, their speedups are ${high} and ${low}`;
-  if (best.speedup <= tieFactor * next.speedup)
-    return `${best.name} and ${next.name} scale about equally: ${figures}.`;
+  if (relation !== 'ahead')
+    return `${best.name} and ${next.name} ${relation === 'tied' ? 'scale about equally' : 'are too close to call'}: ${figures}.`;
   const verdict = `${best.name} scales better than ${next.name}: ${figures}.`;
-  const isNextFaster = next.lastSpeed > tieFactor * best.lastSpeed;
+  const isNextFaster = compare(next.lastSpeed, best.lastSpeed) === 'ahead';
   return isNextFaster ? `${verdict} At ${best.last.n}, ${next.name} is still the faster.` : verdict;
 }

@@ -1,7 +1,7 @@
 /** Finds where the results of a study change along its axis. A point's `side` is the name of its design. */
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Point } from '../point.ts';
-import { difference } from '../../statistics/interval.ts';
+import { isLead, relateEstimates, relateSeeds } from '../../statistics/relation.ts';
 
 /** A change between neighbouring axis values: a new best design, or a jump in one design's metric. */
 export interface Border {
@@ -52,18 +52,14 @@ function isCliff(points: readonly Point[], point: Point, to: Value): boolean {
   const means = curve.map(({ mean }) => mean);
   const range = Math.max(...means) - Math.min(...means);
   const step = Math.abs(next.mean - point.mean);
-  return step > Math.hypot(point.half, next.half) && step >= CLIFF * range;
+  return isLead(relateEstimates(point, next, 0)) && step >= CLIFF * range;
 }
 
-/** The design that is significantly better than every other, if there is one. */
+/** The design that is significantly better than every other, if there is one. A study declares no tie margin. */
 function winnerOf(points: readonly Point[], better: 'more' | 'less'): string | undefined {
-  const sign = better === 'more' ? 1 : -1;
+  const wanted = better === 'more' ? 'ahead' : 'behind';
   return points.find((one) =>
-    points.every((other) => {
-      if (other === one) return true;
-      const { mean, half } = difference(one.outcomes, other.outcomes);
-      return sign * mean > half;
-    }),
+    points.every((other) => other === one || relateSeeds(one.outcomes, other.outcomes, 0) === wanted),
   )?.side;
 }
 

@@ -1,4 +1,5 @@
 /** Compares designs at equal cost, for a measure in percent that should be high. */
+import { PERCENT_MARGIN, relateEstimates } from '../../statistics/relation.ts';
 import type { CurvePoint, ScalingCurve } from './curve.ts';
 import { conjugate, type Subject } from './findings.ts';
 import type { MeasuredSample } from './quantity.ts';
@@ -30,7 +31,7 @@ interface ResultAtCost {
   label: string;
   mean: number;
   /** Half of the 95% interval. */
-  margin: number;
+  half: number;
   /** No size has this cost. */
   isInterpolated: boolean;
 }
@@ -49,13 +50,13 @@ function resultAt({ label, points }: CostCurve, cost: number): ResultAtCost {
     label,
     mean: between(({ mean }) => mean),
     // `high` is NaN with a single seed.
-    margin: between(({ mean, high }) => high - mean || 0),
+    half: between(({ mean, high }) => high - mean || 0),
     isInterpolated: share < 1,
   };
 }
 
 const isAhead = (a: ResultAtCost, b: ResultAtCost): boolean =>
-  a.mean - b.mean > Math.hypot(a.margin, b.margin);
+  relateEstimates(a, b, PERCENT_MARGIN) === 'ahead';
 
 const formatPoints = (gap: number): string => `${gap} ${gap === 1 ? 'point' : 'points'}`;
 
@@ -123,7 +124,11 @@ function describeWidestGap(
       `${format(mean)} for “${label}”${isInterpolated ? ' (interpolated)' : ''}`,
   );
   const sentences = [`At an equal cost of ${formatCost(cost)}: ${values.join(', ')}.`];
-  if (!isAhead(first, second)) sentences.push(`“${first.label}” and “${second.label}” tie within the noise.`);
+  const relation = relateEstimates(first, second, PERCENT_MARGIN);
+  if (relation !== 'ahead')
+    sentences.push(
+      `“${first.label}” and “${second.label}” ${relation === 'tied' ? 'tie' : 'are too close to call'}.`,
+    );
   const reversal = clear.find(
     ({ ranked: [best, next] }) => best.label !== first.label && isAhead(best, next),
   );

@@ -2,6 +2,7 @@
  * Writes the sentences about scaling curves. What they say is decided elsewhere: runs that failed in `shortfalls.ts`,
  * a curve's course in `trend.ts`, and the ranking of designs in `standings.ts`. `n` is a value on the axis.
  */
+import { RELATIVE_MARGIN } from '../../statistics/relation.ts';
 import { describeVerdict, formatExponent, namePower } from '../../statistics/scaling/describe.ts';
 import type { LawFit, Prediction, ScalingFit } from '../../statistics/scaling/fit.ts';
 import { formatNumber } from '../../../engine/contract/format.ts';
@@ -9,7 +10,7 @@ import type { CurvePoint, ScalingCurve } from './curve.ts';
 import { findDoubt, MIN_LAW_SIZES } from './lawEvidence.ts';
 import { isPredicted } from './prediction.ts';
 import type { Shortfalls } from './shortfalls.ts';
-import { compareDesigns, type Standings } from './standings.ts';
+import { areTied, compareDesigns, type Standings } from './standings.ts';
 import { decideTrend, type Trend } from './trend.ts';
 
 /** What is plotted, and against what. */
@@ -241,7 +242,8 @@ function describeRank(rank: Standings['ranks'][number], { format }: Subject): st
   const means = rank.map(({ mean }) => mean);
   const [low, high] = [format(Math.min(...means)), format(Math.max(...means))];
   if (low === high) return `${low} for ${nameAll(rank)}`;
-  return `a tie at ${low} to ${high} for ${nameAll(rank)}`;
+  const range = `${low} to ${high} for ${nameAll(rank)}`;
+  return areTied(rank) ? `a tie at ${range}` : `${range}, too close to call`;
 }
 
 /** The designs where their difference matters, and how that ends. `current` is the run's own axis value. */
@@ -249,13 +251,13 @@ export function describeDesigns(curves: readonly ScalingCurve[], subject: Subjec
   const standings = compareDesigns(curves, subject.better, current);
   if (!standings) return '';
   const { formatSize } = subject;
-  const { n, place, ranks, shared, tiesFrom, crossing } = standings;
+  const { n, place, ranks, shared, closeFrom, endsTied, crossing } = standings;
   const end = shared[shared.length - 1];
-  const tie = (from: number, names: string): string => {
-    const isNoisy = curves.some(({ points }) => points.some(({ n, low, high }) => n >= from && high > low));
-    return `With ${describeRange(from, end, subject)}, ${names} tie${isNoisy ? ' within the noise' : ''}.`;
-  };
-  if (place === 'nowhere') return tie(shared[0], nameAll(curves));
+  const [{ tieMargin }] = curves;
+  const margin = tieMargin === undefined ? `${100 * RELATIVE_MARGIN}%` : `${tieMargin} points`;
+  const describeClose = (from: number, names: string): string =>
+    `With ${describeRange(from, end, subject)}, ${names} ${endsTied ? `tie within ${margin}` : 'are too close to call'}.`;
+  if (place === 'nowhere') return describeClose(shared[0], nameAll(curves));
   const values = ranks.map((rank) => describeRank(rank, subject));
   // With fewer ranks than designs, some rank is a tie, whose list of names may have commas of its own.
   const separator = ranks.length < curves.length ? '; ' : ', ';
@@ -264,7 +266,7 @@ export function describeDesigns(curves: readonly ScalingCurve[], subject: Subjec
     const between = describeRange(crossing.from, crossing.to, subject, 'and');
     return `${standing} “${crossing.ahead}” overtakes “${crossing.behind}” between ${between}.`;
   }
-  return tiesFrom === undefined ? standing : `${standing} ${tie(tiesFrom, 'they')}`;
+  return closeFrom === undefined ? standing : `${standing} ${describeClose(closeFrom, 'they')}`;
 }
 
 function describeInterval({ low, high }: { low: number; high: number }, format: Subject['format']): string {

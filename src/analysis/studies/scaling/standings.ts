@@ -1,5 +1,6 @@
 /** Decides where designs are compared, and which of them tie there. `findings.ts` puts that into words. */
 import { difference } from '../../statistics/interval.ts';
+import { defaultMargin, isLead, type Relation, relate } from '../../statistics/relation.ts';
 import { quantile95, studentQuantile } from '../../statistics/tDistribution.ts';
 import type { ScalingCurve } from './curve.ts';
 import { marginOf } from './formula.ts';
@@ -7,17 +8,17 @@ import { marginOf } from './formula.ts';
 type Better = 'more' | 'less';
 
 /** One design's result at one axis value. */
-interface Entry {
+interface Entry extends Pick<ScalingCurve, 'tieMargin' | 'mayBeBinary'> {
   label: string;
   mean: number;
   /** Half of the 95% interval. */
-  margin: number;
+  half: number;
   /** By seed. */
   values: readonly number[];
 }
 
 export interface Crossing {
-  /** The nearest axis values on either side at which the two do not tie. */
+  /** The nearest axis values on either side at which one of the two leads. */
   from: number;
   to: number;
   /** The design that is better at `to`, and the one that it overtakes. */
@@ -34,47 +35,49 @@ export interface Standings {
    * - "last": it is the last value at which all have a result.
    * - "widest": they differ most there.
    * - "clearest": it has the widest significant gap, but the gap at another value may be as wide.
-   * - "nowhere": they tie at every value.
+   * - "nowhere": no design leads anywhere.
    */
   place: 'current' | 'last' | 'widest' | 'clearest' | 'nowhere';
-  /** Best first. The designs within a rank tie. */
-  ranks: Pick<Entry, 'label' | 'mean'>[][];
+  /** Best first. Within a rank, no design leads another. */
+  ranks: Entry[][];
   /** The axis values at which every design has a result. */
   shared: number[];
-  /** The axis value from which all designs tie, if they do at the end. */
-  tiesFrom?: number;
+  /** The axis value from which no design leads, if none does at the end. */
+  closeFrom?: number;
+  /** Whether all designs tie from there on. Otherwise the runs cannot tell. */
+  endsTied: boolean;
   /** Where the first design overtakes another, or is overtaken. */
   crossing?: Crossing;
 }
 
-/** A difference below this fraction of the larger mean is a tie, however exactly it is measured. */
-const MIN_LEAD = 0.01;
-/** A difference that only the pairing of seeds reveals must be this fraction of the larger mean. */
-const MIN_PAIRED_LEAD = 0.05;
 /** A lead below this fraction of the widest gap between two designs does not count as overtaking. */
 const MIN_GAP = 0.03;
 /** The run's own value, or else the last one, is preferred if its gap is this fraction of the widest. */
 const WIDE_ENOUGH = { current: 0.5, last: 0.8 };
 
-function entryAt({ label, points, measurements }: ScalingCurve, at: number): Entry[] {
+function entryAt({ label, points, measurements, tieMargin, mayBeBinary }: ScalingCurve, at: number): Entry[] {
   const values = measurements.filter(([n]) => n === at).map(([, value]) => value);
   return points
     .filter(({ n }) => n === at)
-    .map((point) => ({ label, mean: point.mean, margin: marginOf(point), values }));
+    .map((point) => ({ label, mean: point.mean, half: marginOf(point), values, tieMargin, mayBeBinary }));
 }
 
-/** Whether two results differ beyond their noise, if they are compared at `comparisons` axis values. */
-function differ(a: Entry, b: Entry, comparisons: number): boolean {
-  const gap = Math.abs(a.mean - b.mean);
-  const larger = Math.max(Math.abs(a.mean), Math.abs(b.mean));
+/** A lead that was sought at several axis values, `comparisons`, needs a wider interval (Bonferroni's correction). */
+function relateEntries(a: Entry, b: Entry, comparisons = 1): Relation {
   const freedom = Math.min(a.values.length, b.values.length) - 1;
-  if (gap <= MIN_LEAD * larger || freedom < 1) return false;
-  if (gap > Math.hypot(a.margin, b.margin)) return true;
-  // The designs share their seeds, so a paired test may still find a smaller difference.
-  // Any of the comparisons could show a difference by chance (Bonferroni's correction).
+  if (freedom < 1) return 'unknown';
+  const { mean, half } = difference(a.values, b.values, a.mayBeBinary);
+  const margin = a.tieMargin ?? defaultMargin(a.mean, b.mean);
+  const relation = relate({ mean, half }, margin);
+  if (comparisons === 1 || !isLead(relation)) return relation;
   const widening = studentQuantile(1 - 0.025 / comparisons, freedom) / quantile95(freedom);
-  return gap > Math.max(MIN_PAIRED_LEAD * larger, widening * difference(a.values, b.values).half);
+  return relate({ mean, half: widening * half }, margin);
 }
+
+const differ = (a: Entry, b: Entry, comparisons = 1): boolean => isLead(relateEntries(a, b, comparisons));
+
+export const areTied = (entries: readonly Entry[]): boolean =>
+  entries.every((a, i) => entries.slice(i + 1).every((b) => relateEntries(a, b) === 'tied'));
 
 /** The designs' results at each axis value that all of them have. */
 function columnsOf(curves: readonly ScalingCurve[]): { n: number; entries: Entry[] }[] {
@@ -83,16 +86,19 @@ function columnsOf(curves: readonly ScalingCurve[]): { n: number; entries: Entry
     .filter(({ entries }) => entries.length === curves.length);
 }
 
-/** Whether two designs tie wherever the first has a result. */
-export function behaveAlike(a: ScalingCurve, b: ScalingCurve): boolean {
+/** One lead among many axis values may be chance. The more values show one, the less each is corrected (Simes' test). */
+function differAnywhere(a: ScalingCurve, b: ScalingCurve): boolean {
   const columns = columnsOf([a, b]);
-  return (
-    columns.length === a.points.length &&
-    columns.every(({ entries }) => !differ(entries[0], entries[1], columns.length))
-  );
+  const hasLeads = (count: number): boolean =>
+    columns.filter(({ entries }) => differ(entries[0], entries[1], columns.length / count)).length >= count;
+  return columns.some((_, i) => hasLeads(i + 1));
 }
 
-/** Where the order of two curves changes, judged only at sizes where they do not tie. */
+/** Whether neither of two designs leads wherever the first has a result. */
+export const behaveAlike = (a: ScalingCurve, b: ScalingCurve): boolean =>
+  columnsOf([a, b]).length === a.points.length && !differAnywhere(a, b);
+
+/** Where the order of two curves changes, judged only at sizes where one leads. */
 export function findCrossings(a: ScalingCurve, b: ScalingCurve, better: Better): Crossing[] {
   const gaps = columnsOf([a, b]).map(({ n, entries: [own, other] }, _, all) => ({
     n,
@@ -113,11 +119,11 @@ export function findCrossings(a: ScalingCurve, b: ScalingCurve, better: Better):
 }
 
 /** A design joins the rank before it unless it differs from one of that rank's members. */
-function rank(entries: readonly Entry[], better: Better, comparisons: number): Entry[][] {
+function rank(entries: readonly Entry[], better: Better): Entry[][] {
   const ranks: Entry[][] = [];
   for (const entry of entries.toSorted((a, b) => (better === 'more' ? b.mean - a.mean : a.mean - b.mean))) {
     const previous = ranks.at(-1);
-    if (previous?.every((other) => !differ(other, entry, comparisons))) previous.push(entry);
+    if (previous?.every((other) => !differ(other, entry))) previous.push(entry);
     else ranks.push([entry]);
   }
   return ranks;
@@ -131,17 +137,16 @@ interface Ranking {
   spread: number;
   /** The combined noise of the means. */
   margin: number;
-  /** `spread`, or 0 if all designs tie. */
+  /** `spread`, or 0 if no design leads. */
   gap: number;
 }
 
 function rankAtEachValue(curves: readonly ScalingCurve[], better: Better): Ranking[] {
-  const columns = columnsOf(curves);
-  return columns.map(({ n, entries }) => {
-    const ranks = rank(entries, better, columns.length);
+  return columnsOf(curves).map(({ n, entries }) => {
+    const ranks = rank(entries, better);
     const means = entries.map(({ mean }) => mean);
     const spread = Math.max(...means) - Math.min(...means);
-    const margin = Math.hypot(...entries.map((entry) => entry.margin));
+    const margin = Math.hypot(...entries.map((entry) => entry.half));
     return { n, ranks, spread, margin, gap: ranks.length > 1 ? spread : 0 };
   });
 }
@@ -172,9 +177,16 @@ export function compareDesigns(
   if (curves.length < 2 || rankings.length === 0) return undefined;
   const { chosen, place } = chooseRanking(rankings, current);
   const shared = rankings.map(({ n }) => n);
-  const standings = { n: chosen.n, place, ranks: chosen.ranks, shared };
-  if (place === 'nowhere') return standings;
-  const lastUntied = rankings.findLastIndex(({ gap }) => gap > 0);
-  const crossings = curves.slice(1).flatMap((other) => findCrossings(curves[0], other, better));
-  return { ...standings, tiesFrom: shared.at(lastUntied + 1), crossing: crossings[0] };
+  const closeFrom = (start: number): Pick<Standings, 'closeFrom' | 'endsTied'> => ({
+    closeFrom: shared.at(start),
+    endsTied: start < shared.length && rankings.slice(start).every(({ ranks }) => areTied(ranks.flat())),
+  });
+  // The run's own value was not picked for its gap, so a lead there needs no correction.
+  const isBeyondChance =
+    chosen.n === current || curves.some((a, i) => curves.slice(i + 1).some((b) => differAnywhere(a, b)));
+  if (place === 'nowhere' || !isBeyondChance)
+    return { n: chosen.n, place: 'nowhere', ranks: [chosen.ranks.flat()], shared, ...closeFrom(0) };
+  const lastLead = rankings.findLastIndex(({ gap }) => gap > 0);
+  const [crossing] = curves.slice(1).flatMap((other) => findCrossings(curves[0], other, better));
+  return { n: chosen.n, place, ranks: chosen.ranks, shared, crossing, ...closeFrom(lastLead + 1) };
 }

@@ -67,7 +67,7 @@ export function tieMargin(metric: SweepMetric, a: number, b: number): number {
 }
 
 /** Whether each run may give just 0% or 100%, which needs an interval for proportions. */
-const mayBeBinary = ({ unit, averaged }: SweepMetric): boolean => unit === '%' && !averaged;
+export const mayBeBinary = ({ unit, averaged }: SweepMetric): boolean => unit === '%' && !averaged;
 
 export const direction = (metric: SweepMetric): number => (metric.better === 'more' ? 1 : -1);
 

@@ -3,7 +3,7 @@ import { parameterAxis, type SweepRange } from '../../views/sweep/store/paramete
 import type { NumberParam } from '../../../engine/contract/params.ts';
 import { deriveSamples } from './store/reading.ts';
 import { scalingStudies } from './store/setup.ts';
-import { betterOf } from '../../../analysis/studies/scaling/experiment.ts';
+import { betterOf, tieMarginOf } from '../../../analysis/studies/scaling/experiment.ts';
 import { compareDesigns } from '../../../analysis/studies/sweep/comparison.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { describeColumn, describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
@@ -14,9 +14,6 @@ import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { runPoint } from './runPoint.ts';
 import type { Scaling } from './useScaling.ts';
-
-/** Percentages tie within this many points. */
-const PERCENT_MARGIN = 2;
 
 interface ParameterMapProps {
   scaling: Scaling;
@@ -35,7 +32,7 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
     metric: {
       ...measure,
       better: settings.better ?? betterOf(measure),
-      margin: measure.unit === '%' ? PERCENT_MARGIN : undefined,
+      margin: tieMarginOf(measure),
     },
     designs: variants.map(({ label, design, index }) => ({ id: design, label, colour: index })),
   };

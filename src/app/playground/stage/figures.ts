@@ -3,6 +3,7 @@
  * shows.
  */
 import { range, sum } from 'd3';
+import { isLead, relateEstimates } from '../../../analysis/statistics/relation.ts';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
 import type { BarPart, StageFigure } from '../../views/stage/draw/figures.ts';
 import type { Figure } from '../result/store/figure.ts';
@@ -47,8 +48,8 @@ function nounOf(id: string, label: string, short: string): string {
   return id === TOKENS ? 'tokens a task' : 'a task';
 }
 
-const areTied = (a: Figure, b: Figure): boolean =>
-  Math.abs(a.value - b.value) <= Math.hypot(a.margin, b.margin);
+const areClose = (a: Figure, b: Figure): boolean =>
+  !isLead(relateEstimates({ mean: a.value, half: a.margin }, { mean: b.value, half: b.margin }, 0));
 
 /** The text and bar of the metric `id` in one run. Bars of amounts share one scale across the first `runs` runs. */
 export function readFigure(
@@ -79,7 +80,7 @@ export function readFigure(
     value: formatValue(id, value, unit),
     noun: nounOf(id, label, short),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
-    isTied: others.some((other) => areTied(figure, other)),
+    isTied: others.some((other) => areClose(figure, other)),
     help: id === TOKENS && value > 0 ? `${help} ${describeParts(parts)}` : help,
     isStale,
     parts: parts.filter(({ share }) => share > 1e-6),

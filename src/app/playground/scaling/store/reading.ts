@@ -11,7 +11,7 @@ import {
   measurementsOf,
   type ScalingCurve,
 } from '../../../../analysis/studies/scaling/curve.ts';
-import { betterOf, boundsOf } from '../../../../analysis/studies/scaling/experiment.ts';
+import { betterOf, boundsOf, tieMarginOf } from '../../../../analysis/studies/scaling/experiment.ts';
 import {
   describeDesigns,
   describeShortfalls,
@@ -108,6 +108,8 @@ export function simulatedCurves(setup: ScalingSetup, results: readonly Measureme
       ...createCurve(label, measurementsOf(soundSamples(measure, samples))),
       failing: createCurve(label, measurementsOf(failing)).points,
       threshold: plan.thresholds[setup.axis.path]?.at,
+      tieMargin: tieMarginOf(measure),
+      mayBeBinary: measure.unit === '%',
       colour: runColour(variant.index),
       variant,
       samples,
