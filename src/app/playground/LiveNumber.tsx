@@ -39,19 +39,17 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const metric = candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
   if (!metric) return null;
   const figure = snapshot?.read(run, metric.id, minSamples);
+  // A mean would still show the work from before the crashes.
+  const isDown = snapshot?.read(run, 'world.alive').value === 0;
   const method = [
     metric.label,
     snapshot && describePeriod(snapshot, run, figure?.span),
     figure && figure.seeds > 1 && `mean of ${figure.seeds} seeds`,
   ];
   return (
-    <p
-      className="playground-number"
-      title={method.filter(Boolean).join(', ')}
-      data-recomputing={snapshot?.runs.at(run)?.isRecomputing}
-    >
+    <p className="playground-number" title={method.filter(Boolean).join(', ')}>
       <strong data-stale={figure?.isStale || snapshot?.isProvisional}>
-        {formatReading(figure?.value ?? NaN, metric.unit)}
+        {formatReading(figure && !isDown ? figure.value : NaN, metric.unit)}
       </strong>{' '}
       <span>
         {metric.short ?? metric.label}

@@ -1,0 +1,92 @@
+import { expose } from 'comlink';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { HeadlineFeed, type ShownHeadline } from '../../../src/app/playground/result/store/headlineFeed.ts';
+import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { SessionService } from '../../../src/worker/session/service.ts';
+import { headlineOf } from '../../headlines/headlines.ts';
+import { catalog, findExample, tweak } from './tweaks.ts';
+
+/** Stands in for `new Worker`, with the real service in this thread. */
+function serveSessions(): MessagePort {
+  const { port1, port2 } = new MessageChannel();
+  expose(new SessionService(), port1);
+  return port2;
+}
+
+beforeAll(() => {
+  vi.stubGlobal('Worker', serveSessions);
+  vi.stubGlobal('location', new URL(import.meta.url));
+  vi.stubGlobal('navigator', { hardwareConcurrency: 2 });
+  // With reduced motion, runs open paused.
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+});
+afterAll(() => vi.unstubAllGlobals());
+
+async function watch(id: string) {
+  const controller = new PlaygroundController();
+  await controller.open(findExample(id).document);
+  const feed = new HeadlineFeed(controller);
+  const shown: ShownHeadline[] = [feed.getSnapshot()];
+  const unsubscribe = feed.subscribe(() => shown.push(feed.getSnapshot()));
+  onTestFinished(() => {
+    unsubscribe();
+    controller.close();
+  });
+  async function settled(): Promise<ShownHeadline['headline']> {
+    await vi.waitUntil(() => !feed.getSnapshot().isStale, { timeout: 60_000 });
+    return feed.getSnapshot().headline;
+  }
+  return { controller, shown, settled, finish: vi.spyOn(controller.background, 'finish') };
+}
+
+it.each(examples)('untouched, $id shows one headline for its whole run', async ({ id, document }) => {
+  const { controller, shown } = await watch(id);
+  // The charts' further seeds are not needed.
+  controller.background.close();
+  for (const share of [0.25, 0.5, 1, 0]) await controller.clock.seek(share * (document.view.duration ?? 0));
+  controller.setView({ window: 1, charts: ['world.sent'] });
+  expect(shown[0].headline?.text).toMatch(/\.$/);
+  for (const one of shown) expect(one).toEqual({ headline: shown[0].headline, isStale: false });
+});
+
+it('has the shipped headline before a worker answers', () => {
+  const controller = new PlaygroundController();
+  controller.store.setState({ catalog, document: findExample('raft').document });
+  expect(new HeadlineFeed(controller).getSnapshot().headline?.seeds).toBeGreaterThan(1);
+});
+
+it('dims the headline during a drag, computes only the last value, and remembers it', async () => {
+  const { controller, shown, settled, finish } = await watch('raft');
+  const [{ headline: original }] = shown;
+  await Promise.all([7, 4, 3].map((agents) => controller.setParameter('agents', agents)));
+  expect(shown.at(-1)).toEqual({ headline: original, isStale: true });
+  const headline = await settled();
+  expect(headline).toEqual(await headlineOf(tweak(findExample('raft').document, 'agents', 3)));
+  await controller.setParameter('agents', 5);
+  expect(await settled()).toBe(original);
+  await controller.setParameter('agents', 3);
+  expect(await settled()).toBe(headline);
+  expect(finish.mock.calls.map(([{ scenario }]) => scenario.agents)).toEqual(Array(headline?.seeds).fill(3));
+});
+
+it('states this run after a manual action, until Reset', async () => {
+  const { controller, shown, settled } = await watch('raft');
+  await controller.clock.seek(1);
+  await controller.send({ do: 'crash', agent: 2 });
+  const headline = await settled();
+  expect(headline?.text).toMatch(/^In this run: /);
+  await controller.clock.seek(2.5);
+  expect(await settled()).toBe(headline);
+  await controller.reset();
+  expect(await settled()).toBe(shown[0].headline);
+});
+
+it('states this run if further seeds do not finish', async () => {
+  const { controller, settled, finish } = await watch('raft');
+  finish.mockImplementationOnce(
+    (_run, _seconds, signal) => new Promise((_, reject) => signal.addEventListener('abort', reject)),
+  );
+  await controller.setParameter('agents', 3);
+  expect((await settled())?.text).toMatch(/^In this run: /);
+});
