@@ -58,7 +58,7 @@ export async function stateSettings(
 ): Promise<Headline | undefined> {
   const { catalog } = runner;
   const answer = findAnswer(catalog, document);
-  if (exampleOf(document)?.answer?.source === 'script') return undefined;
+  if (exampleOf(document)?.answer.source === 'script') return undefined;
   const own = runsOf(document)[Math.max(0, orderRuns(catalog, document)[0])];
   const baselines = (answer?.baselines ?? []).map((set) => ({
     ...own,

@@ -4,7 +4,7 @@ import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { measure, measurementStore, providePoint } from '../../../views/sweep/store/measurements.ts';
 import { scalingService } from '../../../views/sweep/store/workers.ts';
-import { setUpScaling } from '../../scaling/store/setup.ts';
+import { prepare } from '../../scaling/useScaling.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { type Runner, stateSettings, stateThisRun } from './compute.ts';
 import type { Headline } from './request.ts';
@@ -22,7 +22,7 @@ function createRunner(
     catalog,
     service: scalingService,
     providePoint,
-    setUp: (document) => setUpScaling(scalingService, catalog, document, horizon),
+    setUp: (document) => prepare(catalog, document, horizon),
     findSamples: (study) => measurementStore.getState().get(cacheKey(study))?.samples ?? [],
     async measure(study) {
       await measure([study], signal);

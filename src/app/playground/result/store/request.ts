@@ -33,7 +33,7 @@ export function settle(document: PlaygroundDocument, until = Infinity): Playgrou
   const hasAction = (run: RunSpec): boolean =>
     commandsWithout(addedTo(run), switchCommands(example, run.commands)).some((one) => one.do !== 'set');
   const hasLiveChange = (run: RunSpec): boolean => addedTo(run).length > 0;
-  if (runsOf(document).some(example?.answer?.source === 'script' ? hasLiveChange : hasAction))
+  if (runsOf(document).some(example?.answer.source === 'script' ? hasLiveChange : hasAction))
     return undefined;
 
   function settleRun<Run extends RunSpec>(run: Run): Run {

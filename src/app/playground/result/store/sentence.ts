@@ -2,15 +2,10 @@
  * Writes the result sentence. A statement is a template that reads the runs' results through one `Reading` per run.
  * This file chooses the statement, and passes over one that quotes a missing value.
  */
-import {
-  defaultMargin,
-  isLead,
-  type Relation,
-  relateEstimates,
-  relateSeeds,
-} from '../../../../analysis/statistics/relation.ts';
+import { isLead, type Relation } from '../../../../analysis/statistics/relation.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Answer, Reading, ResultStatement } from '../../../../content/examples/answer.ts';
+import { relationOf } from '../../../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../../../content/examples/results.ts';
 import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { changeTimes, countedNoun } from '../../store/curves.ts';
@@ -77,13 +72,10 @@ export const findEnvironmentStatement = ({
 }: PlaygroundDocument): ResultStatement | undefined =>
   (pinned.length === 0 ? environmentStatements : comparisonStatements)[scenario.environment.id];
 
-function relateRuns(id: string, unit: string, a: Reading, b: Reading): Relation {
-  const margin = defaultMargin(a.value(id), b.value(id), unit === '%');
-  const isPaired = [a, b].every((run) => run.bySeed(id).length > 1 && run.bySeed(id).every(Number.isFinite));
-  if (isPaired) return relateSeeds(a.bySeed(id), b.bySeed(id), margin);
-  // A count in a single run is exact.
-  const [first, second] = [a, b].map((run) => ({ mean: run.value(id), half: run.margin(id) || 0 }));
-  return relateEstimates(first, second, margin);
+/** A count in a single run has no margin, so its value is taken as exact. */
+function relateRuns(id: string, ...runs: [Reading, Reading]): Relation {
+  const [a, b] = runs.map((run) => ({ ...run, margin: () => run.margin(id) || 0 }));
+  return relationOf(id, a, b);
 }
 
 const endings: Record<Relation, string> = {
@@ -101,7 +93,7 @@ function stateMetric(
 ): string | undefined {
   const metric = results[0].describe(id);
   if (!metric) return undefined;
-  const { label, unit, better } = metric;
+  const { label, better } = metric;
   const [first, second] = runs;
   const short = runs.find((run) => run.shortage(id));
   if (short) return `${label}: too little has completed${second ? ` in “${short.label}”` : ''} for a result.`;
@@ -109,12 +101,12 @@ function stateMetric(
   if (runs.length === 2) {
     if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
     const values = runs.map((run) => `${run.text(id)} for “${run.label}”`);
-    return `${label}: ${values.join(', and ')}${endings[relateRuns(id, unit, first, second)]}`;
+    return `${label}: ${values.join(', and ')}${endings[relateRuns(id, first, second)]}`;
   }
   if (!better) return undefined;
   const sign = better === 'more' ? -1 : 1;
   const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
-  return isLead(relateRuns(id, unit, best, next))
+  return isLead(relateRuns(id, best, next))
     ? `${label}: “${best.label}” does best.`
     : `${label}: no run is clearly best.`;
 }
