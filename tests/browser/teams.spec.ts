@@ -17,7 +17,7 @@ test('a benchmark cell shows both results and opens in the Playground', { tag: '
   lab,
   page,
 }) => {
-  await lab.open('architecture');
+  await lab.open('architecture?view=benchmarks');
   const cell = page.getByRole('link', { name: /^Centralized on PlanCraft/ });
   await expect(cell).toContainText(/measured 28% −50% simulated \d+% −\d+%/);
   expect(await findings(page)).toEqual([]);
@@ -48,12 +48,17 @@ test('the advisor names an impossible deadline and offers to remove it', { tag: 
   page,
 }) => {
   await lab.open('my-task?task=4_0_10_90_30_3000_5_1.4_tests&door=mine');
-  await expect(page.getByText(/no design solves this task. The 30 min deadline/)).toBeVisible({
+  await expect(lab.answer).toContainText(/No design solves this task.*The 30 min deadline/, {
     timeout: 45_000,
   });
-  await expect(page.getByRole('cell', { name: 'Best in the model' })).toHaveCount(0);
+  await lab.button('Designs').click();
+  await expect(page.getByRole('cell', { name: 'Recommended' })).toHaveCount(0);
   await lab.button('Remove the deadline').click();
-  await expect(page.getByRole('cell', { name: 'Best in the model' })).toBeVisible({ timeout: 45_000 });
+  await expect(page.getByRole('cell', { name: 'Recommended' })).toBeVisible({ timeout: 45_000 });
+  await expect(page.getByRole('row', { name: /Recommended/ }).getByRole('button')).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
 });
 
 test('the advisor opens a single-price link, reprices it and rejects bad input', { tag: '@all' }, async ({
@@ -61,11 +66,10 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
   page,
 }) => {
   await lab.open('my-task?task=4_100_10_90_50_3000_5_1.4_tests&door=mine');
-  const answer = page.getByText(/^A hypothesis to test: .* per task/);
+  const answer = page.getByText(/^Try .* a task: it solves/);
   await expect(answer).toBeVisible({ timeout: 45_000 });
-  await expect(page.getByRole('region', { name: 'One agent or a team' })).toContainText('the team solves', {
-    timeout: 45_000,
-  });
+  await expect(lab.answer).toContainText('without overlooked subtasks', { timeout: 45_000 });
+  await lab.button('All parameters').click();
   const before = await answer.innerText();
   const price = page.getByRole('textbox', { name: 'Output price value' });
   await expect(price).toHaveValue('5');
@@ -77,6 +81,7 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
   await price.press('Enter');
   await expect(page.getByText('expected a number from 0 to 1,000')).toBeVisible();
   expect(await findings(page)).toEqual([]);
+  await lab.button('Designs').click();
   await page.getByRole('link', { name: 'Compare team sizes' }).click();
   await expect(page.getByText('A task has 4 steps of 10 min')).toBeVisible();
 });

@@ -3,9 +3,9 @@ import { Caveat } from './Caveat.tsx';
 import './report.css';
 
 /** Reminds the reader, beside a result about LLM teams, that it comes from a fitted model. */
-export function TeamModelNote({ isProminent = false }: { isProminent?: boolean }): ReactNode {
+export function TeamModelNote(): ReactNode {
   return (
-    <p className={isProminent ? undefined : 'report-note'}>
+    <p className="report-note">
       The agents are simulated LLMs. <Caveat />
     </p>
   );

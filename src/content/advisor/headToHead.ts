@@ -1,42 +1,76 @@
-/** One team against the best single agent, with and without the losses that the team model was fitted to. */
-import type { Patch } from '../questions/question.ts';
-import { type Candidate, fails, isTied } from './recommend.ts';
+/** The recommended design against the best of the other kind, team or single agent, and what its lead rests on. */
+import { teamParams } from '../../engine/modules/architectures/teams/shared/params.ts';
+import { type Candidate, relateSuccess } from './recommend.ts';
 
-/** Turns off the fitted parameters that the advisor's designs use. */
-export const WITHOUT_FITTED_LOSSES: Patch = { 'architecture.overlook': 0, 'architecture.stateLoss': 0 };
+/** The fitted losses. The first favours a team, and the second a single agent. */
+export const OVERLOOK = {
+  path: 'architecture.overlook',
+  name: 'overlooked subtasks',
+  fitted: teamParams.overlook.default,
+};
+const STATE_LOSS = { path: 'architecture.stateLoss', name: 'state lost at handoffs' };
 
-export interface Pair {
-  team: Candidate;
-  single: Candidate;
+export type Pair = readonly [recommended: Candidate, rival: Candidate];
+
+export const isTeam = ({ agents }: Pick<Candidate, 'agents'>): boolean => agents > 1;
+
+/** `all` has the most successful first. Undefined if the other kind gets nothing done. */
+export const findRival = (
+  all: readonly Candidate[],
+  design: Pick<Candidate, 'agents'>,
+): Candidate | undefined => all.find((other) => isTeam(other) !== isTeam(design));
+
+export const findFavouringLoss = (design: Candidate): typeof STATE_LOSS =>
+  isTeam(design) ? OVERLOOK : STATE_LOSS;
+
+/** Whole percentages, except where rounding would claim that all tasks or none are solved. */
+const formatSuccess = ({ success }: Candidate): string =>
+  `${success > 99 || success < 1 ? success : Math.round(success)}%`;
+
+function nameDesign({ design, agents }: Candidate): string {
+  const workers = `an orchestrator with ${agents - 1} ${agents === 2 ? 'worker' : 'workers'}`;
+  const names: Record<string, string> = {
+    lead: workers,
+    hybrid: `a hybrid team of ${agents}`,
+    talk: `a decentralized team of ${agents}`,
+    apart: `${agents} independent agents`,
+    vote: `${agents} voting agents`,
+    alone: 'one agent that retries',
+    stops: 'one agent without retries',
+    restarts: 'one agent that makes several passes',
+  };
+  return names[design];
 }
 
-/** From the candidates of one team and the single agents, the most successful first. Undefined if a side gets nothing done. */
-export function findPair(candidates: readonly Candidate[]): Pair | undefined {
-  const team = candidates.find(({ agents }) => agents > 1);
-  const single = candidates.find(({ agents }) => agents === 1);
-  return team && single && { team, single };
+/** `effort` is the cost and time of a task, in words. */
+export function describeRecommendation(
+  design: Candidate,
+  rival: Candidate | undefined,
+  effort: string,
+): string {
+  const versus = rival
+    ? `, against ${formatSuccess(rival)} for ${isTeam(rival) ? 'the best team' : 'one agent'}`
+    : '';
+  return `Try ${nameDesign(design)}, at ${effort} a task: it solves ${formatSuccess(design)}${versus}.`;
 }
 
-/** 1 if the team clearly solves more, −1 if the single agent does, and 0 for a tie. */
-function teamLead({ team, single }: Pair): number {
-  if (team.success > single.success) return isTied(single, team) ? 0 : 1;
-  return isTied(team, single) ? 0 : -1;
+/** `lossless` is the pair without the loss that favours the recommendation, once that has been simulated. */
+export function describeDependence(pair: Pair, lossless?: Pair): string {
+  const relation = relateSuccess(...pair);
+  if (relation !== 'ahead') {
+    const closeness = { tied: 'tied', unknown: 'too close to call', behind: 'close' };
+    return `Their success is ${closeness[relation]}, so cost and time decide.`;
+  }
+  if (!lossless) return '';
+  const { name } = findFavouringLoss(pair[0]);
+  const scores = lossless.map(formatSuccess).join(' against ');
+  return relateSuccess(...lossless) === 'ahead'
+    ? `The lead holds without ${name}: ${scores}.`
+    : `The lead rests on ${name}: with none, it is ${scores}.`;
 }
 
-/** What the answer depends on, and what to measure before acting on it. */
-export function adviseOnPair(fitted: Pair, lossless: Pair): string {
-  if (fails(fitted.team) && fails(fitted.single)) return 'In the model, neither solves this task.';
-  const [lead, losslessLead] = [fitted, lossless].map(teamLead);
-  if (lead > losslessLead)
-    return 'In the model, it depends on whether your agent skips subtasks. Count how often it does before you pay for a team.';
-  if (lead < losslessLead)
-    return 'In the model, it depends on whether handoffs lose track of the task. Check that on a few tasks before you pay for a team.';
-  if (lead === 0) return 'In the model their success is tied, so choose by time and cost.';
-  return `In the model, ${lead > 0 ? 'the team' : 'one agent'} solves more. Compare both on your own tasks before you pay for a team.`;
-}
-
-/** The success of both, with and without the fitted losses. */
-export function describeScores(fitted: Pair, lossless: Pair): string {
-  const score = ({ success }: Candidate): string => `${Math.round(success)}%`;
-  return `If one agent skips subtasks and handoffs lose track of the task, as the model assumes, the team solves ${score(fitted.team)} of tasks and one agent ${score(fitted.single)}. If not, they solve ${score(lossless.team)} and ${score(lossless.single)}.`;
+/** What sets the advisor apart from the question on team size, which counts steps and allows three passes. */
+export function describeScope(all: readonly Candidate[]): string {
+  const hasPasses = all.some(({ design }) => design === 'restarts');
+  return `Only whole tasks count${hasPasses ? '' : ', and one agent gets one pass'}.`;
 }

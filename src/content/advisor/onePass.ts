@@ -57,5 +57,5 @@ export function describeOnePass(inputs: AdvisorInputs): string {
     sentences.push(`The difficulty spread puts the errors into the hard tasks, which gives ${withSpread}.`);
   if (expected.withOverlooked < expected.withSpread && withOverlooked !== withSpread)
     sentences.push(`Overlooked subtasks, a fitted assumption, lower that to ${withOverlooked}.`);
-  return `${sentences.join(' ')} The designs below add retries, any tests and your limits.`;
+  return `${sentences.join(' ')} The designs add retries, any tests and your limits.`;
 }

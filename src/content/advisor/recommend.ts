@@ -1,11 +1,15 @@
 /** The advisor's decision: which simulated team design to recommend, by success, cost and time, and why others lose. */
 import type { AdvisorInputs } from '../questions/advisor/inputs.ts';
 import { estimate } from '../../analysis/statistics/interval.ts';
+import {
+  PERCENT_MARGIN,
+  type Relation,
+  RELATIVE_MARGIN,
+  relate,
+  relateEstimates,
+} from '../../analysis/statistics/relation.ts';
 import { allDesigns, type Sample, type Sweep } from '../../analysis/studies/sweep/sweep.ts';
 
-/** Success counts as equal to the best within this many points, and within this fraction of the best design's failure rate. */
-const MAX_POINTS_LOST = 2;
-const MAX_EXTRA_FAILURES = 0.1;
 /** Costs, and times, count as equal within this many percent. */
 export const TIE_PERCENT = 5;
 /** A design fails if it solves a smaller share of tasks, in %. */
@@ -66,7 +70,7 @@ export interface Recommendation<T> {
   design: T;
   /** The design with the highest success rate. */
   best: T;
-  /** The lowest success rate that is tied with the best. */
+  /** The lowest success rate that is not clearly behind the best. */
   minSuccess: number;
   /** The lowest cost per success at that rate or above. */
   minCost: number;
@@ -151,18 +155,21 @@ const isNoWorse = (a: TradeOff, b: TradeOff): boolean =>
 export const paretoFront = <T extends TradeOff>(all: readonly T[]): T[] =>
   all.filter((design) => !all.some((other) => isNoWorse(other, design) && !isNoWorse(design, other)));
 
-/** Whether the gap to the best success rate is negligible or inside its own 95% confidence interval. */
-export function isTied(design: TradeOff, best: TradeOff): boolean {
-  const gap = best.success - design.success;
-  const negligible = Math.min(MAX_POINTS_LOST, MAX_EXTRA_FAILURES * (100 - best.success));
-  // The margin of a difference is the root of the sum of the two squared margins.
-  return gap <= negligible || gap * gap <= best.margin * best.margin + design.margin * design.margin;
+/** The margin narrows near 100%, where one point can be most of the failures. */
+export function relateSuccess(first: TradeOff, second: TradeOff): Relation {
+  const failureRate = 100 - Math.max(first.success, second.success);
+  const [a, b] = [first, second].map(({ success, margin }) => ({ mean: success, half: margin }));
+  return relateEstimates(a, b, Math.min(PERCENT_MARGIN, RELATIVE_MARGIN * failureRate));
 }
+
+export const isBehind = (design: TradeOff, other: TradeOff): boolean =>
+  relateSuccess(design, other) === 'behind';
 
 const lowest = <T>(designs: readonly T[], measure: (design: T) => number): number =>
   Math.min(...designs.map(measure));
 
-const isNear = (value: number, best: number): boolean => 100 * value <= (100 + TIE_PERCENT) * best;
+const isNear = (value: number, best: number): boolean =>
+  relate({ mean: value - best, half: 0 }, (TIE_PERCENT * best) / 100) !== 'ahead';
 
 const nearLowest = <T>(designs: readonly T[], measure: (design: T) => number): T[] =>
   designs.filter((design) => isNear(measure(design), lowest(designs, measure)));
@@ -171,8 +178,8 @@ const nearLowest = <T>(designs: readonly T[], measure: (design: T) => number): T
 export function recommend<T extends TradeOff>(all: readonly T[]): Recommendation<T> | undefined {
   const front = paretoFront(all).toSorted((a, b) => b.success - a.success);
   if (front.length === 0) return undefined;
-  const tied = front.filter((design) => isTied(design, front[0]));
-  const minSuccess = lowest(tied, ({ success }) => success);
+  const close = front.filter((design) => !isBehind(design, front[0]));
+  const minSuccess = lowest(close, ({ success }) => success);
   const reliable = front.filter(({ success }) => success >= minSuccess);
   const finalists = nearLowest(nearLowest(reliable, costPerSuccess), ({ minutes }) => minutes);
   const [design] = finalists.toSorted((a, b) => costPerSuccess(a) - costPerSuccess(b));
@@ -185,8 +192,8 @@ export function explainLoss(
   { design, best, minSuccess, minCost }: Recommendation<Candidate>,
 ): string {
   const excess = (value: number, best: number): string => `${Math.round(100 * (value / best - 1))}%`;
-  if (loser.success < minSuccess && !isTied(loser, best)) {
-    if (isTied(loser, design)) return 'Fails more than the most successful design';
+  if (loser.success < minSuccess && isBehind(loser, best)) {
+    if (!isBehind(loser, design)) return 'Fails more than the most successful design';
     const extra = (cause: string): number => loser.failures[cause] - design.failures[cause];
     const [cause] = Object.keys(loser.failures).toSorted((a, b) => extra(b) - extra(a));
     return extra(cause) > 0 ? `Fails more, mainly from ${cause}` : 'Fails more';
@@ -202,7 +209,7 @@ export function explainLoss(
 export function explainWastedBudget(all: readonly Candidate[]): string | undefined {
   // The ids of the single agent that retries with the full budget, and of the one that stops after one try.
   const [full, once] = ['alone', 'stops'].map((id) => all.find(({ design }) => design === id));
-  if (!full || !once || isTied(full, once) || full.failures[OUT_OF_TOKENS] <= once.failures[OUT_OF_TOKENS])
+  if (!full || !once || !isBehind(full, once) || full.failures[OUT_OF_TOKENS] <= once.failures[OUT_OF_TOKENS])
     return undefined;
   return 'The single agent does worse with the full budget than with one try: its early retries leave too few tokens for the last steps, whose context is longer. Retry less, or raise the token budget.';
 }

@@ -1,5 +1,5 @@
 /** Why independent agents can solve much less at one team size than at its neighbours. */
-import { type Candidate, isTied } from './recommend.ts';
+import { type Candidate, isBehind } from './recommend.ts';
 
 /** The ids of Independent and Independent with voting, in which each agent has its own equal share of the token budget. */
 const WITH_SHARES = ['apart', 'vote'];
@@ -14,7 +14,7 @@ export function explainUnspentShares(team: Candidate, all: readonly Candidate[])
   const smaller = all
     .filter(({ design, agents }) => design === team.design && agents < team.agents)
     .toSorted((a, b) => b.agents - a.agents)
-    .find((other) => !isTied(team, other) && team.tokens < MAX_SPENT * other.tokens);
+    .find((other) => isBehind(team, other) && team.tokens < MAX_SPENT * other.tokens);
   if (!smaller) return undefined;
   const unspent = Math.round(100 * (1 - team.tokens / smaller.tokens));
   return `“${team.label}” solves ${Math.round(team.success)}% of tasks, where ${smaller.agents} agents solve ${Math.round(smaller.success)}%. Each agent gets an equal share of the token budget, and cannot spend a remainder that is too small for another attempt. The ${team.agents} agents therefore use ${unspent}% fewer tokens than the ${smaller.agents}. Which sizes this affects depends on the budget.`;

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { adviseOnPair, describeScores } from '../../../src/content/advisor/headToHead.ts';
+import {
+  describeDependence,
+  describeRecommendation,
+  type Pair,
+} from '../../../src/content/advisor/headToHead.ts';
 import {
   type Candidate,
-  describeSize,
   explainLoss,
   explainWastedBudget,
   paretoFront,
@@ -18,11 +21,12 @@ import { type Advice, advise } from '../../../src/app/questions/advisor/store/ad
 import {
   advisorStudy,
   formatAdvisorLink,
-  headToHeadStudies,
+  losslessStudy,
   parseAdvisorLink,
-  USUAL_TEAM,
   withInputs,
+  withOverlook,
 } from '../../../src/app/questions/advisor/store/advisor.ts';
+import { stageState } from '../../../src/app/questions/advisor/store/stage.ts';
 import { successDomain } from '../../../src/app/questions/advisor/successDomain.ts';
 import { describePair } from '../../../src/app/questions/architecture/verdict.ts';
 
@@ -115,46 +119,55 @@ describe('one agent against a team', () => {
     stoppedByDeadline: 0,
     failures: { 'running out of tokens': outOfTokens },
   });
-  const pair = ([team, single]: number[]) => ({
-    team: candidate('lead', team),
-    single: candidate('alone', single),
-  });
+  const team = (success: number): Candidate => ({ ...candidate('lead', success), agents: 8 });
+  const pair = ([first, second]: number[]): Pair => [team(first), candidate('alone', second)];
 
   it.each([
-    [[46, 18], [46, 47], 'depends on whether your agent skips subtasks'],
-    [[46, 18], [60, 47], 'the team solves more'],
-    [[30, 44], [44, 44], 'depends on whether handoffs'],
-    [[46, 43], [46, 60], 'depends on whether your agent skips subtasks'],
-    [[46, 43], [46, 47], 'tied, so choose by time and cost'],
-    [[0, 0], [0, 5], 'neither solves'],
-  ])('at %j, and %j without fitted losses, says "%s"', (fitted, lossless, text) => {
-    expect(adviseOnPair(pair(fitted), pair(lossless))).toContain(text);
+    [[46, 18], [46, 47], 'rests on overlooked subtasks: with none, it is 46% against 47%'],
+    [[46, 18], [60, 47], 'holds without overlooked subtasks'],
+    [[46, 43], [46, 47], 'too close to call, so cost and time decide'],
+  ])('at %j, and %j without the fitted loss, says "%s"', (fitted, lossless, text) => {
+    expect(describeDependence(pair(fitted), pair(lossless))).toContain(text);
   });
 
-  it('gives the figures with and without the fitted losses', () => {
-    expect(describeScores(pair([46, 18]), pair([45, 47]))).toMatch(
-      /46% .* 18%\. If not, they solve 45% and 47%/,
+  it('tests a single agent’s lead without state loss', () => {
+    const single = candidate('alone', 44);
+    expect(describeDependence([single, team(30)], [single, team(44)])).toContain('rests on state lost');
+    expect(losslessStudy({ inputs: defaultInputs }, [single, team(30)]).designs.lead).toHaveProperty(
+      ['architecture.stateLoss'],
+      0,
     );
   });
 
-  it('opens on an orchestrator with four workers, simulated as in the table', () => {
-    const { state } = parseAdvisorLink('my-task');
-    expect(describeSize(state.selected.design, state.selected.agents)).toBe('orchestrator + 4 workers');
-    const [fitted, lossless] = headToHeadStudies(state, state.selected);
-    const { designs, vary } = advisorStudy(state);
-    expect(vary.agents).toContain(5);
-    expect(fitted.designs).toEqual({ lead: designs.lead, alone: designs.alone, stops: designs.stops });
-    expect(lossless.designs.alone).toEqual({
-      ...designs.alone,
-      'architecture.overlook': 0,
-      'architecture.stateLoss': 0,
-    });
+  it('recommends one design, and never rounds up to 100%', () => {
+    expect(describeRecommendation(...pair([99.7, 26.2]), '$1')).toBe(
+      'Try an orchestrator with 7 workers, at $1 a task: it solves 99.7%, against 26% for one agent.',
+    );
   });
 
-  it('keeps the team in the link, and drops one that the task no longer offers', () => {
-    const state = { inputs: { ...defaultInputs, tests: false }, selected: { design: 'hybrid', agents: 8 } };
-    expect(parseAdvisorLink(formatAdvisorLink(state, 'advisor')).state.selected).toEqual(state.selected);
-    expect(withInputs(state, defaultInputs).selected).toEqual(USUAL_TEAM);
+  it('tests a team’s lead on the runs that the slider gives at 0%', () => {
+    const state = { inputs: defaultInputs };
+    const { lead, alone, stops } = advisorStudy(withOverlook(state, 0)).designs;
+    expect(alone).toHaveProperty(['architecture.overlook'], 0);
+    expect(losslessStudy(state, pair([72, 26])).designs).toEqual({ lead, alone, stops });
+  });
+
+  it.each([undefined, { design: 'hybrid', agents: 8 }, { design: 'stops', agents: 1 }])(
+    'keeps the selection %j in the link, until the task changes',
+    (selected) => {
+      const state = { ...withOverlook({ inputs: { ...defaultInputs, tests: false } }, 0.02), selected };
+      expect(parseAdvisorLink(formatAdvisorLink(state, 'advisor')).state).toEqual(state);
+      expect(withInputs(state, { tests: true }).selected).toBeUndefined();
+    },
+  );
+
+  it('stages the selection beside the best of the other kind', () => {
+    const all = [team(70), candidate('stops', 40), candidate('alone', 30)];
+    for (const selected of all.slice(0, 2))
+      expect(stageState({ inputs: defaultInputs, selected }, all)).toMatchObject({
+        question: { designs: [{ id: 'lead' }], baselines: [{ id: 'stops' }] },
+        setting: { design: selected.design, at: 8 },
+      });
   });
 
   it('explains a full budget only where it loses to one try by running out of tokens', () => {

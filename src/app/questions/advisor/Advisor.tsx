@@ -1,166 +1,163 @@
-import { type ReactNode, useEffect, useState } from 'react';
-import { describeOnePass } from '../../../content/advisor/onePass.ts';
-import type { Candidate, Recommendation } from '../../../content/advisor/recommend.ts';
-import {
-  type AdvisorField,
-  advisorFields,
-  type AdvisorInputs,
-} from '../../../content/questions/advisor/inputs.ts';
+import { type ReactNode, use, useEffect, useEffectEvent, useState } from 'react';
+import { advisorQuestion, TEAM_SIZES } from '../../../content/advisor/question.ts';
+import { describeSize } from '../../../content/advisor/recommend.ts';
+import { cacheKey } from '../../../content/documents/longTexts.ts';
 import { advisorEntry } from '../../../content/questions/customPages.ts';
-import { Slider } from '../../common/controls/Slider.tsx';
+import { Picker } from '../../common/controls/Picker.tsx';
+import { capitalize } from '../../common/format.ts';
+import { replaceHash } from '../../common/store/route.ts';
+import { usePageTitle } from '../../common/usePageTitle.ts';
+import { Caveat } from '../../evidence/Caveat.tsx';
+import { useLinkProblems } from '../../evidence/useLinkProblems.ts';
+import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
+import { QuestionContext, useQuestion } from '../context.ts';
+import { Finding, QuestionFrame } from '../QuestionFrame.tsx';
+import { RoutedIdContext } from '../QuestionLinks.tsx';
+import { PlaygroundScope, RunCard, RunPanes, RunPlayback } from '../RunStage.tsx';
+import { type PageState, QuestionModel } from '../store/model.ts';
+import { useRuns } from '../useRuns.ts';
+import { AdvisorBar, type AdvisorTab } from './AdvisorBar.tsx';
+import { AdvisorForm } from './AdvisorForm.tsx';
+import { CandidateTable } from './CandidateTable.tsx';
 import {
-  type Advice,
-  advise,
-  costPerSuccess,
-  explainWastedBudget,
-  MIN_SUCCESS,
-  TIE_PERCENT,
-} from './store/advice.ts';
-import {
-  advisorStudy,
+  type AdvisorState,
   formatAdvisorLink,
   parseAdvisorLink,
   type Selection,
   withInputs,
 } from './store/advisor.ts';
-import { playgroundLink } from './store/playgroundLink.ts';
-import { showNotice } from '../../common/store/notices.ts';
-import { navigate, replaceHash } from '../../common/store/route.ts';
-import { formatMoney, formatNumber, formatPercent } from '../../common/format.ts';
-import { TeamModelNote } from '../../evidence/TeamModelNote.tsx';
-import { useLinkProblems } from '../../evidence/useLinkProblems.ts';
-import { QuestionLinks } from '../QuestionLinks.tsx';
-import { usePageTitle } from '../../common/usePageTitle.ts';
-import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
-import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
-import { CandidateTable } from './CandidateTable.tsx';
-import { HeadToHead } from './HeadToHead.tsx';
+import { stageState } from './store/stage.ts';
 import { TradeOffCharts } from './TradeOffCharts.tsx';
+import { type ShownAdvice, useAdvice } from './useAdvice.ts';
+import '../../evidence/report.css';
 import './advisor.css';
 
-interface AdvisorFormProps {
-  inputs: AdvisorInputs;
-  onChange: (inputs: AdvisorInputs) => void;
-}
-
-function AdvisorForm({ inputs, onChange }: AdvisorFormProps): ReactNode {
-  const sliders = (...keys: AdvisorField[]): ReactNode =>
-    keys.map((key) => (
-      <Slider
-        key={key}
-        {...advisorFields[key]}
-        commitOnRelease
-        value={inputs[key]}
-        onChange={(value) => onChange({ ...inputs, [key]: value })}
-      />
-    ));
+/** Selects any team, also one that the table leaves out. */
+function TeamPickers({
+  state,
+  onSelect,
+}: {
+  state: AdvisorState;
+  onSelect: (team: Selection) => void;
+}): ReactNode {
+  const [{ question, setting }] = useQuestion();
+  const team = { design: question.designs[0].id, agents: setting.at };
   return (
-    <section className="advisor-form" aria-label="Your task">
-      <h2>Task</h2>
-      {sliders('steps', 'parallel', 'accuracy', 'spread', 'minutes', 'deadline')}
-      <label>
-        <input
-          type="checkbox"
-          checked={inputs.tests}
-          onChange={(event) => onChange({ ...inputs, tests: event.target.checked })}
-        />{' '}
-        Automated tests catch most errors
-      </label>
-      <h2>Tokens</h2>
-      {sliders('tokens', 'outputShare', 'cacheHits', 'passes')}
-      <h2>Prices ($ per million tokens)</h2>
-      {sliders('inputPrice', 'outputPrice', 'cachePrice')}
-    </section>
+    <div className="report-row">
+      <Picker
+        inline
+        label="Team"
+        value={team.design}
+        options={advisorQuestion(state.inputs).designs.map(({ id, label }) => ({ value: id, label }))}
+        onChange={(design) => onSelect({ ...team, design })}
+      />
+      <Picker
+        inline
+        label="Size"
+        value={team.agents}
+        options={TEAM_SIZES.map((value) => ({ value, label: capitalize(describeSize(team.design, value)) }))}
+        onChange={(agents) => onSelect({ ...team, agents })}
+      />
+      <a className="button" href={`#${formatAdvisorLink(state, 'question')}`}>
+        Compare team sizes
+      </a>
+    </div>
   );
 }
 
-function describeAdvice({ recommendation, failure }: Advice): string {
-  if (failure) return `Model estimate: no design solves this task. ${failure.cause}`;
-  if (!recommendation) return 'No estimate yet.';
-  const { design } = recommendation;
-  return `A hypothesis to test: ${design.label}. In the model it solves ${formatPercent(design.success)} of tasks, in ${formatNumber(design.minutes)} min for ${formatMoney(design.dollars)} per task (${formatMoney(costPerSuccess(design))} per success).`;
+interface LayoutProps extends ShownAdvice {
+  state: AdvisorState;
+  onChange: (state: AdvisorState) => void;
 }
 
-const describeRule = ({ best }: Recommendation<Candidate>): string =>
-  `Designs within the noise of the highest success rate, ${best.success}%, count as tied. Among them, the lowest cost per success decides, then the shortest time; differences within ${TIE_PERCENT}% count as ties.`;
+function Layout({ state, onChange, advice, isFinal, measuring, sentence, note }: LayoutProps): ReactNode {
+  const [tab, setTab] = useState<AdvisorTab>('Run');
+  const session = useRuns(tab === 'Run' ? 'all' : null, measuring.progress < 1 && !measuring.isStopped);
+  const isLive = tab === 'Run' && session !== null;
+  // In a lesson, the player owns the keyboard.
+  const isPage = use(RoutedIdContext) !== null;
+  const fix = isFinal && advice.failure?.fix;
+  const selected = advice.all.find(
+    ({ design, agents }) => design === state.selected?.design && agents === state.selected.agents,
+  );
+  const onSelect = ({ design, agents }: Selection): void =>
+    onChange({ ...state, selected: { design, agents } });
+  const answer = (
+    <div
+      className="question-answer advisor-answer"
+      role="status"
+      aria-label="Answer"
+      aria-busy={measuring.progress < 1}
+    >
+      <Finding sentence={sentence} isStale={!isFinal}>
+        {note}{' '}
+        {fix && (
+          <button type="button" className="link" onClick={() => onChange(withInputs(state, fix.changes))}>
+            {fix.label}
+          </button>
+        )}
+      </Finding>
+    </div>
+  );
+  return (
+    <QuestionFrame
+      title={advisorEntry.title}
+      description="Simulated LLM agents try your task, alone and in teams."
+      controls={<AdvisorForm {...{ state, onChange }} />}
+      bar={<AdvisorBar state={state} all={advice.all} tab={tab} onTab={setTab} />}
+      answer={answer}
+      card={isLive && <RunCard />}
+      playback={isLive && <RunPlayback shortcuts={isPage} />}
+    >
+      <div className="question-stage advisor" data-view="run" data-stale={!isFinal}>
+        {isLive && <RunPanes />}
+        {tab === 'Designs' && (
+          <>
+            <TradeOffCharts {...{ advice, selected, onSelect }} />
+            <TeamPickers {...{ state, onSelect }} />
+            <CandidateTable {...{ advice, selected, onSelect }} />
+          </>
+        )}
+      </div>
+      <div className="playground-status question-status">
+        <SweepStatus measuring={measuring}>
+          <Caveat />
+        </SweepStatus>
+      </div>
+    </QuestionFrame>
+  );
+}
+
+/** A model that follows `page`, so that the old picture stays until the new runs are ready. */
+function useStageModel(page: PageState): QuestionModel {
+  const [model] = useState(() => new QuestionModel(page));
+  const update = useEffectEvent(() => model.update(page));
+  const { scenario, designs, baselines } = page.question;
+  const key = cacheKey([scenario, designs, baselines, page.setting]);
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the key identifies the runs
+  useEffect(() => update(), [key]);
+  return model;
+}
 
 /** The advisor page: the user describes a task, and it simulates single agents and teams on it and recommends one. */
 export function Advisor({ link }: { link: string }): ReactNode {
   usePageTitle(advisorEntry.title);
   const [opened] = useState(() => parseAdvisorLink(link));
   useLinkProblems(opened.problems);
-  const [state, setState] = useState(opened.state);
-  const select = ({ design, agents }: Selection): void =>
-    setState({ ...state, selected: { design, agents } });
-  const study = advisorStudy(state);
-  const measuring = useMeasurements([study]);
-  const [{ samples, progress, error }] = measuring.results;
-  const isFinal = progress === 1 && !error;
-  const advice = advise(state.inputs, samples, isFinal);
-  const { recommendation } = advice;
-  const fix = advice.failure?.fix;
-  const selected = advice.all.find(
-    ({ design, agents }) => design === state.selected.design && agents === state.selected.agents,
-  );
-  const wastedBudget = isFinal && explainWastedBudget(advice.all);
+  const [chosen, setChosen] = useState(opened.state);
+  const shown = useAdvice(chosen);
+  const { all, recommendation, failure } = shown.advice;
+  const advised = { ...chosen, selected: chosen.selected ?? (failure ? all.at(0) : recommendation?.design) };
+  const model = useStageModel(stageState(advised, all));
+  // An outdated recommendation stays on the stage, but must not enter a link as the user's choice.
+  const state = shown.isFinal ? advised : chosen;
   const currentLink = formatAdvisorLink(state, 'advisor');
   useEffect(() => replaceHash(currentLink), [currentLink]);
-
-  const openPlayground = (): void => {
-    playgroundLink(state).then(navigate, ({ message }: Error) =>
-      showNotice({ id: 'advisor', tone: 'error', text: message }),
-    );
-  };
-
   return (
-    <div className="report advisor">
-      <div>
-        <QuestionLinks />
-        <h1>{advisorEntry.title}</h1>
-        <output className="report-answer">{describeAdvice(advice)}</output>
-        <TeamModelNote isProminent />
-        <SweepStatus measuring={measuring}>
-          {fix && (
-            <button
-              type="button"
-              className="button primary"
-              onClick={() => setState(withInputs(state, { ...state.inputs, ...fix.changes }))}
-            >
-              {fix.label}
-            </button>
-          )}
-          {recommendation && describeRule(recommendation)} Simulated: {samples.length} designs, {study.seeds}{' '}
-          runs each.
-        </SweepStatus>
-      </div>
-      <AdvisorForm inputs={state.inputs} onChange={(inputs) => setState(withInputs(state, inputs))} />
-      <div className="report-stack">
-        {Object.keys(state.changes ?? {}).length === 0 && <p>{describeOnePass(state.inputs)}</p>}
-        <HeadToHead state={state} onSelect={select} />
-        <TradeOffCharts advice={advice} selected={selected} onSelect={select} />
-        <div className="report-row">
-          {selected && (
-            <span>
-              Selected: <strong>{selected.label}</strong>
-            </span>
-          )}
-          <button type="button" className="button" onClick={openPlayground}>
-            Open in Playground
-          </button>
-          <a className="button" href={`#${formatAdvisorLink(state, 'question')}`}>
-            Compare team sizes
-          </a>
-        </div>
-        <CandidateTable advice={advice} selected={selected} onSelect={select} />
-        {wastedBudget && <p>{wastedBudget}</p>}
-        <p className="report-note">
-          A task succeeds if every step is correct, and a design fails if that happens in under {MIN_SUCCESS}%
-          of tasks. In the model, a team can cost less than one agent because each of its agents reads a
-          shorter context; measured teams took more turns. Teams lose information in handoffs at the model’s
-          default rates, however accurate their agents are. Real coding agents that shared files mostly lost
-          far less.
-        </p>
-      </div>
-    </div>
+    <QuestionContext value={model}>
+      <PlaygroundScope>
+        <Layout {...shown} state={state} onChange={setChosen} />
+      </PlaygroundScope>
+    </QuestionContext>
   );
 }

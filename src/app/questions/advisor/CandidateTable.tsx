@@ -25,7 +25,7 @@ function listRows({ all, front, recommendation, failure }: Advice, selected?: Ca
 
 function describeVerdict(candidate: Candidate, { all, recommendation, failure }: Advice): string {
   if (!recommendation) return failure ? 'Fails' : '';
-  if (candidate === recommendation.design) return 'Best in the model';
+  if (candidate === recommendation.design) return 'Recommended';
   if (explainUnspentShares(candidate, all)) return 'Fails more, with part of its budget unspent';
   return explainLoss(candidate, recommendation);
 }

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
+import { findRival, isTeam } from '../../../content/advisor/headToHead.ts';
 import type { Candidate } from '../../../content/advisor/recommend.ts';
 import type { Advice } from './store/advice.ts';
-import { BLUE, type Colour, OCHRE } from '../../views/drawing/draw/palette.ts';
+import { type Colour, runColour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { successDomain } from './successDomain.ts';
 
@@ -22,17 +23,11 @@ interface PointGroup {
   members: Candidate[];
 }
 
-/** The series of a plot, of which the first is drawn on top. `front` is the Pareto front. */
-function groupCandidates({ front, recommendation }: Advice, visible: readonly Candidate[]): PointGroup[] {
-  const recommended = recommendation?.design;
+/** The series of a plot, of which the first is drawn on top. */
+function groupCandidates(visible: readonly Candidate[]): PointGroup[] {
   const groups: PointGroup[] = [
-    { label: 'Best in the model', colour: OCHRE, members: recommended ? [recommended] : [] },
-    { label: 'Pareto-optimal', colour: BLUE, members: front.filter((one) => one !== recommended) },
-    {
-      label: front.length > 0 ? 'Dominated or fails' : 'Fails',
-      colour: 'muted',
-      members: visible.filter((one) => !front.includes(one)),
-    },
+    { label: 'Single agent', colour: runColour(1), members: visible.filter((one) => !isTeam(one)) },
+    { label: 'Teams', colour: runColour(0), members: visible.filter(isTeam) },
   ];
   return groups.filter(({ members }) => members.length > 0);
 }
@@ -41,12 +36,13 @@ function groupCandidates({ front, recommendation }: Advice, visible: readonly Ca
 export function TradeOffCharts({ advice, selected, onSelect }: TradeOffChartsProps): ReactNode {
   const { all, front } = advice;
   const recommended = advice.recommendation?.design;
-  // The y-axis covers the Pareto front and the selection. Far worse designs would flatten the differences there.
-  const covered = front.length > 0 ? all.filter((one) => front.includes(one) || one === selected) : all;
+  const rival = recommended && findRival(all, recommended);
+  // The y-axis covers the Pareto front, the rival and the selection. Far worse designs would flatten their differences.
+  const covered = front.length > 0 ? all.filter((one) => [...front, rival, selected].includes(one)) : all;
   const domain = successDomain(covered.map(({ success }) => success));
   const visible = all.filter(({ success }) => success >= domain[0] && success <= domain[1]);
   const hidden = all.length - visible.length;
-  const groups = groupCandidates(advice, visible);
+  const groups = groupCandidates(visible);
   const series = groups.findIndex(({ members }) => selected && members.includes(selected));
   return (
     <div className="report-columns">
@@ -57,7 +53,7 @@ export function TradeOffCharts({ advice, selected, onSelect }: TradeOffChartsPro
             caption="Model estimate."
             x={{ label, unit, include: [0] }}
             y={{ label: 'Task success', unit: '%', domain }}
-            markers={recommended && [{ x: recommended[key], label: 'Best in the model' }]}
+            markers={recommended && [{ x: recommended[key], label: 'Recommended' }]}
             series={groups.map(({ members, ...style }) => ({
               ...style,
               mark: 'points',

@@ -14,10 +14,7 @@ import type { AdvisorInputs } from '../../../../content/questions/advisor/inputs
 export {
   costPerSuccess,
   explainLoss,
-  explainWastedBudget,
   fails,
-  MIN_SUCCESS,
-  TIE_PERCENT,
 } from '../../../../content/advisor/recommend.ts';
 export { explainUnspentShares } from '../../../../content/advisor/unspentShares.ts';
 

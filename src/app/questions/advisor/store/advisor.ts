@@ -8,11 +8,10 @@ import {
   initialQuestionState,
   parseQuestionLink,
 } from '../../../../content/documents/questionLink.ts';
-import { WITHOUT_FITTED_LOSSES } from '../../../../content/advisor/headToHead.ts';
+import { findFavouringLoss, OVERLOOK, type Pair } from '../../../../content/advisor/headToHead.ts';
 import { advisorQuestion, advisorQuestionFor } from '../../../../content/advisor/question.ts';
 import { ADVISOR_MEASURES, type Candidate } from '../../../../content/advisor/recommend.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
-import { allDesigns } from '../../../../analysis/studies/sweep/sweep.ts';
 import {
   type AdvisorInputs,
   defaultInputs,
@@ -26,28 +25,28 @@ import { roundNoise } from '../../../common/store/quantity.ts';
 
 export type Selection = Pick<Candidate, 'design' | 'agents'>;
 
-/** An orchestrator with four workers. */
-export const USUAL_TEAM: Selection = { design: 'lead', agents: 5 };
-
 export interface AdvisorState {
   inputs: AdvisorInputs;
-  selected: Selection;
+  /** Absent: whichever design is recommended. */
+  selected?: Selection;
   /** Further scenario values from the link. */
   changes?: Patch;
 }
 
 export function parseAdvisorLink(link: string): { state: AdvisorState; problems: string[] } {
   const { query } = splitFragment(link);
-  if (!query) return { state: { inputs: defaultInputs, selected: USUAL_TEAM }, problems: [] };
+  if (!query) return { state: { inputs: defaultInputs }, problems: [] };
   const task = query.get('task') ?? '';
   const inputs = parseInputs(task) ?? impliedInputs;
-  const { setting, problems } = parseQuestionLink(link, advisorQuestionFor(task));
+  const { question, setting, problems } = parseQuestionLink(link, advisorQuestionFor(task));
   // The link's `work` and `deadline` keys override the values in `task`. They are a share and a number of turns, and
   // become a percentage and minutes.
   const parallel = roundNoise(100 * Number(setting.values.work));
   const deadline = roundNoise(inputs.minutes * Number(setting.values.deadline));
-  // `at` is the number of agents.
-  const selected = setting.at > 1 ? { design: setting.design, agents: setting.at } : USUAL_TEAM;
+  // `at` is the number of agents. A team of one, the question's default, selects nothing.
+  const isSingle = question.baselines?.some(({ id }) => id === setting.design);
+  const selected =
+    isSingle || setting.at > 1 ? { design: setting.design, agents: isSingle ? 1 : setting.at } : undefined;
   return {
     state: { inputs: { ...inputs, parallel, deadline }, selected, changes: setting.changes },
     problems,
@@ -56,8 +55,7 @@ export function parseAdvisorLink(link: string): { state: AdvisorState; problems:
 
 export const settingOf = ({ inputs, selected, changes }: AdvisorState): Setting => ({
   ...defaultSetting(advisorQuestion(inputs)),
-  at: selected.agents,
-  design: selected.design,
+  ...(selected && { at: selected.agents, design: selected.design }),
   changes,
 });
 
@@ -77,25 +75,30 @@ export const advisorStudy = (state: AdvisorState): Study => ({
   measure: ADVISOR_MEASURES,
 });
 
-/**
- * Two studies of one team beside the single agents: one as in `advisorStudy`, and one without the losses of
- * information that were fitted to published results.
- */
-export function headToHeadStudies(state: AdvisorState, team: Selection): Study[] {
+/** The pair's team and the single agents, without the fitted loss that favours the recommendation. */
+export function losslessStudy(state: AdvisorState, [recommended, rival]: Pair): Study {
+  const team = recommended.agents > 1 ? recommended : rival;
   const { baselines = [] } = advisorQuestion(state.inputs);
   const ids = [team.design, ...baselines.map(({ id }) => id)];
-  return [state.changes, { ...state.changes, ...WITHOUT_FITTED_LOSSES }].map((changes) => {
-    const study = advisorStudy({ ...state, changes });
-    return {
-      ...study,
-      vary: { agents: [team.agents] },
-      designs: Object.fromEntries(ids.map((id) => [id, study.designs[id]])),
-    };
+  const study = advisorStudy({
+    ...state,
+    changes: { ...state.changes, [findFavouringLoss(recommended).path]: 0 },
   });
+  return {
+    ...study,
+    vary: { agents: [team.agents] },
+    designs: Object.fromEntries(ids.map((id) => [id, study.designs[id]])),
+  };
 }
 
-/** Changes the task. A design that the new task does not offer gives way to the usual team. */
-export function withInputs(state: AdvisorState, inputs: AdvisorInputs): AdvisorState {
-  const isOffered = allDesigns(advisorQuestion(inputs)).some(({ id }) => id === state.selected.design);
-  return { ...state, inputs, selected: isOffered ? state.selected : USUAL_TEAM };
+/** Changes the task, and returns the selection to the recommendation. */
+export const withInputs = (
+  { inputs, changes }: AdvisorState,
+  changed: Partial<AdvisorInputs>,
+): AdvisorState => ({ inputs: { ...inputs, ...changed }, changes });
+
+/** The fitted share is no change, so that returning to it reuses the earlier runs. */
+export function withOverlook({ inputs, changes = {} }: AdvisorState, share: number): AdvisorState {
+  const { [OVERLOOK.path]: _earlier, ...others } = changes;
+  return { inputs, changes: share === OVERLOOK.fitted ? others : { ...others, [OVERLOOK.path]: share } };
 }
