@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
-import { applySettings } from '../../../src/app/playground/store/presentation.ts';
+import { runDifferences } from '../../../src/app/playground/store/differences.ts';
+import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
+import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import { applySettings, headingOf } from '../../../src/app/playground/store/presentation.ts';
 import { initialState } from '../../../src/app/playground/store/state.ts';
 import { isApplied, wordSuggestion } from '../../../src/app/playground/store/tryAction.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -17,6 +20,37 @@ it('every example offers its change until it has been made', () => {
     expect(isApplied({ ...opened, document: { ...document, scenario } }, action), id).toBe(true);
   }
 });
+
+const { catalog } = opened;
+
+it.each(examples)('Try in $id keeps the comparison, the title and the description', (example) => {
+  const { document, action = {}, title, question, description } = example;
+  const tried = reviseDocument(
+    catalog,
+    document,
+    applySettings(document.scenario, action),
+    document.commands,
+  );
+  const contrastsOf = (one: PlaygroundDocument): string[][] =>
+    one.pinned.map((run) => runDifferences(catalog, run, one).map(({ path }) => path));
+  expect(contrastsOf(tried)).toEqual(contrastsOf(document));
+  expect(headingOf(catalog, tried)).toMatchObject({ title, question, description });
+});
+
+it.each(['architecture.coherency', 'architecture.lockShare'])(
+  'says so if %s = 0 makes two runs equal',
+  (path) => {
+    const { document } = findExample('how-far');
+    const edited = reviseDocument(
+      catalog,
+      document,
+      applySettings(document.scenario, { set: { [path]: 0 } }),
+    );
+    expect(headingOf(catalog, edited).description).toBe(
+      'Two of the compared runs now have the same settings.',
+    );
+  },
+);
 
 it.each([
   [{}, 'cut the infectious period to 1.2 s, so that R₀ is below 1'],

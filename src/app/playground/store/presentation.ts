@@ -2,6 +2,7 @@
 import type {
   ComparedPicture,
   PlaygroundDocument,
+  RunSpec,
   ViewSettings,
 } from '../../../content/documents/document.ts';
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
@@ -11,10 +12,13 @@ import { exercisesProtocol, profileOf } from '../../../engine/contract/profile.t
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Example, TryAction } from '../../../content/examples/example.ts';
 import { examples } from '../../../content/examples/index.ts';
+import { runDifferences } from './differences.ts';
 import { runLabels } from './runLabels.ts';
 import {
   type Catalog,
   type Family,
+  findParameter,
+  isSameValue,
   modulesOf,
   type Parameter,
   parametersOf,
@@ -139,6 +143,26 @@ export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument):
   return runLabels(catalog, original).map((label) => labels.indexOf(label));
 }
 
+/** Whether the runs differ in the same numbers as the example's do, so that only their names have changed. */
+function keepsContrast(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  original: PlaygroundDocument,
+): boolean {
+  const contrastsOf = (one: PlaygroundDocument): string[][] =>
+    one.pinned.map((run) => [...new Set(runDifferences(catalog, run, one).map(({ path }) => path))].sort());
+  const contrasts = contrastsOf(original);
+  return (
+    contrasts
+      .flat()
+      .every((path) => findParameter(catalog, original.scenario, path)?.param.kind === 'number') &&
+    isSameValue(contrastsOf(document), contrasts)
+  );
+}
+
+const hasEqualRuns = (catalog: Catalog, runs: readonly RunSpec[]): boolean =>
+  runs.some((run, i) => runs.slice(0, i).some((other) => runDifferences(catalog, run, other).length === 0));
+
 /** The subject's label and that of its setting, as in "Gossip · Ring". A demo's complete graph is left out. */
 function titleFromModules(catalog: Catalog, document: PlaygroundDocument): string {
   const { scenario, view } = document;
@@ -170,6 +194,9 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
     };
   const example = exampleOf(document);
   if (example && !findExampleRuns(catalog, document).includes(-1)) return example;
+  if (example && keepsContrast(catalog, document, example.document)) return example;
+  if (example && hasEqualRuns(catalog, [document, ...document.pinned]))
+    return { ...example, description: 'Two of the compared runs now have the same settings.' };
   const description = describeFamily(catalog, scenario, shownFamily(document))?.summary ?? '';
   // An example's description says how its runs differ, which an edit can make false.
   if (example) return { ...example, description };
