@@ -2,9 +2,8 @@ import { TriangleAlert, X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import { finderOf } from '../../engine/contract/description.ts';
-import { profileOf } from '../../engine/contract/profile.ts';
 import { editModeStore } from './editNetwork/store/editMode.ts';
+import { listAssumptions, listCaveats } from './store/caveats.ts';
 import { describeMessagesAt } from './store/events.ts';
 import { formatCount, formatNumber } from '../common/format.ts';
 import { Lazy } from '../common/Lazy.tsx';
@@ -71,14 +70,14 @@ export function EditReport(): ReactNode {
 
 /** What the architectures of the current and the pinned runs declare about their reliability. */
 function Caveats(): ReactNode {
-  const find = finderOf(usePlayground('catalog'));
+  const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   // The user's measurements are then shown without any simulated curve, so no caveat applies.
   if (document.view.main === 'scaling' && document.view.measured?.alone) return null;
-  const caveats = [document, ...document.pinned].flatMap(
-    ({ scenario }) => profileOf(find, scenario, 'architecture').caveat ?? [],
-  );
-  return [...new Set(caveats)].map((text) => <Caveat key={text} text={text} />);
+  return [
+    ...listCaveats(catalog, document).map((text) => <Caveat key={text} text={text} />),
+    ...listAssumptions(catalog, document).map((text) => <span key={text}>{text}</span>),
+  ];
 }
 
 /** The engine's warnings about the settings at a time. A live change can end one, or cause one. */

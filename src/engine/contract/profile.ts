@@ -1,4 +1,4 @@
-import type { Condition, Params } from './params.ts';
+import type { Condition, Params, Value } from './params.ts';
 import type { Scenario, SeveralFamily, SingleFamily } from './scenario.ts';
 
 /** A yes or no that may depend on the module's parameters. A list means yes while any of its conditions holds. */
@@ -97,6 +97,8 @@ export interface Profile {
   hasStage?: boolean;
   /** One sentence on how far its results can be trusted. The page shows it under them. */
   caveat?: string;
+  /** Idealizations that some settings make. The page shows the first whose values the module has. */
+  assumptions?: readonly { when: Readonly<Record<string, Value>>; text: string }[];
 
   // Faults and mitigations
 

@@ -14,7 +14,7 @@ import { acceptStep, addGroup, type Group, resultIndex, type Team } from '../sha
 import { finishAttempt, logActivity, scheduleTurnEnd, startAttempt } from '../shared/turn.ts';
 import { finishDebate, startDebate } from './debate.ts';
 import { countOverruled, countSharedMistake, metrics } from './metrics.ts';
-import { params, toTeamValues, type Values } from './params.ts';
+import { assumptions, params, toTeamValues, type Values } from './params.ts';
 
 /** The owner of the timer for messages and debates. */
 const WHOLE_TEAM = -1;
@@ -29,6 +29,7 @@ export const sampling = defineTeam<typeof params>(
       'Simulated LLM agents answer the same question separately. A vote, a checker, a stronger model or a debate decides.',
     source:
       'Votes as in Wang et al., Self-consistency, 2022; cascades as in Yue et al., arXiv:2310.03094; debate as in Liu et al., DyLAN, arXiv:2310.02170.',
+    profile: { assumptions },
     demo: samplingDemo,
     params,
   },

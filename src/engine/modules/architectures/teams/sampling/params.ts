@@ -94,6 +94,15 @@ export const params = {
   turnSeconds: teamParams.turnSeconds,
 };
 
+const perfect = { strategy: 'checker', testCatches: 1, testAlarms: 0 };
+const free = { strategy: 'checker', checkCost: 0 };
+
+export const assumptions = [
+  { when: { ...perfect, ...free }, text: 'The checker is assumed to be perfect and free.' },
+  { when: perfect, text: 'The checker is assumed to be perfect.' },
+  { when: free, text: 'The checker is assumed to be free.' },
+];
+
 export type Values = ValuesOf<typeof params> & TeamValues;
 
 /** The strategy alone limits the work, and every agent sees the whole task and all earlier results. */

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { listAssumptions, listCaveats } from '../../../src/app/playground/store/caveats.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { catalog } from '../../helpers/demos.ts';
+import { tweakNamed } from '../../tweaks/tweaks.ts';
+
+it('the team model’s caveat stands only under the examples that rank designs', () => {
+  const marked = examples.filter(({ document }) => listCaveats(catalog, document).length > 0);
+  expect(marked.map(({ id }) => id)).toEqual(['team-designs', 'sequential-task']);
+  expect(listCaveats(catalog, { ...tweakNamed('team-designs'), pinned: [] })).toHaveLength(1);
+  expect(listCaveats(catalog, { ...tweakNamed('trust'), example: undefined })).toHaveLength(1);
+});
+
+it.each([
+  ['finding-and-choosing', ['The checker is assumed to be perfect and free.']],
+  ['finding-and-choosing architecture.testAlarms=0.1', ['The checker is assumed to be free.']],
+  ['finding-and-choosing architecture.checkCost=0.5', ['The checker is assumed to be perfect.']],
+  ['votes-level-off', []],
+])('%s assumes %j', (name, texts) => {
+  expect(listAssumptions(catalog, tweakNamed(name))).toEqual(texts);
+});
