@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { showError } from '../../common/store/errors.ts';
 import { SeedField } from '../../views/transport/SeedField.tsx';
@@ -14,6 +14,7 @@ import {
 } from '../store/parameters.ts';
 import { controlsOf, shownFamily } from '../store/presentation.ts';
 import { currentSettings } from '../store/state.ts';
+import { ContrastNote } from './ContrastNote.tsx';
 import { IdleNote } from './IdleNote.tsx';
 import { NamedControl } from './MainControls.tsx';
 import { ModulePicker, RemoveModule, useScrollIfAdded } from './ModuleControls.tsx';
@@ -96,7 +97,10 @@ function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactN
   return (
     <>
       {shown.map((parameter) => (
-        <ParameterField key={parameter.path} {...parameter} joinsSliders />
+        <Fragment key={parameter.path}>
+          <ParameterField {...parameter} joinsSliders />
+          <ContrastNote path={parameter.path} />
+        </Fragment>
       ))}
       {canFold && (
         <button
