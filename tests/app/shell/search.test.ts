@@ -15,6 +15,10 @@ const topThree = (query: string) => search(query).slice(0, 3);
 it.each([
   ['when do agent systems work', 'overview'],
   ['when do more agents help?', 'overview'],
+  ['compounding errors', 'example=llm-relay'],
+  ['rewrite', 'example=llm-relay'],
+  ['step accuracy', 'example=sequential-task'],
+  ['tests accept wrong patches', 'example=finding-and-choosing'],
   ['gossip', 'gossip'],
   ['consensus', 'raft'],
   ['Raft', 'raft'],
@@ -144,4 +148,8 @@ it.each([
   ['debate vs voting at equal cost', 'Debate against voting at equal cost'],
 ])('"%s" leads to "%s"', (query, title) => {
   expect(search(query)[0].title).toBe(title);
+});
+
+it('offers the import for a spreadsheet', () => {
+  expect(search('spreadsheet')[0].title).toBe('Import your own evaluation');
 });

@@ -89,7 +89,7 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       title: 'Import your own evaluation',
       description: 'Forecast voting and best of N from a table of your LLM’s attempts.',
       keywords:
-        'my own evaluation CSV, upload eval results, load my evals, benchmark results, data file, JSONL',
+        'my own evaluation CSV, upload eval results, load my evals, benchmark results, data file, spreadsheet, JSONL',
       target: askForEvaluation,
     },
     {
