@@ -117,6 +117,10 @@ export interface ScalingMeasure extends Quantity {
    * "runs". Nothing is concluded from a point at which it exceeds 5%.
    */
   failures?: Omit<Quantity, 'unit'>;
+  /** What has happened in a run without a value, as a clause: "no read finishes". It must hold whatever the cause. */
+  missing?: string;
+  /** Its cause, if the present settings imply one: "elections keep timing out". Stated only against the agents. */
+  missingCause?: string;
   /** The first that the runs support is named as the cause, in preference to a breakdown. */
   mechanisms?: readonly Mechanism[];
   /** For a percentage that should be high: the metric for what it costs, against which it can then be plotted. */

@@ -254,7 +254,7 @@ it.each<[[number, number, number][], number[], string]>([
       [3, 1, 1],
     ],
     [],
-    'With 1 agents and 3 agents, 2 of the 5 seeds that were run have no result.',
+    'With 1 agents and 3 agents, no read finishes (2 of 5 runs).',
   ],
   [
     [
@@ -262,12 +262,12 @@ it.each<[[number, number, number][], number[], string]>([
       [3, 3, 4],
     ],
     [9],
-    'With 1 agents, 9% of runs fail. With 2 to 3 agents, 1 to 3 of 4 seeds have no result.',
+    'With 1 agents, 9% of runs fail. With 2 to 3 agents, no read finishes (1 to 3 of 4 runs).',
   ],
 ])('counts the missing seeds %j and the failures %j', (missing, percents, sentence) => {
   const shortfalls = {
     missing: missing.map(([n, count, seeds]) => ({ n, count, seeds })),
     failing: percents.map((percent, i) => ({ n: i + 1, percent })),
   };
-  expect(describeShortfalls(shortfalls, [1, 2, 3], subject)).toBe(sentence);
+  expect(describeShortfalls(shortfalls, [1, 2, 3], subject, 'no read finishes')).toBe(sentence);
 });

@@ -116,11 +116,11 @@ describe('the comparison', () => {
 });
 
 it.each([
-  ['With 8 to 16 agents, none of the 6 seeds has a result.', [8, 16], [6, 6]],
-  ['With 2 agents and 8 agents, 1 to 4 of 6 seeds have no result.', [2, 8], [1, 4]],
+  ['With 8 to 16 agents, no read finishes (all 6 runs).', [8, 16], [6, 6]],
+  ['With 2 agents and 8 agents, no read finishes (1 to 4 of 6 runs).', [2, 8], [1, 4]],
 ])('%s', (sentence, places, counts) => {
   const missing = places.map((n, i) => ({ n, count: counts[i], seeds: 6 }));
-  expect(describeShortfalls({ missing, failing: [] }, sizes, subject)).toBe(sentence);
+  expect(describeShortfalls({ missing, failing: [] }, sizes, subject, 'no read finishes')).toBe(sentence);
 });
 
 it('does not take the unit of a column for a plural', () => {

@@ -64,26 +64,29 @@ function describePlaces(places: readonly number[], axis: readonly number[], subj
 }
 
 /** Each entry of `missing` is a point at which `count` of the `seeds` that were run have no result. */
-function describeMissing(missing: Shortfalls['missing']): string {
+function countMissing(missing: Shortfalls['missing']): string {
   const counts = missing.map(({ count }) => count);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   const seeds = Math.max(...missing.map((one) => one.seeds));
   // A point whose first run does not finish gets no further seeds.
-  if (seeds === 1) return 'the first seed has no result, so no more were run';
+  if (seeds === 1) return 'first run; no more were tried';
   if (missing.some((one) => one.seeds < seeds)) {
     const total = (key: 'count' | 'seeds'): number => missing.reduce((sum, one) => sum + one[key], 0);
-    return `${total('count')} of the ${total('seeds')} seeds that were run have no result`;
+    return `${total('count')} of ${total('seeds')} runs`;
   }
-  if (least === seeds) return `none of the ${seeds} seeds has a result`;
-  const count = least === most ? most : `${least} to ${most}`;
-  return `${count} of ${seeds} seeds ${most === 1 ? 'has' : 'have'} no result`;
+  if (least === seeds) return `all ${seeds} runs`;
+  return `${least === most ? most : `${least} to ${most}`} of ${seeds} runs`;
 }
 
-/** "With 8 to 64 copies, 12% to 100% of runs fail." `failed` names what fails. Empty if nothing falls short. */
+/**
+ * "With 8 to 64 copies, 12% to 100% of runs fail." `failed` names what fails, and `reason` says why
+ * runs have no result. Empty if nothing falls short.
+ */
 export function describeShortfalls(
   { missing, failing }: Shortfalls,
   axis: readonly number[],
   subject: Subject,
+  reason: string,
   failed = 'runs',
 ): string {
   const says = (points: readonly { n: number }[], what: string): string => {
@@ -94,7 +97,7 @@ export function describeShortfalls(
   const [least, most] = [Math.min(...percents), Math.max(...percents)];
   return [
     failing.length > 0 && says(failing, `${least < most ? `${least}% to ` : ''}${most}% of ${failed} fail`),
-    missing.length > 0 && says(missing, describeMissing(missing)),
+    missing.length > 0 && says(missing, `${reason} (${countMissing(missing)})`),
   ]
     .filter(Boolean)
     .join(' ');

@@ -29,15 +29,33 @@ export const soundSamples = (measure: ScalingMeasure, samples: readonly Measured
 const ascending = (samples: readonly MeasuredSample[]): MeasuredSample[] =>
   samples.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
 
+/** What has happened in the runs that have no result, as a clause. */
+export function explainMissing(
+  measure: ScalingMeasure,
+  samples: readonly MeasuredSample[],
+  path: string,
+): string {
+  const { missing, missingCause, until, search } = measure;
+  const unfinished = samples.filter((sample) => !isFinished(sample));
+  if (unfinished.every((sample) => sample.violated === countMissing(sample)))
+    return 'a safety property is violated';
+  if (missing) return missingCause && path === 'agents' ? `${missingCause}, so ${missing}` : missing;
+  if (search) return 'even the lightest load misses the target';
+  if (typeof until === 'object') return 'the target is not reached in time';
+  if (until === 'settled') return 'no steady value is reached in time';
+  return until === 'verdict'
+    ? 'the work is not done in time or leaves nothing to measure'
+    : 'there is nothing to measure';
+}
+
+const countMissing = ({ outcomes }: MeasuredSample): number =>
+  outcomes.filter((outcome) => outcome === null).length;
+
 export function findShortfalls(measure: ScalingMeasure, samples: readonly MeasuredSample[]): Shortfalls {
   return {
     missing: ascending(samples)
       .filter((sample) => !isFinished(sample))
-      .map(({ at, outcomes }) => ({
-        n: at ?? 0,
-        count: outcomes.filter((outcome) => outcome === null).length,
-        seeds: outcomes.length,
-      })),
+      .map((sample) => ({ n: sample.at ?? 0, count: countMissing(sample), seeds: sample.outcomes.length })),
     failing: ascending(samples)
       .filter((sample) => isFailing(measure, sample))
       .map((sample) => ({ n: sample.at ?? 0, percent: failedPercent(measure, sample) })),

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { withDesignName } from './store/headline.ts';
 import { type CurvePoint, isFinished } from '../../../analysis/studies/scaling/curve.ts';
 import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
 import type { Subject } from '../../../analysis/studies/scaling/findings.ts';
@@ -70,7 +71,10 @@ function listMarkers(
   // Each label is marked once. The map keeps the last value for a label, which is the chosen curve's if it has one.
   const thresholds = [...all, chosen].flatMap(({ variant }) => variant.plan.thresholds[path] ?? []);
   const markerByLabel = new Map(thresholds.map(({ at, label }) => [label, { x: at, label }]));
-  const markers = [...markerByLabel.values()];
+  const markers = [...markerByLabel.values()].map(({ x, label }) => {
+    const owners = all.filter((curve) => curve.threshold === x).map((curve) => curve.label);
+    return { x, label: owners.length < all.length ? withDesignName(owners.join(', '), label) : label };
+  });
   for (const sample of chosen.samples)
     if (!isFinished(sample)) markers.push({ x: sample.at ?? 0, label: 'No result' });
   return markers.filter(({ x }) => x >= values[0] && x <= values[values.length - 1]);

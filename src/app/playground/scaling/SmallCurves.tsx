@@ -6,6 +6,7 @@ import { useSnapshot } from '../result/useSnapshot.ts';
 import { isStaged } from '../store/frame.ts';
 import { isAgainstSteps, isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
 import { runPoint } from './runPoint.ts';
+import { describeMissing } from './store/reading.ts';
 import { hasCurve } from './store/setup.ts';
 import { type Scaling, useScaling } from './useScaling.ts';
 import { useSmallCurves } from './useSmallCurves.ts';
@@ -21,6 +22,10 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const snapshot = useSnapshot(hasStage || isBeyond || isAgainstSteps(setup));
   // A run that is not on the stage has no line beside it.
   const curves = document.view.main === 'stage' ? all.filter(({ variant }) => variant.index === 0) : all;
+  if (!isStale && curves.length > 0 && curves.every(({ isFinal, points }) => isFinal && points.length < 2)) {
+    const reason = describeMissing(setup, curves[0], curves.length > 1);
+    if (reason) return <p className="playground-tile muted">There is no scaling curve. {reason}</p>;
+  }
   const charts = smallCurveCharts({ state, setup, curves, hasStage, snapshot }).slice(0, limit);
   const settingMeaning = isBeyond
     ? 'this run alone'

@@ -11,6 +11,7 @@ import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { formatQuantity, formatReading } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
+import { commandsWithout } from '../../store/differences.ts';
 import { findParameter } from '../../store/parameters.ts';
 import { exampleOf } from '../../store/presentation.ts';
 import { currentSettings, type PlaygroundState } from '../../store/state.ts';
@@ -198,6 +199,16 @@ function fitPercentages(values: readonly number[]): { domain: [number, number]; 
   return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
 }
 
+/** Whether the user has acted on a run, as by a crash, which the curves leave out. Switches count as settings. */
+function hasManualActions({ state: { document } }: ChartInputs): boolean {
+  const example = exampleOf(document);
+  const runs = example ? [example.document, ...example.document.pinned] : [];
+  const scripted = runs.flatMap(({ commands }) => commands);
+  return [document, ...document.pinned]
+    .flatMap(({ commands }) => commandsWithout(commands, scripted))
+    .some((command) => command.do !== 'set' && !(command.do === 'act' && example?.obstacles));
+}
+
 function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): ChartSpec {
   const { setup, curves, hasStage } = inputs;
   const { swept, x, isLog } = horizontal;
@@ -213,11 +224,12 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
       y: y.ofCurve(curve).filter(isShown),
     };
   });
+  const isLive = (run: number): boolean => hasStage || isBeyondCurve(setup, swept.ofRun(run));
   const dots = curves
+    .filter(({ variant }) => isLive(variant.index) || !hasManualActions(inputs))
     .map((curve): ChartSeries => {
       const run = curve.variant.index;
-      const isLive = hasStage || isBeyondCurve(setup, swept.ofRun(run));
-      const position = isLive ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y);
+      const position = isLive(run) ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y);
       return { label: curve.label, colour: curve.colour, decoration: true, live: true, ...position };
     })
     .filter((dot) => Number.isFinite(dot.y[0]));
@@ -288,7 +300,8 @@ function interpolate(
   return logY ? Math.exp(value) : value;
 }
 
-function subtitleOf({ state, setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
+function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
+  const { state, setup, hasStage } = inputs;
   if (hasStage && !isLowerBetter) {
     // Takes "agents" from "2 agents".
     const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
@@ -299,6 +312,7 @@ function subtitleOf({ state, setup, hasStage }: ChartInputs, { isLowerBetter }: 
   // This explains why a point can differ from the live figure.
   if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
   if (exampleOf(state.document)?.obstacles) remarks.push('no obstacles');
+  else if (hasManualActions(inputs)) remarks.push('without your actions');
   if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
   return remarks.join('; ');

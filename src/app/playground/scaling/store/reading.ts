@@ -21,7 +21,12 @@ import { matchFormula } from '../../../../analysis/studies/scaling/formula.ts';
 import { clearLaw } from '../../../../analysis/studies/scaling/lawEvidence.ts';
 import { predictByFormula, predictLevel } from '../../../../analysis/studies/scaling/prediction.ts';
 import { deriveSample, type MeasuredSample } from '../../../../analysis/studies/scaling/quantity.ts';
-import { findShortfalls, isFailing, soundSamples } from '../../../../analysis/studies/scaling/shortfalls.ts';
+import {
+  explainMissing,
+  findShortfalls,
+  isFailing,
+  soundSamples,
+} from '../../../../analysis/studies/scaling/shortfalls.ts';
 import { behaveAlike } from '../../../../analysis/studies/scaling/standings.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import { type Sample, withSample } from '../../../../analysis/studies/sweep/sweep.ts';
@@ -197,7 +202,14 @@ function listValues(setup: ScalingSetup, samples: readonly Sample[]): string {
 export function describeMissing(setup: ScalingSetup, curve: SimulatedCurve, isNamed: boolean): string {
   const { measure } = curve.variant;
   const shortfalls = findShortfalls(measure, curve.samples);
-  const text = describeShortfalls(shortfalls, setup.axis.values, subjectOf(setup), measure.failures?.label);
+  const reason = explainMissing(measure, curve.samples, setup.axis.path);
+  const text = describeShortfalls(
+    shortfalls,
+    setup.axis.values,
+    subjectOf(setup),
+    reason,
+    measure.failures?.label,
+  );
   return text && isNamed ? withDesignName(curve.label, text) : text;
 }
 
@@ -237,7 +249,10 @@ export function describeMethod(setup: ScalingSetup, curves: readonly SimulatedCu
     sentences.push(`Target: ${measure.until.label} of ${formatNumber(target ?? Number.NaN)}.`);
   if (fixed) sentences.push(`Kept fixed: ${fixed.label}.`);
   sentences.push(describeViolations(samples, (violating) => listValues(setup, violating)));
-  if (!samples.every(isFinished)) sentences.push('A point is left out if any seed has no result.');
+  if (!samples.every(isFinished))
+    sentences.push(
+      'A point is left out if any of its runs gives no value within its limits of time and events.',
+    );
   if (curves.some(({ failing }) => failing.length > 0))
     sentences.push('Points with many failures are drawn in grey, and nothing is concluded from them.');
   if (omitted > 0) sentences.push('Pinned runs without this measure are left out.');

@@ -27,6 +27,7 @@ import {
   applicableValues,
   finalValues,
   listVariants,
+  nameAlongAxis,
   sweepableParameters,
   type Variant,
 } from './variants.ts';
@@ -180,7 +181,7 @@ export async function setUpScaling(
     plottedCost: current.plan.metrics.find(({ id }) => id === costChart && id !== measure.metric),
     catalog,
     parameters,
-    variants: distinct(variants),
+    variants: nameAlongAxis(catalog, document, distinct(variants), swept.axis),
     measure,
     settings,
     seeds: settings.seeds ?? measure.seeds ?? usualSeeds,

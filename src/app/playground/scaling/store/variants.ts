@@ -6,9 +6,12 @@ import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/
 import { type FamilyDescription, finderOf } from '../../../../engine/contract/description.ts';
 import { integer, type NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
+import { scenarioDifferences, summarizeDifferences } from '../../store/differences.ts';
+import { settingsOf } from '../../store/givenLabels.ts';
 import { findParameter, withLiveValues, withValue } from '../../store/parameters.ts';
 import { exampleOf } from '../../store/presentation.ts';
 import { runLabels } from '../../store/runLabels.ts';
@@ -47,6 +50,36 @@ export function listVariants(catalog: Catalog, document: PlaygroundDocument): Va
     choice: value === current ? undefined : { [path]: value },
   }));
   return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice)];
+}
+
+/** An example may name a run by its settings. If such a name is false somewhere on the axis, differences name the runs. */
+export function nameAlongAxis<Named extends Variant>(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  variants: readonly Named[],
+  { path, values }: { path: string; values: readonly number[] },
+): readonly Named[] {
+  const example = exampleOf(document);
+  if (!example?.nameRun || variants.length < 2) return variants;
+  const scenarios = variants.map(({ scenario, commands }) => withLiveValues(scenario, commands));
+  const nameRuns = (all: readonly Scenario[]): (string | undefined)[] => {
+    const settings = all.map((scenario) => settingsOf(catalog, { scenario, commands: [] }));
+    return settings.map((own, i) => example.nameRun?.(own, settings.toSpliced(i, 1)));
+  };
+  const names = nameRuns(scenarios);
+  const holdsAt = (at: number): boolean =>
+    nameRuns(scenarios.map((scenario) => withValue(scenario, path, at))).every(
+      (name, i) => name === names[i],
+    );
+  if (values.every(holdsAt)) return variants;
+  return variants.map((variant, i) => {
+    const differences = scenarios.flatMap((other) => scenarioDifferences(catalog, scenarios[i], other));
+    const byPath = new Map(differences.map((difference) => [difference.path, difference]));
+    byPath.delete(path);
+    // A name from the user stays.
+    const isReplaced = variant.label === names[i] && byPath.size > 0;
+    return isReplaced ? { ...variant, label: summarizeDifferences([...byPath.values()]) } : variant;
+  });
 }
 
 const agents = integer({

@@ -33,7 +33,14 @@ function majorityScaling(
   };
 }
 
-export function raftScaling(): Scaling {
+export function raftScaling(
+  { electionTimeoutMin, electionTimeoutMax }: { electionTimeoutMin: number; electionTimeoutMax: number },
+  { network, faults = [] }: Scenario,
+): Scaling {
+  // A candidate then usually gives up before its votes arrive. With faults, something else may stop the cluster.
+  const roundTrip = 2 * Number(network.meanSeconds);
+  const isTooSlow = faults.length === 0 && roundTrip > (electionTimeoutMin + electionTimeoutMax) / 2;
+  const stall = isTooSlow ? { missingCause: 'elections keep timing out' } : {};
   const scaling = majorityScaling({
     Replication: ['appendEntries', 'appendReply', 'installSnapshot', 'snapshotReply'],
     'Heartbeat traffic': ['heartbeat', 'heartbeatReply'],
@@ -41,8 +48,11 @@ export function raftScaling(): Scaling {
     Forwarding: ['command'],
   });
   // Replication is linear, but elections grow faster, so a line through small clusters is too low for large ones.
-  const messages = { ...scaling.refine?.['messages-per-commit'], laws: [] };
-  return { ...scaling, refine: { ...scaling.refine, 'messages-per-commit': messages } };
+  const messages = { ...scaling.refine?.['messages-per-commit'], ...stall, laws: [] };
+  return {
+    ...scaling,
+    refine: { ...scaling.refine, 'messages-per-commit': messages, 'commit-latency': stall },
+  };
 }
 
 export function paxosScaling({

@@ -225,6 +225,7 @@ export const plumtreeScaling = (): Scaling => ({
       per: 'environment.facts',
       set: { 'environment.limit': PLUMTREE_UPDATES, 'environment.meanSeconds': 60 },
       until: 'verdict',
+      missing: 'some updates do not reach every agent',
       laws: ['linear', 'nlogn', 'power'],
       mechanisms: [
         {

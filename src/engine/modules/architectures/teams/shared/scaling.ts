@@ -77,9 +77,12 @@ const dilutedReward: Mechanism = {
   text: 'Effort costs a worker the same, but what it earns is split among all',
   explains: 'falls',
   shows: 'falls',
-  label: 'Reward per agent',
+  label: 'Share that a worker keeps',
   unit: '%',
+  // One agent's pay over the value of the correct steps. The pay alone would fall under any scheme.
   metric: 'environment.stepsRight',
+  per: 'environment.stepsRight',
+  factor: 100,
   isPerAgent: true,
 };
 

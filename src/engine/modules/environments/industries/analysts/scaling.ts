@@ -89,6 +89,7 @@ export function analystsScaling(values: Values, scenario: Scenario): Scaling {
     refine: {
       'environment.right': {
         ...(approachesCertainty && { laws: ['constant'] }),
+        missing: 'the group reaches no decision',
         mechanisms: canCascade ? CASCADE_MECHANISMS : [POOLING],
       },
     },

@@ -19,6 +19,7 @@ export const gridWorldScaling: Scaling = {
       metric: 'environment.stepsToKnow',
       set: { 'environment.ends': 'known' },
       until: 'verdict',
+      missing: 'the route is not learned in time',
       seeds: 12,
       // Sharing divides the search among the agents, but each must still walk the route itself.
       laws: ['constant', 'inverse', 'diminishing'],

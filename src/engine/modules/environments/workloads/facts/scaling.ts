@@ -1,6 +1,10 @@
 import type { Scaling } from '../../../../contract/scaling.ts';
 
-const oneUpdate = { set: { 'environment.limit': 1 }, until: 'verdict' } as const;
+const oneUpdate = {
+  set: { 'environment.limit': 1 },
+  until: 'verdict',
+  missing: 'the update does not reach every agent',
+} as const;
 const TRAFFIC_LAWS = ['linear', 'nlogn', 'quadratic', 'cubic', 'power'] as const;
 
 /** Spreading is measured on one update, and a run is done when every agent has it. */

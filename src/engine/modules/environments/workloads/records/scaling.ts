@@ -2,7 +2,11 @@ import type { Scaling } from '../../../../contract/scaling.ts';
 
 /** Enough for the first election to be a small part of the cost. */
 const COMMANDS = 30;
-const experiment = { set: { 'environment.limit': COMMANDS }, until: 'verdict' } as const;
+const experiment = {
+  set: { 'environment.limit': COMMANDS },
+  until: 'verdict',
+  missing: 'the servers do not finish their commands',
+} as const;
 
 /** Replication is measured on a fixed number of commands, and a run is done when every replica has applied them. */
 export const replicationScaling = (): Scaling => ({

@@ -14,6 +14,7 @@ const stateSize: ScalingMeasure = {
   // Every agent starts with one update of its own, and the buffer of updates (`memory`) has room for them all.
   set: { 'environment.own': 1, 'environment.memory': 1024 },
   until: 'verdict',
+  missing: 'the replicas do not converge',
   laws: ['constant', 'linear'],
 };
 

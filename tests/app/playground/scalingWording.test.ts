@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { describeMissing, simulatedCurves } from '../../../src/app/playground/scaling/store/reading.ts';
+import { setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
+import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
+import { catalog } from '../../helpers/demos.ts';
+import { tweakNamed } from '../../tweaks/tweaks.ts';
+
+const setUp = (name: string) => setUpScaling(scenarioService, catalog, tweakNamed(name), 1);
+
+it.each([
+  ['paxos-duel', ['Max election timeout = 180 ms', 'Max election timeout = 1 s']],
+  ['how-far', ['Lock and updates', 'Nothing shared', 'Shared lock']],
+])('the curves of %s have names that hold along the whole axis', async (name, labels) => {
+  expect((await setUp(name)).variants.map(({ label }) => label)).toEqual(labels);
+});
+
+it.each([
+  [
+    'raft network.meanSeconds=0.13',
+    0,
+    'elections keep timing out, so the servers do not finish their commands',
+  ],
+  ['raft network.loss=0.6', 0, 'the servers do not finish their commands'],
+  ['raft', 2, 'a safety property is violated'],
+  ['quorums', 0, 'no read finishes'],
+])('%s with %d violations says why runs have no result', async (name, violated, reason) => {
+  const setup = await setUp(name);
+  const samples = [{ design: '0', at: 5, outcomes: [null, 1, null], means: {}, violated }];
+  const [curve] = simulatedCurves(
+    setup,
+    setup.variants.map(() => ({ samples, progress: 1 })),
+  );
+  expect(describeMissing({ ...setup, axis: { ...setup.axis, values: [5] } }, curve, false)).toBe(
+    `With 5 agents, ${reason} (2 of 3 runs).`,
+  );
+});
