@@ -73,6 +73,8 @@ const pictures: Record<string, Arrange> = {
     await playground.show('Scaling');
     await page.getByRole('button', { name: 'Why?' }).click();
   },
+  'workflow-view': (playground) => playground.openExample('rate-limit'),
+  'attempts-view': (playground) => playground.openExample('votes-level-off'),
   'code-view': example('scale-free-gossip', 0.25, 'Code'),
   'team-designs-view': example('team-designs', 0.6),
   'question-curve': fragment('gossip?scale=curve'),
