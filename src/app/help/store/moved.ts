@@ -32,7 +32,6 @@ const movedSections: Readonly<Record<string, string>> = {
   'upgrading#teams': 'upgrading#changed-defaults',
   'upgrading#services': 'upgrading#changed-defaults',
   'upgrading#federated-learning-and-datasets': 'upgrading#changed-defaults',
-  'upgrading#reinforcement-learning': 'upgrading#missing-values',
   'upgrading#measured-data': 'upgrading#scaling',
   'upgrading#the-advisor': 'upgrading#the-page',
   'upgrading#questions': 'upgrading#the-page',
