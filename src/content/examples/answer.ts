@@ -52,8 +52,8 @@ export interface Answer {
   /**
    * What `state` reads. Default: "runs".
    * - "runs": the runs on screen, to the end of their timeline, over several seeds.
-   * - "point": the scaling curve's experiment and seeds, at the user's settings. The measure's metric has the value
-   *   that the curve plots. Other metrics have only a mean, and `during` and `when` find nothing.
+   * - "point": the scaling curve's experiment and seeds, at the user's settings. The measure's metric has its raw
+   *   value in each seed. Others have only a mean, and `during` and `when` find nothing.
    * - "curve": the same, and all points of the curve.
    * - "script": only the seed on screen, which the example's commands were written for.
    */

@@ -128,7 +128,8 @@ export const architectureExamples: Example[] = defineExamples([
     nameRun: nameTeam,
     sliderRanges: { agents: [2, 64] },
     slidersReplayFrom: 0,
-    keywords: 'handoff, error propagation, context loss, planning, Gantt chart, LLM',
+    keywords:
+      'handoff, error propagation, context loss, planning, Gantt chart, LLM, compounding errors, step accuracy',
     scenario: {
       ...team,
       agents: 3,
@@ -161,7 +162,7 @@ export const architectureExamples: Example[] = defineExamples([
     action: { set: { 'architecture.catches': 0.1 } },
     sliderRanges: { agents: [2, 48] },
     slidersReplayFrom: 0,
-    keywords: 'telephone game, document edits, DELEGATE-52',
+    keywords: 'telephone game, document edits, DELEGATE-52, compounding errors, rewrite',
     scenario: {
       ...relayScenario,
       agents: 11,

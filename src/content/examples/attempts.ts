@@ -2,16 +2,7 @@
 import type { ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import {
-  asSentence,
-  contrast,
-  count,
-  findTop,
-  listOf,
-  numberOf,
-  unlessMissing,
-  YES_IF_HIGHER,
-} from './resultPhrases.ts';
+import { contrast, count, findTop, listOf, numberOf, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 import { teamNetwork } from './teamSettings.ts';
 
 const benchmark = { id: 'attempts' };
@@ -55,7 +46,7 @@ export const attemptExamples: Example[] = defineExamples([
       state: unlessUnfinished((run) => {
         const own = `a vote of ${numberOf(run, 'agents')} solves ${run.text(SUCCESS)} of tasks`;
         const top = findTop(run, SUCCESS);
-        if (!top || !run.curve) return asSentence(own);
+        if (!top || !run.curve) return `The vote solves ${run.text(SUCCESS)} of tasks.`;
         const { points } = run.curve;
         const ends = [points[0], points[points.length - 1]]
           .filter(({ at }) => at !== run.setting('agents'))
@@ -93,13 +84,11 @@ export const attemptExamples: Example[] = defineExamples([
       source: 'curve',
       state: unlessUnfinished(
         contrast(SUCCESS, YES_IF_HIGHER, ([checked, voted], [run]) => {
-          const isPerfect =
-            run.setting('architecture.testCatches') === 1 && run.setting('architecture.testAlarms') === 0;
           const top = findTop(run, SUCCESS);
           const limit =
             top && top.from < top.last ? `, and gains little past ${count(top.from, 'attempt')}` : '';
-          const price = run.setting('architecture.checkCost') === 0 ? 'free' : 'paid';
-          return `a ${price}, ${isPerfect ? 'perfect' : 'fallible'} checker solves ${checked} of tasks to a vote’s ${voted}${limit}`;
+
+          return `a checker solves ${checked} of tasks to a vote’s ${voted}${limit}`;
         }),
       ),
     },
@@ -107,7 +96,7 @@ export const attemptExamples: Example[] = defineExamples([
     action: { set: { 'architecture.testCatches': 0.5 } },
     runNotes: { Checker: 'an answer that passes wins', Vote: VOTE_NOTE },
     keywords:
-      'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap',
+      'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap, tests accept wrong patches',
     ...customModelOptions,
     slidersReplayFrom: 0,
     sliderRanges,

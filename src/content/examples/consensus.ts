@@ -105,8 +105,8 @@ export const consensusExamples: Example[] = defineExamples([
           : 'The script takes another course, and no entry that a majority holds is lost.';
       },
     },
-    suggestion: 'turn on No-op on election, so that a newer entry comes at once.',
-    action: { set: { 'protocol.noOp': true }, from: 0.8 },
+    suggestion: 'crash agent 2, so that one running server has the entry.',
+    action: { crash: [2], from: 1.06 },
     hidesLiveChart: true,
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
     stillAt: 1.3,
@@ -167,8 +167,8 @@ export const consensusExamples: Example[] = defineExamples([
         );
       },
     },
-    suggestion: 'raise Max election timeout to 1 s.',
-    action: { set: { 'protocol.timeoutMax': 1 } },
+    suggestion: 'raise Latency to 300 ms.',
+    action: { set: { 'network.meanSeconds': 0.3 } },
     menu: 'protocol',
     sliderRanges: {
       agents: [3, 15],

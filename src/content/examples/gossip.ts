@@ -261,7 +261,7 @@ export const gossipExamples: Example[] = defineExamples([
         const facts = `${tree.text(duplicates)} of Plumtree’s messages are duplicates, and ${flood.text(duplicates)} of a flood’s`;
         const grafts = tree.value('protocol.grafts');
         if (numberOf(tree, 'network.loss') > 0 && grafts >= 1)
-          return `Lost packets keep breaking the tree: ${facts}.`;
+          return `Lost packets break the tree: ${facts}.`;
         const verdict = tree.value(duplicates) < flood.value(duplicates) / 2 ? 'Mostly' : 'Not here';
         return conclude(tree, duplicates, verdict, facts);
       },

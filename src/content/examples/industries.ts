@@ -5,9 +5,11 @@
  */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
+import { contrast, numberOf, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 
 const HOUR = 3600;
+/** A department is overloaded if its queue holds the arrivals of more hours than this. */
+const BACKLOG_HOURS = 4;
 // Published values of the parameter `order`.
 const OLDEST_FIRST = 'first';
 const INDEPENDENTLY = 'at-once';
@@ -43,9 +45,15 @@ export const industryExamples: Example[] = defineExamples([
     summary: 'Seeing patients by urgency shortens the wait for the sickest, at the expense of mild cases.',
     answer: {
       source: 'point',
-      metrics: ['environment.wait-4'],
+      metrics: ['environment.wait-4', 'environment.waiting'],
       state: unlessMissing('environment.wait-2', 'Emergent cases are not seen', (triaged, inOrder) => {
         const change = (wait: string): string => `${triaged.text(wait)} instead of ${inOrder.text(wait)}`;
+        if (inOrder.value('environment.wait-2') === 0)
+          return 'Nobody: emergent cases are seen at once even without triage.';
+        // Waits count only those who were seen, which flatters a department that leaves mild cases in the queue.
+        const queued = triaged.value('environment.waiting');
+        if (queued > BACKLOG_HOURS * numberOf(triaged, 'environment.perHour'))
+          return `Emergent cases wait ${change('environment.wait-2')}, while milder ones pile up: ${Math.round(queued)} are left unseen.`;
         const mild = triaged.has('environment.wait-4') ? change('environment.wait-4') : 'may never be seen';
         return `Emergent cases wait ${change('environment.wait-2')}, and less urgent ones ${mild}.`;
       }),

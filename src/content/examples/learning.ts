@@ -4,6 +4,7 @@ import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import {
   asSentence,
+  conclude,
   contrast,
   count,
   numberOf,
@@ -335,14 +336,15 @@ export const learningExamples: Example[] = defineExamples([
       state(median, mean, honest) {
         const facts = describePoisoning(median, mean);
         if (!mean.setting('faults.0.liars')) return asSentence(facts);
-        const isHarmed = relationOf(ACCURACY, mean, honest) === 'behind';
+        const relation = relationOf(ACCURACY, mean, honest);
         const harm = honest.value(ACCURACY) - mean.value(ACCURACY) > RUINOUS_POINTS ? 'Yes' : 'They harm it';
-        return `${isHarmed ? harm : 'No clear harm'}: ${facts}, against ${honest.text(ACCURACY)} with none.`;
+        const verdict = { behind: harm, tied: 'Not here', ahead: 'Not here', unknown: undefined }[relation];
+        return conclude(mean, ACCURACY, verdict, `${facts}, against ${honest.text(ACCURACY)} with none`);
       },
       inThisRun: (median, mean) => asSentence(describePoisoning(median, mean)),
     },
-    suggestion: 'raise Byzantine agents to 7, so that they are a majority.',
-    action: { set: { 'faults.0.liars': 7 } },
+    suggestion: 'set Poisoned weight value to 0.',
+    action: { set: { 'learner.attack': 0 } },
     sliderRanges: { agents: [8, 40], 'faults.0.liars': [1, 8], 'learner.attack': [-20, 20] },
     stillAt: 12,
     slidersReplayFrom: 9,

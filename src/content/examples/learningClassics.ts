@@ -176,7 +176,7 @@ export const classicLearningExamples: Example[] = defineExamples([
         return conclude(
           long,
           chosen,
-          runs.every((run) => run.value(chosen) < 50) ? 'Defection leads' : cause,
+          runs.every((run) => run.value(chosen) < 25) ? 'Rarely here' : cause,
           facts,
         );
       },

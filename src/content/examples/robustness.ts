@@ -227,8 +227,8 @@ export const robustnessExamples: Example[] = defineExamples([
         return conclude(own, MISSED, verdict, facts);
       },
     },
-    suggestion: 'lower Request rate to 6 per second.',
-    action: { set: { 'environment.rate': 6 }, from: 8 },
+    suggestion: 'lower Retries to 1.',
+    action: { set: { 'architecture.retries': 1 }, from: 8 },
     sliderRanges: {
       'environment.rate': [4, 40],
       'environment.spikeFactor': [1.5, 20],

@@ -17,6 +17,8 @@ export const scalingExamples: Example[] = defineExamples([
     answer: {
       source: 'curve',
       state(run, base) {
+        if (run.has('world.alive') && run.value('world.alive') === 0)
+          return 'Every server is down by the end.';
         const rate = 'environment.throughput';
         const own = `throughput with ${numberOf(run, 'agents')} is ${run.text(rate)}, against ${base.text(rate)} for “${base.label}”`;
         const top = findTop(run, rate);

@@ -1,15 +1,11 @@
 import { expect, it } from 'vitest';
-import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
-import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
 import { withValue } from '../../../src/app/playground/store/parameters.ts';
 import { nextSwitch, switchCommands } from '../../../src/app/playground/store/switches.ts';
 import { hiddenPicture } from '../../../src/content/examples/hiddenPicture.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
-import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import { describe } from '../../../src/engine/describe.ts';
-import { partsOf } from '../../../src/engine/open.ts';
-import { MetricRun } from '../../../src/engine/session/metricRun.ts';
+import { thisRunOf } from '../../headlines/headlines.ts';
 
 const catalog = describe();
 const scenarioWith = (settings: Record<string, Value>) =>
@@ -47,10 +43,7 @@ it.each<[Record<string, Value>, string]>([
   [reconnected, 'link up across the gaps'],
   [{ ...reconnected, agents: 16 }, 'few clues to spare'],
   [{ ...reconnected, 'topology.links': 'all' }, 'nothing to reconnect'],
-])('with %o, the start page says "%s"', (settings, phrase) => {
-  const scenario = scenarioWith(settings);
-  const run = new MetricRun(partsOf(scenario), [], { now: () => 0, isLate: () => false });
-  const runs = [{ seeds: [atOnce(run.advance(2, Infinity))] }];
-  const document = { ...hiddenPicture.document, scenario };
-  expect(stateResult(catalog, takeSnapshot({ document, runs, time: 2, horizon: 30 }))).toContain(phrase);
+])('with %o, the start page says "%s"', async (settings, phrase) => {
+  const document = { ...hiddenPicture.document, scenario: scenarioWith(settings) };
+  expect((await thisRunOf(document, 2)).text).toMatch(new RegExp(phrase, 'i'));
 });

@@ -40,9 +40,9 @@ test('a baseline plays side by side, and Try leaves the old run in grey', async 
   await expect(playground.chart('Failed or late')).toBeInViewport({ ratio: 0.99 });
 
   await playground.click(/^Try:/);
-  await expect(playground.field('Retries')).toHaveValue('0');
+  await expect(playground.field('Retries')).toHaveValue('1');
   await expect(page.getByRole('button', { name: /^Applied:/ })).toBeDisabled();
-  await expect(panes.last()).toContainText('Follows your change: Retries = 0');
+  await expect(panes.last()).toContainText('Follows your change: Retries = 1');
   await playground.seek(0.5);
   expect(await findings(page)).toEqual([]);
   await expect(playground.chart('Retries per second')).toBeHidden();
@@ -50,7 +50,7 @@ test('a baseline plays side by side, and Try leaves the old run in grey', async 
   await expect
     .poll(() => playground.lastValue('Retries per second', 'Before: Retries = 3'))
     .toBeGreaterThan(50);
-  expect(await playground.lastValue('Retries per second')).toBe(0);
+  expect(await playground.lastValue('Retries per second')).toBeLessThan(50);
 });
 
 test('Try crashes the leader and pauses at the next election', async ({ playground, page }) => {

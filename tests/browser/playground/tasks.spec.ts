@@ -248,7 +248,7 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   await expect(panes.last()).toContainText('Centralized');
 });
 
-test('the curves of an epidemic are marked at the peaks that its finding states', { tag: '@all' }, async ({
+test('the curves of an epidemic are marked at the peaks that its panes state', { tag: '@all' }, async ({
   playground,
 }) => {
   await playground.openExample('sir-epidemic');
@@ -259,7 +259,8 @@ test('the curves of an epidemic are marked at the peaks that its finding states'
       .locator('.viz-plot svg text')
       .filter({ hasText: /^[\d.]+%$/ })
       .allTextContents();
-    expect(await page.locator('.playground-result').textContent()).toContain(`${half} instead of ${full}`);
+    const panes = playground.view.getByRole('region');
+    expect(await panes.locator('strong').allTextContents()).toEqual([full, half]);
   }).toPass({ timeout: 10_000 });
 });
 

@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
+import type { Reading } from '../../../src/content/examples/answer.ts';
+import { contrast, YES_IF_HIGHER } from '../../../src/content/examples/resultPhrases.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
+import type { Value } from '../../../src/engine/contract/params.ts';
+import { catalog, findExample, tweak } from '../../app/playground/tweaks.ts';
+import { headlineOf } from '../../headlines/headlines.ts';
+
+function readingOf(values: number[]): Reading {
+  const mean = values.reduce((sum, value) => sum + value) / values.length;
+  const reading: Partial<Reading> = {
+    value: () => mean,
+    margin: () => NaN,
+    unit: () => '%',
+    bySeed: () => values,
+    text: () => `${mean}%`,
+  };
+  return reading as Reading;
+}
+
+it.each([
+  [[55, 65, 75], [50, 60, 70], 'Yes: it is 65% to 60%.'],
+  [[50, 60, 70], [55, 65, 75], 'No: it is 60% to 65%.'],
+  [[51, 61, 71], [50, 60, 70], 'No real difference: it is 61% to 60%.'],
+  [[95, 40, 90], [50, 60, 70], 'Too close to call: it is 75% to 60%.'],
+  [[90], [10], 'It is 90% to 10%.'],
+])('seeds %j against %j give "%s"', (first, second, sentence) => {
+  const state = contrast('solved', YES_IF_HIGHER, ([a, b]) => `it is ${a} to ${b}`);
+  expect(state(readingOf(first), readingOf(second))).toBe(sentence);
+});
+
+it.each<[string, string, Value, RegExp]>([
+  ['raft', 'network.meanSeconds', 0.13, /^Elections keep timing out/],
+  ['plumtree', 'network.loss', 0.3, /^Lost packets break the tree/],
+  ['quorums', 'network.loss', 0.95, /^Reads do not finish in either run/],
+  ['workflow-patterns', 'environment.failureRate', 0.5, /% of the runs fail/],
+  ['model-poisoning', 'faults.0.liars', 0, /^With no attackers/],
+  ['paxos-duel', 'protocol.timeoutMin', 2, /^Not with these timeouts/],
+  ['healthcare', 'agents', 6, /milder ones pile up/],
+  ['votes-level-off', 'agents', 32, /^About 8 are enough: a vote of 32/],
+  ['how-far', 'agents', 48, /^It peaks at 9 to 16 servers: throughput with 48/],
+  ['sir-epidemic', 'protocol.contactRate', 0.1, /^Yes: at the peak.*, 3\.\d% are infected with fewer/],
+])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
+  expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
+});
+
+it.each([
+  ['partition', [0, 1, 2], /neither protocol can commit/],
+  ['raft', [0, 1, 2], /no agent can win an election/],
+  ['pbft', [1, 2], /left for a quorum/],
+  ['quorums', [1], /ask a crashed replica time out/],
+])('%s after agents %j crash says %s', async (id, agents, sentence) => {
+  const { document } = findExample(id);
+  const commands = agents.map((agent): Command => ({ do: 'crash', agent, time: 1 }));
+  const pinned = followCommands(catalog, document, commands);
+  expect((await headlineOf({ ...document, commands, pinned })).text).toMatch(sentence);
+});
