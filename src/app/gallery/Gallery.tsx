@@ -48,6 +48,9 @@ export function Gallery({ view, current, renderProgress, children }: GalleryProp
     <div className="gallery" data-view={view}>
       <div className="gallery-index">
         <h1>Examples</h1>
+        <div className="muted">
+          Watch an example run, or predict the answer to a question and see it tested.
+        </div>
         <nav className="segments" aria-label="Show">
           {Object.entries(galleryViews).map(([id, { label }]) => (
             <a key={id} href={`#${id}`} aria-current={id === view || undefined}>

@@ -1,3 +1,4 @@
+import { CircleHelp, Play } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import type { Item, TopicMatch } from '../../content/gallery/contents.ts';
 import { topics } from '../../content/gallery/topics.ts';
@@ -42,15 +43,22 @@ export function TopicSection(props: TopicSectionProps): ReactNode {
         {showsFinding && <p>{topic.finding}</p>}
       </div>
       {contents.example.length > 0 && (
-        <ul className="gallery-cards" aria-label="Examples">
-          {contents.example.map((example) => (
-            <ExampleCard key={example.id} example={example} isCurrent={example.id === current} />
-          ))}
-        </ul>
+        <div>
+          <h3>
+            <Play /> <b>Watch</b> an example
+          </h3>
+          <ul className="gallery-cards" aria-label="Examples">
+            {contents.example.map((example) => (
+              <ExampleCard key={example.id} example={example} isCurrent={example.id === current} />
+            ))}
+          </ul>
+        </div>
       )}
       {contents.question.length > 0 && (
         <div>
-          <h3>Questions: guess, then see the measured answer</h3>
+          <h3>
+            <CircleHelp /> <b>Predict</b> the answer to a question
+          </h3>
           <ul className="gallery-questions" aria-label="Questions">
             {contents.question.map((question) => (
               <li key={question.id}>

@@ -212,7 +212,11 @@ function Layout({
         }
       >
         <Notice />
-        <div className="question-stage" data-view={isRevealed ? view : 'guess'}>
+        <div
+          className="question-stage"
+          data-view={isRevealed ? view : 'guess'}
+          data-figures={isRevealed ? view === 'run' : setting.at === question.axis.baselineAt}
+        >
           {log && <ExampleLog name={log} />}
           {scope && !session && <p className="playground-view question-runs muted">Starting…</p>}
           {showsRuns && <RunPanes />}

@@ -41,7 +41,9 @@ export function RunNote({ comparison }: { comparison: Comparison }): ReactNode {
   const { data } = useSession();
   const { runs, remaining } = useStore(useController().background.store);
   // The run on screen has ended, and so have those in the background.
-  const isFinal = useHasEnded() && remaining === 0;
+  const hasEnded = useHasEnded(useController()) && remaining === 0;
+  // The stage stops before the slower teams have finished.
+  const isFinal = usePlayground('document').view.compared !== 'stage' && hasEnded;
   const outcomes = orderedDesigns(state).flatMap((design, index) => {
     // The selected design is the run on screen. The others are computed in the background, and their first seed is shown.
     const run = index === 0 ? data.recording : runs.at(index)?.seeds.at(0);
@@ -50,13 +52,13 @@ export function RunNote({ comparison }: { comparison: Comparison }): ReactNode {
   });
   const column = comparison.columns.find(({ at }) => at === setting.at);
   const notes = [
-    'The pictures and their figures show one seed. The answer and the curve average many.',
+    'The pictures show one seed. The answer and the curve average many.',
     question.scenario.architecture?.turnSeconds === 1 && 'A turn takes 1 s.',
     column && describeRunNoise(question, column, Object.fromEntries(outcomes)),
   ];
   return (
     <Tooltip term text={notes.filter(Boolean).join(' ')}>
-      One run with {axisPhrase(question.axis, setting.at)}
+      Pictured: one run with {axisPhrase(question.axis, setting.at)}
     </Tooltip>
   );
 }

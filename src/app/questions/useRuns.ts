@@ -13,16 +13,16 @@ const REPLAY_DELAY_MS = 2500;
 const BUSY_FRAME_RATE = 16;
 
 /** Whether playback rests at the end of the question's runs. */
-export function useHasEnded(): boolean {
-  const [, { playground }] = useQuestion();
+export function useHasEnded(playground: PlaygroundController): boolean {
   const hasReachedDuration = useStore(playground.store, ({ reachedDuration }) => reachedDuration);
   return useStore(playground.clock.status, ({ ended }) => ended) || hasReachedDuration;
 }
 
 /** Starts playback again shortly after it ends, unless the reader is inspecting something or prefers less motion. */
-function useRepeat({ store, clock }: PlaygroundController, isEnabled: boolean): void {
+export function useRepeat(playground: PlaygroundController, isEnabled: boolean): void {
+  const { store, clock } = playground;
   const isInspecting = useStore(store, ({ selection }) => selection !== null);
-  const repeats = useHasEnded() && isEnabled && !isInspecting && !prefersReducedMotion();
+  const repeats = useHasEnded(playground) && isEnabled && !isInspecting && !prefersReducedMotion();
   useEffect(() => {
     if (!repeats) return;
     const timer = setTimeout(() => {

@@ -8,14 +8,14 @@ import {
   EXPLORER_TOOLS,
   SUCCESS,
 } from '../questions/architecture/comparison.ts';
-import type { TaskProfile } from '../questions/architecture/paper.ts';
+import { benchmarks, type TaskProfile } from '../questions/architecture/paper.ts';
 import { architectureEntry } from '../questions/customPages.ts';
 import type { PlaygroundDocument } from './document.ts';
 import { type FieldRule, oneOf } from './fields.ts';
 import { splitFragment } from './fragment.ts';
 import { parseValue } from './valueText.ts';
 
-export const architectureViews = ['benchmarks', 'explore', 'effects', 'coordination'] as const;
+export const architectureViews = ['run', 'benchmarks', 'explore', 'effects', 'coordination'] as const;
 export const SUCCESS_RANGE = { min: 0.1, max: 0.9 };
 
 export interface ArchitectureState {
@@ -26,6 +26,8 @@ export interface ArchitectureState {
   baseline: BaselineId;
   /** The design that the command line runs. */
   design: DesignId;
+  /** The id of the benchmark that the Run tab plays. Default: the first. */
+  benchmark?: string;
   /** Leaves the simulated values out of the benchmarks. */
   only?: 'measured';
 }
@@ -49,6 +51,7 @@ const rules = new Map<string, FieldRule>([
   ['success', within(SUCCESS_RANGE)],
   ['baseline', oneOf(['single', 'retrying'])],
   ['design', oneOf(designIds)],
+  ['benchmark', oneOf(benchmarks.map(({ id }) => id))],
   ['only', oneOf(['measured'])],
 ]);
 

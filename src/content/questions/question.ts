@@ -83,8 +83,11 @@ export interface RunSettings {
   patch?: Patch;
   /** The metric plotted against time. Absent: the question's metric. */
   chart?: string;
-  /** Opens on this view instead of the network. */
-  view?: 'environment' | 'sequence';
+  /** The simulated second from which to play, so as to skip a warm-up. */
+  start?: number;
+  /** Replace the picture and the panel of the most similar example, where those do not suit all designs. */
+  view?: 'network' | 'environment' | 'sequence';
+  panel?: string;
   /** A log in `public/recordings`, shown beside the simulation. */
   recording?: string;
 }

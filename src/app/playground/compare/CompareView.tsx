@@ -1,5 +1,5 @@
 /** The Playground's comparison of the current run with pinned runs, which are copies that the user has kept. */
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { comparedPicture, headingOf } from '../store/presentation.ts';
@@ -9,6 +9,7 @@ import type { RunData } from '../../session/runData.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import {
+  ChartOverridesContext,
   useController,
   useFollowedChanges,
   useOptionalSession,
@@ -45,6 +46,8 @@ interface PaneProps {
   hasNumber: boolean;
 }
 
+const topologyOf = ({ recording }: RunData): string | undefined => recording.scenario?.topology.id;
+
 function RunPane({
   index,
   picture,
@@ -65,6 +68,12 @@ function RunPane({
   const names = session?.data.graph.names ? null : session?.data.recording.names;
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
+  const hasOwnLayout = use(ChartOverridesContext).hasOwnLayouts && picture === 'network';
+  const alikePeers = useMemo(
+    () =>
+      hasOwnLayout && session ? peers.filter((peer) => topologyOf(peer) === topologyOf(session.data)) : peers,
+    [hasOwnLayout, peers, session],
+  );
   const header = (
     <>
       {editable ? (
@@ -93,7 +102,7 @@ function RunPane({
           picture={picture}
           session={session}
           run={index}
-          peers={peers}
+          peers={alikePeers}
           caption={label}
           runName={label}
           hasPickers={index === 0}
@@ -206,8 +215,9 @@ export function CompareView({
         picture={picture}
         caption={`${headingOf(catalog, document).title}. Simulated.`}
         note={
+          maxPanes === undefined &&
           pinned.length > shown.length &&
-          `Showing the first ${paneCount === 1 ? 'run' : `${paneCount} runs`}. The charts show all ${pinned.length + 1}.`
+          `Showing the first ${paneCount} runs. The charts show all ${pinned.length + 1}.`
         }
       >
         {session && <RunPane index={0} {...pane} session={session} />}

@@ -6,7 +6,12 @@ import {
   formatArchitectureLink,
   parseArchitectureLink,
 } from '../../../content/documents/architectureLink.ts';
-import { type DesignId, reportedMetrics } from '../../../content/questions/architecture/comparison.ts';
+import {
+  BENCHMARK_RUNS,
+  type DesignId,
+  reportedMetrics,
+  TASKS_PER_RUN,
+} from '../../../content/questions/architecture/comparison.ts';
 import type { MetricMeans } from '../../../content/questions/architecture/coordination.ts';
 import {
   architectureLabels,
@@ -21,11 +26,16 @@ import { formatPercent } from '../../common/format.ts';
 import { results } from '../../evidence/store/results.ts';
 import { TeamModelNote } from '../../evidence/TeamModelNote.tsx';
 import { useLinkProblems } from '../../evidence/useLinkProblems.ts';
-import { QuestionLinks } from '../QuestionLinks.tsx';
+import { useOptionalSession } from '../../playground/context.ts';
+import { PlaybackBar } from '../../playground/PlaybackBar.tsx';
+import { Finding, Method, QuestionFrame } from '../QuestionFrame.tsx';
+import { useOwnPageId } from '../QuestionLinks.tsx';
+import { RunCard } from '../RunStage.tsx';
+import { BenchmarkControls, BenchmarkRun, BenchmarkScope } from './BenchmarkRun.tsx';
 import { BenchmarksView } from './BenchmarksView.tsx';
 import { CoordinationTable } from './CoordinationTable.tsx';
 import { EffectsView } from './EffectsView.tsx';
-import { ExploreView } from './ExploreView.tsx';
+import { ExploreControls, ExploreView, type ExploreViewProps } from './ExploreView.tsx';
 import './architecture.css';
 
 /** A design's simulated metrics, averaged over the benchmarks. */
@@ -62,6 +72,7 @@ function CoordinationView(): ReactNode {
 }
 
 const viewLabels = {
+  run: 'Run',
   benchmarks: 'Benchmarks',
   explore: 'Sliders and Map',
   effects: 'Published effects',
@@ -77,6 +88,76 @@ function describeRange({ changes, description }: Benchmark): string {
 /** The headline cites these two: every team gained on the first and lost on the second. */
 const [financeAgent, , , planCraft] = benchmarks;
 
+function ArchitectureMethod(): ReactNode {
+  return (
+    <Method>
+      <p>
+        The measurements are from <cite>{paper.title}</cite>, {paper.citation}. They are relative changes in
+        task success against a single agent, averaged over 9 LLMs.
+      </p>
+      <p>
+        Simulated teams have 3 workers. The single agent stops after one pass; with the full budget it spends
+        the tokens of the most expensive team (about 3 times Centralized’s) on 3 fresh passes, which the model
+        assumes are as good as 3 colleagues. Decomposability is our estimate. Each simulated bar is{' '}
+        {BENCHMARK_RUNS} runs of {TASKS_PER_RUN} tasks. Select a bar to open it in the Playground.
+      </p>
+    </Method>
+  );
+}
+
+function Layout({ state, onChange }: ExploreViewProps): ReactNode {
+  const { view } = state;
+  const hasRun = useOptionalSession() !== null;
+  const isMeasuredOnly = view === 'benchmarks' && state.only === 'measured';
+  const sentence = `Measured LLM teams gained ${describeRange(financeAgent)}, and lost ${describeRange(planCraft)}.`;
+  const bar = (
+    <>
+      <div className="segments architecture-tabs" role="group" aria-label="View">
+        {architectureViews.map((name) => (
+          <button
+            key={name}
+            type="button"
+            aria-pressed={name === view}
+            onClick={() => onChange({ view: name })}
+          >
+            {viewLabels[name]}
+          </button>
+        ))}
+      </div>
+      <div className="question-actions">
+        <ArchitectureMethod />
+      </div>
+    </>
+  );
+  const Controls = view === 'run' ? BenchmarkControls : ExploreControls;
+  return (
+    <QuestionFrame
+      title={architectureEntry.title}
+      description={`One study compared four team designs with a single agent on four benchmarks.${isMeasuredOnly ? '' : ' The simulation is fitted to its results.'}`}
+      controls={(view === 'run' || view === 'explore') && <Controls {...{ state, onChange }} />}
+      card={hasRun && <RunCard />}
+      bar={bar}
+      answer={
+        <div className="question-answer">
+          <Finding sentence={sentence}>
+            Task success relative to a single agent, from {paper.citation}.
+          </Finding>
+        </div>
+      }
+      playback={hasRun && <PlaybackBar shortcuts showsSeed={false} />}
+    >
+      <div className="report">
+        {view === 'run' && <BenchmarkRun {...{ state, hasRun }} />}
+        {view === 'benchmarks' && <BenchmarksView isMeasuredOnly={isMeasuredOnly} />}
+        {view === 'explore' && <ExploreView {...{ state, onChange }} />}
+        {view === 'effects' && <EffectsView />}
+        {view === 'coordination' && <CoordinationView />}
+        {view !== 'effects' && !isMeasuredOnly && <TeamModelNote />}
+      </div>
+    </QuestionFrame>
+  );
+}
+
 interface ArchitectureViewProps {
   /** The initial state. */
   link: string;
@@ -86,44 +167,19 @@ interface ArchitectureViewProps {
 /** The architecture question. It does not own the URL, so lessons can embed it. */
 export function ArchitectureView({ link, onLinkChange }: ArchitectureViewProps): ReactNode {
   const opened = parseArchitectureLink(link);
-  const [state, setState] = useState(opened.state);
+  // The page opens on the stage. In a lesson or an embed, a link that names no view means the benchmarks.
+  const opensOnRun = useOwnPageId() !== null && !link.includes('?');
+  const [state, setState] = useState<ArchitectureState>(
+    opensOnRun ? { ...opened.state, view: 'run' } : opened.state,
+  );
   useLinkProblems(opened.problems);
   const update = (changes: Partial<ArchitectureState>): void => {
     setState({ ...state, ...changes });
     onLinkChange?.(formatArchitectureLink({ ...state, ...changes }));
   };
-  const isMeasuredOnly = state.view === 'benchmarks' && state.only === 'measured';
   return (
-    <div className="report">
-      <div>
-        <QuestionLinks />
-        <h1>{architectureEntry.title}</h1>
-        <p className="report-answer">
-          Measured LLM teams gained {describeRange(financeAgent)}, lost {describeRange(planCraft)}, and took
-          more turns.
-        </p>
-        <p className="report-note">
-          <cite>{paper.title}</cite>, {paper.citation}; change in task success against a single agent,
-          averaged over 9 LLMs.
-        </p>
-      </div>
-      <div className="tabs">
-        {architectureViews.map((view) => (
-          <button
-            key={view}
-            type="button"
-            aria-pressed={view === state.view}
-            onClick={() => update({ view })}
-          >
-            {viewLabels[view]}
-          </button>
-        ))}
-      </div>
-      {state.view === 'benchmarks' && <BenchmarksView isMeasuredOnly={isMeasuredOnly} />}
-      {state.view === 'explore' && <ExploreView state={state} onChange={update} />}
-      {state.view === 'effects' && <EffectsView />}
-      {state.view === 'coordination' && <CoordinationView />}
-      {state.view !== 'effects' && !isMeasuredOnly && <TeamModelNote />}
-    </div>
+    <BenchmarkScope state={state}>
+      <Layout state={state} onChange={update} />
+    </BenchmarkScope>
   );
 }

@@ -2,12 +2,10 @@ import type { ReactNode } from 'react';
 import { architectureDocument } from '../../../content/documents/architectureLink.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
 import {
-  BENCHMARK_RUNS,
   type DesignId,
   designIds,
   designLabels,
   SUCCESS,
-  TASKS_PER_RUN,
 } from '../../../content/questions/architecture/comparison.ts';
 import { type Benchmark, benchmarks } from '../../../content/questions/architecture/paper.ts';
 import { formatChange, formatPercent } from '../../common/format.ts';
@@ -68,17 +66,22 @@ function Cell({ benchmark, design, isMeasuredOnly }: CellProps): ReactNode {
   );
 }
 
-/** Benchmarks by architectures, measured beside simulated. */
-export function BenchmarksView({ isMeasuredOnly }: { isMeasuredOnly: boolean }): ReactNode {
-  const designs = designIds.filter((design) => !isMeasuredOnly || design !== 'retrying');
+/** Benchmarks by architectures, measured beside simulated. `only` leaves one architecture. */
+export function BenchmarksView({
+  isMeasuredOnly,
+  only,
+}: {
+  isMeasuredOnly: boolean;
+  only?: DesignId;
+}): ReactNode {
+  const designs = only ? [only] : designIds.filter((design) => !isMeasuredOnly || design !== 'retrying');
   return (
     <>
       <div className="report-row">
-        <h2>Task success rate (0% to 100%) and relative change against a single agent</h2>
+        <h2>Tasks solved, and relative change against a single agent</h2>
         <span className="architecture-key measured">Measured</span>
         {!isMeasuredOnly && <span className="architecture-key simulated">Simulated (fitted)</span>}
         <span className="architecture-key baseline">Single agent</span>
-        <span className="muted architecture-hint">Select a cell to watch it in the Playground.</span>
       </div>
       <div className="architecture-grid" style={{ gridTemplateRows: `auto repeat(${designs.length}, 1fr)` }}>
         <div className="architecture-names" aria-hidden="true">
@@ -101,12 +104,6 @@ export function BenchmarksView({ isMeasuredOnly }: { isMeasuredOnly: boolean }):
           </section>
         ))}
       </div>
-      <p className="report-note" hidden={isMeasuredOnly}>
-        Teams have 3 workers. The single agent stops after one pass; with the full budget it spends the tokens
-        of the most expensive team (about 3 times Centralized’s) on 3 fresh passes, which the model assumes
-        are as good as 3 colleagues. Decomposability is our estimate. Each simulated cell is {BENCHMARK_RUNS}{' '}
-        runs of {TASKS_PER_RUN} tasks.
-      </p>
     </>
   );
 }

@@ -29,17 +29,17 @@ import { describePair } from './verdict.ts';
 const mapRows: readonly MapResults[] = storedMap;
 
 const baselines: { value: BaselineId; label: string }[] = [
-  { value: 'single', label: 'Single agent that stops after one pass' },
-  { value: 'retrying', label: 'Single agent that spends the team’s budget' },
+  { value: 'single', label: 'One agent, one pass' },
+  { value: 'retrying', label: 'One agent, team’s budget' },
 ];
 
-interface ExploreViewProps {
+export interface ExploreViewProps {
   state: ArchitectureState;
   onChange: (changes: Partial<ArchitectureState>) => void;
 }
 
 /** The team that the map and the verdict compare with the baseline. */
-const teamOf = ({ design }: ArchitectureState): TeamId =>
+export const teamOf = ({ design }: ArchitectureState): TeamId =>
   teamIds.find((id) => id === design) ?? 'centralized';
 
 const playgroundHref = (state: ArchitectureState, design: DesignId): string =>
@@ -58,7 +58,7 @@ function formatCells(result?: Result): string[] {
 }
 
 /** Simulates every architecture at the chosen point, and shows a verdict on the chosen team above a table of all. */
-function SimulatedTask({ state }: { state: ArchitectureState }): ReactNode {
+function SimulatedTask({ state, children }: { state: ArchitectureState; children: ReactNode }): ReactNode {
   const profile = profileOf(state);
   const [{ samples, progress, error }] = useMeasurements([
     architectureStudy(profile, state.baseline),
@@ -77,7 +77,8 @@ function SimulatedTask({ state }: { state: ArchitectureState }): ReactNode {
     progress === 1 && verdict ? `In this model, ${describePair(sweep.metric, verdict)}` : 'Simulating…';
   return (
     <>
-      <output className="report-answer">{error ?? answer}</output>
+      <output className="playground-label">{error ?? answer}</output>
+      {children}
       <ReportTable
         caption="All architectures on this task"
         headers={[
@@ -99,58 +100,60 @@ function SimulatedTask({ state }: { state: ArchitectureState }): ReactNode {
   );
 }
 
-/** Simulates any combination of decomposability and single-agent success, beside a map over both. */
+export function TeamPicker({ state, onChange }: ExploreViewProps): ReactNode {
+  return (
+    <Picker
+      label="Team"
+      value={teamOf(state)}
+      options={teamIds.map((id) => ({ value: id, label: architectureLabels[id] }))}
+      onChange={(design) => onChange({ design })}
+    />
+  );
+}
+
+export function ExploreControls({ state, onChange }: ExploreViewProps): ReactNode {
+  return (
+    <div className="playground-panel">
+      <Slider
+        label="Decomposability"
+        help="Share of steps that are parallel subtasks. The rest must be done in sequence."
+        percent
+        commitOnRelease
+        min={0}
+        max={1}
+        step={0.2}
+        value={state.parallel}
+        onChange={(parallel) => onChange({ parallel })}
+      />
+      <Slider
+        label="Single-agent success"
+        help="Share of tasks that one agent solves in one pass. It sets the task difficulty."
+        percent
+        commitOnRelease
+        {...SUCCESS_RANGE}
+        step={0.05}
+        value={state.success}
+        onChange={(success) => onChange({ success })}
+      />
+      <TeamPicker {...{ state, onChange }} />
+      <Picker
+        label="Baseline"
+        value={state.baseline}
+        options={baselines}
+        onChange={(baseline) => onChange({ baseline })}
+      />
+      <a className="button" href={playgroundHref(state, teamOf(state))}>
+        Open in Playground
+      </a>
+    </div>
+  );
+}
+
+/** Simulates any combination of decomposability and single-agent success, above a map over both. */
 export function ExploreView({ state, onChange }: ExploreViewProps): ReactNode {
   const sweep = architectureSweep([teamOf(state), state.baseline]);
   return (
-    <div className="report-columns">
-      <div className="report-stack">
-        <div className="architecture-controls">
-          <Slider
-            label="Decomposability"
-            help="Share of steps that are parallel subtasks. The rest must be done in sequence."
-            percent
-            commitOnRelease
-            min={0}
-            max={1}
-            step={0.2}
-            value={state.parallel}
-            onChange={(parallel) => onChange({ parallel })}
-          />
-          <Slider
-            label="Single-agent success"
-            help="Share of tasks that one agent solves in one pass. It sets the task difficulty."
-            percent
-            commitOnRelease
-            {...SUCCESS_RANGE}
-            step={0.05}
-            value={state.success}
-            onChange={(success) => onChange({ success })}
-          />
-        </div>
-        <div className="report-row">
-          <Picker
-            inline
-            label="Team"
-            value={teamOf(state)}
-            options={teamIds.map((id) => ({ value: id, label: architectureLabels[id] }))}
-            onChange={(design) => onChange({ design })}
-          />
-          <Picker
-            inline
-            label="Baseline"
-            value={state.baseline}
-            options={baselines}
-            onChange={(baseline) => onChange({ baseline })}
-          />
-        </div>
-        <SimulatedTask state={state} />
-        <p>
-          <a className="button" href={playgroundHref(state, teamOf(state))}>
-            Open in Playground
-          </a>
-        </p>
-      </div>
+    <SimulatedTask state={state}>
       <div className="report-figure">
         <SweepMap
           rowLabel="Single-agent success"
@@ -165,6 +168,6 @@ export function ExploreView({ state, onChange }: ExploreViewProps): ReactNode {
           onSelect={({ row, at }) => onChange({ parallel: at, success: mapRows[row].singleSuccess })}
         />
       </div>
-    </div>
+    </SimulatedTask>
   );
 }

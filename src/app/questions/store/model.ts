@@ -62,8 +62,9 @@ export class QuestionModel {
   reveal(guess: Guess | null, comparison: Comparison, view = this.state.view): void {
     const { question } = this.state;
     if (guess) storeGuess(question, guess);
-    // `side` is the design that the reader guessed would win.
-    const design = guess?.side ?? promptedDesign(question);
+    // A guess of the best design is answered with that design.
+    const winner = comparison.columns.find(({ at }) => at === question.guess.at)?.verdict?.best[0]?.design.id;
+    const design = question.guess.kind === 'design' && winner ? winner : promptedDesign(question);
     const focus = questionHeadline(question, comparison, design)?.focus;
     this.select({ at: focus?.at ?? question.guess.at, design: focus?.design.id ?? design });
     this.update({ isRevealed: true, guess, view });

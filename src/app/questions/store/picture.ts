@@ -49,7 +49,8 @@ export function choosePicture(
   const family = subjectOf(scenario);
   const model: ViewSettings =
     findSimilarView(catalog, document) ?? findDemo(catalog, family, scenario[family]?.id)?.view ?? {};
-  const { panel, colour, size } = model;
+  const { colour, size } = model;
+  const panel = run.panel ?? model.panel;
   const shown = run.view ?? model.compared ?? model.main ?? defaultPicture(catalog, scenario);
   return {
     compared: shown === 'network' || shown === 'sequence' ? shown : 'environment',

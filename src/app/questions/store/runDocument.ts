@@ -20,7 +20,9 @@ import { resolveSetting } from './scenarios.ts';
 /** Longer runs get a timeline that grows. On a fixed one, their start would be too compressed to see. */
 const MAX_PLAYBACK_SECONDS = 120;
 /** The stage replays finished tasks, so it opens after this share of the shortest run. */
-const STAGE_START_SHARE = 0.3;
+const STAGE_START_SHARE = 0.4;
+/** As in the examples, the figures beside the stage average several seeds, because one has too few tasks. */
+export const STAGE_SEEDS = 8;
 
 /** Names that links of earlier releases gave to a team's progress. */
 const formerCharts = new Map([
@@ -49,12 +51,11 @@ export function orderedDesigns({ question, setting }: Selection): Design[] {
 
 /** Charts call the question's metric by the name that its answer uses, and colour the designs as its Curve does. */
 export function chartOverrides({ question, setting }: Selection): ChartOverrides {
-  const { scenario, run, designs, metric } = question;
-  // Charts normally wait for several samples. A team yields one per task, which takes seconds of playback, and a run
-  // that `run.patch` has shortened yields few in all, so these are drawn from the first.
-  const hasFewSamples = scenario.environment.id === 'tasks' || run.patch !== undefined;
+  const { designs, metric } = question;
   return {
-    minSamples: hasFewSamples ? 1 : undefined,
+    // The runs are short, so a mean is shown from its first sample.
+    minSamples: 1,
+    hasOwnLayouts: true,
     colours: orderedDesigns({ question, setting }).map(({ id }) => lineColour(question, id)),
     titles: Object.fromEntries(designs.map((design) => [metricOf(question, design), metric.label])),
   };
@@ -120,6 +121,7 @@ async function timeStage(document: PlaygroundDocument, pace: number): Promise<Vi
   if (!Number.isFinite(duration)) return {};
   return {
     duration,
+    seeds: STAGE_SEEDS,
     start: STAGE_START_SHARE * duration,
     pace: Math.max(pace, duration / MAX_PLAYBACK_SECONDS),
   };
@@ -149,6 +151,6 @@ export async function runDocument(state: PageState, designs: Design[]): Promise<
   const timing =
     picture.compared === 'stage'
       ? await timeStage(document, run.pace)
-      : { duration: document.view.duration ?? (await findDuration(document, run.pace)) };
+      : { start: run.start, duration: document.view.duration ?? (await findDuration(document, run.pace)) };
   return { ...document, view: { ...document.view, ...picture, ...timing, main: 'compare' } };
 }

@@ -4,7 +4,7 @@ import { formatMetricValue } from '../../../analysis/studies/sweep/format.ts';
 import { describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
 import { allDesigns, type Sample } from '../../../analysis/studies/sweep/sweep.ts';
 import type { ChartSeries } from '../charts/draw/types.ts';
-import { curveAxis, curveSeries } from './draw/curve.ts';
+import { curveAxis, curveSeries, fitPercentages } from './draw/curve.ts';
 import { Chart } from '../charts/Chart.tsx';
 import { WinnerRow } from './WinnerRow.tsx';
 import './sweep.css';
@@ -68,16 +68,22 @@ export function Curve({
         },
       ]
     : [];
+  const series = [...lines, ...extraSeries, ...reading];
   const direction = metric.better === 'more' ? 'higher' : 'lower';
   return (
     <div className="sweep-curve">
       <Chart
         x={curveAxis(axis)}
-        y={{ label: metric.label, unit: metric.unit, log: metric.logScale }}
-        series={[...lines, ...extraSeries, ...reading]}
-        labels="direct"
+        y={{
+          label: metric.label,
+          unit: metric.unit,
+          log: metric.logScale,
+          domain: isSmall && metric.unit === '%' && !metric.logScale ? fitPercentages(series) : undefined,
+        }}
+        series={series}
+        labels={isSmall ? 'ends' : 'direct'}
         caption={`${caption} ${method}`.trim()}
-        subtitle={`${isProvisional ? 'provisional' : 'mean of all runs'}; ${direction} is better`}
+        subtitle={`${isProvisional ? 'provisional' : 'mean'}; ${direction} is better`}
         actions={actions}
         toolbar={!isSmall}
         intervalInLegend={!isSmall}

@@ -242,7 +242,7 @@ const howManyCopies: Question = {
   details: [{ id: 'protocol.reads', label: 'Completed reads', unit: '' }],
   headline: 'zero',
   guess: { kind: 'design', at: 9, prompt: 'Which quorums give the fewest stale reads with 9 replicas?' },
-  run: { pace: 0.5, seconds: 30 },
+  run: { pace: 0.7, start: 30, seconds: 80 },
   seconds: 600,
   seeds: 30,
 };
@@ -282,7 +282,7 @@ const whoIsStillThere: Question = {
   },
   details: [messagesSent, { id: 'protocol.false-suspicions', label: 'False suspicions', unit: '' }],
   guess: { kind: 'design', at: 60, prompt: 'Which detector notices the crash first among 60 nodes?' },
-  run: { pace: 2 },
+  run: { pace: 2, view: 'network' },
   seconds: 60,
   seeds: 20,
 };

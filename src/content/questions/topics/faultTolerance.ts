@@ -67,7 +67,7 @@ const moreFailures: Question = {
       'Each node is up 95% of the time. What share of requests does two-phase commit complete in time with 33 nodes?',
   },
   startAt: 17,
-  run: { pace: 1 },
+  run: { pace: 0.5, view: 'network' },
   seconds: 15,
   seeds: 40,
 };
@@ -232,7 +232,13 @@ const save: Question = {
     prompt: 'A worker crashes every 50 turns, and a checkpoint takes 1 turn. Which interval is best?',
   },
   startAt: 1,
-  run: { pace: 12, patch: { 'environment.limit': 1 }, chart: 'remedies.0.done', view: 'environment' },
+  run: {
+    pace: 12,
+    patch: { 'environment.limit': 1 },
+    chart: 'remedies.0.done',
+    view: 'environment',
+    panel: 'Gantt chart',
+  },
   seeds: 20,
 };
 

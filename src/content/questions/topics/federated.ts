@@ -92,7 +92,7 @@ const data: Question = {
     at: 8,
     prompt: 'What accuracy do 8 clients reach with DP-FedAvg at ε = 8?',
   },
-  run: { pace: 4 },
+  run: { pace: 1.5 },
   seconds: 20,
   seeds: 20,
 };
@@ -148,7 +148,7 @@ const privacy: Question = {
     at: 48,
     prompt: 'What accuracy do 48 clients reach with local DP at ε = 11?',
   },
-  run: { pace: 5 },
+  run: { pace: 2 },
   seconds: 60,
   seeds: 12,
 };
@@ -247,7 +247,7 @@ const poisoned: Question = {
   },
   details: [],
   guess: { kind: 'design', at: 48, prompt: 'Which aggregation gives the lower loss with 48 clients?' },
-  run: { pace: 5 },
+  run: { pace: 1, panel: 'Pull of the poison' },
   seconds: 60,
   seeds: 20,
 };

@@ -141,7 +141,7 @@ const talk: Question = {
     prompt: 'All-to-all broadcast takes 56 messages with 8 nodes. How many with 256?',
   },
   startAt: 8,
-  run: { pace: 1 },
+  run: { pace: 0.5, view: 'network' },
   seeds: 20,
 };
 

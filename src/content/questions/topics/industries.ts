@@ -68,7 +68,7 @@ const doctors: Question = {
     prompt: 'With 8 clinicians and 15 patients per hour, how many opinions are best?',
   },
   startAt: 10,
-  run: { pace: 3600, view: 'environment' },
+  run: { pace: 480, start: 30000, view: 'environment' },
   seconds: 86400,
   seeds: 30,
 };
@@ -112,7 +112,7 @@ const analysts: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 40, prompt: 'Which group of 40 analysts is right more often?' },
-  run: { pace: 3 },
+  run: { pace: 3, start: 120 },
   seconds: 300,
   seeds: 20,
 };
@@ -158,7 +158,7 @@ const payments: Question = {
   details: [],
   guess: { kind: 'design', at: 4, prompt: 'Which order costs less with 4 reviewers?' },
   startAt: 16,
-  run: { pace: 25, view: 'environment' },
+  run: { pace: 3, start: 100, view: 'environment' },
   seconds: 300,
   seeds: 30,
 };
@@ -217,7 +217,7 @@ const posts: Question = {
     at: 24,
     prompt: 'Which design shows the fewest harmful posts with 24 moderators?',
   },
-  run: { pace: 25, view: 'environment' },
+  run: { pace: 4, start: 60, view: 'environment' },
   seconds: 300,
   seeds: 30,
 };

@@ -169,7 +169,7 @@ const climbing: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', others: ['3'] },
   guess: { kind: 'design', at: 100, prompt: 'Which learner finds the best joint action most often?' },
-  run: { pace: 33 },
+  run: { pace: 33, panel: 'Joint action counts' },
   seconds: 400,
   seeds: 20,
 };

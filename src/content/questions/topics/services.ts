@@ -263,7 +263,7 @@ const askTwice: Question = {
   headline: 'contrast',
   subject: { design: '2', reference: '1', others: ['3'], replies: yesIfBetter },
   guess: { kind: 'design', at: 24, prompt: 'Which design misses the fewest requests with 24 workers?' },
-  run: { pace: 5 },
+  run: { pace: 0.5, start: 20 },
   seconds: 60,
   seeds: 20,
 };
@@ -316,7 +316,7 @@ const turnAway: Question = {
   headline: 'contrast',
   subject: { design: '2', reference: '1', replies: yesIfBetter },
   guess: { kind: 'design', at: 24, prompt: 'At 150% load, which design answers the most requests in time?' },
-  run: { pace: 2.5, view: 'environment' },
+  run: { pace: 1, view: 'environment' },
   seconds: 30,
   seeds: 12,
 };

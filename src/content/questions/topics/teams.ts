@@ -321,7 +321,7 @@ const turned: Question = {
   metric: correctSteps,
   details: [tokensPerTask],
   guess: { kind: 'design', at: 9, prompt: 'Which simulated team of 9 gets the most steps right?' },
-  run: { pace: 4, seconds: 120 },
+  run: { pace: 4 },
   seconds: 3000,
   seeds: 20,
 };

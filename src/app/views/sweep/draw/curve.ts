@@ -1,4 +1,5 @@
 /** Turns a comparison of designs over a swept parameter into the axis and series of a chart. */
+import { extent } from 'd3';
 import {
   type Column,
   type Comparison,
@@ -72,4 +73,10 @@ export function curveSeries(
       dashed: isBaseline,
     };
   });
+}
+
+/** Limits in whole tens around percentages that are all far from 0, whose lines would coincide in a low chart. */
+export function fitPercentages(series: readonly ChartSeries[]): [number, number] | undefined {
+  const [low = 0, high = 0] = extent(series.flatMap(({ y }) => Array.from(y)));
+  return low > 20 ? [10 * Math.ceil(low / 10) - 10, 10 * Math.ceil(high / 10)] : undefined;
 }
