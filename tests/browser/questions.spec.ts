@@ -13,6 +13,13 @@ const picker = (page: Page, name: string) => page.getByRole('combobox', { name, 
 
 const slider = (page: Page, name: string) => page.getByRole('slider', { name, exact: true });
 
+/** Selects the first agent in a design's network. */
+async function inspect(page: Page, design: RegExp): Promise<void> {
+  const view = page.getByRole('region', { name: design }).locator('[tabindex="0"]').first();
+  await view.press('ArrowRight');
+  await view.press('Enter');
+}
+
 async function downloaded(page: Page, button: string): Promise<string> {
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -32,7 +39,13 @@ test('a guess is compared with the answer, and the list remembers both guess and
   await expect(lab.answer).toBeHidden();
   await lab.button('Reveal the answer').click();
   await expect(lab.headline).toHaveText('How many agents does it take?');
-  await expect(lab.answer).toContainText(/with \d agents beat Single agent.*You guessed 24 agents: too high/);
+  await expect(lab.answer).toContainText(
+    /Teams gained little beyond \d agents.*You guessed 24 agents: too high/,
+  );
+  await expect(page.getByRole('figure', { name: 'Stage' })).toContainText('Single agent (full budget)');
+  await lab.button('Method').click();
+  await expect(page.getByRole('dialog')).toContainText(/confidence interval.*Explanation and assumptions/);
+  await page.keyboard.press('Escape');
   await lab.button('Yes').click();
   await expect(page).toHaveURL(/bell=0/);
   await expect(lab.answer).toContainText('The best team');
@@ -66,31 +79,55 @@ test('the Curve and Map select points, export data and open in the Playground', 
 });
 
 test('a crash applies to all runs, survives a reload and can be undone', async ({ lab, page }) => {
-  const inspect = async (design: RegExp) => {
-    const view = page.getByRole('region', { name: design }).locator('[tabindex="0"]').first();
-    await view.press('ArrowRight');
-    await view.press('Enter');
-  };
   await lab.open('leader?agents=5&scale=run');
   await picker(page, 'Design').selectOption({ label: 'Timeout 1–2 s' });
   await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 1–2 s');
-  await inspect(/^Timeout 1–2 s/);
+  await inspect(page, /^Timeout 1–2 s/);
   await lab.button('Crash').click();
   await expect(page).toHaveURL(/hand=crash_agent_\d/);
   await page.reload();
   await picker(page, 'Design').selectOption({ label: 'Timeout 150–160 ms' });
   await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 150–160 ms');
-  await inspect(/^Timeout 150–160 ms/);
+  await inspect(page, /^Timeout 150–160 ms/);
   await expect(lab.button('Recover')).toBeVisible();
   await lab.button('Undo action').click();
   await expect(lab.button('Recover')).toBeHidden();
-  await inspect(/^Timeout 150–160 ms/);
+  await inspect(page, /^Timeout 150–160 ms/);
   await expect(lab.button('Crash')).toBeVisible();
   await lab.button('Faults').click();
   await lab.button(/^Partition the network/).click();
   await expect(page).toHaveURL(/faults\.1\.id=partition/);
   await lab.button('Stop').click();
   await expect(lab.answer).toContainText('Stopped');
+});
+
+test('crashing the single agent acts on its run, and leaves the team beside it alone', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('how-many?agents=4&side=talk&scale=run');
+  await expect(page.locator('.stage-row')).toHaveCount(2);
+  await (await reach(page, 'button', 'Network')).click();
+  await inspect(page, /^Single agent/);
+  await lab.button('Crash').click();
+  await expect(lab.button('Recover')).toBeVisible();
+  await expect(page).toHaveURL(/hand\.[\w-]+=crash_agent_0/);
+  await expect(page).not.toHaveURL(/hand=/);
+  await inspect(page, /^Decentralized/);
+  await expect(page.locator('.inspector-card')).toContainText(/^Decentralized.*Agent 0/);
+  await expect(lab.button('Crash')).toBeVisible();
+});
+
+test('the architecture question stages the chosen team, and its link keeps the choice', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('architecture');
+  await picker(page, 'Benchmark').selectOption({ label: 'PlanCraft' });
+  await picker(page, 'Team').selectOption('hybrid');
+  await expect(page.getByRole('region', { name: 'Hybrid' })).toContainText(/\d+% solved/);
+  expect(await findings(page)).toEqual([]);
+  await expect(page).toHaveURL(/view=run.*design=hybrid&benchmark=plan/);
 });
 
 test('the Run follows the chart of an old link, and leaves the Playground as it was', async ({
@@ -102,7 +139,7 @@ test('the Run follows the chart of an old link, and leaves the Playground as it 
   await expect(page).toHaveURL(/#v2\./);
   const edited = page.url();
   await page.evaluate(() => location.assign('#how-many?agents=4&scale=run&follow=spent'));
-  await expect(page.locator('.playground-pane')).toHaveCount(3);
+  await expect(page.locator('.stage-row')).toHaveCount(2);
   await lab.button('Chart settings: Tokens per task').press('Enter');
   await picker(page, 'Metric').selectOption('environment.turns');
   await expect(page).toHaveURL(/follow=environment\.turns/);

@@ -30,7 +30,7 @@ function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined)
 export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
-  const { minSamples } = use(ChartOverridesContext);
+  const { minSamples, titles } = use(ChartOverridesContext);
   const document = usePlayground('document');
   const { scenario } = document.pinned[run - 1] ?? document;
   const mainFigure = mainFigureOf(document);
@@ -52,7 +52,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
         {formatReading(figure && !isDown ? figure.value : NaN, metric.unit)}
       </strong>{' '}
       <span>
-        {metric.short ?? metric.label}
+        {titles?.[metric.id] ?? metric.short ?? metric.label}
         {(document.view.seeds ?? 1) > 1 ? ' so far' : ', this\u00a0run'}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}

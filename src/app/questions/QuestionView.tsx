@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { compareDesigns, type Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import type { QuestionView as ViewName } from '../../content/documents/questionLink.ts';
 import { describeSeeds } from '../../analysis/studies/sweep/summary.ts';
-import { narrowQuestion, questionHeadline, withCondition } from '../../content/questions/answers.ts';
+import { narrowQuestion, questionHeadline } from '../../content/questions/answers.ts';
 import type { Question } from '../../content/questions/question.ts';
 import { interactiveStudy } from '../../content/questions/study.ts';
 import { Dialog } from '../common/Dialog.tsx';
@@ -103,7 +103,7 @@ function QuestionMethod({ plotted, headline }: Results): ReactNode {
       </p>
       <h3>Result</h3>
       <p>
-        {headline?.answer} {headline?.details} {describeSeeds(plotted)}
+        {headline?.details} {describeSeeds(plotted)}
       </p>
       <h3>Explanation and assumptions</h3>
       <p>
@@ -185,11 +185,7 @@ function Layout({
   const isLive = showsRuns && view === 'run';
 
   const answer = isRevealed ? (
-    <Answer
-      comparison={comparison}
-      headline={headline && view === 'map' ? withCondition(question, setting, headline) : headline}
-      measuring={measuring}
-    />
+    <Answer comparison={comparison} headline={headline} measuring={measuring} />
   ) : (
     <Finding sentence={question.guess.prompt} />
   );

@@ -89,13 +89,6 @@ function describeCondition(
   return { text: `${inSentence(parameter.label)}: ${inSentence(option.label)}`, caveat: option.caveat };
 }
 
-/** Puts the condition before the headline's full stop. A Map needs this, because it covers many settings. */
-export function withCondition(question: Question, setting: Setting, headline: Headline): Headline {
-  const condition = describeCondition(question, setting);
-  if (!condition) return headline;
-  return { ...headline, answer: headline.answer.replace(/\.$/, () => ` (${condition.text}).`) };
-}
-
 /** Introduces the headline: "In this model (deadline: 8 turns)". */
 export function headlineScope(question: Question, setting: Setting): string {
   const condition = describeCondition(question, setting);

@@ -1,11 +1,19 @@
-import { type ReactNode, useCallback, useState } from 'react';
+import { type ReactNode, use, useCallback, useState } from 'react';
 import { finderOf, type PartDescription } from '../../../engine/contract/description.ts';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { type StageRun, StageView } from '../../views/stage/StageView.tsx';
 import { PinnedSource } from '../compare/PinnedSource.tsx';
-import { useCaption, useCharts, useController, usePlayground, useRunLabels, useSession } from '../context.ts';
+import {
+  ChartOverridesContext,
+  useCaption,
+  useCharts,
+  useController,
+  usePlayground,
+  useRunLabels,
+  useSession,
+} from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { exampleOf, hasStage } from '../store/presentation.ts';
 import type { PinnedResult } from '../usePinnedSession.ts';
@@ -72,6 +80,7 @@ export function Stage({ isCompared, maxPanes = Infinity, editable, toolbarTarget
   const selection = usePlayground('selection');
   const session = useSession();
   const snapshot = useSnapshot();
+  const { minSamples } = use(ChartOverridesContext);
   const labels = useRunLabels();
   const charts = useCharts().slice(0, 2);
   const pinned = isCompared ? document.pinned.slice(0, maxPanes - 1) : [];
@@ -102,7 +111,9 @@ export function Stage({ isCompared, maxPanes = Infinity, editable, toolbarTarget
       heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
       selected: selection?.kind === 'agent' && (selection.run ?? 0) === run ? selection.agent : undefined,
       readFigures: (teams) =>
-        charts.flatMap((id) => (snapshot && readFigure(snapshot, run, sessions.length, id, teams)) ?? []),
+        charts.flatMap(
+          (id) => (snapshot && readFigure(snapshot, run, sessions.length, id, teams, minSamples)) ?? [],
+        ),
     };
   });
 

@@ -17,7 +17,7 @@ import { BenchmarksView } from './BenchmarksView.tsx';
 import { type ExploreViewProps, teamOf, TeamPicker } from './ExploreView.tsx';
 
 /** In simulated seconds. By then, enough tasks are finished for the figures. */
-const START = 400;
+const START = 1000;
 
 const benchmarkOf = (state: ArchitectureState): Benchmark =>
   benchmarks.find(({ id }) => id === state.benchmark) ?? benchmarks[0];
@@ -27,7 +27,14 @@ function stageDocument(benchmark: Benchmark, team: TeamId): PlaygroundDocument {
   const figures = { charts: [SUCCESS, 'environment.tokens'], window: 0, seeds: STAGE_SEEDS };
   return {
     ...document,
-    view: { ...document.view, ...figures, main: 'compare', compared: 'stage', start: START },
+    view: {
+      ...document.view,
+      ...figures,
+      main: 'compare',
+      compared: 'stage',
+      start: START,
+      duration: 2 * START,
+    },
   };
 }
 

@@ -53,13 +53,11 @@ export function describeGuess(question: Question, { at, value, side }: Guess): s
   return guess.kind === 'value' ? formatMetricValue(metric, value) : axisPhrase(axis, axis.values[at]);
 }
 
-const outcomeOfBest = { winner: 'did best', tie: 'tied for best', inconclusive: 'were too close to call' };
-
 function gradeDesign(guessedId: string, { kind, best }: Verdict): string {
   const others = best.filter(({ design }) => design.id !== guessedId);
   const names = listDesigns(others);
   const isAmongBest = others.length < best.length;
-  if (!isAmongBest) return `wrong. ${names} ${outcomeOfBest[kind]}.`;
+  if (!isAmongBest) return 'wrong.';
   if (kind === 'winner') return 'right.';
   return kind === 'tie' ? `it tied with ${names}.` : `too close to call against ${names}.`;
 }

@@ -33,8 +33,8 @@ const formerCharts = new Map([
 export const metricOf = (question: Question, design: Design): string => design.metric ?? question.metric.id;
 
 /** The single agent that a question measures its teams against, if it does. */
-export const singleAgentOf = ({ scenario, axis, baselines }: Question): Design | undefined =>
-  scenario.architecture && axis.baselineAt !== undefined ? baselines?.[0] : undefined;
+export const singleAgentOf = ({ axis, baselines }: Question): Design | undefined =>
+  axis.baselineAt === undefined ? undefined : baselines?.[0];
 
 type Selection = Pick<PageState, 'question' | 'setting'>;
 
@@ -121,7 +121,7 @@ async function timeStage(document: PlaygroundDocument, pace: number): Promise<Vi
   if (!Number.isFinite(duration)) return {};
   return {
     duration,
-    seeds: STAGE_SEEDS,
+    seeds: document.pinned.length > 0 ? STAGE_SEEDS : undefined,
     start: STAGE_START_SHARE * duration,
     pace: Math.max(pace, duration / MAX_PLAYBACK_SECONDS),
   };

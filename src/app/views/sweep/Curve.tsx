@@ -9,6 +9,8 @@ import { Chart } from '../charts/Chart.tsx';
 import { WinnerRow } from './WinnerRow.tsx';
 import './sweep.css';
 
+const MAX_SMALL_BANDS = 3;
+
 interface CurvePoint {
   at: number;
   design: string;
@@ -41,7 +43,14 @@ export function Curve({
   onSelect,
 }: CurveProps): ReactNode {
   const { axis, metric } = comparison.sweep;
-  const designs = allDesigns(comparison.sweep);
+  // A small chart has room for one baseline, and for the intervals of only a few lines.
+  const all = allDesigns(comparison.sweep);
+  const lastShown = Math.max(
+    comparison.sweep.designs.length,
+    all.findIndex(({ id }) => id === selected.design),
+  );
+  const designs = isSmall ? all.slice(0, lastShown + 1) : all;
+  const isCrowded = isSmall && designs.length > MAX_SMALL_BANDS;
   const unfinished = designs.filter(({ id }) =>
     resultsOf(comparison, id).some((result) => result.unfinished > 0),
   );
@@ -49,7 +58,13 @@ export function Curve({
   const method = isProvisional
     ? 'Provisional: points without an interval have one seed.'
     : describeSeeds(comparison);
-  const lines = curveSeries(comparison, provisional);
+  const lines = curveSeries(comparison, provisional)
+    .slice(0, designs.length)
+    .map((line, index) =>
+      isCrowded && designs[index].id !== selected.design
+        ? { ...line, low: undefined, high: undefined }
+        : line,
+    );
   const point = {
     series: designs.findIndex(({ id }) => id === selected.design),
     index: axis.values.indexOf(selected.at),
@@ -88,7 +103,7 @@ export function Curve({
         toolbar={!isSmall}
         intervalInLegend={!isSmall}
         setting={selected.at}
-        selected={point}
+        selected={isSmall ? null : point}
         onSelect={({ series, x }) => onSelect({ at: x, design: designs[series]?.id ?? selected.design })}
         // oxlint-disable-next-line react/no-unstable-nested-components -- a render function, not a component
         footer={({ x }) =>

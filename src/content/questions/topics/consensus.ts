@@ -282,7 +282,7 @@ const whoIsStillThere: Question = {
   },
   details: [messagesSent, { id: 'protocol.false-suspicions', label: 'False suspicions', unit: '' }],
   guess: { kind: 'design', at: 60, prompt: 'Which detector notices the crash first among 60 nodes?' },
-  run: { pace: 2, view: 'network' },
+  run: { pace: 2 },
   seconds: 60,
   seeds: 20,
 };

@@ -66,7 +66,7 @@ const learn: Question = {
     at: 16,
     prompt: 'How many steps does each of 16 agents need if they share Q-values?',
   },
-  run: { pace: 12, chart: 'environment.steps', view: 'environment' },
+  run: { pace: 12, chart: 'environment.episodes', view: 'environment' },
   seeds: 20,
 };
 
@@ -169,7 +169,7 @@ const climbing: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', others: ['3'] },
   guess: { kind: 'design', at: 100, prompt: 'Which learner finds the best joint action most often?' },
-  run: { pace: 33, panel: 'Joint action counts' },
+  run: { pace: 66, panel: 'Payoffs' },
   seconds: 400,
   seeds: 20,
 };

@@ -23,7 +23,7 @@ async function timeChange(bench, id) {
   await page.locator('.question-answer[aria-busy="false"]').waitFor();
   await page.waitForTimeout(1000);
   const times = await page
-    .locator('.question-sidebar :is(select, input[type=range])')
+    .locator('.playground-controls :is(select, input[type=range])')
     .first()
     .evaluate(async (/** @type {HTMLSelectElement | HTMLInputElement} */ control, firstShare) => {
       const start = performance.now();
