@@ -141,10 +141,10 @@ export default defineConfig({
               name: 'documents',
               test: /src\/(content\/(examples\/index|documents\/exampleLink)|app\/playground\/(context|store\/(differences|editing|editorClient|markers|pinning|presentation|programCatalog|revise)))\.ts$/,
             },
-            // The Playground's sentence and figures always load together.
+            // The code behind the Playground's live figures always loads together.
             {
               name: 'result',
-              test: /src\/(app\/playground\/result\/store\/|content\/examples\/(results|hiddenPictureResult|llmResults|resultPhrases)\.ts$)/,
+              test: /src\/app\/playground\/result\/store\/(figure|snapshot|snapshotFeed)\.ts$/,
               includeDependenciesRecursively: false,
             },
             // Confidence intervals, with the t distribution and the functions that it needs.

@@ -57,7 +57,17 @@ describe('the sentence of a paused run', () => {
   it('reads a single run at the playhead, between two samples', () => {
     const document = { ...blankDocument, view: { charts: ['environment.spread'] } };
     const series = simulate(document, 4);
-    const runs = [{ seeds: [{ ...series, seconds: 4.4, current: series.metrics.map(() => 83) }] }];
+    const runs = [
+      {
+        seeds: [
+          {
+            ...series,
+            seconds: 4.4,
+            current: series.metrics.map(({ id }) => (id === 'environment.spread' ? 83 : 0)),
+          },
+        ],
+      },
+    ];
     expect(statePlayhead(catalog, takeSnapshot({ document, runs, time: 4.4, horizon: 10 }))).toBe(
       'Coverage: 83% at 4.4\u00a0s.',
     );

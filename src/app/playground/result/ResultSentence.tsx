@@ -15,7 +15,7 @@ function usePausedSentence(isNeeded: boolean): string {
     isNeeded ? import('./store/sentence.ts') : undefined,
   ).value;
   if (isNeeded && isPlaying && example)
-    return 'This run is too slow to compute ahead. Pause to read its result so far.';
+    return 'This run could not be computed ahead in time. Pause to read its result so far.';
   return snapshot && code ? code.statePlayhead(catalog, snapshot) : '';
 }
 
