@@ -42,35 +42,35 @@ function nameDesign({ design, agents }: Candidate): string {
   return names[design];
 }
 
+const nameRival = (rival: Candidate): string => (isTeam(rival) ? 'the best team' : 'one agent');
+
 /** `effort` is the cost and time of a task, in words. */
 export function describeRecommendation(
   design: Candidate,
   rival: Candidate | undefined,
   effort: string,
 ): string {
-  const versus = rival
-    ? `, against ${formatSuccess(rival)} for ${isTeam(rival) ? 'the best team' : 'one agent'}`
-    : '';
+  const versus = rival ? `, against ${formatSuccess(rival)} for ${nameRival(rival)}` : '';
   return `Try ${nameDesign(design)}, at ${effort} a task: it solves ${formatSuccess(design)}${versus}.`;
 }
 
 /** `lossless` is the pair without the loss that favours the recommendation, once that has been simulated. */
-export function describeDependence(pair: Pair, lossless?: Pair): string {
+export function describeDependence(pair: Pair, rivalEffort: string, lossless?: Pair): string {
   const relation = relateSuccess(...pair);
   if (relation !== 'ahead') {
     const closeness = { tied: 'tied', unknown: 'too close to call', behind: 'close' };
-    return `Their success is ${closeness[relation]}, so cost and time decide.`;
+    return `Success is ${closeness[relation]}, and ${nameRival(pair[1])} takes ${rivalEffort}.`;
   }
   if (!lossless) return '';
   const { name } = findFavouringLoss(pair[0]);
   const scores = lossless.map(formatSuccess).join(' against ');
   return relateSuccess(...lossless) === 'ahead'
     ? `The lead holds without ${name}: ${scores}.`
-    : `The lead rests on ${name}: with none, it is ${scores}.`;
+    : `The lead rests on ${name}: with none, ${scores}.`;
 }
 
 /** What sets the advisor apart from the question on team size, which counts steps and allows three passes. */
 export function describeScope(all: readonly Candidate[]): string {
   const hasPasses = all.some(({ design }) => design === 'restarts');
-  return `Only whole tasks count${hasPasses ? '' : ', and one agent gets one pass'}.`;
+  return `Only whole tasks count${hasPasses ? '' : '; one agent gets one pass'}.`;
 }

@@ -2,11 +2,14 @@
  * Precomputes every preset curve: `npm run answers -- [--changed | --missing | --print] [ID …]`.
  * --changed keeps points whose first seeds are unchanged, --missing keeps every existing curve,
  * and --print only lists the sentences that the files produce. The seed of the displayed run is chosen again
- * even if no curve changed. The id "overview" names the curves of the Overview.
+ * even if no curve changed. The id "overview" names the curves of the Overview, and "my-task" the advisor's runs.
  */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { compareDesigns } from '../../analysis/studies/sweep/comparison.ts';
 import { describeColumn } from '../../analysis/studies/sweep/summary.ts';
+import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
+import { listShippedStudies } from '../../content/advisor/study.ts';
 import { answerKey, questionHeadline } from '../../content/questions/answers.ts';
 import { questions } from '../../content/questions/index.ts';
 import type { Question } from '../../content/questions/question.ts';
@@ -55,9 +58,18 @@ function compute(question: Question): void {
   writeAnswers(question, { seed: typicalSeed(question, curves), curves });
 }
 
-const questionIds = positionals.filter((id) => id !== 'overview');
+function computeAdvisor(): void {
+  const file = 'src/content/advisor/samples.json';
+  const previous: Sample[][] = flags.changed ? JSON.parse(readFileSync(file, 'utf8')) : [];
+  const samples = listShippedStudies().map((study, index) => computeSamples(study, 1, previous[index]));
+  writeFileSync(file, `${JSON.stringify(samples)}\n`);
+  console.log('Updated my-task');
+}
+
+const questionIds = positionals.filter((id) => id !== 'overview' && id !== 'my-task');
 const isAll = positionals.length === 0;
 if (isAll || questionIds.length > 0)
   selectQuestions(questions, questionIds).forEach(flags.print ? print : compute);
 if ((isAll || positionals.includes('overview')) && !flags.print && !flags.missing)
   updateOverviewSamples(flags.changed ?? false);
+if ((isAll || positionals.includes('my-task')) && !flags.print && !flags.missing) computeAdvisor();

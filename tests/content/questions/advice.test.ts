@@ -12,6 +12,9 @@ import {
   recommend,
   type TradeOff,
 } from '../../../src/content/advisor/recommend.ts';
+import shipped from '../../../src/content/advisor/samples.json';
+import { advisorStudy, listShippedStudies } from '../../../src/content/advisor/study.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { compareDesigns } from '../../../src/analysis/studies/sweep/comparison.ts';
 import type { Sample } from '../../../src/analysis/studies/sweep/sweep.ts';
 import { type AdvisorInputs, defaultInputs } from '../../../src/content/questions/advisor/inputs.ts';
@@ -19,7 +22,6 @@ import { architectureSweep } from '../../../src/content/questions/architecture/c
 import storedMap from '../../../src/content/questions/architecture/map.json';
 import { type Advice, advise } from '../../../src/app/questions/advisor/store/advice.ts';
 import {
-  advisorStudy,
   formatAdvisorLink,
   losslessStudy,
   parseAdvisorLink,
@@ -123,16 +125,16 @@ describe('one agent against a team', () => {
   const pair = ([first, second]: number[]): Pair => [team(first), candidate('alone', second)];
 
   it.each([
-    [[46, 18], [46, 47], 'rests on overlooked subtasks: with none, it is 46% against 47%'],
+    [[46, 18], [46, 47], 'rests on overlooked subtasks: with none, 46% against 47%'],
     [[46, 18], [60, 47], 'holds without overlooked subtasks'],
-    [[46, 43], [46, 47], 'too close to call, so cost and time decide'],
+    [[46, 43], [46, 47], 'too close to call, and one agent takes $1'],
   ])('at %j, and %j without the fitted loss, says "%s"', (fitted, lossless, text) => {
-    expect(describeDependence(pair(fitted), pair(lossless))).toContain(text);
+    expect(describeDependence(pair(fitted), '$1', pair(lossless))).toContain(text);
   });
 
   it('tests a single agent’s lead without state loss', () => {
     const single = candidate('alone', 44);
-    expect(describeDependence([single, team(30)], [single, team(44)])).toContain('rests on state lost');
+    expect(describeDependence([single, team(30)], '$1', [single, team(44)])).toContain('rests on state lost');
     expect(losslessStudy({ inputs: defaultInputs }, [single, team(30)]).designs.lead).toHaveProperty(
       ['architecture.stateLoss'],
       0,
@@ -175,6 +177,25 @@ describe('one agent against a team', () => {
       explainWastedBudget([candidate('alone', success, outOfTokens), candidate('stops', 40)]);
     expect(explain(0, 45)).toContain('early retries');
     expect([explain(38, 5), explain(60, 5), explain(20, 0)]).toEqual([undefined, undefined, undefined]);
+  });
+});
+
+describe('the shipped runs', () => {
+  it.each([0, 1])('of study %d match the engine (if not, run `npm run answers -- my-task`)', (index) => {
+    const fresh = computeSamples({ ...listShippedStudies()[index], vary: { agents: [4] }, seeds: 2 }, 1);
+    expect(fresh).toHaveLength(6);
+    for (const { design: id, at, outcomes } of fresh) {
+      const stored = shipped[index].filter((one) => one.design === id);
+      expect((stored.find((one) => one.at === at) ?? stored[0]).outcomes.slice(0, 2), id).toEqual(outcomes);
+    }
+  });
+
+  it('recommend a team only if one agent overlooks subtasks', () => {
+    const [fitted, none] = shipped.map(
+      (samples) => advise(defaultInputs, samples, true).recommendation?.design.agents,
+    );
+    expect(fitted).toBeGreaterThan(1);
+    expect(none).toBe(1);
   });
 });
 

@@ -71,6 +71,7 @@ interface LayoutProps extends ShownAdvice {
 }
 
 function Layout({ state, onChange, advice, isFinal, measuring, sentence, note }: LayoutProps): ReactNode {
+  const [{ notice }] = useQuestion();
   const [tab, setTab] = useState<AdvisorTab>('Run');
   const session = useRuns(tab === 'Run' ? 'all' : null, measuring.progress < 1 && !measuring.isStopped);
   const isLive = tab === 'Run' && session !== null;
@@ -109,8 +110,9 @@ function Layout({ state, onChange, advice, isFinal, measuring, sentence, note }:
       card={isLive && <RunCard />}
       playback={isLive && <RunPlayback shortcuts={isPage} />}
     >
-      <div className="question-stage advisor" data-view="run" data-stale={!isFinal}>
+      <div className="question-stage advisor" data-view="run" data-pending={!isFinal}>
         {isLive && <RunPanes />}
+        {tab === 'Run' && !session && <p className="muted">{notice || 'Starting…'}</p>}
         {tab === 'Designs' && (
           <>
             <TradeOffCharts {...{ advice, selected, onSelect }} />
@@ -150,13 +152,12 @@ export function Advisor({ link }: { link: string }): ReactNode {
   const advised = { ...chosen, selected: chosen.selected ?? (failure ? all.at(0) : recommendation?.design) };
   const model = useStageModel(stageState(advised, all));
   // An outdated recommendation stays on the stage, but must not enter a link as the user's choice.
-  const state = shown.isFinal ? advised : chosen;
-  const currentLink = formatAdvisorLink(state, 'advisor');
+  const currentLink = formatAdvisorLink(shown.isFinal ? advised : chosen, 'advisor');
   useEffect(() => replaceHash(currentLink), [currentLink]);
   return (
     <QuestionContext value={model}>
       <PlaygroundScope>
-        <Layout {...shown} state={state} onChange={setChosen} />
+        <Layout {...shown} state={advised} onChange={setChosen} />
       </PlaygroundScope>
     </QuestionContext>
   );

@@ -46,7 +46,7 @@ export function AdvisorBar({ state, all, tab, onTab }: AdvisorBarProps): ReactNo
             step. A task succeeds if every step is correct, and a design fails if that happens in under{' '}
             {MIN_SUCCESS}% of tasks. Among the designs that are not clearly behind the highest success rate,
             the lowest cost per success decides, then the shortest time; differences within {TIE_PERCENT}%
-            count as ties.
+            count as ties. A team must also win by these rules against the best single agent alone.
           </p>
           {Object.keys(state.changes ?? {}).length === 0 && <p>{describeOnePass(state.inputs)}</p>}
           <p>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { findRival, isTeam } from '../../../content/advisor/headToHead.ts';
 import type { Candidate } from '../../../content/advisor/recommend.ts';
 import type { Advice } from './store/advice.ts';
-import { type Colour, runColour } from '../../views/drawing/draw/palette.ts';
+import { BLUE, type Colour, runColour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { successDomain } from './successDomain.ts';
 
@@ -27,7 +27,7 @@ interface PointGroup {
 function groupCandidates(visible: readonly Candidate[]): PointGroup[] {
   const groups: PointGroup[] = [
     { label: 'Single agent', colour: runColour(1), members: visible.filter((one) => !isTeam(one)) },
-    { label: 'Teams', colour: runColour(0), members: visible.filter(isTeam) },
+    { label: 'Teams', colour: BLUE, members: visible.filter(isTeam) },
   ];
   return groups.filter(({ members }) => members.length > 0);
 }

@@ -7,10 +7,16 @@ import {
   isTeam,
   type Pair,
 } from '../../../content/advisor/headToHead.ts';
+import type { Candidate } from '../../../content/advisor/recommend.ts';
+import shipped from '../../../content/advisor/samples.json';
+import { advisorStudy, listShippedStudies } from '../../../content/advisor/study.ts';
 import { formatMoney, formatNumber } from '../../common/format.ts';
+import { provideSamples } from '../../views/sweep/store/measurements.ts';
 import { type Measuring, useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type Advice, advise } from './store/advice.ts';
-import { type AdvisorState, advisorStudy, losslessStudy } from './store/advisor.ts';
+import { type AdvisorState, losslessStudy } from './store/advisor.ts';
+
+for (const [index, study] of listShippedStudies().entries()) provideSamples(study, shipped[index]);
 
 export interface ShownAdvice {
   /** While a change is simulated, that of the setting before it. */
@@ -22,13 +28,19 @@ export interface ShownAdvice {
   note: string;
 }
 
+const round = (value: number): number => Number(value.toPrecision(2));
+
+const describeEffort = ({ dollars, minutes }: Candidate): string =>
+  `${formatMoney(round(dollars))} and ${formatNumber(round(minutes))} min`;
+
 function describeAdvice({ all, recommendation, failure }: Advice, { isStopped }: Measuring): string {
   if (failure) return 'No design solves this task.';
   if (!recommendation)
-    return isStopped ? 'Stopped before all designs had run.' : 'Simulating teams of every size…';
+    return isStopped
+      ? 'Stopped before all designs had run.'
+      : 'Simulating single agents and teams of every size on your task…';
   const { design } = recommendation;
-  const effort = `${formatMoney(design.dollars)} and ${formatNumber(Number(design.minutes.toPrecision(2)))} min`;
-  return describeRecommendation(design, findRival(all, design), effort);
+  return describeRecommendation(design, findRival(all, design), describeEffort(design));
 }
 
 /** Simulates the recommendation and its rival again, without the fitted loss that favours the first. */
@@ -39,7 +51,7 @@ function useNote(state: AdvisorState, { all, recommendation, failure }: Advice):
   if (!pair) return failure?.cause ?? '';
   const lossless = progress === 1 ? advise(state.inputs, results[0].samples, false).all : [];
   const [first, second] = pair.map((one) => lossless.find((other) => isTeam(other) === isTeam(one)));
-  return `${describeScope(all)} ${describeDependence(pair, first && second && [first, second])}`;
+  return `${describeScope(all)} ${describeDependence(pair, describeEffort(pair[1]), first && second && [first, second])}`;
 }
 
 /** Simulates every design on the user's task, and words the result. */

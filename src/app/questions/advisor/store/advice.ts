@@ -1,4 +1,5 @@
 import { explainFailure, type Failure } from '../../../../content/advisor/failure.ts';
+import { findRival, isTeam } from '../../../../content/advisor/headToHead.ts';
 import { advisorQuestion } from '../../../../content/advisor/question.ts';
 import {
   type Candidate,
@@ -28,11 +29,25 @@ export interface Advice {
   failure?: Failure;
 }
 
+/**
+ * The highest of many noisy success rates is inflated, and can rule out a single agent that the chosen team does not
+ * beat. A team must therefore also win against the best single agent alone.
+ */
+function preferSingleAgent(
+  chosen: Advice['recommendation'],
+  all: readonly Candidate[],
+): Advice['recommendation'] {
+  const single = chosen && isTeam(chosen.design) && findRival(all, chosen.design);
+  if (!single || fails(single)) return chosen;
+  const runoff = recommend([chosen.design, single]);
+  return runoff?.design === single ? runoff : chosen;
+}
+
 /** Ranks the candidates. There is no recommendation or failure until `isFinal` says that all runs have finished. */
 export function advise(inputs: AdvisorInputs, samples: readonly Sample[], isFinal: boolean): Advice {
   const all = listCandidates(advisorQuestion(inputs), samples, inputs);
   const front = paretoFront(all.filter((design) => !fails(design)));
   if (!isFinal) return { all, front };
   if (front.length === 0) return { all, front, failure: explainFailure(inputs, all[0]) };
-  return { all, front, recommendation: recommend(front) };
+  return { all, front, recommendation: preferSingleAgent(recommend(front), all) };
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../../content/documents/questionLink.ts';
 import { findFavouringLoss, OVERLOOK, type Pair } from '../../../../content/advisor/headToHead.ts';
 import { advisorQuestion, advisorQuestionFor } from '../../../../content/advisor/question.ts';
-import { ADVISOR_MEASURES, type Candidate } from '../../../../content/advisor/recommend.ts';
+import type { Candidate } from '../../../../content/advisor/recommend.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
 import {
   type AdvisorInputs,
@@ -20,7 +20,7 @@ import {
 } from '../../../../content/questions/advisor/inputs.ts';
 import type { Patch, Setting } from '../../../../content/questions/question.ts';
 import { defaultSetting } from '../../../../content/questions/setting.ts';
-import { questionStudy } from '../../../../content/questions/study.ts';
+import { advisorStudy } from '../../../../content/advisor/study.ts';
 import { roundNoise } from '../../../common/store/quantity.ts';
 
 export type Selection = Pick<Candidate, 'design' | 'agents'>;
@@ -68,12 +68,6 @@ export function formatAdvisorLink(state: AdvisorState, page: 'advisor' | 'questi
     panel: page === 'advisor' ? 'mine' : null,
   });
 }
-
-/** Prices are not part of it, so changing them needs no new runs. */
-export const advisorStudy = (state: AdvisorState): Study => ({
-  ...questionStudy(advisorQuestion(state.inputs), settingOf(state)),
-  measure: ADVISOR_MEASURES,
-});
 
 /** The pair's team and the single agents, without the fitted loss that favours the recommendation. */
 export function losslessStudy(state: AdvisorState, [recommended, rival]: Pair): Study {

@@ -1,4 +1,4 @@
-import { findRival, isTeam } from '../../../../content/advisor/headToHead.ts';
+import { findRival, isTeam, OVERLOOK } from '../../../../content/advisor/headToHead.ts';
 import { advisorQuestion } from '../../../../content/advisor/question.ts';
 import type { Candidate } from '../../../../content/advisor/recommend.ts';
 import { initialQuestionState } from '../../../../content/documents/questionLink.ts';
@@ -22,8 +22,12 @@ export function stageState(state: AdvisorState, all: readonly Candidate[]): Page
   const rival = findRival(all, selected);
   const [team = USUAL_TEAM, single] = isTeam(selected) ? [selected, rival] : [rival, selected];
   const whole = advisorQuestion(state.inputs);
+  // Any change in a setting makes the figures cover a trailing window, so the slider's goes into the scenario.
+  const { [OVERLOOK.path]: overlook = OVERLOOK.fitted, ...changes } = state.changes ?? {};
+  const architecture = { id: 'single', ...whole.scenario.architecture, overlook };
   const question = {
     ...whole,
+    scenario: { ...whole.scenario, architecture },
     designs: keepOnly(whole.designs, team.design),
     baselines: keepOnly(whole.baselines ?? [], single?.design),
     metric: { ...whole.metric, id: 'environment.allRight', label: 'Task success' },
@@ -34,7 +38,7 @@ export function stageState(state: AdvisorState, all: readonly Candidate[]): Page
   };
   return {
     ...initialQuestionState(question),
-    setting: settingOf({ ...state, selected: { design: selected.design, agents: team.agents } }),
+    setting: settingOf({ ...state, changes, selected: { design: selected.design, agents: team.agents } }),
     designActions: [],
     view: 'run',
     isRevealed: true,
