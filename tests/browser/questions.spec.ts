@@ -48,7 +48,7 @@ test('a guess is compared with the answer, and the list remembers both guess and
   await page.keyboard.press('Escape');
   await lab.button('Yes').click();
   await expect(page).toHaveURL(/bell=0/);
-  await expect(lab.answer).toContainText('The best team');
+  await expect(lab.answer).toContainText('No team size clearly helped');
   await lab.open('no-such-question');
   await expect(page.getByRole('alert')).toContainText('no-such-question');
   await expect(page.getByText('You guessed 24 agents')).toBeVisible();
