@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { withDesignName } from './store/headline.ts';
 import { type CurvePoint, isFinished } from '../../../analysis/studies/scaling/curve.ts';
 import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
 import type { Subject } from '../../../analysis/studies/scaling/findings.ts';
@@ -73,7 +72,7 @@ function listMarkers(
   const markerByLabel = new Map(thresholds.map(({ at, label }) => [label, { x: at, label }]));
   const markers = [...markerByLabel.values()].map(({ x, label }) => {
     const owners = all.filter((curve) => curve.threshold === x).map((curve) => curve.label);
-    return { x, label: owners.length < all.length ? withDesignName(owners.join(', '), label) : label };
+    return { x, label: chosen.threshold === x ? label : `${label} (${owners.join(', ')})` };
   });
   for (const sample of chosen.samples)
     if (!isFinished(sample)) markers.push({ x: sample.at ?? 0, label: 'No result' });
