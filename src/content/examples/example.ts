@@ -1,6 +1,6 @@
 import type { PlaygroundDocument } from '../documents/document.ts';
 import type { Value } from '../../engine/contract/params.ts';
-import type { Scenario, SingleFamily } from '../../engine/contract/scenario.ts';
+import type { SingleFamily } from '../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import type { QuestionEntry } from '../questions/question.ts';
 import type { Answer, Reading } from './answer.ts';
@@ -9,8 +9,6 @@ import type { Answer, Reading } from './answer.ts';
 export interface TryAction {
   /** Restarts the run with these values, by parameter path. */
   set?: Readonly<Record<string, Value>>;
-  /** Restarts the run with whole fields of the scenario replaced. */
-  replace?: Partial<Scenario>;
   /** Crashes agents in the running simulation: by number, or the one in the latest event of a kind. */
   crash?: readonly number[] | { latest: string };
   /** Skips to this simulated second, if the run is not there yet, so that the effect shows soon. */

@@ -120,11 +120,11 @@ export const offersDesign = (document: PlaygroundDocument, architecture = ''): b
   exampleOf(document)?.designs?.includes(architecture) ?? false;
 
 /** The scenario after an example's Try button. */
-export function applySettings(scenario: Scenario, { set = {}, replace }: TryAction): Scenario {
-  return Object.entries(set).reduce<Scenario>((changed, [path, value]) => withValue(changed, path, value), {
-    ...scenario,
-    ...replace,
-  });
+export function applySettings(scenario: Scenario, { set = {} }: TryAction): Scenario {
+  return Object.entries(set).reduce<Scenario>(
+    (changed, [path, value]) => withValue(changed, path, value),
+    scenario,
+  );
 }
 
 export interface Heading {

@@ -67,7 +67,7 @@ function needsOriginalNetwork(document: PlaygroundDocument, { set = {}, crash }:
 }
 
 /** Whether the run already has the change. Crashing the agent of the latest event can always be repeated. */
-export function isApplied(state: PlaygroundState, { set = {}, replace, crash }: TryAction): boolean {
+export function isApplied(state: PlaygroundState, { set = {}, crash }: TryAction): boolean {
   if (crash) {
     const commands = state.document.commands.slice(0, state.appliedCommands);
     function isCrashed(agent: number): boolean {
@@ -77,11 +77,8 @@ export function isApplied(state: PlaygroundState, { set = {}, replace, crash }: 
     return !('latest' in crash) && crash.every(isCrashed);
   }
   const scenario = currentSettings(state);
-  return (
-    isSameValue(scenario, { ...scenario, ...replace }) &&
-    Object.entries(set).every(([path, value]) =>
-      isSameValue(findParameter(state.catalog, scenario, path)?.value, value),
-    )
+  return Object.entries(set).every(([path, value]) =>
+    isSameValue(findParameter(state.catalog, scenario, path)?.value, value),
   );
 }
 
