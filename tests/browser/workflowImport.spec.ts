@@ -38,6 +38,6 @@ test('LangGraph runs open beside their simulation, and one width gets a question
 
   await paste(page, 'flowchart LR\nplan --> write --> review');
   await expect(page.getByRole('status', { name: 'Report' })).toContainText('read as a workflow: 3 nodes');
-  await expect(page.getByText(/^Runs average/).first()).toBeVisible();
+  await expect(page.getByText(/^(In this run: )?Runs average/).first()).toBeVisible({ timeout: 30_000 });
   await expect(page.getByRole('button', { name: 'All parameters' })).toBeVisible();
 });

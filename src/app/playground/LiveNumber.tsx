@@ -53,7 +53,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
       </strong>{' '}
       <span>
         {titles?.[metric.id] ?? metric.short ?? metric.label}
-        {(document.view.seeds ?? 1) > 1 ? ' so far' : ', this\u00a0run'}
+        {document.view.window === 0 ? ' so\u00a0far' : ' now'}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}
       </span>

@@ -25,7 +25,8 @@ function createRunner(
     setUp: (document) => prepare(catalog, document, horizon),
     findSamples: (study) => measurementStore.getState().get(cacheKey(study))?.samples ?? [],
     async measure(study) {
-      await measure([study], signal);
+      // In the background, so that the picture keeps its pace.
+      await measure([study], signal, true);
       signal.throwIfAborted();
       const { samples = [], error } = measurementStore.getState().get(cacheKey(study)) ?? {};
       if (error) throw new Error(error);
