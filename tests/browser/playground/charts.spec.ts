@@ -50,7 +50,8 @@ test('a baseline plays side by side, and Try leaves the old run in grey', async 
   await expect
     .poll(() => playground.lastValue('Retries per second', 'Before: Retries = 3'))
     .toBeGreaterThan(50);
-  expect(await playground.lastValue('Retries per second')).toBeLessThan(50);
+  const before = await playground.lastValue('Retries per second', 'Before: Retries = 3');
+  expect(await playground.lastValue('Retries per second')).toBeLessThan(before / 2);
 });
 
 test('Try crashes the leader and pauses at the next election', async ({ playground, page }) => {
