@@ -48,7 +48,7 @@ export const consensusExamples: Example[] = defineExamples([
         if (run.value('protocol.elections') === 0) return `No agent calls an election in ${run.time}.`;
         const gap = `there is no leader for ${run.text(leaderless)} of the ${run.time}`;
         if (run.value('protocol.term') < MANY_TERMS && run.value(leaderless) < run.duration / 2)
-          return `One times out and wins a majority’s votes, which leaves them leaderless for ${run.text(leaderless)} in all.`;
+          return `One times out and wins a majority’s votes; they go without a leader for ${run.text(leaderless)} in all.`;
         return run.value(leaderless) > run.duration / 2
           ? `Elections keep timing out: ${gap}.`
           : `Agents keep timing out: they call ${count(run.value('protocol.elections'), 'election')} in ${run.time}, and commit ${countCommands(run)}.`;
