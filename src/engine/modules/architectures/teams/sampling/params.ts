@@ -80,9 +80,9 @@ export const params = {
     ...forChecker,
   }),
   persuasion: number({
-    label: 'Persuasiveness of a correct answer (fitted)',
+    label: 'Persuasiveness of a correct answer',
     words: 'persuasion, convincing',
-    help: 'How many times as likely an agent is to adopt a peer’s correct answer as a wrong one. Fitted to recorded debates of GPT-3.5.',
+    help: 'How many times as likely an agent is to adopt a peer’s correct answer as a wrong one. The default is fitted to recorded debates of GPT-3.5.',
     default: 1.2,
     min: 0.5,
     max: 5,
