@@ -109,7 +109,7 @@ function Layout({ state, onChange }: ExploreViewProps): ReactNode {
   const { view } = state;
   const hasRun = useOptionalSession() !== null;
   const isMeasuredOnly = view === 'benchmarks' && state.only === 'measured';
-  const sentence = `Measured LLM teams gained ${describeRange(financeAgent)}, and lost ${describeRange(planCraft)}.`;
+  const sentence = `Measured teams gained ${describeRange(financeAgent)}, and lost ${describeRange(planCraft)}.`;
   const bar = (
     <>
       <div className="segments architecture-tabs" role="group" aria-label="View">

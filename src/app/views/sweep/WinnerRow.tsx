@@ -4,6 +4,7 @@ import { axisPhrase, formatTick } from '../../../analysis/studies/sweep/format.t
 import { describeColumn } from '../../../analysis/studies/sweep/summary.ts';
 import type { Scale } from '../drawing/draw/surface.ts';
 import { type CellContent, type CellScheme, winnerCells } from './draw/cells.ts';
+import { lineColour } from './draw/curve.ts';
 import { usePalette } from '../drawing/usePalette.ts';
 
 /** In CSS pixels. */
@@ -46,7 +47,8 @@ interface WinnerRowProps {
 
 /** The best design at each axis value. Equal neighbours share a cell. */
 export function WinnerRow({ comparison: { sweep, columns }, x, at, onSelect }: WinnerRowProps): ReactNode {
-  const scheme = winnerCells(sweep, usePalette());
+  const designs = sweep.designs.map((design) => ({ ...design, colour: lineColour(sweep, design.id) }));
+  const scheme = winnerCells({ ...sweep, designs }, usePalette());
   const shownColumns = columns.filter((column) => column.at !== sweep.axis.baselineAt);
   const cells = mergeEqualCells(shownColumns, scheme);
   const hasRoomForDetail = ({ span }: MergedCell): boolean => span > shownColumns.length / 3;
