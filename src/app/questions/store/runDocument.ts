@@ -117,7 +117,7 @@ const measureDurations = (document: PlaygroundDocument): Promise<number[]> =>
 
 /** The stage plays while every team still has tasks, so that any agent can be crashed. */
 async function timeStage(document: PlaygroundDocument, pace: number): Promise<ViewSettings> {
-  const duration = document.view.duration ?? Math.min(...(await measureDurations(document)));
+  const duration = Math.min(document.view.duration ?? Infinity, ...(await measureDurations(document)));
   if (!Number.isFinite(duration)) return {};
   return {
     duration,

@@ -27,7 +27,9 @@ function defaultWindow({
 }: PageState): number | undefined {
   const isUnchanged = commands.length + designActions.length === 0 && !hasChanges(setting);
   const chartsAnswerMetric = !metric && !question.run.chart;
-  return isUnchanged && chartsAnswerMetric ? 0 : undefined;
+  // A trailing window holds too few of a team's tasks for a mean.
+  const hasFewSamples = question.scenario.environment.id === 'tasks';
+  return (isUnchanged || hasFewSamples) && chartsAnswerMetric ? 0 : undefined;
 }
 
 /**
