@@ -68,7 +68,7 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
   await lab.open('my-task?task=4_100_10_90_50_3000_5_1.4_tests&door=mine');
   const answer = page.getByText(/^Try .* a task: it solves/);
   await expect(answer).toBeVisible({ timeout: 45_000 });
-  await expect(lab.answer).toContainText('without overlooked subtasks', { timeout: 45_000 });
+  await expect(lab.answer).toContainText('rests on overlooked subtasks', { timeout: 45_000 });
   await lab.button('All parameters').click();
   const before = await answer.innerText();
   const price = page.getByRole('textbox', { name: 'Output price value' });
