@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../store/announcements.ts';
-import { noFeed, useSnapshot } from './useSnapshot.ts';
+import { noFeed, useResultCode, useSnapshot } from './useSnapshot.ts';
 
 /** Where there is no headline: the figures at the playhead, but only while that holds still. */
 function usePausedSentence(isNeeded: boolean): string {
@@ -22,7 +22,7 @@ function usePausedSentence(isNeeded: boolean): string {
 /** The headline: the result of finished runs at the user's settings. It is dimmed until that of new settings is known. */
 export function ResultSentence(): ReactNode {
   const controller = useController();
-  const code = useAsync('code', () => import('./store/headlineFeed.ts')).value;
+  const code = useResultCode(() => import('./store/headlineFeed.ts'));
   const { subscribe, getSnapshot } = code?.feedOf(controller) ?? noFeed;
   const { headline, isStale = true } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
   const paused = usePausedSentence(!headline && !isStale);

@@ -6,11 +6,12 @@ import type { Snapshot } from './store/snapshot.ts';
 
 export const noFeed = { subscribe: () => () => {}, getSnapshot: () => undefined };
 
-/** Loads code that states results. A network on its own has none to state at first, so it is drawn before. */
-function useResultCode<Module>(load: () => Promise<Module>): Module | undefined {
+/** Loads code that states results. A network that is ready to be drawn goes first. */
+export function useResultCode<Module>(load: () => Promise<Module>): Module | undefined {
   const controller = useController();
   return useAsync('code', async () => {
-    if (controller.state.document.view.main === 'network') await afterFirstPicture();
+    const { session, document } = controller.state;
+    if (session && document.view.main === 'network') await afterFirstPicture();
     return load();
   }).value;
 }
