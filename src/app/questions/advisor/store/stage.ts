@@ -9,7 +9,7 @@ import { type AdvisorState, type Selection, settingOf } from './advisor.ts';
 /** Plays until there is a recommendation: an orchestrator with four workers. */
 const USUAL_TEAM: Selection = { design: 'lead', agents: 5 };
 /** The run shown is this many times as long as a measured one, so that its figures come near the means. */
-const RUN_LENGTH = 8;
+const RUN_LENGTH = 3;
 
 /** A design that the task no longer offers gives way to the first. */
 const keepOnly = (designs: readonly Design[], id?: string): Design[] => [
