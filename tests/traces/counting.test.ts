@@ -1,54 +1,76 @@
+/** Frameworks record the same usage in different ways. Each token, tool call and error must count once. */
 import { describe, expect, it } from 'vitest';
 import { agent, call, read, readSpans, span, tool } from './fixtures.ts';
 
-const READ = 'gen_ai.usage.cache_read.input_tokens';
+const CACHE_READ = 'gen_ai.usage.cache_read.input_tokens';
+const CACHE_WRITE = 'gen_ai.usage.cache_write.input_tokens';
+const REASONING = 'gen_ai.usage.reasoning_tokens';
 const TOTAL = 'gen_ai.usage.total_tokens';
+/** OpenTelemetry's status code for a failed span. */
+const ERROR = 2;
+
+/** Reads a trace of consecutive spans with these attributes, which take a second each. */
+const readSequence = (...spans: ReturnType<typeof call>[]) =>
+  readSpans(...spans.map((attributes, i) => span(String(i + 1), i, i + 1, attributes)));
 
 describe('tokens', () => {
-  it.each([
-    ['inside the input', { ...call(500, 10), [READ]: 300, [TOTAL]: 510 }, 500],
-    ['larger than the input', { ...call(4, 10), [READ]: 300 }, 304],
-    ['added in the total', { ...call(500, 10), [READ]: 300, [TOTAL]: 810 }, 800],
-    ['written under the current name', { ...call(4, 10), 'gen_ai.usage.cache_write.input_tokens': 90 }, 94],
-  ])('counts a cache %s once', (_, attributes, input) => {
-    expect(readSpans(span('1', 0, 1, attributes)).totals.inputTokens).toBe(input);
+  it.each<{ cache: string; input: number; usage: Record<string, number>; counted: number }>([
+    { cache: 'inside the input', input: 500, usage: { [CACHE_READ]: 300, [TOTAL]: 510 }, counted: 500 },
+    { cache: 'larger than the input', input: 4, usage: { [CACHE_READ]: 300 }, counted: 304 },
+    { cache: 'added in the total', input: 500, usage: { [CACHE_READ]: 300, [TOTAL]: 810 }, counted: 800 },
+    { cache: 'written under the current name', input: 4, usage: { [CACHE_WRITE]: 90 }, counted: 94 },
+  ])('counts a cache $cache once', ({ input, usage, counted }) => {
+    const output = 10;
+    expect(readSequence({ ...call(input, output), ...usage }).totals.inputTokens).toBe(counted);
   });
 
   it('applies what one call reveals about the cache to other calls of that model only', () => {
-    const cached = (model: string, input: number) => ({
+    const cachedCall = (model: string, input: number) => ({
       ...call(input),
-      [READ]: 300,
+      [CACHE_READ]: 300,
       'gen_ai.request.model': model,
     });
+    // An input of 4 cannot include 300 cached tokens, so model a reports them separately.
+    const { totals } = readSequence(cachedCall('a', 4), cachedCall('a', 500), cachedCall('b', 500));
+    expect(totals.models).toMatchObject([{ input: 4 + 500 + 2 * 300 }, { input: 500 }]);
+  });
+
+  it.each([
+    { place: 'inside', total: 110, outputTokens: 10 },
+    { place: 'beside', total: 117, outputTokens: 17 },
+  ])('counts reasoning that the total shows to be $place the output', ({ total, outputTokens }) => {
+    const { totals } = readSequence({ ...call(100, 10), [REASONING]: 7, [TOTAL]: total });
+    expect(totals.outputTokens).toBe(outputTokens);
+  });
+
+  it.each([
+    { reason: 'has already ended', parentEnd: 1, childInput: 100 },
+    { reason: 'has other token counts', parentEnd: 3, childInput: 150 },
+  ])('keeps a call apart from a parent call that $reason', ({ parentEnd, childInput }) => {
     const { totals } = readSpans(
-      span('1', 0, 1, cached('a', 4)),
-      span('2', 1, 2, cached('a', 500)),
-      span('3', 2, 3, cached('b', 500)),
+      span('parent', 0, parentEnd, call(100, 10)),
+      span('parent/child', 2, 3, call(childInput, 10)),
     );
-    expect(totals.models).toMatchObject([{ input: 1104 }, { input: 500 }]);
-  });
-
-  it('adds reasoning that the total shows to be beside the output', () => {
-    const output = (total: number) =>
-      readSpans(span('1', 0, 1, { ...call(100, 10), 'gen_ai.usage.reasoning_tokens': 7, [TOTAL]: total }))
-        .totals.outputTokens;
-    expect([output(110), output(117)]).toEqual([10, 17]);
-  });
-
-  it('keeps a call apart from the previous call that is its parent', () => {
-    expect(readSpans(span('a', 0, 1, call()), span('a/b', 2, 3, call())).counts).toEqual([2, 0, 200, 20, 3]);
-    expect(readSpans(span('a', 0, 3, call()), span('a/b', 2, 3, call(150))).counts).toEqual([
-      2, 0, 250, 20, 3,
-    ]);
+    expect(totals).toMatchObject({
+      llmCalls: 2,
+      toolCalls: 0,
+      inputTokens: 100 + childInput,
+      outputTokens: 20,
+      durationSeconds: 3,
+    });
   });
 
   it('says how many embeddings it leaves out', () => {
-    const result = readSpans(
-      span('1', 0, 1, call()),
-      span('2', 1, 2, { ...call(42, 0), 'gen_ai.operation.name': 'embeddings' }),
-    );
-    expect(result.counts).toEqual([1, 0, 100, 10, 2]);
-    expect(result.warnings).toMatch(/Embedding calls.*: 1\.\nTokens.*: 42/);
+    const embedding = { ...call(42, 0), 'gen_ai.operation.name': 'embeddings' };
+    const { totals, warnings } = readSequence(call(100, 10), embedding);
+    expect(totals).toMatchObject({
+      llmCalls: 1,
+      toolCalls: 0,
+      inputTokens: 100,
+      outputTokens: 10,
+      durationSeconds: 2,
+    });
+    expect(warnings).toMatch(/Embedding calls.*: 1\.\nTokens.*: 42/);
   });
 });
 
@@ -56,56 +78,63 @@ describe('tools', () => {
   it.each([tool('(merged tools)'), tool('mcp_tools'), { ...tool('files'), 'mcp.method.name': 'tools/list' }])(
     'does not count bookkeeping: %j',
     (attributes) => {
-      expect(readSpans(span('1', 0, 1, tool('grep')), span('2', 1, 2, attributes)).totals.toolCalls).toBe(1);
+      expect(readSequence(tool('grep'), attributes).totals.toolCalls).toBe(1);
     },
   );
 
-  it('counts one call for a framework, an MCP client and its server, but two for different tools', () => {
-    const mcp = { ...tool('grep'), 'mcp.method.name': 'tools/call' };
-    const failed = { status: { code: 2, message: 'No such file' } };
+  const mcpGrep = { ...tool('grep'), 'mcp.method.name': 'tools/call' };
+
+  it('counts one call for a framework, an MCP client and its server', () => {
+    const failed = { status: { code: ERROR, message: 'No such file' } };
     const { totals } = readSpans(
-      span('a', 0, 3, tool('files_grep')),
-      span('a/b', 0, 3, mcp, failed),
-      span('b/c', 1, 2, mcp, failed),
+      span('framework', 0, 3, tool('files_grep')),
+      span('framework/client', 0, 3, mcpGrep, failed),
+      span('client/server', 1, 2, mcpGrep, failed),
     );
     expect(totals).toMatchObject({ toolCalls: 1, errors: 1 });
-    expect(readSpans(span('a', 0, 3, tool('audit')), span('a/b', 0, 3, mcp)).totals.toolCalls).toBe(2);
+  });
+
+  it('counts two calls if a tool calls a different one', () => {
+    const { totals } = readSpans(span('outer', 0, 3, tool('audit')), span('outer/inner', 0, 3, mcpGrep));
+    expect(totals.toolCalls).toBe(2);
   });
 
   it('reports tool calls as unknown if they are requested or possible but not recorded', () => {
     const asking = { ...call(), 'gen_ai.response.finish_reasons': '["tool_calls"]' };
-    expect(readSpans(span('1', 0, 1, asking)).totals.toolCalls).toBeNull();
+    expect(readSequence(asking).totals.toolCalls).toBeNull();
     expect(read({ history: [{ role: 'WebSurfer', content: 'I clicked.' }] }).totals.toolCalls).toBeNull();
-    expect(readSpans(span('1', 0, 1, call())).totals.toolCalls).toBe(0);
+    expect(readSequence(call()).totals.toolCalls).toBe(0);
   });
 });
 
 describe('errors', () => {
   const exception = (type: string) => [{ name: 'exception', attributes: { 'exception.type': type } }];
 
+  const countErrors = (fields: object) => readSpans(span('1', 0, 1, call(), fields)).totals.errors;
+  const failed = { status: { code: ERROR } };
+
   it.each([
-    ['a handled exception', { events: exception('KeyError') }, 0],
-    [
-      'a handoff by exception',
-      { status: { code: 2 }, events: exception('langgraph.errors.ParentCommand') },
-      0,
-    ],
-    ['an interrupt', { status: { code: 2, message: '[{"value":"ok?"}]\n\nGraphInterrupt: at x' } }, 0],
-    ['a failure', { status: { code: 2 }, events: exception('KeyError') }, 1],
+    ['a handled exception', { events: exception('KeyError') }],
+    ['a handoff by exception', { ...failed, events: exception('langgraph.errors.ParentCommand') }],
+    ['an interrupt', { status: { code: ERROR, message: '[{"value":"ok?"}]\n\nGraphInterrupt: at x' } }],
+  ])('does not count %s', (_, fields) => {
+    expect(countErrors(fields)).toBe(0);
+  });
+
+  it.each([
+    ['a failure', { ...failed, events: exception('KeyError') }],
     [
       'a failure that mentions an interrupt',
-      { status: { code: 2, message: 'No checkpointer for GraphInterrupt' } },
-      1,
+      { status: { code: ERROR, message: 'No checkpointer for GraphInterrupt' } },
     ],
-  ])('counts %s correctly', (_, fields, errors) => {
-    expect(readSpans(span('1', 0, 1, call(), fields)).totals.errors).toBe(errors);
+  ])('counts %s', (_, fields) => {
+    expect(countErrors(fields)).toBe(1);
   });
 
   it('marks a run as failed only if its outermost span failed', () => {
-    const failed = { status: { code: 2 } };
-    expect(readSpans(span('a', 0, 2, agent('a')), span('a/1', 0, 1, call(), failed)).trace.failed).toBe(
-      false,
-    );
-    expect(readSpans(span('a', 0, 2, agent('a'), failed), span('a/1', 0, 1, call())).trace.failed).toBe(true);
+    const innerFailure = readSpans(span('run', 0, 2, agent('a')), span('run/call', 0, 1, call(), failed));
+    const outerFailure = readSpans(span('run', 0, 2, agent('a'), failed), span('run/call', 0, 1, call()));
+    expect(innerFailure.trace.failed).toBe(false);
+    expect(outerFailure.trace.failed).toBe(true);
   });
 });

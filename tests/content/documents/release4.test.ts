@@ -9,7 +9,12 @@ import { read } from '../../helpers/source.ts';
 import { BUILD_TIMEOUT_MS, expectModules, expectNear, listKeys, openRelease, runJson } from './releases.ts';
 
 const { file, pathTo, readText, readJson, importProtocol } = openRelease('0.4');
-const [names, keys, links] = ['names', 'keys', 'links'].map(readJson);
+/** The release's exports, types, example ids and flags. */
+const names = readJson('names');
+/** The keys of each command's JSON output. */
+const outputKeys = readJson('keys');
+/** The link that the release wrote for each saved file. */
+const links = readJson('links');
 
 describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
   it('all modules keep their parameters and metrics', () => expectModules(readJson('parts')));
@@ -17,7 +22,8 @@ describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
   it('the library keeps its exports and types', () => {
     expect(Object.keys(library)).toEqual(expect.arrayContaining(names.library));
     const declarations = read('tests/reference/__snapshots__/index.declarations.txt');
-    expect(declarations.match(/(?<=^export )\w+/gm)).toEqual(expect.arrayContaining(names.types));
+    const exportedNames = declarations.match(/(?<=^export )\w+/gm);
+    expect(exportedNames).toEqual(expect.arrayContaining(names.types));
   });
 
   it.each<string>(names.examples)('the example %s keeps its id', (id) =>
@@ -30,7 +36,7 @@ describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
 });
 
 describe('saved work', () => {
-  const documents = {
+  const secondsToRun = {
     mermaid: 100,
     workflow: 30,
     learned: 30,
@@ -40,7 +46,7 @@ describe('saved work', () => {
     map: 300,
   };
 
-  it.each(Object.entries(documents))('the %s file and its link give their results', (name, seconds) => {
+  it.each(Object.entries(secondsToRun))('the %s file and its link give their results', (name, seconds) => {
     const saved = readJson(`saved-${name}`);
     const expected = [saved, ...(saved.pinned ?? [])].map(
       ({ scenario, commands }) => library.run(scenario, { seconds, commands }).measures,
@@ -51,100 +57,104 @@ describe('saved work', () => {
     }
   });
 
-  it.each([...Object.keys(documents), 'counterexample'])(
+  it.each([...Object.keys(secondsToRun), 'counterexample'])(
     'the %s link keeps its scenario and view',
     (name) => {
       const { scenario, commands = [], view } = readJson(`saved-${name}`);
-      const kept = Object.entries(view).filter(([key]) =>
-        /^(charts|scaling|measured|subject|panel)$/.test(key),
+      const linkedFields = ['charts', 'scaling', 'measured', 'subject', 'panel'];
+      const linkedView = Object.fromEntries(
+        Object.entries(view).filter(([key]) => linkedFields.includes(key)),
       );
       expect(loadLink(links[name]).document).toMatchObject({
         scenario,
         commands,
-        view: Object.fromEntries(kept),
+        view: linkedView,
       });
     },
   );
 });
 
 describe('workflows', { timeout: BUILD_TIMEOUT_MS }, () => {
-  const measure = (source: unknown, set: library.ByPath) =>
+  const runToEnd = (source: unknown, set: library.ByPath) =>
     library.run(source, { set, seconds: 1e5 }).measures;
 
   it('every field gives the time, tokens and calls that follow by hand', () => {
-    const measures = measure(pathTo('workflow.json'), { agents: 4, 'environment.limit': 3 });
+    const measures = runToEnd(pathTo('workflow.json'), { agents: 4, 'environment.limit': 3 });
     // Readers take 2.5 s and the lookup 3 s; then the writer 1 s, and the critic three times 0.5 s.
     expect(measures['environment.seconds']).toBeCloseTo(5.5);
     expect(measures).toMatchObject({ 'environment.tokens': 4660, 'environment.calls': 10 });
   });
 
-  it.each([
-    ['langgraph.mmd', { agents: 9 }, (2 + 14) / 2, 0.12],
-    ['by-hand.mmd', {}, 4 + 2 * (1 + 1 / 4 + 1 / 16), 0.04],
-  ])('%s keeps its branches and loops', (name, set, calls, share) => {
-    const measures = measure({ file: pathTo(name), kind: 'workflow' }, { ...set, 'environment.limit': 600 });
-    expectNear(measures['environment.calls'], calls, share);
+  it.each<{ name: string; set: library.ByPath; calls: number; tolerance: number }>([
+    // Two equally likely branches, of 2 and 14 calls.
+    { name: 'langgraph.mmd', set: { agents: 9 }, calls: (2 + 14) / 2, tolerance: 0.12 },
+    // Four calls, and a loop of two that repeats with probability 1/4, for at most three rounds.
+    { name: 'by-hand.mmd', set: {}, calls: 4 + 2 * (1 + 1 / 4 + 1 / 16), tolerance: 0.04 },
+  ])('$name keeps its branches and loops', ({ name, set, calls, tolerance }) => {
+    const measures = runToEnd({ file: pathTo(name), kind: 'workflow' }, { ...set, 'environment.limit': 600 });
+    expectNear(measures['environment.calls'], calls, tolerance);
   });
 
   it('trace --predict keeps its keys, and is within 2% of the true values', async () => {
     const options = `--predict width=8,concurrency=2 --price input=1,output=2 --workflow ${file('learned.json')}`;
     const summary = await runJson('trace', pathTo('pilot'), options);
-    expect(listKeys(summary)).toEqual(expect.arrayContaining(keys.predict));
-    for (const [name, value] of Object.entries({
-      medianSeconds: 10.5,
-      meanTokens: 3780,
-      meanDollars: 0.00462,
-    }))
+    expect(listKeys(summary)).toEqual(expect.arrayContaining(outputKeys.predict));
+    const truth = { medianSeconds: 10.5, meanTokens: 3780, meanDollars: 0.00462 };
+    for (const [name, value] of Object.entries(truth))
       expectNear(summary.prediction[name].value, value, 0.02);
-    expectNear(
-      library.run(file('learned.json'), { seconds: 100 }).measures['environment.seconds'],
-      10.5,
-      0.02,
-    );
+    const learned = library.run(file('learned.json'), { seconds: 100 });
+    expectNear(learned.measures['environment.seconds'], truth.medianSeconds, 0.02);
   });
 });
 
 describe('data and programs', { timeout: BUILD_TIMEOUT_MS }, () => {
-  const recorded: library.ModelReport[] = readJson('attempts');
+  const releasedModels: library.ModelReport[] = readJson('attempts');
+  /** The serial fraction α in the fit of Amdahl's law. */
   const serialShare = ({ fits }: Pick<ReturnType<typeof library.fit>, 'fits'>): number =>
     fits.find(({ law }) => law === 'amdahl')?.parameters.alpha.value ?? Number.NaN;
 
   it.each([
-    ['evaluation.csv', '', 2],
-    ['evaluation.jsonl.gz', '', 2],
-    ['evaluation-unnamed.tsv', '--task aa --group 2 --answer cc --correct dd --tokens ee --cost ff', 2],
-    ['inspect-log.json', '', 1],
-  ])('attempts reads the same curves from %s', async (name, options, count) => {
+    { name: 'evaluation.csv', options: '', modelCount: 2 },
+    { name: 'evaluation.jsonl.gz', options: '', modelCount: 2 },
+    {
+      name: 'evaluation-unnamed.tsv',
+      options: '--task aa --group 2 --answer cc --correct dd --tokens ee --cost ff',
+      modelCount: 2,
+    },
+    { name: 'inspect-log.json', options: '', modelCount: 1 },
+  ])('attempts reads the same curves from $name', async ({ name, options, modelCount }) => {
     const { models }: library.AttemptsReport = await runJson('attempts', pathTo(name), options);
-    expect(models).toHaveLength(count);
+    expect(models).toHaveLength(modelCount);
     for (const [i, { curve, parameters }] of models.entries()) {
-      expect(parameters.accuracy).toBeCloseTo(recorded[i].parameters.accuracy, 9);
+      expect(parameters.accuracy).toBeCloseTo(releasedModels[i].parameters.accuracy, 9);
       expect(curve.map(({ pass }) => pass)).toEqual(
-        recorded[i].curve.map(({ pass }) => expect.closeTo(pass, 7)),
+        releasedModels[i].curve.map(({ pass }) => expect.closeTo(pass, 7)),
       );
     }
   });
 
   it('fit finds groups and reads units', async () => {
     const result = await runJson('fit', pathTo('two-builds.csv'));
-    expect(listKeys(result)).toEqual(expect.arrayContaining(keys.fit));
-    for (const [i, share] of [0.2, 0.05].entries()) expectNear(serialShare(result.groups[i]), share, 0.03);
+    expect(listKeys(result)).toEqual(expect.arrayContaining(outputKeys.fit));
+    const [firstBuild, secondBuild] = result.groups;
+    expectNear(serialShare(firstBuild), 0.2, 0.03);
+    expectNear(serialShare(secondBuild), 0.05, 0.03);
   });
 
-  it.each(['hyperfine.json', 'go-bench.txt', 'table.md'])('fit reads %s', (name) =>
-    expect(Math.abs(serialShare(library.fit(pathTo(name))) - 0.1)).toBeLessThanOrEqual(0.002),
-  );
+  it.each(['hyperfine.json', 'go-bench.txt', 'table.md'])('fit finds a serial tenth in %s', (name) => {
+    expectNear(serialShare(library.fit(pathTo(name))), 0.1, 0.02);
+  });
 
   it('a program that uses me.request and me.reply passes check', async () => {
     const options = '--goal replication --faults delay --runs 6 --threads 1';
     const result = await runJson('check', file('register.js', readText('register.txt')), options);
-    expect(listKeys(result)).toEqual(expect.arrayContaining(keys.check));
+    expect(listKeys(result)).toEqual(expect.arrayContaining(outputKeys.check));
     expect(result.passed).toBe(true);
   });
 });
 
 describe('custom code', { timeout: BUILD_TIMEOUT_MS }, () => {
-  const base = {
+  const twoAgents = {
     version: 1,
     seed: 1,
     agents: 2,
@@ -162,21 +172,23 @@ describe('custom code', { timeout: BUILD_TIMEOUT_MS }, () => {
 
   it.each(['delay', 'duplicate'] as const)('the command %s breaks that program', (name) => {
     const scenario = {
-      ...base,
+      ...twoAgents,
       protocol: { id: 'custom', source: readText('ordered.txt') },
       environment: { id: 'facts', updates: false },
     };
+    // The message that is due at 0.75 s, or its copy, arrives at 2 s, after later ones.
     const commands = [{ time: 0.6, do: name, from: 0, to: 1, value: 0.75, until: 2 }];
     expect(() => library.run(scenario, { seconds: 5 })).not.toThrow();
     expect(() => library.run(scenario, { seconds: 5, commands })).toThrow('out of order');
   });
 
   it('a module with a demo, a plot and Scaling keeps the contract, and its profile causes a warning', async () => {
-    // The file also defines a fault.
+    // The file also defines a fault, which must not stay in the catalog that test files share.
     onTestFinished(() => void (catalog.faults as Map<string, unknown>).delete('hiccup'));
     for (const { check } of testing.contract(await importProtocol('echo'))) check();
     const countWarnings = (faults: { id: string }[]): number =>
-      library.run({ ...base, protocol: { id: 'echo' }, faults }, { seconds: 1 }).warnings?.length ?? 0;
+      library.run({ ...twoAgents, protocol: { id: 'echo' }, faults }, { seconds: 1 }).warnings?.length ?? 0;
+    // The profile declares no timers, so clock skew has no effect.
     expect(countWarnings([{ id: 'skew' }])).toBeGreaterThan(countWarnings([]));
   });
 });
