@@ -25,6 +25,8 @@ const PAUSE_SHARE = 0.25;
 const MIN_PAUSE_SECONDS = 0.5;
 /** At the default pace, a run of this width plays for about this many seconds. */
 const PACE_WIDTH = 4;
+/** By a run's values, which commands may change. The pace costs a trial run, and is asked for at every metric sample. */
+const paces = new WeakMap<object, { settings: unknown[]; pace: number }>();
 const PLAYBACK_SECONDS = 3;
 
 const isFinished = ({ runs }: WorkflowState, { limit }: Values): boolean => limit > 0 && runs >= limit;
@@ -176,10 +178,15 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
     return warnings;
   },
   paceSeconds(values) {
+    const settings = Object.values(values);
+    const known = paces.get(values);
+    if (known?.settings.every((value, i) => value === settings[i])) return known.pace;
     const plan = planOf(values);
     const width = Math.min(PACE_WIDTH, maxWidth(plan));
     const [seed, serial] = [1, 0];
     const { seconds } = simulateRun(plan, { ...values, width }, seed, serial);
-    return Number((Math.max(MIN_PAUSE_SECONDS, seconds) / PLAYBACK_SECONDS).toPrecision(1));
+    const pace = Number((Math.max(MIN_PAUSE_SECONDS, seconds) / PLAYBACK_SECONDS).toPrecision(1));
+    paces.set(values, { settings, pace });
+    return pace;
   },
 });
