@@ -16,14 +16,15 @@ function playOnSlowMachine(stateMs: number) {
   const session = new Session(partsOf(raft), [], timer);
   atOnce(session.start());
   const readState = session.currentState.bind(session);
-  session.currentState = function* (focus) {
+  session.currentState = function* (...args) {
     machine.now += stateMs;
-    return yield* readState(focus);
+    return yield* readState(...args);
   };
   const updater = new Updater(session, timer);
   return {
     machine,
-    seek: (time: number, playing = true) => atOnce(updater.seek({ time, playing, focus: 0 })),
+    seek: (time: number, playing = true, hidesScenes = false) =>
+      atOnce(updater.seek({ time, playing, focus: 0, hidesScenes })),
   };
 }
 
@@ -64,4 +65,17 @@ it.each([
   expect(seek(1.1).current).toBeUndefined();
   machine.now = pauseMs;
   expect(seek(1.2).current).toBeDefined();
+});
+
+it('reads hidden scenes once a second during playback, and at once when paused or shown', () => {
+  const { machine, seek } = playOnSlowMachine(0);
+  expect(seek(1, true, true).current).toHaveProperty('scenes');
+  machine.now = 999;
+  const { current } = seek(1.1, true, true);
+  expect(current).toHaveProperty('channels');
+  expect(current).not.toHaveProperty('scenes');
+  machine.now = 1000;
+  expect(seek(1.2, true, true).current).toHaveProperty('scenes');
+  expect(seek(1.3, false, true).current).toHaveProperty('scenes');
+  expect(seek(1.4, true, false).current).toHaveProperty('scenes');
 });

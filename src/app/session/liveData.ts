@@ -56,6 +56,7 @@ const haveSameGlyphs = (a: readonly GlyphValues[], b: readonly GlyphValues[]): b
 function reuseUnchanged(old: CurrentState | null, fresh: CurrentState): CurrentState {
   return {
     ...fresh,
+    scenes: fresh.scenes ?? old?.scenes,
     channels: fresh.channels.map((values, i) => reuseIfEqual(old?.channels[i], values)),
     alive: reuseIfEqual(old?.alive, fresh.alive),
     byzantine: reuseIfEqual(old?.byzantine, fresh.byzantine),

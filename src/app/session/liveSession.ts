@@ -270,7 +270,12 @@ export class LiveSession implements RunSource {
 
   /** Simulates one slice, which may end before the target. Returns the target that it was given. */
   private async moveTowards(target: Target): Promise<Target> {
-    this.apply(await this.connection.call((service) => service.seek(this.id, target)));
+    // The network view draws a scene's strips at its nodes.
+    const hasStrips = this.data
+      .scenesAt(target.time)
+      .some((scene) => scene.kind === 'matrix' && scene.strips);
+    const hidesScenes = this.data.sceneViews.size === 0 && !hasStrips;
+    this.apply(await this.connection.call((service) => service.seek(this.id, { ...target, hidesScenes })));
     return target;
   }
 
@@ -292,7 +297,7 @@ export class LiveSession implements RunSource {
     if (this.isClosed) return;
     const { names } = this.data.graph;
     const { current } = update;
-    if (names && current) current.scenes = current.scenes.map((scene) => sceneWithAgentNames(scene, names));
+    if (names && current) current.scenes = current.scenes?.map((scene) => sceneWithAgentNames(scene, names));
     this.data.apply(update);
     this.error = update.error;
     this.previousEventTime = update.previousEventTime;

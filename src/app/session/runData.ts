@@ -35,6 +35,8 @@ export class RunData {
   readonly n: number;
   /** A complete graph stores no edges: draw those that carry messages. */
   readonly graph: Graph;
+  /** The views that draw its scenes. Without any, playback seldom updates them. */
+  readonly sceneViews = new Set<object>();
   protected readonly messageIndex = new IntervalIndex();
   protected readonly activityIndex = new IntervalIndex();
   private readonly channelCursors: StateCursor<Float32Array>[] = [];

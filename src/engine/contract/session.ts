@@ -45,7 +45,8 @@ export interface CurrentState {
   metrics: Float64Array;
   alive: Uint8Array;
   byzantine: Uint8Array;
-  scenes: Scene[];
+  /** Absent if they were not read. The earlier ones then stand. */
+  scenes?: Scene[];
   glyphs: GlyphValues[];
   tags: AgentTag[];
   /** See `Host.addedLinks`. */

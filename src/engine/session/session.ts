@@ -195,7 +195,7 @@ export class Session {
   }
 
   /** Channels, metrics and scenes now. Scenes show the policy of the agent `focus`. */
-  *currentState(focus: number): Resumable<CurrentState> {
+  *currentState(focus: number, hasScenes = true): Resumable<CurrentState> {
     const { world, channels, sampler, rules } = this.recorder;
     const values: Float32Array[] = [];
     for (const { read } of channels) values.push(yield* read());
@@ -204,7 +204,7 @@ export class Session {
       metrics: Float64Array.from((yield* sampler.read()).values),
       alive: world.alive.slice(),
       byzantine: world.byzantine.slice(),
-      scenes: this.isMinimal ? [] : readScenes(world, focus),
+      ...(hasScenes && { scenes: this.isMinimal ? [] : readScenes(world, focus) }),
       glyphs: readGlyphs(world),
       tags: readTags(world, world.commands.slice(0, world.acted)),
       addedLinks: Int32Array.from(world.layers[0].host.addedLinks()),

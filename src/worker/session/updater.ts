@@ -19,6 +19,8 @@ const PAUSE_TO_READ_RATIO = 20;
 const MAX_STATE_PAUSE_MS = 500;
 /** Even so, reading state takes at most a fifth of the time. */
 const MIN_PAUSE_TO_READ_RATIO = 4;
+/** Scenes that are not on screen only decide which views are on offer, so playback reads them this rarely. */
+const HIDDEN_SCENES_PAUSE_MS = 1000;
 
 export interface SeekRequest {
   time: number;
@@ -26,6 +28,8 @@ export interface SeekRequest {
   playing: boolean;
   /** The agent whose policy the scenes show. */
   focus: number;
+  /** No view draws the scenes. */
+  hidesScenes?: boolean;
   /** Stops before `time` if this rule is followed. */
   awaited?: AwaitedRule;
 }
@@ -46,6 +50,7 @@ export class Updater {
   private isBehind = false;
   /** Whether that was so when the state was last read. */
   private wasStateReadBehind = false;
+  private scenesReadAt = -Infinity;
   private focus = 0;
   /** The time of the latest jump. Playback that starts meanwhile asks for the same time until the run is there. */
   private jumpTime = NaN;
@@ -55,7 +60,7 @@ export class Updater {
     this.timer = timer;
   }
 
-  *seek({ time, playing, focus, awaited }: SeekRequest): Resumable<SessionUpdate> {
+  *seek({ time, playing, focus, hidesScenes, awaited }: SeekRequest): Resumable<SessionUpdate> {
     const { session } = this;
     this.focus = focus;
     if (awaited) {
@@ -70,7 +75,7 @@ export class Updater {
     this.isBehind = session.world.now < time;
     // State from the middle of a jump must not be shown as that of its end.
     const needsState = !this.isBehind && (!playing || this.wasStateReadBehind);
-    return yield* this.update(needsState);
+    return yield* this.update(needsState, playing && hidesScenes);
   }
 
   /** Does some work on the session, such as a step or a command, and returns an update with the agents' state. */
@@ -79,7 +84,7 @@ export class Updater {
     return yield* this.update(true);
   }
 
-  *update(needsState: boolean): Resumable<SessionUpdate> {
+  *update(needsState: boolean, hidesScenes = false): Resumable<SessionUpdate> {
     const { session, timer } = this;
     const began = timer.now();
     const update = yield* session.update();
@@ -90,7 +95,9 @@ export class Updater {
     );
     const isAtEnd = update.finished && update.time >= update.end;
     if (needsState || isAtEnd || built >= this.stateDueAt) {
-      update.current = yield* session.currentState(this.focus);
+      const hasScenes = !hidesScenes || isAtEnd || built >= this.scenesReadAt + HIDDEN_SCENES_PAUSE_MS;
+      if (hasScenes) this.scenesReadAt = built;
+      update.current = yield* session.currentState(this.focus, hasScenes);
       this.stateDueAt = built + this.pauseAfterState(timer.now() - built);
       this.wasStateReadBehind = this.isBehind;
     }

@@ -94,6 +94,10 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
 
+  useLayoutEffect(() => {
+    data.sceneViews.add(canvas);
+    return () => void data.sceneViews.delete(canvas);
+  }, [data]);
   const currentScenes = data.scenesAt(clock.time);
   const canEdit = props.editors && (!compact || props.editTarget);
   const editor = useSceneEditor(props.editors, canEdit ? currentScenes : [], props.editTarget);
