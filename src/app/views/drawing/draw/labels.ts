@@ -122,6 +122,7 @@ export function guardLabels(surface: Surface, { width, height }: Size): Surface 
   // Text inside a clip may use another origin, so it is passed on unchecked.
   let isClipped = false;
   return {
+    ratio: surface.ratio,
     path: (style, build) => surface.path(style, build),
     axis: (ticks) => surface.axis(ticks),
     image: (source, rect) => surface.image(source, rect),

@@ -1,4 +1,5 @@
 import { interpolateRgb } from 'd3';
+import { Memo } from './memo.ts';
 import type { Hue } from '../../../../engine/contract/frame.ts';
 
 /** The style sheet's colours, resolved so that canvases and exported files can use them. */
@@ -55,7 +56,11 @@ export const runColour = (index: number): Colour => RUN_COLOURS[index % RUN_COLO
 
 export const FONT_FAMILY = "'Instrument Sans', Arial, sans-serif";
 
-export const mix = (from: string, to: string, share: number): string => interpolateRgb(from, to)(share);
+/** Hundreds of marks in a row often have one colour. */
+const lastMix = new Memo<string>();
+
+export const mix = (from: string, to: string, share: number): string =>
+  lastMix.get([from, to, share], () => interpolateRgb(from, to)(share));
 
 export function resolveColour(palette: Palette, colour: Colour): string {
   if (typeof colour === 'object') return mix(palette.paper, palette.series[colour.tintOf], TINT_SHARE);

@@ -85,7 +85,9 @@ class SvgSurface implements Surface {
       'stroke-width': style.halo && 3,
       'paint-order': style.halo && 'stroke',
     });
-    if (element.textContent !== text) element.textContent = text;
+    // Replacing the text's node would make the browser check every `:has()` rule above it.
+    const node = element.firstChild ?? element.appendChild(document.createTextNode(text));
+    if (node.nodeValue !== text) node.nodeValue = text;
   }
 
   axis({ side, scale, values, labels, position, colour }: AxisTicks): void {

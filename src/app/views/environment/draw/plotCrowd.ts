@@ -6,6 +6,9 @@ import { max, pointRadial } from 'd3';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import type { PlotCrowd, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatCount, formatReading } from '../../../common/format.ts';
+import { haveSameBytes } from '../../../session/bytes.ts';
+import { CanvasSurface } from '../../drawing/draw/canvasSurface.ts';
+import { Memo } from '../../drawing/draw/memo.ts';
 import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
@@ -27,12 +30,13 @@ interface Dial {
   pixelsPerSecond: number;
 }
 
-/** Returns the areas of the agents that have a dot, are selected or are down. */
-function drawTree(surface: Surface, context: PanelContext, crowd: PlotCrowd, dial: Dial): HitArea[] {
-  const { palette } = context;
+const measureDot = ({ pixelsPerSecond }: Dial): number => clamp(0.38 * pixelsPerSecond, 1, 4);
+
+/** Returns the place of each node. */
+function drawTree(surface: Surface, palette: Palette, crowd: PlotCrowd, dial: Dial): Point[] {
   const { centre, pixelsPerSecond } = dial;
   const blue = palette.series[BLUE];
-  const dotRadius = clamp(0.38 * pixelsPerSecond, 1, 4);
+  const dotRadius = measureDot(dial);
   const points = Array.from(crowd.turns, (turn, node): Point => {
     const angle = WEDGE / 2 + turn * (2 * Math.PI - WEDGE);
     const [dx, dy] = pointRadial(angle, crowd.seconds[node] * pixelsPerSecond);
@@ -53,11 +57,47 @@ function drawTree(surface: Surface, context: PanelContext, crowd: PlotCrowd, dia
     });
   }
   surface.path({ fill: palette.ink }, (path) => circle(path, centre.x, centre.y, 4));
+  return points;
+}
+
+/** By run. */
+const layers = new WeakMap<object, { canvas: HTMLCanvasElement; crowd: PlotCrowd; points: Memo<Point[]> }>();
+
+/** During playback, the thousands of lines are painted again only when they have changed. */
+function drawCachedTree(
+  surface: Surface,
+  rect: Rect,
+  context: PanelContext,
+  crowd: PlotCrowd,
+  dial: Dial,
+): Point[] {
+  const { data, palette, motion } = context;
+  const { ratio } = surface;
+  if (!motion || !ratio) return drawTree(surface, palette, crowd, dial);
+  const layer = layers.get(data) ?? {
+    canvas: document.createElement('canvas'),
+    crowd,
+    points: new Memo<Point[]>(),
+  };
+  layers.set(data, layer);
+  const columns = ['parents', 'seconds', 'turns'] as const;
+  if (columns.some((key) => !haveSameBytes(crowd[key], layer.crowd[key]))) layer.crowd = crowd;
+  const { canvas } = layer;
+  const size = { width: rect.x + rect.width, height: rect.y + rect.height };
+  const points = layer.points.get([layer.crowd, palette, ratio, JSON.stringify([size, dial])], () =>
+    drawTree(new CanvasSurface(canvas, size, ratio), palette, crowd, dial),
+  );
+  surface.image(canvas, { x: 0, y: 0, width: canvas.width / ratio, height: canvas.height / ratio });
+  return points;
+}
+
+/** The areas of the agents that have a dot, are selected or are down. */
+function listAreas(context: PanelContext, crowd: PlotCrowd, points: Point[], radius: number): HitArea[] {
   const alive = context.data.aliveAt(context.time);
   return points.flatMap(({ x, y }, node) => {
     const agent = crowd.ids?.[node];
     return node < MAX_DOTS || agent === context.agent || alive[agent ?? -1] === 0
-      ? agentArea(context, agent, { x, y, radius: dotRadius })
+      ? agentArea(context, agent, { x, y, radius })
       : [];
   });
 }
@@ -98,7 +138,8 @@ function drawCrowd(
     pixelsPerSecond: Math.max(1, Math.min(rect.width, rect.height - LABEL_HEIGHT) / 2 - 2) / longest,
   };
   drawMilestones(surface, palette, crowd, dial);
-  const agents = drawTree(surface, context, crowd, dial);
+  const points = drawCachedTree(surface, rect, context, crowd, dial);
+  const agents = listAreas(context, crowd, points, measureDot(dial));
   const steps = crowd.milestones.map(
     ({ informed, seconds }) => `${formatCount(informed, 'agent')} after ${formatReading(seconds, 's')}`,
   );

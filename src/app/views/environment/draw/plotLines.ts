@@ -8,7 +8,8 @@ import { locateLine, type Shifts } from './live/plotMotion.ts';
 import { outlineRibbon } from './plotRibbon.ts';
 import { measureRadius, type PlotLayout } from './plotSizes.ts';
 
-const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
+/** Thin lines come in hundreds, and a canvas paints those of one pixel three times as fast as wider ones. */
+const LINE_WIDTHS = { thin: 1, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
 /** An arrow is no wider than this share of the plot's shorter side. */
 const ARROW_SHARE = 0.015;
 /** A ribbon's width as a share of the radius of the node at its end. */
