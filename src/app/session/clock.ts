@@ -21,6 +21,8 @@ const CATCH_UP_INTERVAL = 0.3;
  * and shrinks by `fall` per second played, up to `max` seconds.
  */
 const RELIEF = { rise: 0.3, fall: 0.02, max: 0.045 };
+/** From this speed on, single steps cannot be followed, so runs are updated only every `interval` real seconds. */
+const FAST = { speed: 4, interval: 0.04 };
 
 export interface ClockStatus {
   /** Simulated seconds, updated ten times a second. Canvases use `onFrame` instead. */
@@ -221,7 +223,9 @@ export class PlaybackClock {
     const elapsed = Math.max(0, Math.min(seconds * rate, limit - this.time));
     this.time = Math.min(this.time + elapsed, this.finalTime);
     if (this.time >= this.finalTime) return this.pause();
-    for (const source of this.sources) void source.seek(this.time, true);
+    const minStep = speed >= FAST.speed ? FAST.interval * leadRate : 0;
+    for (const source of this.sources)
+      if (Math.abs(this.time - source.readyUntil) >= minStep) void source.seek(this.time, true);
     this.measureSpeed(seconds, elapsed);
   }
 
