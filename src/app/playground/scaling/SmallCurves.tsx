@@ -12,12 +12,18 @@ import { type Scaling, useScaling } from './useScaling.ts';
 import { useSmallCurves } from './useSmallCurves.ts';
 
 /** One chart of the measure and, if `limit` allows, one of a cost. Each has a line and a dot per run. */
-function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactNode {
+function CurveCharts({
+  measured,
+  limit,
+}: {
+  measured: ReturnType<typeof useSmallCurves>;
+  limit: number;
+}): ReactNode {
   const controller = useController();
   const state = useStore(controller.store);
   const { catalog, document } = state;
   const hasStage = isStaged(catalog, document);
-  const { setup, curves: all, isStale, isMeasuring } = useSmallCurves(scaling);
+  const { setup, curves: all, isStale, isMeasuring } = measured;
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
   const snapshot = useSnapshot(hasStage || isBeyond || isAgainstSteps(setup));
   // A run that is not on the stage has no line beside it.
@@ -57,6 +63,11 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
       />
     </div>
   ));
+}
+
+/** Apart from the charts, so that the curves are not worked out again whenever a dot moves. */
+function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactNode {
+  return <CurveCharts measured={useSmallCurves(scaling)} limit={limit} />;
 }
 
 interface SmallCurvesProps {

@@ -11,7 +11,7 @@ import type { PanelContext } from './panel.ts';
 
 const MISSING_DASH = [3, 2];
 /** Smaller discs come in hundreds, and their edges would cost more to paint than they do. */
-const MIN_EDGED_RADIUS = 4;
+const MIN_EDGED_RADIUS = 6;
 const MIN_TEXT_SIZE = 9;
 const NOTE_SIZE = 13;
 const MIN_NOTED_HEIGHT = 28;
@@ -116,9 +116,10 @@ export class ScenePainter {
     const stroke = style?.pale || radius >= MIN_EDGED_RADIUS ? edge : undefined;
     const look = item ? { fill: item.colour, stroke, width: 0.75 } : { stroke: palette.muted };
     this.surface.path(look, (path) => circle(path, x, y, radius));
+    if (!item || text === '') return;
     const half = 0.9 * radius;
     const box = { x: x - half, y: y - half, width: 2 * half, height: 2 * half };
-    if (item) drawFittedText(this.surface, text, box, item.secondColour);
+    drawFittedText(this.surface, text, box, item.secondColour);
   }
 
   /** Adds a style to the legend, and returns its colours: `colour` for the shape and `secondColour` for its text. */

@@ -10,6 +10,19 @@ export type Shifts = ReadonlyMap<PlotPoint, Point>;
 
 export const NO_SHIFT: Point = { x: 0, y: 0 };
 
+/** By a scene's points, which last for several frames. */
+const keyedPoints = new WeakMap<object, Map<string, PlotPoint>>();
+
+/** The points that glide, by their key in `Motion`. */
+function keyPoints({ label, points }: Pick<PlotScene, 'label' | 'points'>): Map<string, PlotPoint> {
+  const keyed = new Map<string, PlotPoint>();
+  // The several points of one agent cannot be told apart from frame to frame.
+  for (const [agent, [point, second]] of group(points, (one) => one.agent))
+    if (agent !== undefined && !second && point.size !== 'tile') keyed.set(`${label} ${agent}`, point);
+  keyedPoints.set(points, keyed);
+  return keyed;
+}
+
 export function measureShifts(
   scene: Pick<PlotScene, 'label' | 'points'>,
   placeOf: (point: PlotPoint) => Point,
@@ -17,11 +30,9 @@ export function measureShifts(
 ): Shifts {
   const shifts = new Map<PlotPoint, Point>();
   if (!motion) return shifts;
-  for (const [agent, [point, second]] of group(scene.points, (one) => one.agent)) {
-    // The several points of one agent cannot be told apart from frame to frame.
-    if (agent === undefined || second || point.size === 'tile') continue;
+  for (const [key, point] of keyedPoints.get(scene.points) ?? keyPoints(scene)) {
     const place = placeOf(point);
-    const shown = motion.place(`${scene.label} ${agent}`, place);
+    const shown = motion.place(key, place);
     if (distance(place, shown) > 0) shifts.set(point, { x: shown.x - place.x, y: shown.y - place.y });
   }
   return shifts;
