@@ -7,7 +7,7 @@ import { exampleOf, initialHorizon } from './store/presentation.ts';
 import { loadPreview } from './store/previews.ts';
 
 /** The curve's code gives way to the first picture, unless the worker is this late. */
-const LATE_MS = 700;
+const LATE_MS = 1000;
 
 /** While the worker opens a first example: a controller without a session, from which the workspace can be laid out. */
 export function usePreview(

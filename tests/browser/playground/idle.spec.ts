@@ -63,9 +63,12 @@ for (const id of ['hidden-picture', 'cliff', 'votes-level-off'])
     await page.goto(`${lab.address}#playground?example=${id}`);
     await expect(page.locator('[data-path="agents"] [type="range"]')).toBeVisible();
     await expect(page.locator('.viz-chart svg[role="img"]')).toHaveAttribute('aria-label', /from \S*\d/);
+    await expect(page.locator('.playground-result')).toHaveText(/\d/);
     await expect(page.getByText('Starting the simulation…')).toBeVisible();
     // A handle has no box once its element has been replaced.
-    const parts = await page.locator('h1, [data-path], .viz-chart, .transport').elementHandles();
+    const parts = await page
+      .locator('h1, .playground-result, [data-path], .viz-chart, .transport')
+      .elementHandles();
     const measure = () => Promise.all(parts.map((part) => part.boundingBox()));
     const before = await measure();
     await held[0].continue();
