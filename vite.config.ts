@@ -5,6 +5,7 @@ import react from '@vitejs/plugin-react';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { buildConstants } from './src/node/tools/build.mjs';
+import { chunkGroups } from './src/node/tools/chunks.ts';
 import { policy } from './src/node/server/headers.mjs';
 import { collectLicences, writeLicences } from './src/node/tools/licences.mjs';
 import { publicFiles, standaloneManifest } from './src/node/tools/standalone.mjs';
@@ -121,40 +122,7 @@ export default defineConfig({
       },
       output: {
         entryFileNames: ({ name }) => (name === 'offline' ? worker : 'assets/[name]-[hash].js'),
-        codeSplitting: {
-          // A group also takes its modules' imports, unless one of higher priority has them.
-          groups: [
-            { name: 'boot', test: /src\/app\/shell\/boot\.ts$|vite\/preload-helper/, priority: 4 },
-            // Small helpers that the start page needs compress better together than in a chunk each.
-            {
-              name: 'helpers',
-              test: /idb-keyval|d3-format|icons\/(undo-2|pencil)\.|src\/(app\/(help\/WithTerms|evidence\/Caveat|playground\/ViewTabs|views\/charts\/draw\/span|session\/searchableRun|views\/network\/draw\/selection)|app\/common\/(format|useAsync|usePageTitle|download|delay|controls\/(Slider|DraftInput)|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description|pixels))\.tsx?$/,
-              priority: 2,
-            },
-            // So do the basics of drawing, which every section with a figure needs, and the code around the examples.
-            {
-              name: 'drawing',
-              test: /d3-(array|color|interpolate|path|scale|shape)\/|src\/app\/(common\/store\/quantity|views\/timeline\/activities|views\/drawing\/(useLatest|usePalette|usePlotSize|draw\/(canvasSurface|labels|shapes)))\.ts$/,
-              priority: 1,
-            },
-            {
-              name: 'documents',
-              test: /src\/(content\/(examples\/index|documents\/exampleLink)|app\/playground\/(context|store\/(differences|editing|editorClient|markers|pinning|presentation|programCatalog|revise)))\.ts$/,
-            },
-            // The code behind the Playground's live figures always loads together.
-            {
-              name: 'result',
-              test: /src\/app\/playground\/result\/store\/(figure|snapshot|snapshotFeed)\.ts$/,
-              includeDependenciesRecursively: false,
-            },
-            // Confidence intervals, with the t distribution and the functions that it needs.
-            { name: 'interval', test: /src\/analysis\/statistics\/interval\.ts$/ },
-            // The price table is larger than the rest of the Traces page, and stays cached when that changes.
-            { name: 'prices', test: /genai-prices/ },
-            // Every section needs the shell's modules, which compress better together than as a dozen chunks.
-            { name: 'index', tags: ['$initial'], priority: 3, test: (id) => !id.includes('worker/offline/') },
-          ],
-        },
+        codeSplitting: { groups: chunkGroups },
       },
     },
   },

@@ -1,0 +1,65 @@
+/** Which modules the page's build keeps together, where they compress or cache better than in automatic chunks. */
+import type { Rolldown } from 'vite';
+
+/** Matches a module whose path contains one of these parts. */
+const anyOf =
+  (...parts: (string | string[])[]) =>
+  (id: string): boolean =>
+    parts.flat().some((part) => id.replaceAll('\\', '/').includes(part));
+
+/** TypeScript files in a folder of `src`. */
+const sources = (folder: string, ...names: string[]): string[] =>
+  names.map((name) => `src/${folder}/${name}.ts`);
+
+/** A group also takes its modules' imports, unless one of higher priority has them. */
+export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
+  { name: 'boot', test: anyOf(sources('app/shell', 'boot'), 'vite/preload-helper'), priority: 4 },
+  // The shell, which every section needs.
+  { name: 'index', tags: ['$initial'], test: (id) => !id.includes('worker/offline/'), priority: 3 },
+  // Small helpers of the start page.
+  {
+    name: 'helpers',
+    test: anyOf(
+      ['idb-keyval', 'd3-format', 'icons/undo-2.', 'icons/pencil.'],
+      sources('app', 'help/WithTerms', 'evidence/Caveat', 'playground/ViewTabs', 'session/searchableRun'),
+      sources('app/views', 'charts/draw/span', 'network/draw/selection'),
+      sources('app/common', 'format', 'useAsync', 'usePageTitle', 'download', 'delay', 'store/storedRecords'),
+      sources('app/common/controls', 'Slider', 'DraftInput'),
+      sources('content/documents', 'document', 'fragment', 'longTexts', 'savedFile'),
+      sources('content/examples', 'teamSettings'),
+      sources('engine/contract', 'scenario', 'command', 'profile', 'graph', 'demo', 'description', 'pixels'),
+    ),
+    priority: 2,
+  },
+  // The basics of every figure.
+  {
+    name: 'drawing',
+    test: anyOf(
+      ['d3-array/', 'd3-color/', 'd3-interpolate/', 'd3-path/', 'd3-scale/', 'd3-shape/'],
+      sources('app', 'common/store/quantity', 'views/timeline/activities'),
+      sources('app/views/drawing', 'useLatest', 'usePalette', 'usePlotSize'),
+      sources('app/views/drawing/draw', 'canvasSurface', 'labels', 'shapes'),
+    ),
+    priority: 1,
+  },
+  // The examples, and the code that edits them.
+  {
+    name: 'documents',
+    test: anyOf(
+      sources('content', 'examples/index', 'documents/exampleLink'),
+      sources('app/playground', 'context'),
+      sources('app/playground/store', 'editing', 'editorClient', 'pinning', 'programCatalog', 'revise'),
+      sources('app/playground/store', 'differences', 'markers', 'presentation'),
+    ),
+  },
+  // The Playground's live figures.
+  {
+    name: 'result',
+    test: anyOf(sources('app/playground/result/store', 'figure', 'snapshot', 'snapshotFeed')),
+    includeDependenciesRecursively: false,
+  },
+  // Confidence intervals, with the t distribution and the functions that it needs.
+  { name: 'interval', test: anyOf(sources('analysis/statistics', 'interval')) },
+  // The price table is larger than the rest of the Traces page, and stays cached when that changes.
+  { name: 'prices', test: anyOf('genai-prices') },
+];
