@@ -60,6 +60,7 @@ export function Tooltip({
     return showTooltip(anchor, id, text);
   }, [id, isActive, text]);
   return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- it only follows the pointer and the focus
     <span
       ref={anchorRef}
       className={term ? `term ${className}` : className}

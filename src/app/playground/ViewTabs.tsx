@@ -23,11 +23,11 @@ export function ViewTabs<ViewName extends string>({
     const index =
       (views.indexOf(current) + (event.key === 'ArrowLeft' ? views.length - 1 : 1)) % views.length;
     event.preventDefault();
-    event.currentTarget.querySelectorAll('button')[index].focus();
+    event.currentTarget.parentElement?.querySelectorAll('button')[index].focus();
     onChange(views[index]);
   }
   return (
-    <div className={className} role="tablist" aria-label={name} onKeyDown={move}>
+    <div className={className} role="tablist" aria-label={name}>
       {views.map((view) => (
         <button
           key={view}
@@ -36,6 +36,7 @@ export function ViewTabs<ViewName extends string>({
           aria-selected={view === current}
           tabIndex={view === current ? 0 : -1}
           onClick={() => onChange(view)}
+          onKeyDown={move}
         >
           {capitalize(view)}
         </button>

@@ -45,6 +45,7 @@ export function PresenterTools({ qrTarget = currentPage }: { qrTarget?(): QrTarg
     f5: () => setBlank(false),
   });
   return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from its buttons
     <div className="share-presenter" onKeyDown={({ key }) => key === 'q' && setTarget(null)}>
       <ActionButton icon={QrIcon} label="QR code" onClick={showQrCode} />
       <ActionButton icon={Minimize} label="Exit" onClick={stopPresenting} />

@@ -272,7 +272,10 @@ it('examples have ids that no question has', () => {
 describe.each(examples)('example $id', (example) => {
   const read = experiment(example);
 
-  it('shows the effect that it describes', () => effects[example.id](read));
+  it('shows the effect that it describes', () => {
+    expect.hasAssertions();
+    return effects[example.id](read);
+  });
 
   it('names only parameters and metrics that its scenario has', () => {
     const {

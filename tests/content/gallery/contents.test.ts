@@ -35,10 +35,13 @@ it('every example and question is listed once, and every lesson at least once', 
 });
 
 it('an example, its question and its lesson link to each other', () => {
+  expect.hasAssertions();
   for (const row of rows)
     for (const [from, kind] of itemKinds.entries())
-      for (const [to, other] of itemKinds.entries())
-        if (from !== to) expect(idsOf(listRelated(kind, row[from])[other])).toContain(row[to]);
+      for (const [to, other] of itemKinds.entries()) {
+        if (from === to) continue;
+        expect(idsOf(listRelated(kind, row[from])[other])).toContain(row[to]);
+      }
 });
 
 it('a question without an example links to its topic, and an unknown lesson to nothing', () => {

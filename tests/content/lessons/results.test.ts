@@ -380,7 +380,10 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
 const lessons = builtInLessons.filter(({ lesson }) => !lesson.steps.some((step) => step.exercise));
 
 describe.each(lessons)('the results stated in lesson $id', ({ lesson }) => {
-  it.each(lesson.steps)('hold in step $title', (step) => statements[step.title](probe(step)));
+  it.each(lesson.steps)('hold in step $title', (step) => {
+    const expectStatements = statements[step.title];
+    return expectStatements(probe(step));
+  });
 });
 
 const simulatedSteps = lessons.flatMap(({ id, lesson }) =>

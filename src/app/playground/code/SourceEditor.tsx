@@ -123,5 +123,6 @@ export function SourceEditor({ family, source, error, onChange, onRun }: SourceE
   }, [view, error]);
 
   // Outside the shadow root, keys seem to come from this element, and would trigger the page's shortcuts.
+  // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the editor inside is the control
   return <div ref={box} className="code-editor" onKeyDown={(event) => event.stopPropagation()} />;
 }

@@ -86,6 +86,7 @@ export function PixelEditor({ path }: { path: string }): ReactNode {
   return (
     <div className="pixel-editor">
       <p>Draw a picture for the agents to find.</p>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- a stroke crosses its buttons */}
       <div
         className="pixel-grid"
         role="group"

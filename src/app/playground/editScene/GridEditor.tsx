@@ -201,6 +201,7 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
   return (
     <>
       {createPortal(toolbar, bar)}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- an application handles its own input */}
       <div
         className="grid-editor"
         style={gridBox(cells)}

@@ -71,6 +71,7 @@ export function SearchDialog(): ReactNode {
       />
       <div id={listId} role="listbox" aria-label="Results" hidden={results.length === 0}>
         {results.map((item, position) => (
+          // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus -- the input has the focus
           <div
             key={position}
             id={`${listId}-${position}`}

@@ -179,6 +179,7 @@ export function Chart(props: ChartProps): ReactNode {
       plotRef={plotRef}
       getFigure={() => toExportableFigure(props, title, palette, exportSize(size))}
     >
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- pointer and keys read out the points */}
       <svg
         ref={svg}
         className={onSelect ? 'viz-layer clickable' : 'viz-layer'}

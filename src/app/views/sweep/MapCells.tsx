@@ -40,6 +40,7 @@ export function MapCells({ cells }: { cells: readonly SelectableCell[] }): React
       onKeyDown={move}
     >
       {cells.map((cell, index) => (
+        // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus -- the list has the focus
         <div
           key={index}
           id={`${id}-${index}`}

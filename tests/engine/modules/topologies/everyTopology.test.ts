@@ -100,9 +100,10 @@ describe.each([...topologies.keys()])('%s', (id) => {
     );
   });
 
-  it('rejects zero agents', () => {
-    if (id !== 'given') expect(() => buildGraph(id, 0)).toThrow(/^agents: got 0, expected/);
-  });
+  if (id !== 'given')
+    it('rejects zero agents', () => {
+      expect(() => buildGraph(id, 0)).toThrow(/^agents: got 0, expected/);
+    });
 });
 
 const RANDOM_TOPOLOGIES = [

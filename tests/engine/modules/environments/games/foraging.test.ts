@@ -133,6 +133,7 @@ describe('an episode', () => {
   });
 
   it('pays 1 in total when all food is collected', () => {
+    expect.hasAssertions();
     const world = openWorld(
       createScenario({ size: 5, food: 1, sight: 4 }, { id: 'q-learning', alpha: 0.3 }, 2),
     );

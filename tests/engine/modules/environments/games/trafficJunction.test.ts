@@ -103,6 +103,7 @@ describe('the junction', () => {
   };
 
   it('rewards time and collisions as the paper does', () => {
+    expect.hasAssertions();
     const world = runJunction({ arrival: 1, steps: 1000 }, { id: 'q-learning', epsilon: 1 }, 0.5);
     for (let t = 1; t < 60; t++) {
       world.advance(t + 0.5);
