@@ -56,6 +56,15 @@ it('has the shipped headline before a worker answers', () => {
   expect(new HeadlineFeed(controller).getSnapshot().headline?.seeds).toBeGreaterThan(1);
 });
 
+it('drops the headline if another document is opened while it is hidden', async () => {
+  const { controller } = await watch('raft');
+  const hidden = new HeadlineFeed(controller);
+  await controller.open(findExample('pbft').document);
+  expect(hidden.getSnapshot().headline).toBeUndefined();
+  onTestFinished(hidden.subscribe(() => {}));
+  expect(hidden.getSnapshot().headline?.text).toContain('liar');
+});
+
 it('dims the headline during a drag, computes only the last value, and remembers it', async () => {
   const { controller, shown, settled, finish } = await watch('raft');
   const [{ headline: original }] = shown;

@@ -17,6 +17,8 @@ export interface ShownHeadline {
   isStale: boolean;
 }
 
+const notKnown: ShownHeadline = { isStale: true };
+
 const isChanging = ({ draft, edits }: PlaygroundState): boolean =>
   draft !== null || edits.some(({ values }) => values);
 
@@ -27,28 +29,26 @@ export class HeadlineFeed {
   /** Headlines over several seeds, by their settled document. */
   private readonly remembered = new Map<string, Headline>();
   private shown: ShownHeadline;
+  /** The document that `shown` belongs to. Another may be opened while nothing listens. */
+  private opened: PlaygroundDocument;
   /** Identifies what is shown or being computed. */
   private key = '';
   private computation: AbortController | undefined;
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
+    this.opened = controller.state.opened;
     const headline = this.findKnown(this.readDocuments().settled);
     this.shown = { headline, isStale: !headline };
   }
 
-  readonly getSnapshot = (): ShownHeadline => this.shown;
+  readonly getSnapshot = (): ShownHeadline =>
+    this.opened === this.controller.state.opened ? this.shown : notKnown;
 
   readonly subscribe = (listener: () => void): (() => void) => {
     const subscriptions = [
       this.listeners.subscribe(listener),
-      this.controller.store.subscribe(({ opened }, previous) => {
-        if (opened !== previous.opened) {
-          this.cancel();
-          this.shown = { isStale: true };
-        }
-        this.update();
-      }),
+      this.controller.store.subscribe(() => this.update()),
     ];
     this.update();
     return () => {
@@ -85,6 +85,11 @@ export class HeadlineFeed {
 
   private update(): void {
     const { state } = this.controller;
+    if (state.opened !== this.opened) {
+      this.cancel();
+      this.opened = state.opened;
+      this.shown = notKnown;
+    }
     if (isChanging(state)) {
       this.cancel();
       return this.show(this.shown.headline, true);
