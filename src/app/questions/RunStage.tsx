@@ -52,13 +52,13 @@ export function RunNote({ comparison }: { comparison: Comparison }): ReactNode {
   });
   const column = comparison.columns.find(({ at }) => at === setting.at);
   const notes = [
-    'The pictures show one seed. The answer and the curve average many.',
+    `The pictures show one seed with ${axisPhrase(question.axis, setting.at)}. The answer and the curve average many.`,
     question.scenario.architecture?.turnSeconds === 1 && 'A turn takes 1 s.',
     column && describeRunNoise(question, column, Object.fromEntries(outcomes)),
   ];
   return (
     <Tooltip term text={notes.filter(Boolean).join(' ')}>
-      Pictured: one run with {axisPhrase(question.axis, setting.at)}
+      One run is pictured
     </Tooltip>
   );
 }

@@ -52,9 +52,14 @@ function sortLeads(sweep: Sweep, rows: readonly Comparison[]): Lead[] {
 }
 
 /** Cells name the best design and its lead. Given all `rows` of a Map, a larger lead is a deeper shade. */
-export function winnerCells(sweep: Sweep, palette: Palette, rows: readonly Comparison[] = []): CellScheme {
+export function winnerCells(
+  sweep: Sweep,
+  palette: Palette,
+  colourOf = designColour,
+  rows: readonly Comparison[] = [],
+): CellScheme {
   const fillOf = (id: string, tint = WINNER_TINT) =>
-    mix(palette.paper, resolveColour(palette, designColour(sweep, id)), tint);
+    mix(palette.paper, resolveColour(palette, colourOf(sweep, id)), tint);
   const leads = sortLeads(sweep, rows);
   const largest = leads.at(-1);
   const leadTint = (lead: Lead): number => {
