@@ -6,12 +6,11 @@ import type { Snapshot } from './store/snapshot.ts';
 
 export const noFeed = { subscribe: () => () => {}, getSnapshot: () => undefined };
 
-/** Loads code that states results. A network that is ready to be drawn goes first. */
+/** Loads code that states results. A network's first picture goes before it, unless the worker is late. */
 export function useResultCode<Module>(load: () => Promise<Module>): Module | undefined {
   const controller = useController();
   return useAsync('code', async () => {
-    const { session, document } = controller.state;
-    if (session && document.view.main === 'network') await afterFirstPicture();
+    if (controller.state.document.view.main === 'network') await afterFirstPicture();
     return load();
   }).value;
 }
