@@ -21,7 +21,7 @@ function* watch({ scenario, commands }: RunSpec, view: ViewSettings, from: numbe
   const picture = view.compared ?? view.main ?? 'network';
   for (const seconds of GLANCES) {
     const time = timeAfter(view, seconds, from);
-    const { scenes, channels, glyphs, tags, alive } = seek(time).current;
+    const { scenes = [], channels, glyphs, tags, alive } = seek(time).current;
     const { messages, activities, submissions } = data.recording;
     if (picture === 'environment') {
       const shown = scenes.filter(({ label, main }) => (view.panel ? label === view.panel : main));
