@@ -47,7 +47,7 @@ interface WinnerRowProps {
 
 /** The best design at each axis value. Equal neighbours share a cell. */
 export function WinnerRow({ comparison: { sweep, columns }, x, at, onSelect }: WinnerRowProps): ReactNode {
-  const scheme = winnerCells(sweep, usePalette(), lineColour);
+  const scheme = winnerCells(sweep, usePalette(), undefined, lineColour);
   const shownColumns = columns.filter((column) => column.at !== sweep.axis.baselineAt);
   const cells = mergeEqualCells(shownColumns, scheme);
   const hasRoomForDetail = ({ span }: MergedCell): boolean => span > shownColumns.length / 3;

@@ -55,8 +55,8 @@ function sortLeads(sweep: Sweep, rows: readonly Comparison[]): Lead[] {
 export function winnerCells(
   sweep: Sweep,
   palette: Palette,
-  colourOf = designColour,
   rows: readonly Comparison[] = [],
+  colourOf = designColour,
 ): CellScheme {
   const fillOf = (id: string, tint = WINNER_TINT) =>
     mix(palette.paper, resolveColour(palette, colourOf(sweep, id)), tint);
