@@ -16,7 +16,7 @@ import {
   TICK_PADDING,
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { measureShifts, NO_SHIFT, type Shifts } from './live/plotMotion.ts';
+import { measureShifts, shiftOf, type Shifts } from './live/plotMotion.ts';
 import { drawFlow } from './live/traffic.ts';
 import { boxAround, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { drawLine } from './plotLines.ts';
@@ -197,7 +197,7 @@ function drawPoints(
     if (size === 'tile')
       return { rect: drawTilePoint(painter, point, place, layout), agent, shape: 'box', describe };
 
-    const shift = shifts.get(point) ?? NO_SHIFT;
+    const shift = shiftOf(shifts, point);
     const centre = { x: place.x + shift.x, y: place.y + shift.y };
     const radius = measureRadius(point, size, layout);
     if (point.interval) {

@@ -5,10 +5,15 @@ import type { Point } from '../../../drawing/draw/surface.ts';
 import type { PlotLayout } from '../plotSizes.ts';
 import { distance, type Motion } from './motion.ts';
 
-/** For each point that is on its way, the pixels from its place to where it is drawn. */
-export type Shifts = ReadonlyMap<PlotPoint, Point>;
+/** The pixels from a point's place to where it is drawn on its way there. */
+interface Shift extends Point {
+  point: PlotPoint;
+}
 
-export const NO_SHIFT: Point = { x: 0, y: 0 };
+/** By the points' first coordinate, so that the end of a line finds its point quickly. */
+export type Shifts = ReadonlyMap<number, readonly Shift[]>;
+
+const NO_SHIFT: Point = { x: 0, y: 0 };
 
 /** By a scene's points, which last for several frames. */
 const keyedPoints = new WeakMap<object, Map<string, PlotPoint>>();
@@ -28,20 +33,21 @@ export function measureShifts(
   placeOf: (point: PlotPoint) => Point,
   motion?: Motion,
 ): Shifts {
-  const shifts = new Map<PlotPoint, Point>();
-  if (!motion) return shifts;
+  if (!motion) return new Map();
+  const shifts: Shift[] = [];
   for (const [key, point] of keyedPoints.get(scene.points) ?? keyPoints(scene)) {
     const place = placeOf(point);
     const shown = motion.place(key, place);
-    if (distance(place, shown) > 0) shifts.set(point, { x: shown.x - place.x, y: shown.y - place.y });
+    if (distance(place, shown) > 0) shifts.push({ point, x: shown.x - place.x, y: shown.y - place.y });
   }
-  return shifts;
+  return group(shifts, ({ point }) => point.at[0]);
 }
 
-function findShift(shifts: Shifts, [across, up]: PlotPoint['at']): Point {
-  for (const [{ at }, shift] of shifts) if (at[0] === across && at[1] === up) return shift;
-  return NO_SHIFT;
-}
+export const shiftOf = (shifts: Shifts, point: PlotPoint): Point =>
+  shifts.get(point.at[0])?.find((shift) => shift.point === point) ?? NO_SHIFT;
+
+const shiftAt = (shifts: Shifts, [across, up]: PlotPoint['at']): Point =>
+  shifts.get(across)?.find(({ point }) => point.at[1] === up) ?? NO_SHIFT;
 
 /** A line in pixels. A link follows the points at its ends, and a curve of data stays where it is. */
 export function locateLine(
@@ -53,7 +59,7 @@ export function locateLine(
   const last = positions.length - 1;
   const isLink = last === 1 || look === 'ribbon' || isArrow;
   if (!isLink || last < 1 || shifts.size === 0) return pixels;
-  const [start, end] = [findShift(shifts, positions[0]), findShift(shifts, positions[last])];
+  const [start, end] = [shiftAt(shifts, positions[0]), shiftAt(shifts, positions[last])];
   return pixels.map(([left, top], index) => [
     left + start.x + ((end.x - start.x) * index) / last,
     top + start.y + ((end.y - start.y) * index) / last,
