@@ -64,10 +64,12 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const previousRun = usePlayground('previousRun');
   const followed = useFollowedChanges();
   const { colours } = use(ChartOverridesContext);
+  // Each pane already says which changes it follows.
+  const hasPanes = document.view.main === 'compare';
   const series = useRunLabels().flatMap((name, index): ChartSeries[] => {
     const curve = shown[index];
     // `followed` has the changes that each pinned run has taken over. The pinned runs start at index 1.
-    const label = followed[index - 1]?.length ? `${name} + your change` : name;
+    const label = !hasPanes && followed[index - 1]?.length ? `${name} + your change` : name;
     return curve
       ? [{ ...curve, label, colour: colours?.[index] ?? runColour(index), live: curve === live }]
       : [];
