@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { measurePoints } from '../../src/app/playground/result/store/curvePoint.ts';
 import { runsOf, settle } from '../../src/app/playground/result/store/request.ts';
 import { resultsOfSeries } from '../../src/app/playground/result/store/results.ts';
-import { scalingStudies } from '../../src/app/playground/scaling/store/setup.ts';
+import { furtherStudies, scalingStudies } from '../../src/app/playground/scaling/store/setup.ts';
 import { followCommands } from '../../src/app/playground/store/linkedRuns.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
 import type { Answer } from '../../src/content/examples/answer.ts';
@@ -93,6 +93,16 @@ describe('the curve’s experiment', () => {
     const fresh = await measurePoints({ ...runner, findSamples: () => [] }, there, runsOf(there), answer);
     for (const found of [reused, fresh])
       expect(found?.results[0].read(study.measure[0]).bySeed).toEqual(outcomes);
+  });
+
+  it('supplies the small curve with a point between its regular ones', async () => {
+    const between = tweak(findExample('incentives').document, 'agents', 3);
+    const runner = { ...runnerFor(between), providePoint: vi.fn() };
+    await headlineOf(between, runner);
+    const studies = furtherStudies(await runner.setUp(between)).filter(({ vary }) => vary.agents[0] === 3);
+    expect(studies).toHaveLength(2);
+    for (const study of studies)
+      expect(runner.providePoint).toHaveBeenCalledWith(study, expect.objectContaining({ at: 3 }));
   });
 
   it('is not used where it would override a setting of the user', async () => {

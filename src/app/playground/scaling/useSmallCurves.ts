@@ -43,7 +43,8 @@ export function useSmallCurves(scaling: Scaling): SmallCurves {
   const { shown, isDrawn, lastFinal, measuring } = useSimulatedCurves(scaling, options);
   const isFinal = measuring.progress === 1;
 
-  // The slider can reach beyond the Scaling tab's range. Those `further` values are measured afterwards.
+  // The slider reaches between and beyond the Scaling tab's values. Those `further` values are measured afterwards,
+  // unless the headline has supplied them.
   const { axis, further } = shown.scaling;
   const studies = furtherStudies(shown.scaling);
   const extension = useMeasurements(studies, isAtRest && isFinal && scaling.isCurrent, options);

@@ -6,13 +6,14 @@
 import { range as d3Range, extent, max, scaleLinear } from 'd3';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
+import { isFinished } from '../../../../analysis/studies/scaling/curve.ts';
 import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { formatQuantity, formatReading } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
 import { commandsWithout } from '../../store/differences.ts';
-import { findParameter } from '../../store/parameters.ts';
+import { findParameter, withLiveValues } from '../../store/parameters.ts';
 import { exampleOf } from '../../store/presentation.ts';
 import { currentSettings, type PlaygroundState } from '../../store/state.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
@@ -100,8 +101,9 @@ function readLive({ snapshot }: ChartInputs, run: number, metric: string): numbe
   return figure && !figure.isStale ? figure.value : NaN;
 }
 
-function sweptChartAxis({ axis }: ScalingSetup, isLog: boolean): ChartAxis {
-  const { label, values } = axis;
+function sweptChartAxis({ axis, own }: ScalingSetup, isLog: boolean): ChartAxis {
+  const { label } = axis;
+  const values = axis.values.filter((at) => !own.includes(at));
   if (axis.path !== 'agents') return { label, include: values, format: (at) => formatTick(axis, at) };
   // Sizes that are evenly spaced on a logarithmic axis, such as 131 and 214, make poor ticks.
   const sizesAreTicks = !isLog || values.every((n) => n <= MAX_ODD_TICK || Number.isInteger(Math.log2(n)));
@@ -115,7 +117,9 @@ function sweptQuantity(inputs: ChartInputs, isLog: boolean): Quantity {
     axis: sweptChartAxis(setup, isLog),
     ofCurve: ({ points }) => points.map(({ n }) => n),
     ofRun(run) {
-      const scenario = run > 0 ? state.document.pinned.at(run - 1)?.scenario : currentSettings(state);
+      const pinned = state.document.pinned.at(run - 1);
+      const scenario =
+        run > 0 ? pinned && withLiveValues(pinned.scenario, pinned.commands) : currentSettings(state);
       if (!scenario) return NaN;
       if (axis.path === 'agents') return scenario.agents;
       const value = Number(findParameter(state.catalog, scenario, axis.path)?.value);
@@ -225,8 +229,12 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     };
   });
   const isLive = (run: number): boolean => hasStage || isBeyondCurve(setup, swept.ofRun(run));
-  const dots = curves
-    .filter(({ variant }) => isLive(variant.index) || !hasManualActions(inputs))
+  const marked = curves.filter(({ variant }) => isLive(variant.index) || !hasManualActions(inputs));
+  // Only a learner's present step moves along the line. A setting has no dot until it has been measured.
+  const isKnown = ({ variant: { index }, points }: SimulatedCurve): boolean =>
+    isLive(index) || isAgainstSteps(setup) || points.some(({ n }) => n === swept.ofRun(index));
+  const dots = marked
+    .filter(isKnown)
     .map((curve): ChartSeries => {
       const run = curve.variant.index;
       const position = isLive(run) ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y);
@@ -241,7 +249,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
     subtitle: subtitleOf(inputs, y),
     series: [...lines, ...dots],
-    setting: x === swept && dots.length > 0 ? setting : undefined,
+    setting: x === swept && marked.length > 0 ? setting : undefined,
     references: y.references,
     shadesGap: lines.length === 2,
     intervalInLegend: false,
@@ -301,7 +309,7 @@ function interpolate(
 }
 
 function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
-  const { state, setup, hasStage } = inputs;
+  const { state, setup, curves, hasStage } = inputs;
   if (hasStage && !isLowerBetter) {
     // Takes "agents" from "2 agents".
     const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
@@ -313,6 +321,9 @@ function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | u
   if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
   if (exampleOf(state.document)?.obstacles) remarks.push('no obstacles');
   else if (hasManualActions(inputs)) remarks.push('without your actions');
+  if (curves.some(({ failing }) => failing.length > 0)) remarks.push('no line where many fail');
+  else if (!curves.every(({ samples }) => samples.every(isFinished)))
+    remarks.push('no line where unfinished');
   if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
   return remarks.join('; ');

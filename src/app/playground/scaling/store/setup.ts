@@ -19,6 +19,7 @@ import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ScenarioService } from '../../../../worker/studies/scenarioService.ts';
 import { formatQuantity } from '../../../common/format.ts';
 import { hasSettledMeans } from '../../store/frame.ts';
+import { settingsOf } from '../../store/givenLabels.ts';
 import { chartsOf, exampleOf, hasStage } from '../../store/presentation.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
@@ -76,6 +77,8 @@ export interface ScalingSetup extends SweptAxis {
   sizeless?: string;
   /** Axis values that only the Run tab's curves have, so that they reach as far as the slider. */
   further: readonly number[];
+  /** Those of `further` that are there only because a run on screen has that value. */
+  own: readonly number[];
   /** What the Run tab plots in a second curve, where a live chart would be flat. */
   plottedCost?: SweepMetric;
 }
@@ -166,7 +169,12 @@ export async function setUpScaling(
   const parameters = sweepableParameters(catalog, document);
   const swept = sweptAxis(settings, current.plan, measure, parameters);
   const { path } = swept.axis;
-  const further = furtherValues(swept, current.plan, exampleOf(document)?.sliderRanges?.[path]);
+  const outer = furtherValues(swept, current.plan, exampleOf(document)?.sliderRanges?.[path]);
+  const regular = [...swept.axis.values, ...outer];
+  const own = [...new Set(runs.map((run) => Number(settingsOf(catalog, run)(path))))].filter(
+    (at) => at > Math.min(...regular) && at < Math.max(...regular) && !regular.includes(at),
+  );
+  const further = [...own, ...outer];
   const planned = await Promise.all(
     runs.map((run) => planVariant(service, run, { ...swept, catalog, measure, further })),
   );
@@ -178,6 +186,7 @@ export async function setUpScaling(
   return {
     ...swept,
     further,
+    own,
     plottedCost: current.plan.metrics.find(({ id }) => id === costChart && id !== measure.metric),
     catalog,
     parameters,
