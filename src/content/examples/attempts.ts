@@ -1,5 +1,5 @@
 /** Examples in which LLMs make several attempts at each task of a benchmark, and a strategy picks one answer. */
-import type { ResultStatement } from './answer.ts';
+import type { Reading, ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast, count, findTop, listOf, numberOf, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
@@ -31,6 +31,9 @@ const COST = 'environment.cost';
 const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
   unlessMissing(SUCCESS, 'Tasks do not finish', statement);
 
+const describeSamples = (run: Reading): string =>
+  `${run.text(SUCCESS)} with ${count(run.value('environment.calls'), 'sample')}`;
+
 export const attemptExamples: Example[] = defineExamples([
   {
     id: 'votes-level-off',
@@ -43,10 +46,11 @@ export const attemptExamples: Example[] = defineExamples([
       'Eight voters get most of a vote’s gain, which levels off below 100%. Stopping once an answer leads by three does as well for less.',
     answer: {
       source: 'curve',
-      state: unlessUnfinished((run) => {
+      state: unlessUnfinished((run, early) => {
         const own = `a vote of ${numberOf(run, 'agents')} solves ${run.text(SUCCESS)} of tasks`;
         const top = findTop(run, SUCCESS);
-        if (!top || !run.curve) return `The vote solves ${run.text(SUCCESS)} of tasks.`;
+        if (!top || !run.curve)
+          return `A vote solves ${describeSamples(run)}, or ${describeSamples(early)} if it stops early.`;
         const { points } = run.curve;
         const ends = [points[0], points[points.length - 1]]
           .filter(({ at }) => at !== run.setting('agents'))

@@ -17,6 +17,10 @@ function timeoutsOf(setting: ReadSetting): [number, number] {
   return [shortest, Math.max(shortest, Number(setting('protocol.timeoutMax')))];
 }
 
+const roundTripOf = (setting: ReadSetting): number => 2 * Number(setting('network.meanSeconds'));
+const timesOutEarly = (setting: ReadSetting): boolean => timeoutsOf(setting)[1] < roundTripOf(setting);
+
+const IN_DOUBT = 'protocol.in-doubt';
 const COMMITTED = 'protocol.committed';
 const COMMIT_RATE = 'environment.throughput';
 
@@ -29,7 +33,9 @@ const lacksMajority = (run: Reading): boolean => 2 * run.value('world.alive') <=
 function compareInSplit(...runs: Reading[]): string {
   const [paxos, twoPhase] = runs.map((run) => run.value(COMMIT_RATE));
   if (paxos + twoPhase === 0) return 'Neither completes a command during the split.';
-  return `During the split, Multi-Paxos commits ${count(paxos, 'command')} a second, and two-phase commit ${twoPhase === 0 ? 'none' : formatNumber(twoPhase, 2)}.`;
+  if (twoPhase === 0)
+    return `The majority side keeps working with Multi-Paxos, at ${count(paxos, 'command')} a second; two-phase commit stops.`;
+  return `During the split, Multi-Paxos commits ${count(paxos, 'command')} a second, and two-phase commit ${formatNumber(twoPhase, 2)}.`;
 }
 
 export const consensusExamples: Example[] = defineExamples([
@@ -48,7 +54,7 @@ export const consensusExamples: Example[] = defineExamples([
         if (run.value('protocol.elections') === 0) return `No agent calls an election in ${run.time}.`;
         const gap = `there is no leader for ${run.text(leaderless)} of the ${run.time}`;
         if (run.value('protocol.term') < MANY_TERMS && run.value(leaderless) < run.duration / 2)
-          return `One times out and wins a majority’s votes; they go without a leader for ${run.text(leaderless)} in all.`;
+          return `An agent times out and asks for votes, and a majority elects it; they lack a leader for ${run.text(leaderless)}.`;
         return run.value(leaderless) > run.duration / 2
           ? `Elections keep timing out: ${gap}.`
           : `Agents keep timing out: they call ${count(run.value('protocol.elections'), 'election')} in ${run.time}, and commit ${countCommands(run)}.`;
@@ -96,10 +102,8 @@ export const consensusExamples: Example[] = defineExamples([
       source: 'script',
       state(...runs) {
         const [isLostAlone, isLostUnderNewer] = runs.map((run) => run.value('protocol.overwritten') > 0);
-        if (isLostUnderNewer)
-          return 'A majority holds an entry and still loses it, as no newer entry commits it in time.';
-        if (isLostAlone)
-          return 'A majority holds an entry and still loses it, unless a newer entry is replicated on top.';
+        if (isLostUnderNewer) return 'An entry on a majority is lost, as no newer entry commits it in time.';
+        if (isLostAlone) return 'An entry on a majority is lost, unless a newer one also reaches a majority.';
         return runs[0].setting('protocol.noOp')
           ? 'With a no-op after each election, no entry that a majority holds is lost.'
           : 'The script takes another course, and no entry that a majority holds is lost.';
@@ -151,12 +155,19 @@ export const consensusExamples: Example[] = defineExamples([
       state(...runs) {
         const [worst, best] = runs.toSorted((a, b) => a.value(COMMITTED) - b.value(COMMITTED));
         const ballots = worst.value('protocol.ballots');
+        const stalled = best.value(COMMITTED) === 0 ? runs : [worst];
+        const isHasty = stalled.every((run) => timesOutEarly(run.setting));
+        const cause = isHasty ? 'proposers time out before replies arrive, so ' : '';
+        const outcome =
+          stalled.length > 1
+            ? `neither group decides anything in ${worst.time}`
+            : `one group decides nothing in ${count(ballots, 'ballot')}`;
         if (worst.value(COMMITTED) === 0)
           return conclude(
             worst,
             COMMITTED,
             ballots > numberOf(worst, 'agents') ? 'Yes' : undefined,
-            `“${worst.label}” starts ${count(ballots, 'ballot')} in ${worst.time}, and decides nothing`,
+            cause + outcome,
           );
         const verdict = worst.bySeed(COMMITTED).includes(0) ? 'Sometimes' : 'Not with these timeouts';
         return conclude(
@@ -179,8 +190,7 @@ export const consensusExamples: Example[] = defineExamples([
     // Keeps a run's label true after edits. `setting` reads this run's parameters, and `others` those of the rest.
     nameRun(setting, others) {
       const [shortest, longest] = timeoutsOf(setting);
-      // A round trip is twice the latency.
-      if (longest < 2 * Number(setting('network.meanSeconds')))
+      if (timesOutEarly(setting))
         return others.some((other) => timeoutsOf(other)[1] < longest)
           ? 'Longer, but under a round trip'
           : 'Timeout under a round trip';
@@ -232,7 +242,7 @@ export const consensusExamples: Example[] = defineExamples([
         if (3 * liars >= agents)
           return 'A third or more of the replicas lie, so PBFT no longer guarantees agreement.';
         if (3 * run.value('world.alive') < 2 * agents)
-          return `Too few replicas are left for a quorum, so agreement stops with ${countCommands(run)} committed.`;
+          return `The quorum is lost, with ${countCommands(run)} committed${liars > 0 ? ' besides any that a liar invented' : ''}.`;
         const facts = `with ${count(liars, 'liar')} among ${agents}, the replicas agree on ${countCommands(run)} in ${run.time}`;
         if (run.bySeed(COMMITTED).includes(0)) return conclude(run, COMMITTED, 'Voting can stall', facts);
         return conclude(run, COMMITTED, liars > 0 ? 'Yes' : undefined, facts);
@@ -278,11 +288,11 @@ export const consensusExamples: Example[] = defineExamples([
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
     answer: {
       source: 'point',
-      state: unlessMissing(
-        'protocol.in-doubt',
-        'Participants do not learn the decision',
-        (coordinator, participant) =>
-          `Participants wait up to ${coordinator.text('protocol.in-doubt')} for the decision, against ${participant.text('protocol.in-doubt')} if one of them crashes instead.`,
+      state: unlessMissing(IN_DOUBT, 'Participants do not learn the decision', (coordinator, participant) =>
+        // Without a crash, the wait is a round trip, give or take rounding.
+        coordinator.value(IN_DOUBT) < 1.001 * roundTripOf(coordinator.setting)
+          ? `No vote is open at the crash, so nobody is blocked: participants wait ${coordinator.text(IN_DOUBT)} for the decision.`
+          : `Participants wait up to ${coordinator.text(IN_DOUBT)} for the decision, against ${participant.text(IN_DOUBT)} if one of them crashes instead.`,
       ),
     },
     suggestion: 'restart the crashed agent after 1 s.',

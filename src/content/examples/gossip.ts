@@ -321,7 +321,7 @@ export const gossipExamples: Example[] = defineExamples([
           run,
           error,
           verdict,
-          `in ${run.time}, the worst estimate’s error goes from ${start.text(error)} to ${end}`,
+          `the worst estimate’s error goes from ${start.text(error)} to ${end} in ${run.time}`,
         );
       },
     },

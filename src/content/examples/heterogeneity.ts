@@ -146,8 +146,13 @@ export const heterogeneityExamples: Example[] = defineExamples([
         if (!run.has(honest)) return 'The team has no honest member.';
         const relation = relateSeeds(run.bySeed(dishonest), run.bySeed(honest));
         const held = count(run.value('remedies.0.quarantined'), 'agent');
-        const facts = `trust ends at ${run.text(dishonest)} for the dishonest and ${run.text(honest)} for the honest, with ${held} in quarantine`;
-        return conclude(run, honest, relation === 'behind' ? 'Yes' : 'Not reliably', facts);
+        const facts = `the dishonest score ${run.text(dishonest)} and the honest ${run.text(honest)}, with ${held} in quarantine`;
+        return conclude(
+          run,
+          honest,
+          relation === 'behind' ? 'Yes, low trust exposes them' : 'Not reliably',
+          facts,
+        );
       },
     },
     suggestion: 'raise Dishonest agents to 60%.',

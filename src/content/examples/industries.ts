@@ -46,16 +46,16 @@ export const industryExamples: Example[] = defineExamples([
     answer: {
       source: 'point',
       metrics: ['environment.wait-4', 'environment.waiting'],
-      state: unlessMissing('environment.wait-2', 'Emergent cases are not seen', (triaged, inOrder) => {
+      state: unlessMissing('environment.wait-2', 'Emergencies are not seen', (triaged, inOrder) => {
         const change = (wait: string): string => `${triaged.text(wait)} instead of ${inOrder.text(wait)}`;
         if (inOrder.value('environment.wait-2') === 0)
-          return 'Nobody: emergent cases are seen at once even without triage.';
+          return 'Nobody: emergencies are seen at once even without triage.';
         // Waits count only those who were seen, which flatters a department that leaves mild cases in the queue.
         const queued = triaged.value('environment.waiting');
         if (queued > BACKLOG_HOURS * numberOf(triaged, 'environment.perHour'))
-          return `Emergent cases wait ${change('environment.wait-2')}, while milder ones pile up: ${Math.round(queued)} are left unseen.`;
+          return `Emergencies wait ${change('environment.wait-2')}, while milder cases pile up: ${Math.round(queued)} are left unseen.`;
         const mild = triaged.has('environment.wait-4') ? change('environment.wait-4') : 'may never be seen';
-        return `Emergent cases wait ${change('environment.wait-2')}, and less urgent ones ${mild}.`;
+        return `Emergencies wait ${change('environment.wait-2')}, and less urgent cases ${mild}.`;
       }),
     },
     suggestion: 'raise Agents (the clinicians) to 12.',
@@ -93,8 +93,9 @@ export const industryExamples: Example[] = defineExamples([
     answer: {
       state: contrast(
         'environment.losses',
-        { behind: 'Those with most at risk', ahead: 'The oldest' },
-        ([byLoss, byAge]) => `fraud costs ${byLoss} in order of expected loss, and ${byAge} in order of age`,
+        { behind: 'Highest expected loss first', ahead: 'Oldest first' },
+        ([byLoss, byAge], [run]) =>
+          `fraud costs ${byLoss} in ${run.time} if sorted by loss, and ${byAge} if by age`,
       ),
     },
     suggestion: 'raise Agents (the reviewers) to 8.',

@@ -52,7 +52,7 @@ const ACCURACY = 'learner.accuracy';
 const RUINOUS_POINTS = 20;
 
 const describePoisoning = (median: Reading, mean: Reading): string =>
-  `with ${count(numberOf(mean, 'faults.0.liars') || 0, 'attacker')}, the mean is ${mean.text(ACCURACY)} accurate and the median ${median.text(ACCURACY)}`;
+  `accuracy with ${count(numberOf(mean, 'faults.0.liars') || 0, 'attacker')} is ${mean.text(ACCURACY)} if updates are averaged, and ${median.text(ACCURACY)} with a median`;
 
 export const learningExamples: Example[] = defineExamples([
   {
@@ -119,8 +119,8 @@ export const learningExamples: Example[] = defineExamples([
       ),
       inThisRun: (run) =>
         run.has('environment.routeSteps')
-          ? `In ${count(run.value('environment.episodes'), 'trip')}, the agent learns a route of ${run.text('environment.routeSteps')}.`
-          : `After ${run.time}, the agent’s best moves do not lead to the goal.`,
+          ? `The agent learns a route of ${run.text('environment.routeSteps')} by trial and error, in ${count(run.value('environment.episodes'), 'trip')}.`
+          : `The agent’s best moves do not lead to the goal after ${run.time}.`,
     },
     suggestion: 'lower Learning rate to 0.1.',
     action: { set: { 'learner.alpha': 0.1 } },
@@ -163,7 +163,7 @@ export const learningExamples: Example[] = defineExamples([
         ),
       ),
       inThisRun: (together, alone) =>
-        `In ${together.time}, each agent makes ${count(together.value('environment.episodes'), 'trip')} to the goal with sharing, and ${count(alone.value('environment.episodes'), 'trip')} without.`,
+        `Each agent makes ${count(together.value('environment.episodes'), 'trip')} to the goal with sharing, and ${count(alone.value('environment.episodes'), 'trip')} without.`,
     },
     suggestion: 'raise Sharing interval to 1,000 steps.',
     action: { set: { 'learner.shareEvery': 1000 } },
@@ -268,7 +268,7 @@ export const learningExamples: Example[] = defineExamples([
         }),
       ),
       inThisRun: (uneven, even) =>
-        `After ${uneven.time}, accuracy is ${uneven.text(ACCURACY)} with ${uneven.label.toLowerCase()}, and ${even.text(ACCURACY)} with even data.`,
+        `Accuracy is ${uneven.text(ACCURACY)} with ${uneven.label.toLowerCase()}, and ${even.text(ACCURACY)} with even data.`,
     },
     suggestion: 'raise Client participation to 100%.',
     action: { set: { 'learner.participation': 1 } },
@@ -339,7 +339,7 @@ export const learningExamples: Example[] = defineExamples([
         const relation = relationOf(ACCURACY, mean, honest);
         const harm = honest.value(ACCURACY) - mean.value(ACCURACY) > RUINOUS_POINTS ? 'Yes' : 'They harm it';
         const verdict = { behind: harm, tied: 'Not here', ahead: 'Not here', unknown: undefined }[relation];
-        return conclude(mean, ACCURACY, verdict, `${facts}, against ${honest.text(ACCURACY)} with none`);
+        return conclude(mean, ACCURACY, verdict, `${facts} (${honest.text(ACCURACY)} unattacked)`);
       },
       inThisRun: (median, mean) => asSentence(describePoisoning(median, mean)),
     },

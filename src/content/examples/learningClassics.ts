@@ -48,7 +48,7 @@ export const classicLearningExamples: Example[] = defineExamples([
           'environment.meanReturn',
           YES_IF_LOWER,
           ([safe, short], [, qLearning]) =>
-            `Q-learning aims for the shortest, falls on ${qLearning.text('environment.fallRate')} of trips, and scores ${short} to SARSA’s ${safe}`,
+            `the shortest path’s learner falls on ${qLearning.text('environment.fallRate')} of trips, and scores ${short} against the cautious one’s ${safe}`,
         ),
       ),
     },
@@ -171,8 +171,8 @@ export const classicLearningExamples: Example[] = defineExamples([
         const [few, many] = [short, long].map((run) =>
           count(numberOf(run, 'environment.matchRounds'), 'round'),
         );
-        const cause = relationOf(chosen, long, short) === 'ahead' ? 'In longer matches' : undefined;
-        const facts = `agents choose to cooperate in ${long.text(chosen)} of moves over ${many}, and ${short.text(chosen)} over ${few}`;
+        const cause = relationOf(chosen, long, short) === 'ahead' ? 'It pays in longer matches' : undefined;
+        const facts = `agents learn to cooperate in ${long.text(chosen)} of moves over ${many}, ${short.text(chosen)} over ${few}`;
         return conclude(
           long,
           chosen,

@@ -23,13 +23,13 @@ function asksCrashedReplicas(run: Reading): boolean {
 }
 
 const describeStaleReads = unlessMissing(STALE, 'Reads do not finish', (first, second) => {
-  const [own, other] = [first, second].map((run) => quorumsOf(run).join(' + '));
+  const [own, other] = [first, second].map((run) => [...new Set(quorumsOf(run))].join(' and '));
   const verdict = first.value(STALE) + second.value(STALE) > 0 ? 'When they share no replica' : 'Never here';
   return conclude(
     first,
     STALE,
     verdict,
-    `${first.text(STALE)} of reads miss with ${own} of ${numberOf(first, 'agents')} replicas, and ${second.text(STALE)} with ${other}`,
+    `${first.text(STALE)} of reads miss with quorums of ${own} out of ${numberOf(first, 'agents')}, and ${second.text(STALE)} with ${other}`,
   );
 });
 

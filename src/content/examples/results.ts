@@ -1,17 +1,16 @@
 /** The result sentences of workflows and repeated attempts that are not an example's. */
 import type { Reading, ResultStatement } from './answer.ts';
-import { asSentence, count, listOf, NOTABLE_FAILURES, unlessMissing } from './resultPhrases.ts';
+import { asSentence, count, listOf, unlessMissing } from './resultPhrases.ts';
+import { describeRuns, isBroken, RUN_TIME } from './workflows.ts';
 
 /** Naming the best would hide what it costs. */
 const listAttempts = unlessMissing('environment.success', 'Tasks do not finish', (...runs) => {
   if (runs.length > 3) return undefined;
   const results = runs.map((run) => `${run.text('environment.success')} for ${run.text('environment.cost')}`);
-  return `In order, the runs solve ${listOf(results)} a task.`;
+  return `The runs, in order, solve ${listOf(results)} a task.`;
 });
 
-export const RUN_TIME = 'environment.seconds';
 const RUN_COST = 'environment.dollars';
-export const FAILED_RUNS = 'environment.failed';
 const FINISHED_RUNS = 'environment.runs';
 
 /** Fewer runs may not have taken every branch. */
@@ -24,16 +23,6 @@ const workflowDelays: Readonly<Record<string, string>> = {
   'environment.time-retries': 'on retries',
   'environment.time-repeats': 'on repeats',
 };
-
-/** Whether a workflow's mean time is missing, or shortened by failures. */
-export const isBroken = (run: Reading): boolean =>
-  !run.has(RUN_TIME) || run.value(FAILED_RUNS) >= NOTABLE_FAILURES;
-
-export function describeRuns(run: Reading): string {
-  if (!isBroken(run)) return `runs average ${run.text(RUN_TIME)}`;
-  if (!run.has(FAILED_RUNS) || run.value(FAILED_RUNS) < NOTABLE_FAILURES) return 'too few runs finish';
-  return run.value(FAILED_RUNS) === 100 ? 'every run fails' : `${run.text(FAILED_RUNS)} of the runs fail`;
-}
 
 function describeWorkflow(run: Reading): string {
   if (isBroken(run)) return asSentence(describeRuns(run));

@@ -57,11 +57,8 @@ export const robustnessExamples: Example[] = defineExamples([
     answer: {
       source: 'point',
       baselines: [{ agents: 1 }],
-      state: unlessMissing(
-        RIGHT,
-        'Votes do not finish',
-        (first, second, single) =>
-          `Against one answer’s ${single.text(RIGHT)}, ${describeVotes(first, second)}.`,
+      state: unlessMissing(RIGHT, 'Votes do not finish', (first, second, single) =>
+        asSentence(`${describeVotes(first, second)}; a single answer gets ${single.text(RIGHT)}`),
       ),
       inThisRun: (...runs) => asSentence(describeVotes(...runs)),
     },
@@ -163,6 +160,7 @@ export const robustnessExamples: Example[] = defineExamples([
         'faults.0.connected',
         ([healed, unhealed]) =>
           `${healed} of the survivors end up connected with healing, and ${unhealed} without`,
+        'Only if it heals',
       ),
     },
     suggestion: 'lower Edges per new node to 1, so that the network is a tree.',
@@ -223,7 +221,7 @@ export const robustnessExamples: Example[] = defineExamples([
         // The runs differ only in their retries, so these are the cause if just one recovers.
         const verdict = ['Here it passes', 'Retries keep it going', 'Neither recovers'][overloaded.length];
         const budget = percent(other.setting('architecture.retryBudget'));
-        const facts = `in the end, ${own.text(MISSED)} of requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
+        const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
         return conclude(own, MISSED, verdict, facts);
       },
     },

@@ -20,13 +20,13 @@ export const scalingExamples: Example[] = defineExamples([
         if (run.has('world.alive') && run.value('world.alive') === 0)
           return 'Every server is down by the end.';
         const rate = 'environment.throughput';
-        const own = `throughput with ${numberOf(run, 'agents')} is ${run.text(rate)}, against ${base.text(rate)} for “${base.label}”`;
+        const rival = `${base.text(rate)} ${base.label === 'Nothing shared' ? 'if they share nothing' : `for “${base.label}”`}`;
+        const own = `with ${numberOf(run, 'agents')} it is ${run.text(rate)}, or ${rival}`;
         const top = findTop(run, rate);
-        if (!top)
-          return `Throughput averages ${run.text(rate)}, against ${base.text(rate)} for “${base.label}”.`;
-        if (top.from === top.last) return `It still gains at ${top.last} servers: ${own}.`;
-        if (top.to === top.last) return `It levels off by ${count(top.from, 'server')}: ${own}.`;
-        return `It peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}: ${own}.`;
+        if (!top) return `Throughput averages ${run.text(rate)}, or ${rival}.`;
+        if (top.from === top.last) return `Throughput still grows at ${top.last} servers; ${own}.`;
+        if (top.to === top.last) return `Throughput levels off by ${count(top.from, 'server')}; ${own}.`;
+        return `Throughput peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}; ${own}.`;
       },
     },
     suggestion: 'raise Agents (the servers) to 48.',

@@ -1,10 +1,22 @@
-import type { ResultStatement } from './answer.ts';
+import type { Reading, ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { asSentence, multiple, numberOf } from './resultPhrases.ts';
-import { describeRuns, FAILED_RUNS, isBroken, RUN_TIME } from './results.ts';
+import { asSentence, multiple, NOTABLE_FAILURES, numberOf } from './resultPhrases.ts';
+
+export const RUN_TIME = 'environment.seconds';
+const FAILED_RUNS = 'environment.failed';
 
 const limited = { id: 'workflow', concurrency: 4, burst: 6000, periodSeconds: 20 };
+
+/** Whether a workflow's mean time is missing, or shortened by failures. */
+export const isBroken = (run: Reading): boolean =>
+  !run.has(RUN_TIME) || run.value(FAILED_RUNS) >= NOTABLE_FAILURES;
+
+export function describeRuns(run: Reading): string {
+  if (!isBroken(run)) return `runs average ${run.text(RUN_TIME)}`;
+  if (!run.has(FAILED_RUNS) || run.value(FAILED_RUNS) < NOTABLE_FAILURES) return 'too few runs finish';
+  return run.value(FAILED_RUNS) === 100 ? 'every run fails' : `${run.text(FAILED_RUNS)} of the runs fail`;
+}
 
 const compareLimits: ResultStatement = (queue, reject) =>
   `With a queue, ${describeRuns(queue)}; with rejection, ${describeRuns(reject)}.`;

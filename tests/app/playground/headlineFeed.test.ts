@@ -84,7 +84,7 @@ it('states this run after a manual action, until Reset', async () => {
   await controller.clock.seek(1);
   await controller.send({ do: 'crash', agent: 2 });
   const headline = await settled();
-  expect(headline?.text).toMatch(/^In this run: /);
+  expect(headline?.text).toMatch(/^In this run, played to the end: /);
   await controller.clock.seek(2.5);
   expect(await settled()).toBe(headline);
   await controller.reset();
@@ -97,5 +97,5 @@ it('states this run if further seeds do not finish', async () => {
     (_run, _seconds, signal) => new Promise((_, reject) => signal.addEventListener('abort', reject)),
   );
   await controller.setParameter('agents', 3);
-  expect((await settled())?.text).toMatch(/^In this run: /);
+  expect((await settled())?.text).toMatch(/^In this run, played to the end: /);
 });

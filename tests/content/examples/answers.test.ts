@@ -35,11 +35,12 @@ it.each<[string, string, Value, RegExp]>([
   ['plumtree', 'network.loss', 0.3, /^Lost packets break the tree/],
   ['quorums', 'network.loss', 0.95, /^Reads do not finish in either run/],
   ['workflow-patterns', 'environment.failureRate', 0.5, /% of the runs fail/],
-  ['model-poisoning', 'faults.0.liars', 0, /^With no attackers/],
+  ['model-poisoning', 'faults.0.liars', 0, /^Accuracy with no attackers/],
   ['paxos-duel', 'protocol.timeoutMin', 2, /^Not with these timeouts/],
-  ['healthcare', 'agents', 6, /milder ones pile up/],
+  ['two-phase-commit', 'faults.0.atSeconds', 1.68, /nobody is blocked/],
+  ['healthcare', 'agents', 6, /milder cases pile up/],
   ['votes-level-off', 'agents', 32, /^About 8 are enough: a vote of 32/],
-  ['how-far', 'agents', 48, /^It peaks at 9 to 16 servers: throughput with 48/],
+  ['how-far', 'agents', 48, /^Throughput peaks at 9 to 16 servers; with 48/],
   ['sir-epidemic', 'protocol.contactRate', 0.1, /^Yes: at the peak.*, 3\.\d% are infected with fewer/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
@@ -48,7 +49,7 @@ it.each<[string, string, Value, RegExp]>([
 it.each([
   ['partition', [0, 1, 2], /neither protocol can commit/],
   ['raft', [0, 1, 2], /no agent can win an election/],
-  ['pbft', [1, 2], /left for a quorum/],
+  ['pbft', [1, 2], /quorum is lost/],
   ['quorums', [1], /ask a crashed replica time out/],
 ])('%s after agents %j crash says %s', async (id, agents, sentence) => {
   const { document } = findExample(id);

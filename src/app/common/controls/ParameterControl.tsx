@@ -65,6 +65,8 @@ export function ParameterControl(props: ParameterControlProps): ReactNode {
     return (
       <Slider
         {...param}
+        // Only the default was fitted to data.
+        label={value === param.default ? param.label : param.label.replace('(fitted)', '(edited)')}
         value={Number(value)}
         note={note}
         range={props.range}

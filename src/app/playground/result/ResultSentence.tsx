@@ -32,14 +32,24 @@ export function ResultSentence(): ReactNode {
     if (text && !isStale) shownResults.set(controller, text);
     return () => void shownResults.delete(controller);
   }, [controller, text, isStale]);
+  const seeds = headline?.seeds ?? 1;
+  const runs = `of ${seeds} runs`;
+  // A sentence that has no figure, or counts the runs itself, states no mean.
+  const basis = seeds > 1 && /\d/.test(text) && !text.includes(runs) ? `mean ${runs}` : undefined;
   const method =
-    headline && headline.seeds > 1
-      ? `From finished runs with these settings, over ${headline.seeds} seeds`
+    seeds > 1
+      ? `From finished runs with these settings, over ${seeds} seeds`
       : 'From the run on screen, computed to the end of its timeline';
   // The length sets the font size.
   const style = { '--letters': text.length || 1 } as CSSProperties;
   return (
-    <p className="playground-result" style={style} data-stale={isStale} title={headline && method}>
+    <p
+      className="playground-result"
+      style={style}
+      data-stale={isStale}
+      data-basis={basis}
+      title={headline && method}
+    >
       {text}
     </p>
   );

@@ -3,6 +3,7 @@
  * This file chooses the statement, and passes over one that quotes a missing value.
  */
 import { isLead, type Relation } from '../../../../analysis/statistics/relation.ts';
+import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Answer, Reading, ResultStatement } from '../../../../content/examples/answer.ts';
 import { relationOf } from '../../../../content/examples/resultPhrases.ts';
@@ -199,10 +200,12 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     // A figure without a span, such as a total, carries on through a change. Most means start again.
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
     if (!isMixed && (seeds > 1 || moment)) return text;
-    const scope = isMixed ? 'this run, changed midway' : 'this run';
+    // The panes may not have got as far as the figures.
+    const remarks = [isMixed && 'changed midway', !moment && quoted.length > 0 && 'played to the end'];
+    const scope = ['this run', remarks.filter(Boolean).join(' and ')].filter(Boolean).join(', ');
     return general.some((one) => one === statement)
       ? text.replace(': ', ` in ${scope}: `)
-      : `In ${scope}: ${text}`;
+      : `In ${scope}: ${inSentence(text).replace(/^A /, 'a ')}`;
   }
   return '';
 }
