@@ -30,7 +30,7 @@ function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined)
 export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
-  const { minSamples, titles } = use(ChartOverridesContext);
+  const { minSamples, titles, means } = use(ChartOverridesContext);
   const document = usePlayground('document');
   const { scenario } = document.pinned[run - 1] ?? document;
   const mainFigure = mainFigureOf(document);
@@ -41,6 +41,22 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const figure = snapshot?.read(run, metric.id, minSamples);
   // A mean would still show the work from before the crashes.
   const isDown = snapshot?.read(run, 'world.alive').value === 0;
+  const reading = formatReading(figure && !isDown ? figure.value : NaN, metric.unit);
+  const period = document.view.window === 0 ? ' so\u00a0far' : ' now';
+  const mean = means?.[run];
+  if (mean)
+    return (
+      <p className="playground-number" title={mean.help}>
+        <strong data-stale={mean.isStale}>{mean.value}</strong>{' '}
+        <span>
+          {mean.noun}
+          {mean.value !== '–' && ', on average'}{' '}
+          <small>
+            This run{period}: {!titles?.[metric.id] && (metric.short ?? metric.label)} {reading}
+          </small>
+        </span>
+      </p>
+    );
   const method = [
     metric.label,
     snapshot && describePeriod(snapshot, run, figure?.span),
@@ -48,12 +64,10 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   ];
   return (
     <p className="playground-number" title={method.filter(Boolean).join(', ')}>
-      <strong data-stale={figure?.isStale || snapshot?.isProvisional}>
-        {formatReading(figure && !isDown ? figure.value : NaN, metric.unit)}
-      </strong>{' '}
+      <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
       <span>
         {titles?.[metric.id] ?? metric.short ?? metric.label}
-        {document.view.window === 0 ? ' so\u00a0far' : ' now'}
+        {period}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}
       </span>
@@ -67,6 +81,8 @@ export function LiveFigures({ run }: LiveNumberProps): ReactNode {
   const snapshot = useSnapshot();
   const { figures = [], runNotes = {} } = exampleOf(usePlayground('document')) ?? {};
   const runLabel = useRunLabels()[run];
+  const { notes } = use(ChartOverridesContext);
+  const note = Object.hasOwn(runNotes, runLabel) ? runNotes[runLabel] : notes?.[run];
   const lines = figures
     .flatMap((figure) => metrics.filter(({ id }) => id === figure))
     .map(({ id, label, unit, help }) => {
@@ -79,7 +95,7 @@ export function LiveFigures({ run }: LiveNumberProps): ReactNode {
     });
   return (
     <>
-      {Object.hasOwn(runNotes, runLabel) && <p>{runNotes[runLabel]}</p>}
+      {note && <p>{note}</p>}
       {lines}
     </>
   );

@@ -11,6 +11,7 @@ import type { PlaygroundState } from './store/state.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
 import type { Colour } from '../views/drawing/draw/palette.ts';
+import type { StageFigure } from '../views/stage/draw/figures.ts';
 
 /** Changes of one slider within this share of the timeline get one marker. */
 const MARKER_GAP = 0.04;
@@ -33,6 +34,10 @@ export interface ChartOverrides {
   hasOwnLayouts?: boolean;
   /** By run. */
   colours?: readonly Colour[];
+  /** By run: means of finished runs, which take the place of the large live figures. */
+  means?: readonly StageFigure[];
+  /** By run: how it works. Default: the example's notes. */
+  notes?: readonly (string | undefined)[];
   /** By chart. */
   titles?: Readonly<Record<string, string>>;
   /** Leaves out the scaling curves, which would give a lesson's answer away. */

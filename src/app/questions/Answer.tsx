@@ -1,11 +1,11 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatResult } from '../../analysis/studies/sweep/format.ts';
-import type { Headline } from '../../analysis/studies/sweep/headlineParts.ts';
 import { headlineScope } from '../../content/questions/answers.ts';
 import { settingNote } from '../../content/questions/counterparts.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { applicableGuess } from './store/model.ts';
+import type { Measured } from './store/panes.ts';
 import { guessFeedback } from './store/guesses.ts';
 import type { Measuring } from '../views/sweep/useMeasurements.ts';
 import { useQuestion } from './context.ts';
@@ -20,11 +20,11 @@ function pendingText({ progress, isStopped }: Measuring): string {
 /** The headline and how the reader's guess fared. A screen reader also gets the value at the selected point. */
 export function Answer({
   comparison,
-  headline,
+  measured: { sentence, isStale },
   measuring,
 }: {
   comparison: Comparison;
-  headline: Headline | null;
+  measured: Measured;
   measuring: Measuring;
 }): ReactNode {
   const [state] = useQuestion();
@@ -32,10 +32,9 @@ export function Answer({
   const column = comparison.columns[question.axis.values.indexOf(setting.at)];
   const selected = column.results.find(({ design }) => design === selectedDesign(question, setting));
   const guess = applicableGuess(state);
-  // The last sentence stays, dimmed, while that of a new setting is measured.
-  const [last, setLast] = useState(headline?.answer);
-  if (headline && headline.answer !== last) setLast(headline.answer);
-  const stale = measuring.progress < 1 && !measuring.isStopped ? last : undefined;
+  const isPending = measuring.progress < 1 && !measuring.isStopped;
+  const shown = !isStale || isPending ? sentence : '';
+  const place = axisPhrase(question.axis, column.at);
   const isPage = useOwnPageId() !== null;
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -52,15 +51,15 @@ export function Answer({
       aria-busy={measuring.progress < 1}
       tabIndex={-1}
     >
-      <Finding sentence={headline?.answer ?? stale ?? pendingText(measuring)} isStale={stale !== undefined}>
+      <Finding sentence={shown || pendingText(measuring)} isStale={isStale && shown !== ''}>
         {guess && <strong>{guessFeedback(question, guess, comparison)} </strong>}
+        {state.view === 'run' && !sentence.includes(` ${place}`) && <strong>Shown below: {place}. </strong>}
         {question.condition && `${headlineScope(question, setting)}. `}
         {isPage && settingNote(question, setting)}
       </Finding>
       {selected && (
         <p className="visually-hidden">
-          Selected: {selected.design.label} with {axisPhrase(question.axis, column.at)},{' '}
-          {formatResult(question.metric, selected)}.
+          Selected: {selected.design.label} with {place}, {formatResult(question.metric, selected)}.
         </p>
       )}
     </div>

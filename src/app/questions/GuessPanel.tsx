@@ -73,13 +73,13 @@ function ValueGuess({ comparison, guess, onChange }: GuessInputProps): ReactNode
 }
 
 /** The answers on offer. `at` is the index of an axis value, and `side` the id of a design. */
-function listChoices(question: Question): { label: string; at: number; side?: string }[] {
+function listChoices(question: Question): { label: string; at: number; side?: string; note?: string }[] {
   const { axis, guess } = question;
   if (guess.kind !== 'design')
     return axis.values.map((value, at) => ({ label: formatTick(axis, value), at }));
   return allDesigns(question)
     .filter(({ unranked }) => !unranked)
-    .map(({ id, label }) => ({ label, at: axis.values.indexOf(guess.at), side: id }));
+    .map(({ id, label, note }) => ({ label, note, at: axis.values.indexOf(guess.at), side: id }));
 }
 
 /** One radio button per design or axis value. */
@@ -89,7 +89,7 @@ function ChoiceGuess({ guess, onChange }: GuessInputProps): ReactNode {
   return (
     <fieldset className="question-choices">
       <legend>Your guess{question.guess.kind === 'axis' && `: ${question.axis.label}`}</legend>
-      {listChoices(question).map(({ label, at, side }) => (
+      {listChoices(question).map(({ label, note, at, side }) => (
         <label key={label} className="button">
           <input
             type="radio"
@@ -97,7 +97,9 @@ function ChoiceGuess({ guess, onChange }: GuessInputProps): ReactNode {
             checked={guess?.at === at && guess.side === side}
             onChange={() => onChange({ at, side, value: 0 })}
           />
-          {label}
+          <span>
+            {label} {note && <small>{note}</small>}
+          </span>
         </label>
       ))}
     </fieldset>

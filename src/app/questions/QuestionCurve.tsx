@@ -21,12 +21,12 @@ interface QuestionCurveProps {
   isSmall?: boolean;
 }
 
-/** The Curve, with the reader's guess and the selected design's line before the latest change. */
+/** The Curve, with the reader's guess and, at full size, the selected design's line before the latest change. */
 export function QuestionCurve({ comparison, provisional, isSmall }: QuestionCurveProps): ReactNode {
   const [state, model] = useQuestion();
   const { question, setting, previous, catalog } = state;
   const design = selectedDesign(question, setting);
-  const previousStudies = previous ? [interactiveStudy(question, previous, catalog)] : [];
+  const previousStudies = previous && !isSmall ? [interactiveStudy(question, previous, catalog)] : [];
   // Passing false shows the results that are known already, and starts no runs for the previous setting.
   const { results } = useMeasurements(previousStudies, false);
   const extraSeries = results.map(({ samples }): ChartSeries => {

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { compareDesigns, type Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import type { QuestionView as ViewName } from '../../content/documents/questionLink.ts';
@@ -12,6 +12,7 @@ import { Lazy } from '../common/Lazy.tsx';
 import { QuestionContext, useQuestion } from './context.ts';
 import { hasChanges } from './store/changes.ts';
 import { openLink } from './store/openLink.ts';
+import type { Measured } from './store/panes.ts';
 import type { RunScope } from './store/runSync.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { Caveat } from '../evidence/Caveat.tsx';
@@ -29,6 +30,7 @@ import { FaultMenu } from './FaultMenu.tsx';
 import { GuessPanel } from './GuessPanel.tsx';
 import { QuestionCurve } from './QuestionCurve.tsx';
 import { Finding, Method, QuestionFrame, useIsNarrow } from './QuestionFrame.tsx';
+import { useOwnPageId } from './QuestionLinks.tsx';
 import { QuestionMap } from './QuestionMap.tsx';
 import { PlaygroundScope, RunCard, RunCharts, RunNote, RunPanes, RunPlayback } from './RunStage.tsx';
 import { Sidebar } from './Sidebar.tsx';
@@ -121,6 +123,15 @@ interface Results {
   plotted: Comparison;
   /** Null until the reader has guessed and every point is measured. */
   headline: ReturnType<typeof questionHeadline> | null;
+  /** Absent until the reader has guessed. */
+  measured?: Measured;
+}
+
+/** The question asked at another axis value, unless its answer is such a value or has nothing to compare there. */
+function askAt(question: Question, at: number): Question {
+  const { guess, axis, headline } = question;
+  const isReference = at === axis.baselineAt || (headline === 'trend' && at === axis.values[0]);
+  return guess.kind === 'axis' || isReference ? question : { ...question, guess: { ...guess, at } };
 }
 
 /** Measures the question at its present setting. With a `design`, the Curve and the headline cover only that one. */
@@ -134,9 +145,22 @@ function useResults(design: string | undefined): Results {
     () => (design ? compareDesigns(narrowed, samples) : comparison),
     [design, narrowed, samples, comparison],
   );
+  // A lesson's text relies on the point that was asked about.
+  const at = useOwnPageId() === null ? question.guess.at : setting.at;
   const headline =
-    isRevealed && measuring.progress === 1 ? questionHeadline(narrowed, plotted, setting.design) : null;
-  return { measuring, comparison, plotted, headline };
+    isRevealed && measuring.progress === 1
+      ? questionHeadline(askAt(narrowed, at), plotted, setting.design)
+      : null;
+  // The last sentence and its means stay, dimmed, while those of a new setting are measured.
+  const [last, setLast] = useState({ sentence: '', comparison });
+  if (headline && (headline.answer !== last.sentence || comparison !== last.comparison))
+    setLast({ sentence: headline.answer, comparison });
+  const isStale = !headline;
+  const measured = useMemo(() => {
+    const { results = [] } = last.comparison.columns.find((column) => column.at === setting.at) ?? {};
+    return isRevealed ? { sentence: last.sentence, results, isStale } : undefined;
+  }, [last, setting.at, isRevealed, isStale]);
+  return { measuring, comparison, plotted, headline, measured };
 }
 
 interface Playback {
@@ -163,7 +187,7 @@ function Layout({
   const [state] = useQuestion();
   const { question, setting, isRevealed } = state;
   const results = useResults(design);
-  const { measuring, comparison, plotted, headline } = results;
+  const { measuring, comparison, plotted, measured } = results;
   const isNarrow = useIsNarrow();
   const [{ provisional }] = measuring.results;
   // A tab that is not offered gives way to the first that is, once the reader has guessed.
@@ -184,8 +208,8 @@ function Layout({
   const hasCurve = views.includes('curve');
   const isLive = showsRuns && view === 'run';
 
-  const answer = isRevealed ? (
-    <Answer comparison={comparison} headline={headline} measuring={measuring} />
+  const answer = measured ? (
+    <Answer comparison={comparison} measured={measured} measuring={measuring} />
   ) : (
     <Finding sentence={question.guess.prompt} />
   );
@@ -215,7 +239,7 @@ function Layout({
         >
           {log && <ExampleLog name={log} />}
           {scope && !session && <p className="playground-view question-runs muted">Starting…</p>}
-          {showsRuns && <RunPanes />}
+          {showsRuns && <RunPanes measured={measured} />}
           {!isRevealed && (
             <GuessPanel
               comparison={comparison}

@@ -1,8 +1,9 @@
 /** Places the Playground's side-by-side view, charts and playback bar on a question's page. */
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, use, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase } from '../../analysis/studies/sweep/format.ts';
+import { allDesigns } from '../../analysis/studies/sweep/sweep.ts';
 import { describeRunNoise } from '../../content/questions/runOrder.ts';
 import {
   ChartOverridesContext,
@@ -15,7 +16,8 @@ import {
 } from '../playground/context.ts';
 import { seriesOf } from '../session/series.ts';
 import { useQuestion } from './context.ts';
-import { chartOverrides, metricOf, orderedDesigns, singleAgentOf } from './store/runDocument.ts';
+import { choosePanes, type Measured, meanFigure } from './store/panes.ts';
+import { chartOverrides, metricOf, orderedDesigns } from './store/runDocument.ts';
 import { MenuItem } from '../common/MenuItems.tsx';
 import { Tooltip } from '../common/Tooltip.tsx';
 import { ViewMenuItems } from '../common/ViewMenuItems.tsx';
@@ -30,9 +32,6 @@ import { hasStage } from '../playground/store/presentation.ts';
 import { type Picture, runChoiceLabels } from '../playground/store/views.ts';
 import { useIsNarrow } from './QuestionFrame.tsx';
 import { useHasEnded } from './useRuns.ts';
-
-const MAX_STAGE_ROWS = 3;
-const MAX_PHONE_NETWORKS = 2;
 
 /** Says that the pictures are single runs, which may rank the designs differently from the answer's means. */
 export function RunNote({ comparison }: { comparison: Comparison }): ReactNode {
@@ -52,7 +51,7 @@ export function RunNote({ comparison }: { comparison: Comparison }): ReactNode {
   });
   const column = comparison.columns.find(({ at }) => at === setting.at);
   const notes = [
-    `The pictures show one seed with ${axisPhrase(question.axis, setting.at)}. The answer and the curve average many.`,
+    `The pictures show one seed with ${axisPhrase(question.axis, setting.at)}. The answer and the curve average many finished runs.`,
     question.scenario.architecture?.turnSeconds === 1 && 'A turn takes 1 s.',
     column && describeRunNoise(question, column, Object.fromEntries(outcomes)),
   ];
@@ -100,23 +99,26 @@ function PictureItems(): ReactNode {
   ));
 }
 
-/** How many of the ordered designs get a picture. The charts show all. */
-function usePaneCount(isNarrow: boolean): number {
-  const [state] = useQuestion();
-  const { question, setting } = state;
-  const { compared } = usePlayground('document').view;
-  const designs = orderedDesigns(state);
-  if (setting.at === question.axis.baselineAt) return designs.length;
-  if (singleAgentOf(question)) return 2;
-  // Any other baseline takes a pane only when selected.
-  const count = designs.filter((design, index) => index === 0 || question.designs.includes(design)).length;
-  if (compared === 'stage') return Math.min(count, MAX_STAGE_ROWS);
-  return isNarrow && compared === 'network' ? Math.min(count, MAX_PHONE_NETWORKS) : count;
-}
-
-export function RunPanes(): ReactNode {
+/** The runs under their `measured` means. Those know nothing of a manual action, so live figures then take over. */
+export function RunPanes({ measured }: { measured?: Measured }): ReactNode {
   const isNarrow = useIsNarrow();
-  const maxPanes = usePaneCount(isNarrow);
+  const [{ question, commands, designActions = [] }] = useQuestion();
+  const document = usePlayground('document');
+  const inherited = use(ChartOverridesContext);
+  const hasActions = commands.length + designActions.length > 0;
+  const { panes, overrides } = useMemo(() => {
+    // The runs on screen lag behind the selection, so their designs are found by name.
+    const runs = [document, ...document.pinned].map(({ label }) =>
+      allDesigns(question).find((design) => design.label === label),
+    );
+    if (!runs.every((run) => run !== undefined)) return { overrides: inherited };
+    const means =
+      measured && !hasActions ? runs.map((run) => meanFigure(question, run, measured)) : undefined;
+    return {
+      panes: choosePanes(question, runs, document.view.compared === 'stage', measured?.sentence),
+      overrides: { ...inherited, means, notes: runs.map(({ note }) => note) },
+    };
+  }, [question, document, inherited, measured, hasActions]);
   return (
     <div className="playground-view question-runs">
       <ViewMenuItems slot="pictures">
@@ -125,7 +127,9 @@ export function RunPanes(): ReactNode {
       <ViewMenuItems>
         <InspectGroup />
       </ViewMenuItems>
-      <CompareView toolbarTarget={null} editable={false} {...{ maxPanes, isNarrow }} />
+      <ChartOverridesContext value={overrides}>
+        <CompareView toolbarTarget={null} editable={false} {...{ panes, isNarrow }} />
+      </ChartOverridesContext>
       <HealButton />
     </div>
   );

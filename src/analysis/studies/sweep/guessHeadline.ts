@@ -40,7 +40,7 @@ function describeBreakdown({ breakdown }: SweepMetric, result: Result): string {
 }
 
 /** "got 81% of steps right, against 42% for Single agent". The rival may be the same design at another axis value. */
-function quoteResult({ sweep: { axis, metric } }: Comparison, result: Result, rival?: Result): string {
+export function quoteResult({ sweep: { axis, metric } }: Comparison, result: Result, rival?: Result): string {
   if (result.unfinished > 0) return describeBreakdown(metric, result);
   const alone = fillPhrase(metric, formatRoughly(metric, result.mean));
   if (!rival) return alone;

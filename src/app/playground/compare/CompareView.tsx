@@ -129,13 +129,13 @@ function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
 }
 
 /** Every run's main result, for a narrow screen on which only the first panes are visible without scrolling. */
-function Summary({ count }: { count: number }): ReactNode {
-  const labels = useRunLabels().slice(0, count);
+function Summary({ runs }: { runs: readonly number[] }): ReactNode {
+  const labels = useRunLabels();
   return (
     <ul className="playground-summary" aria-label="Results">
-      {labels.map((label, run) => (
+      {runs.map((run) => (
         <li key={run}>
-          <b>{label}</b>
+          <b>{labels[run]}</b>
           <LiveNumber run={run} />
         </li>
       ))}
@@ -146,8 +146,8 @@ function Summary({ count }: { count: number }): ReactNode {
 interface CompareViewProps {
   toolbarTarget: HTMLElement | null;
   editable: boolean;
-  /** Further runs appear only in the charts. */
-  maxPanes?: number;
+  /** The runs to picture, in order. The others appear only in the charts. */
+  panes?: readonly number[];
   isNarrow?: boolean;
   /** The charts under the runs. */
   children?: ReactNode;
@@ -182,7 +182,7 @@ function usePeers(session: LiveSession | null): Pick<PinnedPaneProps, 'peers' | 
 export function CompareView({
   toolbarTarget,
   editable,
-  maxPanes,
+  panes,
   isNarrow = false,
   children,
 }: CompareViewProps): ReactNode {
@@ -193,38 +193,40 @@ export function CompareView({
 
   const { peers, addPeer } = usePeers(session);
   const picture = comparedPicture(catalog, document);
-  const shown = pinned.slice(0, (maxPanes ?? MAX_COMPARED_RUNS) - 1);
-  if (picture === 'stage')
-    return <StageFrame isCompared {...{ toolbarTarget, editable, maxPanes, children }} />;
+  const shown = panes ?? [document, ...pinned].slice(0, MAX_COMPARED_RUNS).map((_, run) => run);
+  if (picture === 'stage') return <StageFrame isCompared {...{ toolbarTarget, editable, panes, children }} />;
   if (picture === 'rows')
     return (
       <div className="playground-compare">
         {session && <Lazy load={loadRows} props={{ toolbarTarget }} />}
       </div>
     );
-  const paneCount = shown.length + 1;
+  const paneCount = shown.length;
   const panesPerRow = picture === 'network' ? 2 : 1;
   const hasSummary = isNarrow && paneCount > panesPerRow;
   const pane = { picture, peers, hasNumber: !hasSummary };
   return (
     <div className="playground-compare">
-      {session && hasSummary && <Summary count={paneCount} />}
+      {session && hasSummary && <Summary runs={shown} />}
       {session && picture === 'environment' && <Lazy load={loadPanelPicker} props={{}} />}
       <SideBySide
         count={paneCount}
         picture={picture}
         caption={`${headingOf(catalog, document).title}. Simulated.`}
         note={
-          maxPanes === undefined &&
-          pinned.length > shown.length &&
+          !panes &&
+          pinned.length >= paneCount &&
           `Showing the first ${paneCount} runs. The charts show all ${pinned.length + 1}.`
         }
       >
-        {session && <RunPane index={0} {...pane} session={session} />}
         {session &&
-          shown.map((run, index) => (
-            <PinnedPane key={index} index={index + 1} {...pane} {...{ run, editable, addPeer }} />
-          ))}
+          shown.map((index) =>
+            index === 0 ? (
+              <RunPane key={index} index={0} {...pane} session={session} />
+            ) : (
+              <PinnedPane key={index} run={pinned[index - 1]} {...pane} {...{ index, editable, addPeer }} />
+            ),
+          )}
       </SideBySide>
       {children}
     </div>

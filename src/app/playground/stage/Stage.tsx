@@ -17,7 +17,7 @@ import {
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { exampleOf, hasStage } from '../store/presentation.ts';
 import type { PinnedResult } from '../usePinnedSession.ts';
-import { describeSample, readFigure } from './figures.ts';
+import { asFootnote, describeSample, readFigure } from './figures.ts';
 import './stage.css';
 
 const loadPinnedRun = async () => (await import('../compare/PinnedRuns.tsx')).PinnedRun;
@@ -25,8 +25,8 @@ const loadPinnedRun = async () => (await import('../compare/PinnedRuns.tsx')).Pi
 interface StageProps {
   /** Shows the pinned runs too. */
   isCompared: boolean;
-  /** Default: a row for every run. */
-  maxPanes?: number;
+  /** The runs that get a row, starting with 0. Default: all. */
+  panes?: readonly number[];
   editable: boolean;
   toolbarTarget: HTMLElement | null;
 }
@@ -48,6 +48,8 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
   const worksAlone = design && findModule('architecture', design.id)?.profile?.worksAlone;
   const namesDesign = design && comparesDesigns && !worksAlone && !name.includes(design.label);
   const { runNotes = {} } = exampleOf(usePlayground('document')) ?? {};
+  const { notes } = use(ChartOverridesContext);
+  const note = Object.hasOwn(runNotes, name) ? runNotes[name] : notes?.[run];
   const isSingleAgent = worksAlone && agents === 1;
   return (
     <>
@@ -58,12 +60,14 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
           </Menu>
         </div>
       ) : (
-        <h2 className="playground-run-name">{name}</h2>
+        <h2 className="playground-run-name" title={note}>
+          {name}
+        </h2>
       )}
       <p className="muted">
         {namesDesign && `${design.label}, `}
         {!isSingleAgent && <span>{formatCount(agents, 'agent')}</span>}
-        {Object.hasOwn(runNotes, name) && <span className="stage-run-note">{runNotes[name]}</span>}
+        {note && <span className="stage-run-note">{note}</span>}
       </p>
     </>
   );
@@ -73,17 +77,17 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
  * Connects the stage, the animated picture of teams at work, to the Playground's runs. The figures are those of its
  * first two charts.
  */
-export function Stage({ isCompared, maxPanes = Infinity, editable, toolbarTarget }: StageProps): ReactNode {
+export function Stage({ isCompared, panes, editable, toolbarTarget }: StageProps): ReactNode {
   const { clock, select } = useController();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const selection = usePlayground('selection');
   const session = useSession();
   const snapshot = useSnapshot();
-  const { minSamples } = use(ChartOverridesContext);
+  const { minSamples, means } = use(ChartOverridesContext);
   const labels = useRunLabels();
   const charts = useCharts().slice(0, 2);
-  const pinned = isCompared ? document.pinned.slice(0, maxPanes - 1) : [];
+  const pinned = isCompared ? document.pinned : [];
   // Each `PinnedSource` below simulates one pinned run, and reports its session or error here, by its index.
   const [results, setResults] = useState<Record<number, PinnedResult | undefined>>({});
   const setResult = useCallback(
@@ -95,7 +99,9 @@ export function Stage({ isCompared, maxPanes = Infinity, editable, toolbarTarget
   const designs = catalog.find(({ family }) => family === 'architecture')?.parts ?? [];
   const hasRunNames = document.pinned.length > 0 || Boolean(document.label);
 
-  const runs = scenarios.map((scenario, run): StageRun => {
+  const rows = panes ?? scenarios.map((_, run) => run);
+  const runs = rows.map((run): StageRun => {
+    const scenario = scenarios[run];
     const design = designs.find(({ id }) => id === scenario.architecture?.id);
     const comparesDesigns = scenarios.some((other) => other.architecture?.id !== design?.id);
     const name = design && !hasRunNames ? design.label : labels[run];
@@ -110,10 +116,13 @@ export function Stage({ isCompared, maxPanes = Infinity, editable, toolbarTarget
         (isStaged ? undefined : 'Only the built-in teams can be shown on the stage'),
       heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
       selected: selection?.kind === 'agent' && (selection.run ?? 0) === run ? selection.agent : undefined,
-      readFigures: (teams) =>
-        charts.flatMap(
-          (id) => (snapshot && readFigure(snapshot, run, sessions.length, id, teams, minSamples)) ?? [],
-        ),
+      readFigures(replays) {
+        const teams = scenarios.map((_, one) => replays[rows.indexOf(one)] ?? null);
+        const live = charts.flatMap(
+          (id) => (snapshot && readFigure(snapshot, run, Math.max(...rows) + 1, id, teams, minSamples)) ?? [],
+        );
+        return means ? [means[run], ...live.slice(0, 1).map(asFootnote)] : live;
+      },
     };
   });
 
@@ -122,11 +131,11 @@ export function Stage({ isCompared, maxPanes = Infinity, editable, toolbarTarget
       <StageView
         {...{ clock, runs, toolbarTarget }}
         caption={useCaption()}
-        figuresTitle={describeSample(snapshot, charts[0])}
-        onSelectAgent={(agent, run) => select({ kind: 'agent', agent, run })}
+        figuresTitle={means ? 'Average of finished runs' : describeSample(snapshot, charts[0])}
+        onSelectAgent={(agent, row) => select({ kind: 'agent', agent, run: rows[row] })}
       />
-      {pinned.map((run, index) => (
-        <PinnedSource key={index} run={run} index={index} onChange={setResult} />
+      {rows.slice(1).map((run) => (
+        <PinnedSource key={run} run={pinned[run - 1]} index={run - 1} onChange={setResult} />
       ))}
     </>
   );

@@ -4,6 +4,7 @@
  */
 import { type Comparison, resultsOf, type Verdict } from '../../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatMetricValue, listDesigns } from '../../../analysis/studies/sweep/format.ts';
+import { quoteResult } from '../../../analysis/studies/sweep/guessHeadline.ts';
 import { gradeAgainstRange, gradeValue } from '../../../analysis/studies/sweep/guess.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import { questionHeadline } from '../../../content/questions/answers.ts';
@@ -53,26 +54,27 @@ export function describeGuess(question: Question, { at, value, side }: Guess): s
   return guess.kind === 'value' ? formatMetricValue(metric, value) : axisPhrase(axis, axis.values[at]);
 }
 
-function gradeDesign(guessedId: string, { kind, best }: Verdict): string {
+function gradeDesign(guessedId: string, { kind, best }: Verdict, score: string): string {
   const others = best.filter(({ design }) => design.id !== guessedId);
   const names = listDesigns(others);
   const isAmongBest = others.length < best.length;
-  if (!isAmongBest) return 'wrong.';
+  if (!isAmongBest) return `wrong. It ${score}.`;
   if (kind === 'winner') return 'right.';
   return kind === 'tie' ? `it tied with ${names}.` : `too close to call against ${names}.`;
 }
 
-/** Whether the guess was right. The headline has the figures. */
+/** Whether the guess was right. */
 export function guessFeedback(question: Question, guess: Guess, comparison: Comparison): string {
   const { axis, metric } = question;
   // `guess.at` is an index into the axis values, and `at` the value itself, such as 6 agents.
-  const { at, verdict } = comparison.columns[guess.at];
+  const { at, verdict, results } = comparison.columns[guess.at];
   const opening = `You guessed ${describeGuess(question, guess)}`;
   const withGrade = (grade: string | undefined): string => (grade ? `${opening}: ${grade}.` : `${opening}.`);
 
   if (guess.side !== undefined) {
-    if (!verdict) return `${opening}.`;
-    return `${opening} with ${axisPhrase(axis, at)}: ${gradeDesign(guess.side, verdict)}`;
+    const guessed = results.find(({ design }) => design.id === guess.side);
+    if (!verdict || !guessed) return `${opening}.`;
+    return `${opening} with ${axisPhrase(axis, at)}: ${gradeDesign(guess.side, verdict, quoteResult(comparison, guessed))}`;
   }
   const design = promptedDesign(question);
   if (question.guess.kind === 'axis') {
@@ -82,5 +84,5 @@ export function guessFeedback(question: Question, guess: Guess, comparison: Comp
   const result = resultsOf(comparison, design).find((one) => one.at === at);
   if (!result) return `${opening}.`;
   const grade = result.unfinished === 0 ? gradeValue(metric, guess.value, result) : undefined;
-  return withGrade(grade);
+  return `${opening} with ${axisPhrase(axis, at)}${grade ? `: ${grade}` : ''}.`;
 }

@@ -89,10 +89,14 @@ export function StageView({
     });
   const figures = runs.map((run) => run.readFigures(replays));
   const outcomes = figures.flatMap(
-    ([score], row) =>
-      score?.parts.flatMap((part) =>
-        part.outcome ? { ...part.outcome, row, isPlain: part.kind === 'right' || part.kind === 'other' } : [],
-      ) ?? [],
+    (ofRun, row) =>
+      ofRun
+        .find(({ parts }) => parts.some((part) => part.outcome))
+        ?.parts.flatMap((part) =>
+          part.outcome
+            ? { ...part.outcome, row, isPlain: part.kind === 'right' || part.kind === 'other' }
+            : [],
+        ) ?? [],
   );
   const frequency = outcome && describeFrequency(runs, outcomes, outcome);
   const taskName = outcome

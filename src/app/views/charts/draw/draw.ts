@@ -240,7 +240,7 @@ export function drawChart(
   // The names of lines may reach into the margins above and beside the plot.
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x, height: plot.height + 8 };
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
-  if (layout.hasDirectLabels && hasEndLabels) drawEndLabels(palette, layout, styles, labels);
+  if (layout.hasDirectLabels && hasEndLabels) drawEndLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);
   if (layout.hasDirectLabels && !hasEndLabels) drawDirectLabels(surface, palette, layout, styles);

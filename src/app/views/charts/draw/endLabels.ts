@@ -4,8 +4,9 @@
  */
 import { sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
-import { clamp, type Point, type Rect, type TextStyle } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect, type Surface, type TextStyle } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
+import { segment } from '../../drawing/draw/shapes.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { findEnds } from './directLabels.ts';
 import {
@@ -53,6 +54,8 @@ function listPointsAlong(layout: ChartLayout, series: number): Point[] {
 /** A line's name in its preferred place. `x` is its left edge, and `y` the middle of its first row. */
 interface EndLabel extends Point {
   series: number;
+  /** Where its line ends. */
+  endY: number;
   rows: string[];
   style: TextStyle;
 }
@@ -70,12 +73,12 @@ function layOutEndLabels(palette: Palette, layout: ChartLayout, styles: SeriesSt
   const maxY = plot.y + plot.height + END_LABEL_HEIGHT / 2 - (heights.at(-1) ?? 0);
   const spacings = heights.map((height) => height + gap);
   const firstRowYs = spreadPositions(idealYs, spacings, plot.y, maxY);
-  return ends.map(({ series, x }, i) => {
+  return ends.map(({ series, x, y: endY }, i) => {
     const { colour } = styles[series];
     // The grey of a line is too faint for text.
     const fill = colour === palette.muted ? palette.soft : colour;
     const style = { ...DIRECT_LABEL_FONT, fill, halo: palette.paper };
-    return { series, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRowYs[i], style };
+    return { series, endY, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRowYs[i], style };
   });
 }
 
@@ -131,6 +134,7 @@ function writeOverLines(layout: ChartLayout, label: EndLabel, placer: LabelPlace
 
 /** Names the lines. Names that fit in their preferred place are written first, and the others work around them. */
 export function drawEndLabels(
+  surface: Surface,
   palette: Palette,
   layout: ChartLayout,
   styles: SeriesStyle[],
@@ -138,8 +142,15 @@ export function drawEndLabels(
 ): void {
   const obstacles = { placer, crossesLine: createLineTest(layout) };
   const unplaced: EndLabel[] = [];
-  for (const label of layOutEndLabels(palette, layout, styles))
+  for (const label of layOutEndLabels(palette, layout, styles)) {
+    const { x, y, endY, style } = label;
     if (!writeAfterEnd(label, obstacles)) unplaced.push(label);
+    // A curve's name that others have pushed aside gets a leader line.
+    else if (layout.spec.setting !== undefined && Math.abs(y - endY) > END_LABEL_HEIGHT / 2)
+      surface.path({ stroke: style.fill, opacity: 0.6 }, (path) =>
+        segment(path, x - END_LABEL_GAP, endY, x - 1, y),
+      );
+  }
   for (const label of unplaced)
     if (!writeAlongLine(layout, label, obstacles)) writeOverLines(layout, label, placer, palette.paper);
   // Reserves a margin around the names, because a later label that touched one would read as part of it.

@@ -78,5 +78,6 @@ export function curveSeries(
 /** Limits in whole tens around percentages that are all far from 0, whose lines would coincide in a low chart. */
 export function fitPercentages(series: readonly ChartSeries[]): [number, number] | undefined {
   const [low = 0, high = 0] = extent(series.flatMap(({ y }) => Array.from(y)));
-  return low > 20 ? [10 * Math.ceil(low / 10) - 10, 10 * Math.ceil(high / 10)] : undefined;
+  // The room under the lowest point keeps it from looking like zero.
+  return low > 60 ? [10 * Math.floor(low / 10) - 10, 10 * Math.ceil(high / 10)] : undefined;
 }
