@@ -81,10 +81,15 @@ test('the Curve and Map select points, export data and open in the Playground', 
 test('a crash applies to all runs, survives a reload and can be undone', async ({ lab, page }) => {
   await lab.open('leader?agents=5&scale=run');
   await picker(page, 'Design').selectOption({ label: 'Timeout 1–2 s' });
-  await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 1–2 s');
+  // The panes look alike whichever is selected, so only a reload shows that the new runs are open.
+  await expect(page).toHaveURL(/side=/);
+  await page.reload();
+  await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 150–160 ms');
+  await expect(page.locator('.playground-number').first()).toContainText('on average');
   await inspect(page, /^Timeout 1–2 s/);
   await lab.button('Crash').click();
   await expect(page).toHaveURL(/hand=crash_agent_\d/);
+  await expect(page.locator('.playground-number').first()).not.toContainText('on average');
   await page.reload();
   await picker(page, 'Design').selectOption({ label: 'Timeout 150–160 ms' });
   await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 150–160 ms');

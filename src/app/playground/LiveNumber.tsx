@@ -52,7 +52,8 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
           {mean.noun}
           {mean.value !== '–' && ', on average'}{' '}
           <small>
-            This run{period}: {!titles?.[metric.id] && (metric.short ?? metric.label)} {reading}
+            This run{period}: {reading}
+            {!titles?.[metric.id] && ` (${metric.short ?? metric.label})`}
           </small>
         </span>
       </p>

@@ -3,6 +3,7 @@ import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { formatTick } from '../../analysis/studies/sweep/format.ts';
 import { allDesigns } from '../../analysis/studies/sweep/sweep.ts';
 import type { QuestionView } from '../../content/documents/questionLink.ts';
+import { designNote } from '../../content/questions/designNotes.ts';
 import type { Question } from '../../content/questions/question.ts';
 import type { Guess } from './store/guesses.ts';
 import { clamp } from '../views/drawing/draw/surface.ts';
@@ -79,7 +80,12 @@ function listChoices(question: Question): { label: string; at: number; side?: st
     return axis.values.map((value, at) => ({ label: formatTick(axis, value), at }));
   return allDesigns(question)
     .filter(({ unranked }) => !unranked)
-    .map(({ id, label, note }) => ({ label, note, at: axis.values.indexOf(guess.at), side: id }));
+    .map((design) => ({
+      label: design.label,
+      note: designNote(design),
+      at: axis.values.indexOf(guess.at),
+      side: design.id,
+    }));
 }
 
 /** One radio button per design or axis value. */

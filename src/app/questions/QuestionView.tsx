@@ -11,6 +11,7 @@ import { Dialog } from '../common/Dialog.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { QuestionContext, useQuestion } from './context.ts';
 import { hasChanges } from './store/changes.ts';
+import { askAt } from './store/guesses.ts';
 import { openLink } from './store/openLink.ts';
 import type { Measured } from './store/panes.ts';
 import type { RunScope } from './store/runSync.ts';
@@ -125,13 +126,6 @@ interface Results {
   headline: ReturnType<typeof questionHeadline> | null;
   /** Absent until the reader has guessed. */
   measured?: Measured;
-}
-
-/** The question asked at another axis value, unless its answer is such a value or has nothing to compare there. */
-function askAt(question: Question, at: number): Question {
-  const { guess, axis, headline } = question;
-  const isReference = at === axis.baselineAt || (headline === 'trend' && at === axis.values[0]);
-  return guess.kind === 'axis' || isReference ? question : { ...question, guess: { ...guess, at } };
 }
 
 /** Measures the question at its present setting. With a `design`, the Curve and the headline cover only that one. */

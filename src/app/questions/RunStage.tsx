@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase } from '../../analysis/studies/sweep/format.ts';
 import { allDesigns } from '../../analysis/studies/sweep/sweep.ts';
+import { designNote } from '../../content/questions/designNotes.ts';
 import { describeRunNoise } from '../../content/questions/runOrder.ts';
 import {
   ChartOverridesContext,
@@ -116,7 +117,7 @@ export function RunPanes({ measured }: { measured?: Measured }): ReactNode {
       measured && !hasActions ? runs.map((run) => meanFigure(question, run, measured)) : undefined;
     return {
       panes: choosePanes(question, runs, document.view.compared === 'stage', measured?.sentence),
-      overrides: { ...inherited, means, notes: runs.map(({ note }) => note) },
+      overrides: { ...inherited, means, notes: runs.map(designNote) },
     };
   }, [question, document, inherited, measured, hasActions]);
   return (

@@ -47,6 +47,13 @@ export function storeGuess({ id }: Question, guess: Guess): void {
 /** The design that the prompt is about. */
 export const promptedDesign = ({ guess, designs }: Question): string => guess.design ?? designs[0].id;
 
+/** The question asked at another axis value, unless its answer is such a value or has nothing to compare there. */
+export function askAt(question: Question, at: number): Question {
+  const { guess, axis, headline } = question;
+  const isReference = at === axis.baselineAt || (headline === 'trend' && at === axis.values[0]);
+  return guess.kind === 'axis' || isReference ? question : { ...question, guess: { ...guess, at } };
+}
+
 export function describeGuess(question: Question, { at, value, side }: Guess): string {
   const { axis, metric, guess } = question;
   const design = allDesigns(question).find(({ id }) => id === side);
