@@ -85,11 +85,11 @@ test('a crash applies to all runs, survives a reload and can be undone', async (
   await expect(page).toHaveURL(/side=/);
   await page.reload();
   await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 150–160 ms');
-  await expect(page.locator('.playground-number').first()).toContainText('on average');
+  await expect(page.locator('.playground-number').first()).toContainText('(mean)');
   await inspect(page, /^Timeout 1–2 s/);
   await lab.button('Crash').click();
   await expect(page).toHaveURL(/hand=crash_agent_\d/);
-  await expect(page.locator('.playground-number').first()).not.toContainText('on average');
+  await expect(page.locator('.playground-number').first()).not.toContainText('(mean)');
   await page.reload();
   await picker(page, 'Design').selectOption({ label: 'Timeout 150–160 ms' });
   await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 150–160 ms');

@@ -50,7 +50,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
         <strong data-stale={mean.isStale}>{mean.value}</strong>{' '}
         <span>
           {mean.noun}
-          {mean.value !== '–' && ', on average'}{' '}
+          {mean.value !== '–' && ' (mean)'}{' '}
           <small>
             This run{period}: {reading}
             {!titles?.[metric.id] && ` (${metric.short ?? metric.label})`}

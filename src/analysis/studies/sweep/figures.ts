@@ -2,7 +2,7 @@
  * Writes the sentences that back the headline of a comparison of designs. Each quotes at most two measured values,
  * rounded; the chart has the rest.
  */
-import { displayUnit } from '../../../engine/contract/format.ts';
+import { displayUnit, isCurrency } from '../../../engine/contract/format.ts';
 import { meanOf } from '../../statistics/interval.ts';
 import { type Comparison, measureLead, type Result } from './comparison.ts';
 import { axisPhrase, formatMetricValue, listDesigns, sharedMagnitude } from './format.ts';
@@ -11,11 +11,11 @@ import type { Sweep, SweepMetric } from './sweep.ts';
 /** Two values that differ by less than this fraction are quoted with all their digits. */
 const CLOSE_SHARE = 0.25;
 
-/** Two significant digits below 100. A percentage just short of 100 keeps its decimal. */
+/** Two significant digits below 100. A percentage just short of 100 keeps its decimal, and money its cents. */
 export function formatRoughly(metric: SweepMetric, value: number, magnitude = value): string {
   const { factor } = displayUnit(magnitude, metric.unit);
   const shown = value / factor;
-  const keepsDigits = Math.abs(shown) >= (metric.unit === '%' ? 99 : 100);
+  const keepsDigits = isCurrency(metric.unit) || Math.abs(shown) >= (metric.unit === '%' ? 99 : 100);
   return formatMetricValue(metric, keepsDigits ? value : Number(shown.toPrecision(2)) * factor, magnitude);
 }
 

@@ -131,7 +131,7 @@ export function Stage({ isCompared, panes, editable, toolbarTarget }: StageProps
       <StageView
         {...{ clock, runs, toolbarTarget }}
         caption={useCaption()}
-        figuresTitle={means ? 'Average of finished runs' : describeSample(snapshot, charts[0])}
+        figuresTitle={means ? 'Mean of finished runs' : describeSample(snapshot, charts[0])}
         onSelectAgent={(agent, row) => select({ kind: 'agent', agent, run: rows[row] })}
       />
       {rows.slice(1).map((run) => (
