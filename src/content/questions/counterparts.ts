@@ -3,7 +3,6 @@
  * tests/content/questions/counterparts.test.ts checks each one against both scenarios.
  */
 import type { Value } from '../../engine/contract/params.ts';
-import { examples } from '../examples/index.ts';
 import { FULL_BUDGET, howMany, PASSES } from './howMany.ts';
 import type { Question, Setting } from './question.ts';
 import { baseScenario, settingPatch, valueAtPath } from './setting.ts';
@@ -95,8 +94,6 @@ export const counterparts: Readonly<Partial<Record<string, Counterpart>>> = {
   },
 };
 
-const nameExample = (id: string): string => `The example “${examples.find((one) => one.id === id)?.title}”`;
-
 /** Reads one design's scenario at the point that the headline is about. */
 function readSettings(
   question: Question,
@@ -111,8 +108,8 @@ function readSettings(
 /** Whether a team pays depends on what is counted, on the deadline, and on how often one agent may start over. */
 function describeTeamSettings(read: (path: string) => Value | undefined): string {
   if (read('environment.parallelShare') === 0)
-    return `This counts steps, for the best team. ${nameExample('sequential-task')} counts whole tasks, for a pipeline.`;
-  const others = `${nameExample('team-designs')} and the advisor count whole tasks`;
+    return `This counts steps, for the best team. The related example counts whole tasks, for a pipeline.`;
+  const others = 'The example and the advisor count whole tasks';
   const passes = Number(read(PASSES) ?? 1);
   if (passes > 1)
     return `This counts steps, and one agent makes up to ${passes} passes. ${others} and give it one, which favours a team.`;
@@ -127,5 +124,5 @@ export function settingNote(question: Question, setting: Setting): string | unde
   const read = readSettings(question, setting, question.guess.design ?? question.designs[0].id);
   const texts = counterpart.has.filter(([path, value]) => read(path) !== value).map(([, , text]) => text);
   if (texts.length === 0) return undefined;
-  return `${counterpart.effect ?? ''} ${nameExample(counterpart.example)} differs: it has ${texts.join(' and ')}.`.trim();
+  return `${counterpart.effect ?? ''} The related example has ${texts.join(' and ')}.`.trim();
 }

@@ -88,6 +88,8 @@ export interface RunSettings {
   /** Replace the picture and the panel of the most similar example, where those do not suit all designs. */
   view?: 'network' | 'environment' | 'sequence';
   panel?: string;
+  /** The channel that colours the nodes. */
+  colour?: string;
   /** A log in `public/recordings`, shown beside the simulation. */
   recording?: string;
 }
@@ -112,7 +114,7 @@ export interface Question extends QuestionEntry, Sweep {
   /** Id of a parameter that is stated with the headline, which would mislead without it. */
   condition?: string;
   guess: GuessPrompt;
-  /** The axis value before the guess and in links that give none. Absent: `axis.baselineAt`, or `guess.at`. */
+  /** The axis value in links that give none, and before a guess that its own would give away. Absent: `axis.baselineAt`, or `guess.at`. */
   startAt?: number;
   run: RunSettings;
   /** Simulated seconds of a measured run. Absent: until it ends. */

@@ -30,6 +30,12 @@ export function defaultSetting({ scenario, axis, designs, parameters, guess, sta
   };
 }
 
+/** The axis value pictured before the guess: the one asked about, unless that run would give the answer away. */
+export function previewAt(question: Question): number {
+  const { kind, known, at } = question.guess;
+  return kind === 'design' || known ? at : defaultSetting(question).at;
+}
+
 export function withValue(setting: Setting, parameter: string, value: Value): Setting {
   return { ...setting, values: { ...setting.values, [parameter]: value } };
 }

@@ -17,6 +17,7 @@ import {
   narrowQuestion,
   questionHeadline,
 } from '../../../src/content/questions/answers.ts';
+import { designNote } from '../../../src/content/questions/designNotes.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Setting } from '../../../src/content/questions/question.ts';
 import {
@@ -107,8 +108,16 @@ describe.each(questions)('shipped answers of $id', (question) => {
       const best = comparison.columns.find(({ at }) => at === guess.at)?.verdict?.best ?? [];
       const named = guess.kind === 'value' ? [result(guess.design ?? designs[0].id, guess.at)] : best;
       if (!answer.includes(`all ${named.length} designs`))
-        for (const { design } of named) expect(answer).toContain(design.label);
+        for (const { design } of named)
+          expect(answer.toLowerCase()).toContain(
+            design.label.toLowerCase().replace(/^single agent( \(full budget\))?/, 'one agent'),
+          );
     }
+  });
+
+  it('explain their designs in at most eight words', () => {
+    for (const design of allDesigns(question))
+      expect(designNote(design)?.split(' ').length ?? 0).toBeLessThan(9);
   });
 
   it('are asked for in words that fit the buttons', () => {
@@ -148,9 +157,9 @@ it.each([
 
 it.each([
   ['learn', {}, /^Yes: with 16 agents, Q-value sharing took \d+ steps per agent, against/],
-  ['redundancy', {}, /^With 9 agents, Independent \(voting\) got \d+% of steps right/],
+  ['redundancy', {}, /^With 9 agents, the independent \(voting\) team got \d+% of steps right/],
   ['doctors', {}, /^With 8 clinicians, 1 opinion did best/],
-  ['hubs', {}, /^No: .* for Scale-free/],
+  ['hubs', {}, /^No: .* for the scale-free graph/],
   ['how-many', {}, /^Teams gained little beyond 6 agents/],
   ['how-many', { bell: 0 }, /^No team size clearly helped: .* a tie with/],
   ['analysts', { dial: 0.5 }, /^With 40 analysts, .* too close to call/],

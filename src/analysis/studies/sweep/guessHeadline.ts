@@ -16,7 +16,7 @@ import { describeMissing, formatPair, formatRoughly } from './figures.ts';
 import { axisPhrase, inSentence, listDesigns } from './format.ts';
 import type { HeadlineKind } from './headline.ts';
 import { findResult, type Headline, replyTo, type Subject } from './headlineParts.ts';
-import type { SweepMetric } from './sweep.ts';
+import type { Sweep, SweepMetric } from './sweep.ts';
 
 export interface Asked {
   /** The design and axis value of the guess. */
@@ -34,20 +34,32 @@ export interface Asked {
 const fillPhrase = ({ phrase = 'scored #' }: SweepMetric, figure: string): string =>
   phrase.replace('#', () => figure);
 
+/** A design as the subject or object of a sentence. */
+function nameDesign({ designPhrase }: Sweep, { design: { label }, isBaseline }: Result): string {
+  if (label.startsWith('No ')) return `the design with ${inSentence(label)}`;
+  if (isBaseline) return label.replace(/^Single agent( \(full budget\))?/, 'one agent');
+  return designPhrase?.replace('#', () => inSentence(label)) ?? label;
+}
+
 function describeBreakdown({ breakdown }: SweepMetric, result: Result): string {
   if (!breakdown) return describeMissing(result);
   return `${breakdown} in ${result.unfinished === result.values.length ? 'every run' : 'some runs'}`;
 }
 
-/** "got 81% of steps right, against 42% for Single agent". The rival may be the same design at another axis value. */
-export function quoteResult({ sweep: { axis, metric } }: Comparison, result: Result, rival?: Result): string {
+/** "got 81% of steps right, against 42% for one agent". The rival may be the same design at another axis value. */
+export function quoteResult({ sweep }: Comparison, result: Result, rival?: Result): string {
+  const { axis, metric } = sweep;
   if (result.unfinished > 0) return describeBreakdown(metric, result);
   const alone = fillPhrase(metric, formatRoughly(metric, result.mean));
   if (!rival) return alone;
   const isSameDesign = rival.design === result.design;
   if (rival.unfinished > 0)
-    return isSameDesign ? alone : `${alone}, while ${rival.design.label} ${describeBreakdown(metric, rival)}`;
-  const name = isSameDesign ? `with ${axisPhrase(axis, rival.at)}` : `for ${rival.design.label}`;
+    return isSameDesign
+      ? alone
+      : `${alone}, while ${nameDesign(sweep, rival)} ${describeBreakdown(metric, rival)}`;
+  const name = isSameDesign
+    ? `with ${axisPhrase(axis, rival.at)}`
+    : `for ${nameDesign(sweep, rival)}`.replace('for the design with', 'with');
   const [own, other] = formatPair(metric, result.mean, rival.mean);
   const links = {
     ahead: 'against',
@@ -106,7 +118,7 @@ function answerValue(comparison: Comparison, asked: Asked): string | undefined {
     comparison,
     asked,
     [result, rival],
-    `${result.design.label} ${quoteResult(comparison, result, rival)}`,
+    `${nameDesign(comparison.sweep, result)} ${quoteResult(comparison, result, rival)}`,
   );
 }
 
@@ -114,7 +126,11 @@ function answerValue(comparison: Comparison, asked: Asked): string | undefined {
 function describeEquals(metric: SweepMetric, { kind, best }: Verdict, hasLosers: boolean): string {
   const names = best.length > 2 && !hasLosers ? `all ${best.length} designs` : listDesigns(best);
   if (best.every(({ unfinished }) => unfinished > 0)) return 'no design had a result in every run';
-  if (kind !== 'tie') return `${names} ${hasLosers ? 'led, and ' : ''}were too close to call`;
+  if (kind !== 'tie') {
+    const figures = new Intl.ListFormat('en-GB').format(best.map(({ mean }) => formatRoughly(metric, mean)));
+    const isQuoted = best.length === 2 && best.every(({ unfinished }) => unfinished === 0);
+    return `${names} ${hasLosers ? 'led, and ' : ''}were too close to call${isQuoted ? ` at ${figures}` : ''}`;
+  }
   const isUniform = new Set(best.map(({ mean }) => formatRoughly(metric, mean))).size === 1;
   const figure = `${isUniform ? '' : 'about '}${formatRoughly(metric, meanOf(best.map(({ mean }) => mean)))}`;
   return `${names} tied${hasLosers ? ' for best' : ''} and ${fillPhrase(metric, figure)}`;
@@ -143,19 +159,21 @@ function answerDesign(comparison: Comparison, asked: Asked): string | undefined 
       comparison,
       asked,
       [...best, rival],
-      `${listDesigns(best)} ${closeness}, ahead of ${rival.design.label}`,
+      `${listDesigns(best)} ${closeness}, ahead of ${nameDesign(comparison.sweep, rival)}`,
     );
   }
   const isNarrow = isNarrowLead(metric, lead);
   const quoted = rival && !isNarrow ? rival : lead.second;
   // An unranked baseline is drawn but does not compete, so the claim must not seem to cover it.
-  const scope = results.some((one) => one.design.unranked) ? ' among the teams' : '';
-  const place = `${isNarrow ? 'led slightly' : 'did best'}${scope}`;
+  const win = results.some((one) => one.design.unranked) ? 'led the teams' : 'did best';
+  const place = isNarrow ? `narrowly ${win}` : win;
+  // Between two designs, the figures say which did best.
+  const rank = results.length > 2 || isNarrow ? `${place} and ` : '';
   return writeSentence(
     comparison,
     asked,
     [leader, quoted],
-    `${leader.design.label} ${place} and ${quoteResult(comparison, leader, quoted)}`,
+    `${nameDesign(comparison.sweep, leader)} ${rank}${quoteResult(comparison, leader, quoted)}`,
   );
 }
 
@@ -172,7 +190,7 @@ function answerTeamSize(comparison: Comparison, team: Result, single: Result, is
 
 function answerAxis(
   comparison: Comparison,
-  { template, curve: { answer, focus, range } }: Asked,
+  { template, curve: { focus, range } }: Asked,
 ): string | undefined {
   const single = findStrongestBaseline(comparison);
   if (!focus) return undefined;
@@ -180,7 +198,8 @@ function answerAxis(
     return answerTeamSize(comparison, focus, single, range !== undefined);
   if (template !== 'threshold' || !range) return undefined;
   const before = resultsOf(comparison, focus.design.id).findLast(({ at }) => at < focus.at);
-  return `${answer.slice(0, -1)}: it ${quoteResult(comparison, focus, before)}.`;
+  const { sweep } = comparison;
+  return `With ${axisPhrase(sweep.axis, focus.at)}, ${nameDesign(sweep, focus)} ${quoteResult(comparison, focus, before)}.`;
 }
 
 const writers = { value: answerValue, design: answerDesign, axis: answerAxis };

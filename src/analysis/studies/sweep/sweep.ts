@@ -55,6 +55,8 @@ export interface DesignLabel {
 export interface Sweep {
   axis: Axis;
   designs: readonly DesignLabel[];
+  /** Makes a noun of a label that is none; # stands for the label: "the # graph". */
+  designPhrase?: string;
   /** Designs that do not depend on the axis. They compete at every value. */
   baselines?: readonly DesignLabel[];
   metric: SweepMetric;

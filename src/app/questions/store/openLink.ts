@@ -6,7 +6,7 @@ import { findQuestion } from '../../../content/documents/questionLookup.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import { answerKey, type ShippedAnswers } from '../../../content/questions/answers.ts';
 import type { Patch, Question, Setting } from '../../../content/questions/question.ts';
-import { type Catalog, presetSettings } from '../../../content/questions/setting.ts';
+import { type Catalog, presetSettings, previewAt } from '../../../content/questions/setting.ts';
 import { interactiveStudy } from '../../../content/questions/study.ts';
 import { provideSamples } from '../../views/sweep/store/measurements.ts';
 import { loadCatalog } from '../../views/sweep/store/workers.ts';
@@ -105,7 +105,7 @@ export async function openLink(link: string): Promise<QuestionModel> {
   const changes = await usableChanges(catalog, state.question, state.setting, problems);
   return new QuestionModel({
     ...state,
-    setting: { ...state.setting, changes },
+    setting: { ...state.setting, changes, at: hasQuery ? state.setting.at : previewAt(plain) },
     // A bare question id starts with the guess, and any other link shows the answer.
     isRevealed: hasQuery,
     guess: hasQuery ? storedGuess(plain) : null,

@@ -43,13 +43,15 @@ export function choosePicture(
   run: RunSettings,
 ): ViewSettings {
   // The stage shows how tasks turn out, so it does not suit a run that charts something else.
-  const suitsStage = !run.chart && scenariosOf(document).every((one) => hasStage(catalog, one));
+  const suitsStage =
+    !run.chart && run.view !== 'network' && scenariosOf(document).every((one) => hasStage(catalog, one));
   if (suitsStage) return { compared: 'stage' };
   const { scenario } = document;
   const family = subjectOf(scenario);
   const model: ViewSettings =
     findSimilarView(catalog, document) ?? findDemo(catalog, family, scenario[family]?.id)?.view ?? {};
-  const { colour, size } = model;
+  const { size } = model;
+  const colour = run.colour ?? model.colour;
   const panel = run.panel ?? model.panel;
   const shown = run.view ?? model.compared ?? model.main ?? defaultPicture(catalog, scenario);
   return {

@@ -79,7 +79,7 @@ const leader: Question = {
   metric: {
     id: 'protocol.leaderless',
     label: 'Time without a leader',
-    phrase: 'had a new leader in #',
+    phrase: 'gave a new leader in #',
     unit: 's',
     better: 'less',
     logScale: true,
@@ -98,7 +98,7 @@ const liars: Question = {
   topic: 'Consensus and replication',
   keywords: 'consensus, BFT, Byzantine fault tolerance, trust, equivocation, liars, 3f+1',
   description:
-    'Byzantine nodes collude. PBFT succeeds if all honest nodes agree; a vote succeeds if its answer is correct.',
+    'Byzantine nodes lie, and they collude. PBFT succeeds if all honest nodes agree; a vote succeeds if its answer is correct.',
   notes:
     'The designs solve different problems. PBFT orders commands while Byzantine nodes, including the first primary, send conflicting values. Voting has a trusted counter, and honest voters sometimes err. Reputation also needs the true answer after each vote.',
   scenario: {
@@ -242,7 +242,7 @@ const howManyCopies: Question = {
   details: [{ id: 'protocol.reads', label: 'Completed reads', unit: '' }],
   headline: 'zero',
   guess: { kind: 'design', at: 9, prompt: 'Which quorums give the fewest stale reads with 9 replicas?' },
-  run: { pace: 0.7, start: 30, seconds: 80 },
+  run: { pace: 0.7, start: 30, seconds: 80, view: 'environment', panel: 'Quorums' },
   seconds: 600,
   seeds: 30,
 };
@@ -253,7 +253,8 @@ const whoIsStillThere: Question = {
   subtitle: 'SWIM vs. heartbeats vs. the phi accrual failure detector',
   topic: 'Consensus and replication',
   keywords: 'membership, failure detection, timeout, suspicion',
-  description: 'One node crashes. Every detector has a period of 2 s.',
+  description:
+    'One node crashes, and the others check every 2 s. A detector that misses the crash in any run ranks last.',
   notes:
     'SWIM probes one peer per period, while the others send heartbeats to all peers and so use far more messages. The fixed heartbeat timeout is 6 s; phi accrual learns its own. Faster detection risks more false suspicions. Phi accrual never suspects a node that crashes before three of its heartbeats have arrived, and a detector that misses a crash in any run ranks last.',
   scenario: {
@@ -282,7 +283,7 @@ const whoIsStillThere: Question = {
   },
   details: [messagesSent, { id: 'protocol.false-suspicions', label: 'False suspicions', unit: '' }],
   guess: { kind: 'design', at: 60, prompt: 'Which detector notices the crash first among 60 nodes?' },
-  run: { pace: 2 },
+  run: { pace: 1, start: 4 },
   seconds: 60,
   seeds: 20,
 };

@@ -53,7 +53,7 @@ const moreFailures: Question = {
   ],
   metric: {
     ...percentMetric('environment.decided', 'Requests committed in time', 5),
-    phrase: 'committed # of requests in time',
+    phrase: 'completed # of requests in time',
   },
   details: [{ id: 'world.available', label: 'Time that a node is up', unit: '%' }],
   headline: 'trend',
@@ -67,7 +67,7 @@ const moreFailures: Question = {
       'Each node is up 95% of the time. What share of requests does two-phase commit complete in time with 33 nodes?',
   },
   startAt: 17,
-  run: { pace: 0.5, view: 'network' },
+  run: { pace: 0.5, start: 5, view: 'network' },
   seconds: 15,
   seeds: 40,
 };
@@ -104,6 +104,7 @@ const onePoint: Question = {
     { id: 'hubs', label: 'Scale-free', patch: { 'topology.id': 'barabasi-albert', 'topology.links': 2 } },
     { id: 'middle', label: 'Star', patch: { 'topology.id': 'star' } },
   ],
+  designPhrase: 'the # network',
   parameters: [
     {
       id: 'who',
@@ -128,7 +129,7 @@ const onePoint: Question = {
     at: 10,
     prompt: 'The 10 best-connected nodes crash. What share of a scale-free network is still reached?',
   },
-  run: { pace: 0.16, seconds: 1.2 },
+  run: { pace: 0.16, start: 0.3, seconds: 1.2 },
   seconds: 4,
   seeds: 60,
 };
@@ -164,7 +165,7 @@ const selfRepair: Question = {
   headline: 'contrast',
   subject: { design: '2', reference: '1', replies: yesIfBetter },
   guess: { kind: 'design', at: 200, prompt: 'Which design reaches the most of 200 nodes?' },
-  run: { pace: 1 },
+  run: { pace: 1, start: 6 },
   seconds: 40,
   seeds: 30,
 };
@@ -176,7 +177,7 @@ const save: Question = {
   topic: 'Fault tolerance',
   keywords: 'Young-Daly, backup, recovery, failover, MTBF, crash',
   description:
-    'A job takes 100 turns. A crash destroys all work since the last checkpoint, and the worker is down for 10 turns.',
+    'A job takes 100 turns of 1 s. A crash destroys all work since the last checkpoint, and the worker is down for 10 turns.',
   notes:
     'Frequent checkpoints waste time on saving, and rare ones lose work in crashes. Young (1974) puts the optimum near √(2 × checkpoint cost × time between crashes). The standby is a second machine whose idle time is not counted.',
   scenario: {
@@ -233,7 +234,7 @@ const save: Question = {
   },
   startAt: 1,
   run: {
-    pace: 12,
+    pace: 20,
     patch: { 'environment.limit': 1 },
     chart: 'remedies.0.done',
     view: 'environment',
@@ -248,7 +249,8 @@ const receipts: Question = {
   subtitle: 'Two-phase commit with retransmission or erasure coding',
   topic: 'Fault tolerance',
   keywords: '2PC, ACK, ARQ, FEC, TCP, packet loss, error correction, transaction',
-  description: 'Nodes have 20 s to commit or abort 20 transactions over a lossy network.',
+  description:
+    'Nodes have 20 s to decide 20 transactions over a lossy network. Each needs every node’s vote.',
   notes:
     'Two-phase commit needs every vote, so loss hurts more in a larger group. Retransmission repeats unacknowledged messages. Erasure coding sends 6 fragments, of which any 4 suffice.',
   scenario: {
@@ -280,7 +282,7 @@ const receipts: Question = {
     at: 15,
     prompt: 'What share of transactions do 15 nodes decide at 10% loss with no mitigation?',
   },
-  run: { pace: 0.2 },
+  run: { pace: 0.3, start: 0.8 },
   seconds: 20,
   seeds: 90,
 };
@@ -322,7 +324,7 @@ const repeatOrCorrect: Question = {
     at: 15,
     prompt: 'At 5% packet loss, which design decides the most transactions with 15 nodes?',
   },
-  run: { pace: 0.2 },
+  run: { pace: 0.3, start: 1.5 },
   seconds: 20,
   seeds: 90,
 };

@@ -92,7 +92,7 @@ const data: Question = {
     at: 8,
     prompt: 'What accuracy do 8 clients reach with DP-FedAvg at ε = 8?',
   },
-  run: { pace: 1.5 },
+  run: { pace: 1.5, start: 4, view: 'environment', panel: 'Accuracy by class' },
   seconds: 20,
   seeds: 20,
 };
@@ -148,7 +148,7 @@ const privacy: Question = {
     at: 48,
     prompt: 'What accuracy do 48 clients reach with local DP at ε = 11?',
   },
-  run: { pace: 2 },
+  run: { pace: 2, start: 6, view: 'environment', panel: 'Test samples' },
   seconds: 60,
   seeds: 12,
 };
@@ -247,7 +247,7 @@ const poisoned: Question = {
   },
   details: [],
   guess: { kind: 'design', at: 48, prompt: 'Which aggregation gives the lower loss with 48 clients?' },
-  run: { pace: 1, panel: 'Pull of the poison' },
+  run: { pace: 1, start: 2, panel: 'Pull of the poison' },
   seconds: 60,
   seeds: 20,
 };
@@ -279,6 +279,7 @@ const stragglers: Question = {
     { id: '2', label: 'Stale-synchronous', patch: { 'learner.pace': 'bounded' } },
     { id: '3', label: 'Synchronous', patch: { 'learner.pace': 'together' } },
   ],
+  designPhrase: '# SGD',
   parameters: [
     {
       id: SOLE_PARAMETER,
@@ -302,7 +303,7 @@ const stragglers: Question = {
   headline: 'contrast',
   subject: { design: '3', reference: '1', others: ['2'] },
   guess: { kind: 'design', at: 24, prompt: 'Which reaches the lowest loss with 24 nodes?' },
-  run: { pace: 1.7 },
+  run: { pace: 1.2, start: 7 },
   seconds: 20,
   seeds: 20,
 };

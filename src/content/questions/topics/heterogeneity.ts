@@ -167,6 +167,7 @@ const assign: Question = {
     { id: 'proved', label: 'Reputation', patch: { 'architecture.giving': 'learned' } },
   ],
   baselines: singleAgents({}, 3),
+  designPhrase: '“#”',
   parameters: [
     {
       id: 'unlike',
@@ -225,7 +226,7 @@ const pay: Question = {
   metric: correctSteps,
   details: [{ id: 'architecture.effort', label: 'Effort', unit: '%' }],
   guess: { kind: 'design', at: 6, prompt: 'Which reward gets the most steps right with 6 agents?' },
-  run: { pace: 50, seconds: 600, chart: 'architecture.effort' },
+  run: { pace: 50, start: 150, seconds: 600, chart: 'architecture.effort' },
   seeds: 20,
 };
 

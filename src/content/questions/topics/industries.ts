@@ -140,6 +140,7 @@ const payments: Question = {
     { id: '1', label: 'Largest loss first', patch: {} },
     { id: '2', label: 'Oldest first', patch: { 'environment.order': 'first' } },
   ],
+  designPhrase: '“#”',
   parameters: [
     {
       id: SOLE_PARAMETER,
@@ -158,7 +159,7 @@ const payments: Question = {
   details: [],
   guess: { kind: 'design', at: 4, prompt: 'Which order costs less with 4 reviewers?' },
   startAt: 16,
-  run: { pace: 3, start: 100, view: 'environment' },
+  run: { pace: 3, start: 200, view: 'environment' },
   seconds: 300,
   seeds: 30,
 };

@@ -66,7 +66,7 @@ const learn: Question = {
     at: 16,
     prompt: 'How many steps does each of 16 agents need if they share Q-values?',
   },
-  run: { pace: 12, chart: 'environment.episodes', view: 'environment' },
+  run: { pace: 8, start: 25, chart: 'environment.episodes', view: 'environment' },
   seeds: 20,
 };
 
@@ -98,6 +98,7 @@ const largerWorld: Question = {
     label: `${width} × ${width} grid`,
     patch: { 'environment.map': roomMap(width) },
   })),
+  designPhrase: 'the #',
   parameters: [
     {
       id: 'shares',
@@ -163,13 +164,13 @@ const climbing: Question = {
   ],
   metric: {
     ...percentMetric('environment.optimal', 'Optimal joint actions', 5),
-    phrase: 'chose the best joint action # of the time',
+    phrase: 'was optimal in # of games',
   },
   details: [],
   headline: 'contrast',
   subject: { design: '1', reference: '2', others: ['3'] },
   guess: { kind: 'design', at: 100, prompt: 'Which learner finds the best joint action most often?' },
-  run: { pace: 66, panel: 'Payoffs' },
+  run: { pace: 15, start: 280, panel: 'Payoffs' },
   seconds: 400,
   seeds: 20,
 };
@@ -227,7 +228,7 @@ const hunters: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 9, prompt: 'Which design catches the prey sooner with 9 agents?' },
-  run: { pace: 3, view: 'environment' },
+  run: { pace: 0.7, start: 60, view: 'environment' },
   seconds: 600,
   seeds: 12,
 };

@@ -128,7 +128,7 @@ const services: Question = {
       value: 8,
     },
   },
-  run: { pace: 7, seconds: 120, view: 'environment' },
+  run: { pace: 2, start: 59, seconds: 120, view: 'environment' },
   seconds: 120,
   seeds: 12,
 };
@@ -139,7 +139,8 @@ const whyFall: Question = {
   subtitle: 'Retry storms in microservices: no retries, immediate retries and a retry budget with backoff',
   topic: 'Services',
   keywords: 'metastable failure, overload, timeout, cascading failure, thundering herd',
-  description: '12 servers have spare capacity, but 5% of calls fail. Traffic spikes once during a 60 s run.',
+  description:
+    '12 servers have spare capacity, but 5% of calls fail. Traffic spikes once, 10 s into a 60 s run.',
   notes:
     'Servers keep working on calls that have timed out, and retries add more, so overload can outlast the spike (Bronson et al., HotOS 2021). Both retry designs try up to 3 more times. The budget limits retries to 10% of calls and adds a 0.2 s backoff.',
   scenario: {
@@ -213,7 +214,7 @@ const whyFall: Question = {
       'Traffic is 4× normal for 2 s. What share of requests is answered in time with immediate retries?',
   },
   startAt: 5,
-  run: { pace: 3, seconds: 40, view: 'environment' },
+  run: { pace: 3, start: 9, seconds: 40, chart: 'environment.in-system', view: 'environment' },
   seconds: 60,
   seeds: 30,
 };
@@ -263,7 +264,7 @@ const askTwice: Question = {
   headline: 'contrast',
   subject: { design: '2', reference: '1', others: ['3'], replies: yesIfBetter },
   guess: { kind: 'design', at: 24, prompt: 'Which design misses the fewest requests with 24 workers?' },
-  run: { pace: 0.5, start: 20 },
+  run: { pace: 0.5, start: 20, view: 'network' },
   seconds: 60,
   seeds: 20,
 };
@@ -310,13 +311,13 @@ const turnAway: Question = {
   ],
   metric: {
     ...percentMetric('environment.availability', 'Requests answered in time'),
-    phrase: 'answered # of requests in time',
+    phrase: 'answered # in time',
   },
   details: [],
   headline: 'contrast',
   subject: { design: '2', reference: '1', replies: yesIfBetter },
   guess: { kind: 'design', at: 24, prompt: 'At 150% load, which design answers the most requests in time?' },
-  run: { pace: 1, view: 'environment' },
+  run: { pace: 1, start: 4, view: 'environment' },
   seconds: 30,
   seeds: 12,
 };

@@ -69,6 +69,7 @@ const redundancy: Question = {
   // The budget of the largest team, 9 agents, and 8 passes with a vote.
   baselines: singleAgents({ 'architecture.budget': 9 * 19 }, 8),
   headline: 'baseline',
+  designPhrase: 'the # team',
   parameters: [
     {
       id: 'tests',
@@ -240,6 +241,7 @@ const storm: Question = {
   baselines: singleAgents(),
   headline: 'baseline',
   subject: { replies: yesIfBetter },
+  designPhrase: 'the # team',
   parameters: [
     {
       id: 'often',
@@ -274,7 +276,7 @@ const turned: Question = {
   topic: 'LLM agent teams',
   keywords: 'jailbreak, worm, infection, security, Byzantine, trust',
   description:
-    'The agents model LLMs. One is compromised, and each of its messages has a 10% chance of compromising the reader.',
+    'The agents model LLMs. One is compromised (Byzantine), and each of its messages has a 10% chance of compromising the reader.',
   notes:
     'A compromised agent returns wrong results and spreads the injection for the rest of the 20 tasks. Independent agents never read each other’s messages and the model assumes that their final vote cannot be injected, so their advantage is built in.',
   scenario: {
@@ -310,6 +312,7 @@ const turned: Question = {
       patch: { 'architecture.id': 'centralized' },
     },
   ],
+  designPhrase: 'the # team',
   parameters: [
     {
       id: SOLE_PARAMETER,
@@ -321,7 +324,7 @@ const turned: Question = {
   metric: correctSteps,
   details: [tokensPerTask],
   guess: { kind: 'design', at: 9, prompt: 'Which simulated team of 9 gets the most steps right?' },
-  run: { pace: 4 },
+  run: { pace: 10, start: 20, seconds: 400, view: 'network' },
   seconds: 3000,
   seeds: 20,
 };
@@ -354,6 +357,7 @@ const recording: Question = {
   designs: howMany.designs,
   baselines: singleAgents(),
   headline: 'baseline',
+  designPhrase: 'the # team',
   parameters: [
     { ...decomposability, options: percentOptions([1, 0]) },
     {
