@@ -165,7 +165,7 @@ const selfRepair: Question = {
   headline: 'contrast',
   subject: { design: '2', reference: '1', replies: yesIfBetter },
   guess: { kind: 'design', at: 200, prompt: 'Which design reaches the most of 200 nodes?' },
-  run: { pace: 1, start: 6 },
+  run: { pace: 1, start: 2 },
   seconds: 40,
   seeds: 30,
 };

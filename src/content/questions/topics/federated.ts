@@ -92,7 +92,7 @@ const data: Question = {
     at: 8,
     prompt: 'What accuracy do 8 clients reach with DP-FedAvg at ε = 8?',
   },
-  run: { pace: 1.5, start: 4, view: 'environment', panel: 'Accuracy by class' },
+  run: { pace: 1.5, start: 4 },
   seconds: 20,
   seeds: 20,
 };

@@ -268,7 +268,7 @@ const crowdAverage: Question = {
   },
   details: [messagesSent],
   guess: { kind: 'design', at: 120, prompt: 'Which protocol gets 120 nodes closest to the true average?' },
-  run: { pace: 1.7, start: 9, colour: 'value' },
+  run: { pace: 1.7, start: 5, colour: 'value' },
   seconds: 20,
   seeds: 30,
 };

@@ -66,7 +66,7 @@ const learn: Question = {
     at: 16,
     prompt: 'How many steps does each of 16 agents need if they share Q-values?',
   },
-  run: { pace: 8, start: 25, chart: 'environment.episodes', view: 'environment' },
+  run: { pace: 12, start: 25, chart: 'environment.episodes', view: 'environment' },
   seeds: 20,
 };
 
@@ -164,7 +164,7 @@ const climbing: Question = {
   ],
   metric: {
     ...percentMetric('environment.optimal', 'Optimal joint actions', 5),
-    phrase: 'was optimal in # of games',
+    phrase: 'played # optimally',
   },
   details: [],
   headline: 'contrast',

@@ -264,7 +264,7 @@ const askTwice: Question = {
   headline: 'contrast',
   subject: { design: '2', reference: '1', others: ['3'], replies: yesIfBetter },
   guess: { kind: 'design', at: 24, prompt: 'Which design misses the fewest requests with 24 workers?' },
-  run: { pace: 0.5, start: 20, view: 'network' },
+  run: { pace: 0.5, start: 20 },
   seconds: 60,
   seeds: 20,
 };

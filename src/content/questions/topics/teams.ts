@@ -312,7 +312,6 @@ const turned: Question = {
       patch: { 'architecture.id': 'centralized' },
     },
   ],
-  designPhrase: 'the # team',
   parameters: [
     {
       id: SOLE_PARAMETER,
@@ -324,7 +323,7 @@ const turned: Question = {
   metric: correctSteps,
   details: [tokensPerTask],
   guess: { kind: 'design', at: 9, prompt: 'Which simulated team of 9 gets the most steps right?' },
-  run: { pace: 10, start: 20, seconds: 400, view: 'network' },
+  run: { pace: 10, start: 20, view: 'network' },
   seconds: 3000,
   seeds: 20,
 };
