@@ -283,7 +283,7 @@ const whoIsStillThere: Question = {
   },
   details: [messagesSent, { id: 'protocol.false-suspicions', label: 'False suspicions', unit: '' }],
   guess: { kind: 'design', at: 60, prompt: 'Which detector notices the crash first among 60 nodes?' },
-  run: { pace: 1, start: 4 },
+  run: { pace: 1, start: 5.5 },
   seconds: 60,
   seeds: 20,
 };
