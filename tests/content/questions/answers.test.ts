@@ -44,6 +44,10 @@ function shipped(id: string, values: Setting['values'] = {}) {
   return { question, setting, comparison, result };
 }
 
+/** A list of tied designs keeps their labels, while a clause has them as nouns. */
+const plainNames = (text: string): string =>
+  text.toLowerCase().replaceAll(/single agent( \(full budget\))?/g, 'one agent');
+
 const fullText = (headline: Headline | null): string =>
   [headline?.answer, headline?.details].filter(Boolean).join(' ');
 
@@ -108,10 +112,7 @@ describe.each(questions)('shipped answers of $id', (question) => {
       const best = comparison.columns.find(({ at }) => at === guess.at)?.verdict?.best ?? [];
       const named = guess.kind === 'value' ? [result(guess.design ?? designs[0].id, guess.at)] : best;
       if (!answer.includes(`all ${named.length} designs`))
-        for (const { design } of named)
-          expect(answer.toLowerCase()).toContain(
-            design.label.toLowerCase().replace(/^single agent( \(full budget\))?/, 'one agent'),
-          );
+        for (const { design } of named) expect(plainNames(answer)).toContain(plainNames(design.label));
     }
   });
 
