@@ -152,7 +152,7 @@ test('a phone shows the figures of all runs together with a chart', async ({ pla
   const results = page.getByRole('list', { name: 'Results' });
   await expect(results.getByRole('listitem')).toHaveText(
     ['ε-greedy', 'Greedy', 'UCB1', 'Thompson'].map(
-      (name) => new RegExp(`^${name}\\d+% Optimal action rate$`),
+      (name) => new RegExp(`^${name}\\d+% Optimal action rate now$`),
     ),
   );
   await expect(results).toBeInViewport(whole);
