@@ -10,6 +10,7 @@ const setUp = (name: string) => setUpScaling(scenarioService, catalog, tweakName
 it.each([
   ['paxos-duel', ['Max election timeout = 180 ms', 'Max election timeout = 1 s']],
   ['how-far', ['Lock and updates', 'Nothing shared', 'Shared lock']],
+  ['team-designs', ['Team', 'Single agent']],
 ])('the curves of %s have names that hold along the whole axis', async (name, labels) => {
   expect((await setUp(name)).variants.map(({ label }) => label)).toEqual(labels);
 });

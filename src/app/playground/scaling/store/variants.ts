@@ -62,6 +62,10 @@ export function nameAlongAxis<Named extends Variant>(
   const example = exampleOf(document);
   if (!example?.nameRun || variants.length < 2) return variants;
   const scenarios = variants.map(({ scenario, commands }) => withLiveValues(scenario, commands));
+  // A design that works alone has one agent at every size, so the comparison with it stays the same.
+  const worksAlone = (scenario: Scenario) =>
+    profileOf(finderOf(catalog), scenario, 'architecture').worksAlone;
+  if (path === 'agents' && scenarios.some(worksAlone)) return variants;
   const nameRuns = (all: readonly Scenario[]): (string | undefined)[] => {
     const settings = all.map((scenario) => settingsOf(catalog, { scenario, commands: [] }));
     return settings.map((own, i) => example.nameRun?.(own, settings.toSpliced(i, 1)));
