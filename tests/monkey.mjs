@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { chromiumOrInstall } from './chromium.mjs';
+import { chromiumOrInstall } from '../src/node/tools/chromium.mjs';
 
 const { values } = parseArgs({
   options: {

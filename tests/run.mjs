@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chromiumOrInstall } from './chromium.mjs';
+import { chromiumOrInstall } from '../src/node/tools/chromium.mjs';
 import { browsers } from './crossBrowser/browsers.mjs';
 import { runSmokeTest } from './crossBrowser/smoke.mjs';
 import { compareDigests, prepareDigests } from './digest/compare.mjs';

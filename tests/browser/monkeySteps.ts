@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { questions } from '../../src/content/questions/index.ts';
 import { mutateText } from '../fuzz/mutate.ts';
 import type { Random } from '../fuzz/random.ts';
-import { reach } from './controls.ts';
+import { reach } from '../../src/node/generate/screenshots/controls.ts';
 import { expect } from './lab.ts';
 
 /** One random action. `at` and `by` are from 0 to 1 and choose its target and extent. */

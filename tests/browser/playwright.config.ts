@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { chromiumFlags, findChromium } from '../chromium.mjs';
+import { chromiumFlags, findChromium } from '../../src/node/tools/chromium.mjs';
 
 /** The built page, served with its headers, in a real Chromium. `npm test` finds or installs one first. */
 export default defineConfig({

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { loadLink, loadText } from '../../src/content/documents/load.ts';
 import { questionEntries } from '../../src/content/questions/index.ts';
 import { findings } from './axe.ts';
-import { reach } from './controls.ts';
+import { reach } from '../../src/node/generate/screenshots/controls.ts';
 import { expect, test } from './lab.ts';
 
 // Runs start paused, which keeps these tests cheap and their clock deterministic.

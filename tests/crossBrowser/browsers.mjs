@@ -7,7 +7,7 @@ import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { serve } from '../../src/node/server/serve.mjs';
-import { chromiumFlags, findChromium, isExecutable } from '../chromium.mjs';
+import { chromiumFlags, findChromium, isExecutable } from '../../src/node/tools/chromium.mjs';
 import { formatFirefoxPreferences } from './firefoxPreferences.mjs';
 
 /**

@@ -92,10 +92,10 @@ describe.each([
 });
 
 describe('imports', () => {
-  it('node does not import the page', () => {
+  it('node imports neither the page nor the generators, which compute what the page would', () => {
     expect(
       importsOf('node')
-        .filter(({ to }) => inside(to, ['app']))
+        .filter(({ from, to }) => inside(to, ['app', 'node/generate']) && !inside(from, ['node/generate']))
         .map(describeImport),
     ).toEqual([]);
   });

@@ -1,9 +1,4 @@
 /** Computes the Scaling tab of a document as the page does, without a browser. */
-import { plan } from '../../src/analysis/studies/plan.ts';
-import { pointOf } from '../../src/analysis/studies/point.ts';
-import { runOf } from '../../src/analysis/studies/progress.ts';
-import type { Study } from '../../src/analysis/studies/study.ts';
-import { type Sample, toSample } from '../../src/analysis/studies/sweep/sweep.ts';
 import { describeCurve } from '../../src/app/playground/scaling/store/headline.ts';
 import {
   describeCompared,
@@ -20,7 +15,7 @@ import {
   setUpScaling,
 } from '../../src/app/playground/scaling/store/setup.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
-import { rowOf } from '../../src/node/tools/rowOf.ts';
+import { runStudy } from '../../src/node/generate/exampleCurves.ts';
 import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
 import { catalog, timesOf } from '../helpers/demos.ts';
 
@@ -33,17 +28,6 @@ export interface ScalingTab {
   document: PlaygroundDocument;
   setup: ScalingSetup;
   curves: SimulatedCurve[];
-}
-
-export function runStudy(study: Study, firstSeed: number): Sample[] {
-  const { cells, shares } = plan(study);
-  return cells.map((_, cell) => {
-    const rows = [rowOf(study, runOf(cells, cell, 0, firstSeed))];
-    const isSkipped = study.skipsUnfinished && Number.isNaN(rows[0].measures[study.measure[0]]);
-    while (!isSkipped && rows.length < study.seeds)
-      rows.push(rowOf(study, runOf(cells, cell, rows.length, firstSeed)));
-    return toSample(pointOf(study, rows, shares));
-  });
 }
 
 function simulate(setup: ScalingSetup, values: readonly number[], firstSeed: number): SimulatedCurve[] {

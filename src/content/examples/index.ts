@@ -1,33 +1,13 @@
-import { architectureExamples } from './architectures.ts';
-import { attemptExamples } from './attempts.ts';
-import { consensusExamples } from './consensus.ts';
+import { questionTopics } from '../questions/question.ts';
+import * as all from './all.ts';
 import type { Example } from './example.ts';
-import { gossipExamples } from './gossip.ts';
-import { heterogeneityExamples } from './heterogeneity.ts';
-import { hiddenPicture } from './hiddenPicture.ts';
-import { industryExamples } from './industries.ts';
-import { learningExamples } from './learning.ts';
-import { classicLearningExamples } from './learningClassics.ts';
-import { replicationExamples } from './replication.ts';
-import { robustnessExamples } from './robustness.ts';
-import { scalingExamples } from './scaling.ts';
-import { workflowExamples } from './workflows.ts';
 
-export const examples: readonly Example[] = [
-  ...architectureExamples,
-  ...attemptExamples,
-  ...workflowExamples,
-  ...scalingExamples,
-  ...gossipExamples,
-  ...consensusExamples,
-  ...replicationExamples,
-  hiddenPicture,
-  ...learningExamples,
-  ...classicLearningExamples,
-  ...heterogeneityExamples,
-  ...robustnessExamples,
-  ...industryExamples,
-];
+const topicOf = ({ listing }: Example): number => questionTopics.indexOf(listing.topic);
+const rankOf = ({ listing }: Example): number => listing.rank ?? Number.MAX_SAFE_INTEGER;
+
+export const examples: readonly Example[] = Object.values(all)
+  .flat()
+  .sort((a, b) => topicOf(a) - topicOf(b) || rankOf(a) - rankOf(b) || (a.id < b.id ? -1 : 1));
 
 /** The start page. */
-export const defaultExample: Example = hiddenPicture;
+export const defaultExample: Example = all.hiddenPicture;

@@ -63,14 +63,10 @@ const headings: readonly Omit<Topic, 'examples'>[] = [
   },
 ];
 
-const rankedExamples = examples.toSorted(
-  (a, b) => (a.listing.rank ?? examples.length) - (b.listing.rank ?? examples.length),
-);
-
 /** The grouping and order of the Examples page, with the links that each example declares. */
 export const topics: readonly Topic[] = headings.map((heading) => ({
   ...heading,
-  examples: rankedExamples
+  examples: examples
     .filter(({ listing }) => listing.topic === heading.title)
     .map(({ id, listing }) => [id, listing.question, listing.lesson]),
 }));

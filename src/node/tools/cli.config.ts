@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
@@ -9,11 +10,14 @@ const library = ['src/node/package/index.ts', 'src/node/package/testing.ts', 'sr
 /** The executables in the published package. */
 const packed = ['src/node/cli/murmuration.ts', 'src/node/tools/evidence.ts'];
 
-const testCommands = ['fuzz', 'swarm'];
+const commandFolders = ['src/node/cli', 'src/node/generate/commands', 'src/node/tools', 'tests/commands'];
 
 function fileOf(command: string): string {
-  if (command === 'murmuration') return packed[0];
-  return `${testCommands.includes(command) ? 'tests/commands' : 'src/node/tools'}/${command}.ts`;
+  const file = commandFolders
+    .map((folder) => `${folder}/${command}.ts`)
+    .find((path) => existsSync(root + path));
+  if (!file) throw new Error(`There is no command "${command}".`);
+  return file;
 }
 
 /** Builds the library and the command that the mode names. Production mode builds the published executables. */

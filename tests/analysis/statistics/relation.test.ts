@@ -15,7 +15,7 @@ import {
 } from '../../../src/analysis/studies/sweep/comparison.ts';
 import type { SweepMetric } from '../../../src/analysis/studies/sweep/sweep.ts';
 import { questions } from '../../../src/content/questions/index.ts';
-import { readAnswers } from '../../../src/node/tools/answerFiles.ts';
+import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
 
 it.each<[number, number, Relation]>([
   [5, 4, 'ahead'],

@@ -4,7 +4,7 @@ import { HeadlineFeed, type ShownHeadline } from '../../../src/app/playground/re
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
-import { headlineOf } from '../../headlines/headlines.ts';
+import { headlineOf } from '../../../src/node/generate/headlines.ts';
 import { catalog, findExample, tweak } from './tweaks.ts';
 
 /** Stands in for `new Worker`, with the real service in this thread. */

@@ -5,7 +5,7 @@ import { hiddenPicture } from '../../../src/content/examples/hiddenPicture.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { describe } from '../../../src/engine/describe.ts';
-import { thisRunOf } from '../../headlines/headlines.ts';
+import { thisRunOf } from '../../../src/node/generate/headlines.ts';
 
 const catalog = describe();
 const scenarioWith = (settings: Record<string, Value>) =>

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { chromium } from 'playwright';
 import { serve } from '../../../src/node/server/serve.mjs';
-import { chromiumFlags, chromiumOrInstall } from '../../chromium.mjs';
+import { chromiumFlags, chromiumOrInstall } from '../../../src/node/tools/chromium.mjs';
 
 /** @typedef {import('playwright').Page} Page */
 /** @typedef {{ browser: import('playwright').Browser, address: string }} Bench */

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import jsQR from 'jsqr';
-import { reach } from '../controls.ts';
+import { reach } from '../../../src/node/generate/screenshots/controls.ts';
 import { watch } from '../lab.ts';
 import { test as base, expect, PlaygroundDriver } from '../playground/fixture.ts';
 

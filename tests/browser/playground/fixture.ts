@@ -1,76 +1,37 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
-import { examples } from '../../../src/content/examples/index.ts';
-import { closeMenu, openMenu, openViewMenu, reach, reachParameter } from '../controls.ts';
+import {
+  closeMenu,
+  openMenu,
+  reach,
+  reachParameter,
+} from '../../../src/node/generate/screenshots/controls.ts';
+import { Driver } from '../../../src/node/generate/screenshots/driver.ts';
 import { test as base, expect } from '../lab.ts';
 
 export { expect };
 
-const tabs = ['Run', 'Scaling', 'Code'];
 const moduleFamilies = ['Learner', 'Architecture', 'Protocol', 'Environment', 'Population', 'Topology'];
 const unitFactors: Record<string, number> = { ms: 0.001, min: 60, h: 3600 };
 
-/** Operates the Playground through its visible controls. */
-export class PlaygroundDriver {
-  readonly page: Page;
-  readonly title: Locator;
+/** Adds the controls and readings that only tests need. */
+export class PlaygroundDriver extends Driver {
   readonly inspector: Locator;
   readonly report: Locator;
   readonly clock: Locator;
   /** The view that fills the centre. */
   readonly view: Locator;
-  private readonly address: string;
 
   constructor(page: Page, address: string) {
-    this.page = page;
-    this.address = address;
-    this.title = page.getByRole('heading', { level: 1 });
+    super(page, address);
     this.inspector = page.getByRole('region', { name: 'Inspector' });
     this.report = page.getByRole('status', { name: 'Report' });
     this.clock = page.getByRole('timer');
     this.view = page.getByRole('tabpanel');
   }
 
-  async open(hash = ''): Promise<void> {
-    await this.page.goto(`${this.address}#${hash}`);
-    await this.settle();
-  }
-
-  /** Opens an example at its start, from which reduced motion would skip ahead. Learning and warm-ups stay skipped. */
-  async openExample(id: string): Promise<void> {
-    await this.open(`playground?example=${id}`);
-    const { stillAt, isEndless, document, question = '' } = examples.find((one) => one.id === id) ?? {};
-    if (stillAt === undefined || isEndless || document?.scenario.learner || document?.view.start) return;
-    await expect(this.title).toHaveText(question);
-    await this.seek(0);
-    await this.page.getByRole('slider', { name: 'Time', exact: true }).blur();
-  }
-
-  /** Waits until nothing is being loaded or computed, and the worker has answered every command. */
-  async settle(): Promise<void> {
-    await this.page.waitForFunction(
-      () =>
-        document.querySelector('.playground-status > p:has([aria-busy=false])')?.textContent.includes('…') ===
-        false,
-    );
-  }
-
-  button(name: string | RegExp): Locator {
-    return this.page.getByRole('button', { name, exact: true });
-  }
-
   picker(name: string): Locator {
     return this.page.getByRole('combobox', { name, exact: true });
-  }
-
-  field(label: string): Locator {
-    return this.page.getByRole('textbox', { name: `${label} value`, exact: true });
-  }
-
-  /** Clicks a button, wherever it is. */
-  async click(name: string | RegExp): Promise<void> {
-    await (await reach(this.page, 'button', name)).click();
-    await this.settle();
   }
 
   /** Chooses from a drop-down, wherever it is. */
@@ -88,19 +49,6 @@ export class PlaygroundDriver {
     await this.settle();
   }
 
-  async type(label: string, text: string): Promise<void> {
-    await reachParameter(this.page, this.field(label), label);
-    await this.field(label).fill(text);
-    await this.page.keyboard.press('Enter');
-    await this.settle();
-  }
-
-  /** Opens a tab, or a view of the Run tab. */
-  async show(name: string): Promise<void> {
-    if (tabs.includes(name)) return this.page.getByRole('tab', { name }).click();
-    await (await openViewMenu(this.page)).getByRole('button', { name, exact: true }).click();
-  }
-
   /** Shows the current run without those that it is compared with. */
   showAlone(): Promise<void> {
     return this.click('Side by side');
@@ -109,12 +57,6 @@ export class PlaygroundDriver {
   /** The entries of the Compare menu, one for each kept run. */
   async listKeptRuns(): Promise<Locator> {
     return (await openMenu(this.page, 'Compare')).getByRole('group');
-  }
-
-  /** Moves to a share of the timeline. */
-  async seek(share: number): Promise<void> {
-    await this.page.getByRole('slider', { name: 'Time', exact: true }).fill(String(share));
-    await this.settle();
   }
 
   chart(name: string): Locator {

@@ -1,5 +1,5 @@
 import { loadLink } from '../../../src/content/documents/load.ts';
-import { openViewMenu } from '../controls.ts';
+import { openViewMenu } from '../../../src/node/generate/screenshots/controls.ts';
 import { expect, test } from './fixture.ts';
 
 test('messages and time grow by different laws for flooding and gossip', async ({ playground, page }) => {

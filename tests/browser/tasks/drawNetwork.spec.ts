@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { murmuration } from '../../helpers/command.ts';
 import { findings } from '../axe.ts';
-import { closeMenu, reach } from '../controls.ts';
+import { closeMenu, reach } from '../../../src/node/generate/screenshots/controls.ts';
 import { expect, type PlaygroundDriver, test } from '../playground/fixture.ts';
 
 /** A point of the picture, as shares of its width and height. */

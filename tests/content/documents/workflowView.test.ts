@@ -3,7 +3,7 @@ import { workflowView } from '../../../src/content/documents/workflowView.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { scenarioWithData } from '../../../src/input/dataScenario.ts';
 import { importData } from '../../../src/input/importData.ts';
-import { thisRunOf } from '../../headlines/headlines.ts';
+import { thisRunOf } from '../../../src/node/generate/headlines.ts';
 
 const imported = (text: string): Scenario => scenarioWithData(importData(text, 'workflow'));
 

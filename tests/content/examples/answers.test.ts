@@ -5,7 +5,7 @@ import { contrast, YES_IF_HIGHER } from '../../../src/content/examples/resultPhr
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { catalog, findExample, tweak } from '../../app/playground/tweaks.ts';
-import { headlineOf } from '../../headlines/headlines.ts';
+import { headlineOf } from '../../../src/node/generate/headlines.ts';
 
 function readingOf(values: number[]): Reading {
   const mean = values.reduce((sum, value) => sum + value) / values.length;

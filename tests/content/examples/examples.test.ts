@@ -264,6 +264,12 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   },
 };
 
+const withEffects = examples.filter(({ id }) => id in effects);
+
+it('every effect belongs to an example', () => {
+  expect(withEffects.map(({ id }) => id).sort()).toEqual(Object.keys(effects).sort());
+});
+
 it('examples have ids that no question has', () => {
   const ids = [...examples, ...questionEntries].map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
@@ -272,10 +278,11 @@ it('examples have ids that no question has', () => {
 describe.each(examples)('example $id', (example) => {
   const read = experiment(example);
 
-  it('shows the effect that it describes', () => {
-    expect.hasAssertions();
-    return effects[example.id](read);
-  });
+  if (example.id in effects)
+    it('shows the effect that it describes', () => {
+      expect.hasAssertions();
+      return effects[example.id](read);
+    });
 
   it('names only parameters and metrics that its scenario has', () => {
     const {
@@ -289,7 +296,7 @@ describe.each(examples)('example $id', (example) => {
   });
 });
 
-describe.each(sampled(examples, ({ id }) => id, 16))('example $id', (example) => {
+describe.each(sampled(withEffects, ({ id }) => id, 16))('example $id', (example) => {
   it('shows its effect on most seeds', { timeout: 600_000 }, () =>
     expectOnMostSeeds((seed) => effects[example.id](experiment(example, seed))),
   );

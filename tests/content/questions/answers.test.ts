@@ -27,7 +27,7 @@ import {
   settingPatch,
 } from '../../../src/content/questions/setting.ts';
 import { questionStudy } from '../../../src/content/questions/study.ts';
-import { readAnswers } from '../../../src/node/tools/answerFiles.ts';
+import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { guessFeedback } from '../../../src/app/questions/store/guesses.ts';
 

@@ -3,8 +3,8 @@ import { questions } from '../../../src/content/questions/index.ts';
 import type { Question } from '../../../src/content/questions/question.ts';
 import { describeRunNoise, findReversedLeads } from '../../../src/content/questions/runOrder.ts';
 import { type Column, compareDesigns } from '../../../src/analysis/studies/sweep/comparison.ts';
-import { readAnswers } from '../../../src/node/tools/answerFiles.ts';
-import { featuredColumns, simulateDisplayedRuns } from '../../../src/node/tools/typical.ts';
+import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
+import { featuredColumns, simulateDisplayedRuns } from '../../../src/node/generate/typical.ts';
 import { sampled } from '../../helpers/sample.ts';
 
 const findQuestion = (id: string): Question => questions.filter((question) => question.id === id)[0];

@@ -6,7 +6,7 @@ import { orderedDesigns } from '../../../src/app/questions/store/runDocument.ts'
 import { answerKey, questionHeadline } from '../../../src/content/questions/answers.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { defaultSetting } from '../../../src/content/questions/setting.ts';
-import { readAnswers } from '../../../src/node/tools/answerFiles.ts';
+import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
 
 vi.hoisted(() => vi.stubGlobal('navigator', { hardwareConcurrency: 2 }));
 

@@ -5,7 +5,7 @@ import { checkValue } from '../../../src/engine/contract/values.ts';
 import { migrate } from '../../../src/engine/scenario/migrate.ts';
 import { parseScenario } from '../../../src/engine/scenario/parse.ts';
 import { everyEntry } from '../../../src/analysis/conformance/scenarios.ts';
-import { scenarioSchema } from '../../helpers/schema.ts';
+import { scenarioSchema } from '../../../src/node/generate/schema.ts';
 
 const minimal = {
   version: 1,
@@ -97,7 +97,7 @@ test('an old version is migrated step by step', () => {
   expect(migrate({ version: 0, nodes: 5 }, steps)).toMatchObject({ version: 1, agents: 5 });
 });
 
-test('the published schema matches the catalog (run vitest -u after adding a module)', async () => {
+test('the published schema matches the catalog (npm run generate rewrites it)', async () => {
   await expect(`${JSON.stringify(scenarioSchema(), null, 1)}\n`).toMatchFileSnapshot(
     '../../../public/scenario.schema.json',
   );

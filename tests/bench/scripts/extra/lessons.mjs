@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright';
 import { serve } from '../../../../src/node/server/serve.mjs';
-import { chromiumFlags, chromiumOrInstall } from '../../../chromium.mjs';
+import { chromiumFlags, chromiumOrInstall } from '../../../../src/node/tools/chromium.mjs';
 
 /** Lets the current step play, so that leaving it interrupts real work. */
 const DWELL_MS = 150;

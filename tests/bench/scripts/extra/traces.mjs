@@ -120,7 +120,7 @@ const ratio = (ms, bare) =>
 /** @param {string} path */
 async function measurePage(path) {
   const { chromium } = await import('playwright');
-  const { chromiumFlags, chromiumOrInstall } = await import('../../../chromium.mjs');
+  const { chromiumFlags, chromiumOrInstall } = await import('../../../../src/node/tools/chromium.mjs');
   const { serve } = await import('../../../../src/node/server/serve.mjs');
   const server = await serve({ folder: fileURLToPath(new URL('../../../../dist', import.meta.url)) });
   const browser = await chromium.launch({ executablePath: chromiumOrInstall(), args: chromiumFlags });

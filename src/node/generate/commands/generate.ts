@@ -1,0 +1,133 @@
+/** `npm run generate -- [ID …]` updates the generated files that are out of date, or those of some examples and questions. */
+import { execSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import type { Example } from '../../../content/examples/example.ts';
+import { examples } from '../../../content/examples/index.ts';
+import { listShippedStudies } from '../../../content/advisor/study.ts';
+import { overviewStudy } from '../../../content/overview/curves.ts';
+import { simulatedSystems } from '../../../content/overview/systems.ts';
+import { questions } from '../../../content/questions/index.ts';
+import { hashFolders } from '../../tools/build.mjs';
+import { areAnswersCurrent, updateAdvisor, updateAnswers, updateOverview } from '../answers.ts';
+import { CURVES_FOLDER, fileOf, updateCurves } from '../exampleCurves.ts';
+import { headlineOf, inputsOf, readHeadlines, writeHeadline, writeHeadlines } from '../headlines.ts';
+import { type Job, runOutdated } from '../jobs.ts';
+import { moduleReference } from '../moduleReference.ts';
+import { scenarioSchema } from '../schema.ts';
+import { selectById } from '../select.ts';
+import { hasSensitivity, updateSensitivity } from '../sensitivity.ts';
+
+const EXAMPLES = 'src/content/examples';
+const THUMBNAILS = 'src/app/gallery/thumbnails';
+
+const ids = process.argv.slice(2);
+const chosen = new Set(selectById('example or question', [...examples, ...questions], ids));
+
+const hashSources = (...folders: string[]): string => hashFolders(folders.map((folder) => `src/${folder}`));
+const simulator = hashSources('engine', 'input', 'analysis', 'node/generate', 'node/tools');
+const playground = hashSources('worker', 'content/documents', 'app/playground');
+
+const read = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+const listFolder = (folder: string): string[] => readdirSync(folder).map((name) => `${folder}/${name}`);
+const thumbnailsOf = ({ id }: Example): string[] =>
+  ['light', 'dark'].map((theme) => `${THUMBNAILS}/${id}-${theme}.webp`);
+
+function runScript(script: string): void {
+  try {
+    execSync(`npm run --silent ${script}`, { stdio: 'inherit' });
+  } catch {
+    console.error(`"npm run ${script}" failed.`);
+    process.exit(1);
+  }
+}
+
+/** The code that can word an example's headline: its own file, and the helpers beside it. */
+function sourcesOf({ id }: Example): string[] {
+  return listFolder(EXAMPLES)
+    .filter((path) => path.endsWith('.ts') && path !== `${EXAMPLES}/all.ts`)
+    .map(read)
+    .filter((text) => text.includes(`'${id}'`) || !text.includes('defineExamples('));
+}
+
+const exampleJobs = examples
+  .filter((example) => chosen.has(example))
+  .map(
+    (example): Job => ({
+      name: example.id,
+      state: () => [
+        simulator,
+        playground,
+        example,
+        sourcesOf(example),
+        read(fileOf(example)),
+        readHeadlines()[example.id],
+      ],
+      async run() {
+        await updateCurves(example, true);
+        const headline = await headlineOf(example.document);
+        // Screenshots differ between machines, so they are only retaken for other runs.
+        if (readHeadlines()[example.id]?.inputs !== inputsOf(example))
+          for (const path of thumbnailsOf(example)) rmSync(path, { force: true });
+        writeHeadline(example, headline);
+      },
+    }),
+  );
+
+const questionJobs = questions
+  .filter((question) => chosen.has(question))
+  .map(
+    (question): Job => ({
+      name: question.id,
+      state: () => [
+        simulator,
+        question,
+        ids.includes(question.id),
+        read(`public/answers/${question.id}.json`),
+      ],
+      run() {
+        if (ids.includes(question.id) || !areAnswersCurrent(question))
+          updateAnswers(question, { changed: true });
+        if (hasSensitivity(question)) updateSensitivity(question);
+      },
+    }),
+  );
+
+const otherCurveJobs: Job[] = [
+  {
+    name: 'overview',
+    state: () => [
+      simulator,
+      simulatedSystems.map((system) => overviewStudy(system)),
+      hashSources('content/overview'),
+    ],
+    run: () => updateOverview({ changed: true }),
+  },
+  {
+    name: 'my-task',
+    state: () => [simulator, listShippedStudies(), hashSources('content/advisor')],
+    run: () => updateAdvisor({ changed: true }),
+  },
+];
+
+const referenceJob: Job = {
+  name: 'stored results, pictures and declarations',
+  state: () => [ids, hashFolders(['src', 'tests/reference'])],
+  run: () => runScript(ids.length > 0 ? `reference -- -t "${ids.join('|')}|lessons"` : 'reference'),
+};
+
+function removeFilesOfDeletedExamples(): void {
+  const wanted = new Set(examples.flatMap((example) => [fileOf(example), ...thumbnailsOf(example)]));
+  for (const path of [CURVES_FOLDER, THUMBNAILS].flatMap(listFolder)) if (!wanted.has(path)) rmSync(path);
+  writeHeadlines(readHeadlines());
+}
+
+writeFileSync('public/scenario.schema.json', `${JSON.stringify(scenarioSchema(), null, 1)}\n`);
+writeFileSync('public/docs/modules.md', moduleReference());
+removeFilesOfDeletedExamples();
+await runOutdated([...exampleJobs, ...questionJobs, ...(ids.length === 0 ? otherCurveJobs : [])]);
+const toCapture = examples.filter(
+  (example) => ids.includes(example.id) || (chosen.has(example) && !thumbnailsOf(example).every(existsSync)),
+);
+if (toCapture.length > 0) runScript(`screenshot -- ${toCapture.map(({ id }) => id).join(' ')}`);
+await runOutdated([referenceJob]);
+console.log('Done. `git status` lists what changed.');

@@ -1,0 +1,71 @@
+/** Opens modules' demos as the page does, without a browser. */
+import { prepareDemo } from '../../app/playground/store/demos.ts';
+import { blankDocument, initialHorizon, learningPace } from '../../app/playground/store/presentation.ts';
+import { initialState, type PlaygroundState } from '../../app/playground/store/state.ts';
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import { timeAfter } from '../../content/documents/pacing.ts';
+import { type DemoFamily, demoFamilies } from '../../engine/contract/demo.ts';
+import { atOnce } from '../../engine/contract/resumable.ts';
+import { describe } from '../../engine/describe.ts';
+import { Recorder } from '../../engine/kernel/recording/recorder.ts';
+import { partsOf } from '../../engine/open.ts';
+import { chooseDemo } from '../../worker/playground/chooseDemo.ts';
+import { trialRun } from '../../worker/playground/trialRun.ts';
+
+/** Seconds of playback within which a demo must show something. */
+export const WATCHED_SECONDS = 5;
+
+export const catalog = describe();
+
+export const demoModules = demoFamilies.flatMap((family) =>
+  catalog
+    .filter((section) => section.family === family)
+    .flatMap(({ parts }) => parts.map(({ id, demo }) => ({ family, id, demo, name: `${family}.${id}` }))),
+);
+
+/** The modules that these ids, families or topics name, or all of them for none. */
+export function selectModules(names: readonly string[]): typeof demoModules {
+  const isNamed = ({ family, id, name, demo }: (typeof demoModules)[number], wanted: string): boolean =>
+    [family, id, name, demo?.topic].includes(wanted);
+  const unknown = names.find((wanted) => !demoModules.some((module) => isNamed(module, wanted)));
+  if (unknown !== undefined)
+    throw new RangeError(
+      `module: "${unknown}"; expected an id, a topic or one of ${demoFamilies.join(', ')}`,
+    );
+  return demoModules.filter(
+    (module) => names.length === 0 || names.some((wanted) => isNamed(module, wanted)),
+  );
+}
+
+export const stateOf = (document: PlaygroundDocument = blankDocument): PlaygroundState => ({
+  ...initialState,
+  catalog,
+  document,
+  opened: document,
+});
+
+/** The Playground's state after the user has chosen a module. */
+export async function afterChoosing(
+  state: PlaygroundState,
+  family: DemoFamily,
+  id: string,
+): Promise<PlaygroundState> {
+  const { document, options } = await prepareDemo(state, family, id, { chooseDemo, trialRun });
+  return { ...state, ...options.origin, document, report: options.report ?? null };
+}
+
+export function startRecorder({ scenario, commands }: PlaygroundDocument): Recorder {
+  return new Recorder(partsOf(scenario), commands);
+}
+
+/** The length of a document's time axis, and the simulated second that playback reaches after some seconds. */
+export function timesOf(
+  document: PlaygroundDocument,
+  seconds = WATCHED_SECONDS,
+): { time: number; horizon: number } {
+  const { view } = document;
+  const { scenario, pace: ownPace = 1 } = atOnce(startRecorder(document).describe());
+  const pace = view.pace ?? learningPace(catalog, scenario ?? document.scenario) ?? ownPace;
+  const horizon = initialHorizon(view, pace);
+  return { time: Math.min(timeAfter({ ...view, pace }, seconds), horizon), horizon };
+}

@@ -1,0 +1,80 @@
+/** Computes a document's headline as the page does, on this thread and without a time limit. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { type Runner, stateSettings, stateThisRun } from '../../app/playground/result/store/compute.ts';
+import {
+  type Headline,
+  runsOf,
+  settle,
+  withoutViewChoices,
+} from '../../app/playground/result/store/request.ts';
+import { type ScalingService, setUpScaling } from '../../app/playground/scaling/store/setup.ts';
+import { type ShippedCurves, shippedKey } from '../../app/playground/scaling/store/shippedCurves.ts';
+import { exampleOf } from '../../app/playground/store/presentation.ts';
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import type { Example } from '../../content/examples/example.ts';
+import { examples } from '../../content/examples/index.ts';
+import { atOnce } from '../../engine/contract/resumable.ts';
+import { partsOf } from '../../engine/open.ts';
+import { MetricRun } from '../../engine/session/metricRun.ts';
+import { scenarioService } from '../../worker/studies/scenarioService.ts';
+import { computeSamples, readCurves } from './exampleCurves.ts';
+import { catalog, timesOf } from './demos.ts';
+
+const FILE = 'src/content/examples/headlines.json';
+
+const durationOf = (document: PlaygroundDocument): number =>
+  document.view.duration ?? timesOf(document).horizon;
+
+/** Changes with an example's runs and with how they are measured, though not with its wording. */
+export function inputsOf({ document, answer }: Example): string {
+  const runs = runsOf(document).map(({ scenario, commands }) => [scenario, commands]);
+  const { duration, seeds, scaling } = document.view;
+  return shippedKey([runs, duration, seeds, scaling, answer]);
+}
+
+/** Like the page, it takes what it can from the example's shipped curves. */
+export function runnerFor(document: PlaygroundDocument): Runner {
+  const example = exampleOf(document);
+  const { samples, targets }: ShippedCurves = example ? readCurves(example) : { samples: {}, targets: {} };
+  const service: ScalingService = {
+    ...scenarioService,
+    findTarget: (...args) => targets[shippedKey(args)] ?? scenarioService.findTarget(...args),
+  };
+  return {
+    catalog,
+    service,
+    setUp: (settled) => setUpScaling(service, catalog, settled, durationOf(settled)),
+    findSamples: (study) => samples[shippedKey(study)] ?? [],
+    measure: async (study) => (samples[shippedKey(study)] ??= computeSamples(study)),
+    async finish({ scenario, commands }, seconds) {
+      const timer = { now: () => 0, isLate: () => false };
+      const run = new MetricRun(partsOf(scenario), commands, timer, { horizon: document.view.duration });
+      return atOnce(run.advance(seconds, Infinity));
+    },
+  };
+}
+
+export const thisRunOf = (document: PlaygroundDocument, seconds = durationOf(document)): Promise<Headline> =>
+  stateThisRun(runnerFor(document), withoutViewChoices(document), seconds);
+
+export async function headlineOf(
+  document: PlaygroundDocument,
+  runner = runnerFor(document),
+): Promise<Headline> {
+  const settled = settle(withoutViewChoices(document));
+  return (settled && (await stateSettings(runner, settled, durationOf(document)))) ?? thisRunOf(document);
+}
+
+type ShippedHeadlines = Record<string, (Headline & { inputs: string }) | undefined>;
+
+export const readHeadlines = (): ShippedHeadlines => JSON.parse(readFileSync(FILE, 'utf8'));
+
+/** Leaves out the headlines of examples that no longer exist. */
+export function writeHeadlines(headlines: ShippedHeadlines): void {
+  const kept = Object.entries(headlines).filter(([id]) => examples.some((example) => example.id === id));
+  writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(kept), null, 2)}\n`);
+}
+
+export function writeHeadline(example: Example, headline: Headline): void {
+  writeHeadlines({ ...readHeadlines(), [example.id]: { ...headline, inputs: inputsOf(example) } });
+}

@@ -1,0 +1,102 @@
+import type { Page } from 'playwright';
+import { Driver } from './driver.ts';
+import { type Shot, saveWebp, waitUntilIdle } from './capture.ts';
+
+const QUALITY = 45;
+/** Every window is 16:9, the shape that Help reserves for a picture. */
+const README_WINDOW = { width: 1440, height: 810 };
+
+type Arrange = (playground: Driver, page: Page, address: string) => Promise<void>;
+
+/** Opens an example and moves to a share of its timeline. */
+const example =
+  (id: string, share: number, tab?: string): Arrange =>
+  async (playground) => {
+    await playground.openExample(id);
+    if (tab) await playground.show(tab);
+    await playground.seek(share);
+  };
+
+/** Opens a page outside the Playground. */
+const fragment =
+  (hash: string): Arrange =>
+  async (_playground, page, address) => {
+    await page.goto(`${address}#${hash}`);
+  };
+
+/** How to bring the page into the state of each picture, by its name in `public/docs/images`. */
+const pictures: Record<string, Arrange> = {
+  overview: async (_playground, page, address) => {
+    await page.setViewportSize(README_WINDOW);
+    await page.goto(`${address}#overview`);
+    await page.locator('.miniature figcaption:not(:empty)').nth(5).waitFor();
+  },
+  'start-page': async (playground, page) => {
+    await page.setViewportSize(README_WINDOW);
+    await playground.open();
+    await playground.seek(0.2);
+    await playground.click('Try: switch on Liars');
+    await playground.seek(0.31);
+    await page.locator('.playground-tile').getByRole('button', { name: 'Why?' }).waitFor();
+  },
+  gallery: async (playground, page) => {
+    await playground.open();
+    await page.getByRole('link', { name: 'Examples', exact: true }).click();
+    await page.getByRole('button', { name: 'Gossip and communication' }).click();
+    await page.waitForFunction(() =>
+      [...document.images].every(
+        (image) => image.complete || image.getBoundingClientRect().top > innerHeight,
+      ),
+    );
+  },
+  'pinned-run': async (playground) => {
+    await playground.openExample('scale-free-gossip');
+    await playground.click('Keep this run');
+    await playground.type('Packet loss', '50%');
+
+    await playground.seek(0.4);
+  },
+  'edit-network': async (playground, page) => {
+    await playground.openExample('scale-free-gossip');
+    await playground.type('Agents', '12');
+    await playground.click('Edit network');
+    for (const key of ['End', 'a']) await page.keyboard.press(key);
+    await page.getByRole('textbox', { name: 'Agent name' }).fill('Ada');
+    await page.keyboard.press('Enter');
+    await page.getByRole('group', { name: 'Network editor' }).getByText('to Ada').waitFor();
+  },
+  'network-view': example('raft', 0.085),
+  'sequence-view': example('raft', 0.13, 'Sequence'),
+  'environment-view': example('retry-storm', 0.5),
+  'scaling-view': async (playground, page) => {
+    await playground.openExample('how-far');
+    await playground.show('Scaling');
+    await page.getByRole('button', { name: 'Why?' }).click();
+  },
+  'workflow-view': (playground) => playground.openExample('rate-limit'),
+  'attempts-view': (playground) => playground.openExample('votes-level-off'),
+  'code-view': example('scale-free-gossip', 0.25, 'Code'),
+  'team-designs-view': example('team-designs', 0.6),
+  'question-curve': fragment('gossip?scale=run'),
+  'lesson-step': async (playground) => {
+    await playground.open('lessons/gossip/5');
+    await playground.click('Check');
+    await playground.page.getByText('Not solved yet.').first().waitFor();
+    await playground.seek(0.7);
+  },
+  'trace-comparison': fragment('traces?example=team,single'),
+};
+
+export const manualShots: Shot[] = Object.entries(pictures).map(([name, arrange]) => ({
+  name,
+  group: 'manual',
+  async take(page, address) {
+    await arrange(new Driver(page, address), page, address);
+    // No focus ring or hover effect is left in the picture.
+    await page.mouse.move(0, 0);
+    await page.evaluate(() => document.querySelector<HTMLElement>(':focus')?.blur());
+    await waitUntilIdle(page);
+    const size = await page.evaluate(() => ({ width: innerWidth, height: innerHeight }));
+    await saveWebp(page, `public/docs/images/${name}.webp`, { x: 0, y: 0, ...size, scale: 1 }, QUALITY);
+  },
+}));

@@ -1,0 +1,102 @@
+import type { Page } from 'playwright';
+import { applySettings } from '../../../app/playground/store/presentation.ts';
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import { encodeLink } from '../../../content/documents/link.ts';
+import { timeAfter } from '../../../content/documents/pacing.ts';
+import type { Example } from '../../../content/examples/example.ts';
+import { examples } from '../../../content/examples/index.ts';
+import { type Shot, saveWebp, waitUntilIdle } from './capture.ts';
+
+const WIDTH = 480;
+const ASPECT_RATIO = 8 / 5;
+const QUALITY = 55;
+const MARGIN = 10;
+const STILL_MS = 1500;
+/** Unless the example has a `stillAt`, a thumbnail shows what a visitor sees after watching for this many seconds. */
+const WATCHED_SECONDS = 8;
+
+interface Framing {
+  /** The simulated second to show. */
+  time?: number;
+  /** The width in CSS pixels at which the view is laid out, for pictures that need more room. */
+  width?: number;
+  /** Leaves out the further rows of a stage, where they look like those of another example. */
+  isAlone?: boolean;
+  /** Shows the example as its Try button leaves it. */
+  isTried?: boolean;
+  /** Runs all of the example's seeds, where one has too few samples for a figure in the picture. */
+  keepsSeeds?: boolean;
+}
+
+const framings: Record<string, Framing> = {
+  // Moments at which the task on stage shows the example's mechanism.
+  'team-designs': { time: 255.1 },
+  'sequential-task': { time: 114.1, isAlone: true },
+  'votes-level-off': { time: 31.3, isAlone: true, isTried: true },
+  'finding-and-choosing': { time: 18.9, isAlone: true },
+  'cheap-or-strong': { width: 540, time: 45.1 },
+  'debate-or-vote': { time: 31.1 },
+  specialists: { width: 540, time: 39.1 },
+  trust: { keepsSeeds: true },
+  quorums: { time: 28 },
+  'model-poisoning': { isTried: true },
+};
+
+/** Runs that stand side by side are reduced to the first, which then fills the thumbnail. */
+function frameDocument({ document, action = {}, stillAt }: Example, framing: Framing): PlaygroundDocument {
+  const { main, compared } = document.view;
+  const time = framing.time ?? stillAt ?? timeAfter(document.view, WATCHED_SECONDS);
+  const view = { ...document.view, start: time, seeds: framing.keepsSeeds ? document.view.seeds : undefined };
+  if (main !== 'scaling') delete view.scaling;
+  // A single run ignores the panel of a comparison.
+  if (main !== 'scaling' && compared === 'environment' && view.panel)
+    [view.main, view.compared] = ['environment', undefined];
+  const showsAllRuns =
+    main === 'scaling' || compared === 'rows' || (compared === 'stage' && !framing.isAlone);
+  const scenario = framing.isTried ? applySettings(document.scenario, action) : document.scenario;
+  return { ...document, scenario, pinned: showsAllRuns ? document.pinned : [], view };
+}
+
+/** A network's layout comes from a worker, and nothing on the page says that it is pending. */
+async function waitUntilStill(page: Page): Promise<void> {
+  const before = await page.screenshot();
+  await page.waitForTimeout(STILL_MS);
+  if (!before.equals(await page.screenshot())) await waitUntilStill(page);
+}
+
+async function takeThumbnails(example: Example, page: Page, address: string): Promise<void> {
+  const framing = framings[example.id] ?? {};
+  const { width = WIDTH } = framing;
+  const height = width / ASPECT_RATIO;
+  await page.setViewportSize({ width: 960, height: 600 });
+  await page.goto(`${address}#${encodeLink(frameDocument(example, framing))}`);
+  await waitUntilIdle(page);
+  // The view lays itself out again at this size, so its marks stay large.
+  const picture = page.getByRole('tabpanel').locator('.viz-plot').first();
+  await picture.evaluate(
+    (element: HTMLElement, box) => {
+      element.popover = 'manual';
+      element.showPopover();
+      element.style.cssText = `position: fixed; inset: ${box.margin}px auto auto ${box.margin}px;
+        width: ${box.width}px; height: ${box.height}px; min-height: 0; margin: 0; padding: 0; border: 0;
+        overflow: hidden; color: inherit; background: var(--paper); outline: ${2 * box.margin}px solid var(--paper)`;
+      for (const note of element.querySelectorAll<HTMLElement>('.viz-note, .on-hover, .stage-figures'))
+        note.style.visibility = 'hidden';
+    },
+    { width: width - 2 * MARGIN, height: height - 2 * MARGIN, margin: MARGIN },
+  );
+  await picture.locator('[aria-label*="No result yet"]').waitFor({ state: 'detached' });
+  await waitUntilStill(page);
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await waitUntilIdle(page);
+    const path = `src/app/gallery/thumbnails/${example.id}-${colorScheme}.webp`;
+    await saveWebp(page, path, { x: 0, y: 0, width, height, scale: WIDTH / width }, QUALITY);
+  }
+}
+
+export const thumbnailShots: Shot[] = examples.map((example) => ({
+  name: example.id,
+  group: 'thumbnails',
+  take: (page, address) => takeThumbnails(example, page, address),
+}));

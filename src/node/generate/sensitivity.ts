@@ -1,0 +1,74 @@
+/**
+ * Adds a sensitivity analysis to the team questions' answers.
+ * Each headline's main claim is retested on new seeds, with the model's constants drawn from `plausible.json`.
+ * Existing results are kept, so an interrupted run resumes.
+ */
+import { Chance } from '../../engine/math/chance.ts';
+import { meanOf } from '../../analysis/statistics/interval.ts';
+import { effectsOf, walksWithin } from '../../analysis/studies/findings/morris.ts';
+import { settingsWithin } from '../../analysis/studies/findings/settings.ts';
+import type { ByPath } from '../../analysis/studies/study.ts';
+import { compareDesigns, direction, type Lead } from '../../analysis/studies/sweep/comparison.ts';
+import { answerKey, questionHeadline, type Sensitivity } from '../../content/questions/answers.ts';
+import type { Question, Setting } from '../../content/questions/question.ts';
+import { defaultSetting, presetSettings } from '../../content/questions/setting.ts';
+import { questionStudy } from '../../content/questions/study.ts';
+import { readAnswers, writeAnswers } from './answerFiles.ts';
+import { computeSamples } from '../tools/computeSamples.ts';
+import { rangesOf } from './ranges.ts';
+
+/** The number of random settings of the constants, and the runs of each design in each. */
+const SETTINGS = 50;
+const SEEDS = 2;
+const FIRST_SEED = 100_001;
+/** Trajectories of the Morris screening that finds the most influential constant. */
+const WALKS = 6;
+
+/**
+ * Counts the random settings of the constants in which the first design stays ahead of the second. For the
+ * question's default setting, it also finds the constant with the strongest effect.
+ */
+function analyse(question: Question, setting: Setting, { first, second }: Lead): Sensitivity {
+  const study = questionStudy(question, setting);
+  const ranges = rangesOf(question, study);
+  const random = new Chance(1, 'settings');
+  const [winner, loser] = [first.design.id, second.design.id];
+  const at = first.isBaseline ? second.at : first.at;
+  const designs = { winner: study.designs[winner], loser: study.designs[loser] };
+  // By how much the winner is ahead with these constants, at the axis value of the claim.
+  const leadAt = (point: ByPath, seed: number): number => {
+    const points = [{ ...point, [question.axis.path]: at }];
+    const trial = { ...study, vary: {}, points, designs, seeds: SEEDS, measure: [question.metric.id] };
+    const [winnerMean, loserMean] = computeSamples(trial, seed).map(({ outcomes }) =>
+      meanOf(outcomes.map(Number)),
+    );
+    return direction(question.metric) * (winnerMean - loserMean);
+  };
+  const holds = settingsWithin(ranges, SETTINGS, random).filter(
+    (point, i) => leadAt(point, FIRST_SEED + i * SEEDS) > 0,
+  ).length;
+  const sensitivity = { winner, loser, at, holds, settings: SETTINGS };
+  if (answerKey(question, setting) !== answerKey(question, defaultSetting(question))) return sensitivity;
+  const walks = walksWithin(ranges, WALKS, random);
+  const leads = walks.map((point) => leadAt(point, FIRST_SEED));
+  const [{ path }] = effectsOf(ranges, walks, leads);
+  return { ...sensitivity, strongest: path };
+}
+
+// The other task questions hinge on constants without a sourced range, such as the cost of effort.
+export const hasSensitivity = ({ id, scenario }: Question): boolean =>
+  scenario.environment.id === 'tasks' && !['pay', 'save', 'turned'].includes(id);
+
+export function updateSensitivity(question: Question): void {
+  const answers = readAnswers(question);
+  for (const setting of presetSettings(question)) {
+    const key = answerKey(question, setting);
+    const curve = answers.curves[key];
+    if (!curve || curve.sensitivity) continue;
+    const claim = questionHeadline(question, compareDesigns(question, curve.samples), setting.design)?.claim;
+    if (!claim) continue;
+    curve.sensitivity = analyse(question, setting, claim);
+    writeAnswers(question, answers);
+    console.log(`${question.id}?${key}: holds in ${curve.sensitivity.holds} of ${SETTINGS} settings`);
+  }
+}

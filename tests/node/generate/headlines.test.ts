@@ -1,0 +1,130 @@
+import { describe, expect, it, vi } from 'vitest';
+import { measurePoints } from '../../../src/app/playground/result/store/curvePoint.ts';
+import { runsOf, settle } from '../../../src/app/playground/result/store/request.ts';
+import { resultsOfSeries } from '../../../src/app/playground/result/store/results.ts';
+import { furtherStudies, scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
+import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
+import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { Answer } from '../../../src/content/examples/answer.ts';
+import shipped from '../../../src/content/examples/headlines.json';
+import { examples } from '../../../src/content/examples/index.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
+import { catalog, findExample, simulate, tweak } from '../../app/playground/tweaks.ts';
+import { experiment } from '../../content/examples/experiment.ts';
+import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
+import { sampled } from '../../helpers/sample.ts';
+import { headlineOf, inputsOf, runnerFor, thisRunOf } from '../../../src/node/generate/headlines.ts';
+
+const REMEDY = 'If not, run `npm run generate`.';
+const stored = new Map(Object.entries(shipped));
+
+function withCommands(id: string, ...commands: Command[]): PlaygroundDocument {
+  const { document } = findExample(id);
+  return { ...document, commands, pinned: followCommands(catalog, document, commands) };
+}
+
+describe('the shipped headline', () => {
+  it.each(examples)(
+    'of $id is for its present runs, and from several seeds unless it is scripted',
+    (example) => {
+      const { inputs, seeds, text } = stored.get(example.id) ?? {};
+      expect(inputs, REMEDY).toBe(inputsOf(example));
+      expect(seeds === 1).toBe(example.answer.source === 'script');
+      expect(text).toMatch(/^.{20,110}\.$/);
+    },
+  );
+
+  it.each(sampled(examples, ({ id }) => id, 8))(
+    'of $id is what the engine computes',
+    async ({ id, document }) => {
+      expect(stored.get(id), REMEDY).toMatchObject(await headlineOf(document));
+    },
+  );
+});
+
+describe('a headline', () => {
+  const { document } = findExample('erasure-coding');
+
+  it('is the same whether a value was set before or during the run', async () => {
+    const live = await headlineOf(
+      withCommands('erasure-coding', { time: 2, do: 'set', path: 'network.loss', value: 0 }),
+    );
+    expect(live).toEqual(await headlineOf(tweak(document, 'network.loss', 0)));
+    expect(live.text).toMatch(/100%.*100%/);
+  });
+
+  it('counts a switch and its action as a setting, but not that action alone', () => {
+    const action: Command = { time: 1, do: 'act', action: 'new-picture', agent: 0 };
+    const flip: Command = { time: 1, do: 'set', path: 'faults.0.enabled', value: true };
+    const settled = settle(withCommands('hidden-picture', flip, action));
+    expect(settled?.commands).toEqual([]);
+    expect(settled?.scenario.faults?.[0].enabled).toBe(true);
+    expect(settle(withCommands('hidden-picture', action))).toBeUndefined();
+  });
+
+  it('stays the same when a pinned run becomes the current one', async () => {
+    const { scenario, commands, label, pinned } = document;
+    const swapped = { ...document, ...pinned[0], pinned: [{ scenario, commands, label, linked: true }] };
+    expect(stored.get('erasure-coding')).toMatchObject(await headlineOf(swapped));
+  });
+
+  it('drops the example’s wording beside a run that the user has kept', async () => {
+    const pinned = [{ scenario: document.scenario, commands: [] }];
+    expect((await headlineOf({ ...document, pinned })).text).toMatch(/^Coverage: \d+% in both runs\.$/);
+  });
+
+  it('gives the range of several teams, as in a link of release 0.4', async () => {
+    expect((await thisRunOf(fiveDesigns, 600)).text).toMatch(/\d+% to \d+%.*one agent/);
+  });
+});
+
+describe('the curve’s experiment', () => {
+  const { document } = findExample('small-world-gossip');
+  const answer: Answer = { source: 'point', state: () => '' };
+
+  it('gives the curve’s own point, and does not compute one that is known', async () => {
+    const runner = runnerFor(document);
+    const [study] = scalingStudies(await runner.setUp(document));
+    const [, { at, outcomes }] = runner.findSamples(study);
+    const there = tweak(document, 'agents', Number(at));
+    const measure = vi.spyOn(runner, 'measure');
+    const reused = await measurePoints(runner, there, runsOf(there), answer);
+    expect(measure).not.toHaveBeenCalled();
+    const fresh = await measurePoints({ ...runner, findSamples: () => [] }, there, runsOf(there), answer);
+    for (const found of [reused, fresh])
+      expect(found?.results[0].read(study.measure[0]).bySeed).toEqual(outcomes);
+  });
+
+  it('supplies the small curve with a point between its regular ones', async () => {
+    const between = tweak(findExample('incentives').document, 'agents', 3);
+    const runner = { ...runnerFor(between), providePoint: vi.fn() };
+    await headlineOf(between, runner);
+    const studies = furtherStudies(await runner.setUp(between)).filter(({ vary }) => vary.agents[0] === 3);
+    expect(studies).toHaveLength(2);
+    for (const study of studies)
+      expect(runner.providePoint).toHaveBeenCalledWith(study, expect.objectContaining({ at: 3 }));
+  });
+
+  it('is not used where it would override a setting of the user', async () => {
+    const changed = tweak(document, 'environment.limit', 3);
+    expect(await measurePoints(runnerFor(changed), changed, runsOf(changed), answer)).toBeUndefined();
+  });
+});
+
+it('a finished run is read at its end, within a period and at a level', () => {
+  const example = findExample('partition');
+  const metric = 'protocol.committed';
+  const totalAt = (at: number): number => experiment(example)(metric, { at });
+  const results = resultsOfSeries([simulate(example.document, 7)], { horizon: 7, changes: [] });
+  expect(results.read(metric).value).toBe(totalAt(7));
+  const period = results.during?.(2, 4);
+  const [from, to] = [results.during?.(0, 2), period].map((part) =>
+    Number(part?.read('world.seconds').value),
+  );
+  expect(period?.read(`rate:${metric}`).value).toBeCloseTo((totalAt(to) - totalAt(from)) / (to - from));
+  const timeTo = (atLeast: number): number =>
+    Number(results.when?.(metric, { atLeast }).read('world.seconds').value);
+  expect(totalAt(timeTo(10))).toBeGreaterThanOrEqual(10);
+  expect(totalAt(timeTo(10) - 0.1)).toBeLessThan(10);
+  expect(timeTo(1e6)).toBeNaN();
+});

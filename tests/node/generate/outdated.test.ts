@@ -1,0 +1,44 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { questions } from '../../../src/content/questions/index.ts';
+import { areAnswersCurrent } from '../../../src/node/generate/answers.ts';
+import { runOutdated } from '../../../src/node/generate/jobs.ts';
+
+it('a job runs again only after a change of its input or output, or a failure', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'murmuration-jobs-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const files = { input: 1, output: 0 };
+  const run = vi.fn(() => {
+    files.output = 2 * files.input;
+  });
+  const generate = () =>
+    runOutdated([{ name: 'double', state: () => files, run }], join(folder, 'stamps.json'));
+  await generate();
+  await generate();
+  expect(run).toHaveBeenCalledOnce();
+
+  files.output = 0;
+  await generate();
+  expect(files.output).toBe(2);
+
+  files.input = 5;
+  run.mockRejectedValueOnce(new Error('Interrupted'));
+  await expect(generate()).rejects.toThrow('Interrupted');
+  await generate();
+  expect(files.output).toBe(10);
+});
+
+it('answers are outdated if they are missing, or for other seeds or designs', () => {
+  const [question] = questions.filter(({ id }) => id === 'gossip');
+  const { scenario, seeds, designs } = question;
+  expect(areAnswersCurrent(question)).toBe(true);
+  for (const change of [
+    { id: 'new' },
+    { seeds: seeds + 1 },
+    { designs: designs.slice(1) },
+    { scenario: { ...scenario, seed: scenario.seed + 1 } },
+  ])
+    expect(areAnswersCurrent({ ...question, ...change }), Object.keys(change)[0]).toBe(false);
+});
