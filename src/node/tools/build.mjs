@@ -1,22 +1,22 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** @param {string} folder */
 const listFiles = (folder) =>
-  readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+  readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
     .toSorted();
 
 /** A machine-independent hash of the names and contents of all files in some folders. @param {string[]} folders */
-export function hashFolders(folders) {
+export function hashFolders(folders, base = root) {
   const hash = createHash('sha256');
-  for (const path of folders.flatMap(listFiles)) {
-    const portableName = path.slice(root.length).replaceAll('\\', '/');
+  for (const path of folders.flatMap((folder) => listFiles(join(base, folder)))) {
+    const portableName = relative(base, path).replaceAll('\\', '/');
     hash.update(portableName).update(readFileSync(path));
   }
   return hash.digest('hex').slice(0, 12);

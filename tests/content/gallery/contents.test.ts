@@ -66,7 +66,7 @@ it('the filter needs every word, in any case, and reads keywords', () => {
   expect(find('')).toEqual(listed('example'));
 });
 
-it('every example has a thumbnail in both themes (npm run screenshot -- ID takes them)', () => {
+it('every example has a thumbnail in both themes (npm run generate takes them)', () => {
   const folder = 'src/app/gallery/thumbnails';
   const wanted = existing.example.flatMap((id) => [
     `${folder}/${id}-light.webp`,

@@ -23,7 +23,7 @@ const THUMBNAILS = 'src/app/gallery/thumbnails';
 const ids = process.argv.slice(2);
 const chosen = new Set(selectById('example or question', [...examples, ...questions], ids));
 
-const hashSources = (...folders: string[]): string => hashFolders(folders.map((folder) => `src/${folder}`));
+const hashSources = (...folders: string[]): string => hashFolders(folders, 'src');
 const simulator = hashSources('engine', 'input', 'analysis', 'node/generate', 'node/tools');
 const playground = hashSources('worker', 'content/documents', 'app/playground');
 
@@ -111,7 +111,7 @@ const otherCurveJobs: Job[] = [
 
 const referenceJob: Job = {
   name: 'stored results, pictures and declarations',
-  state: () => [ids, hashFolders(['src', 'tests/reference'])],
+  state: () => [ids, hashFolders(['src', 'tests/reference'], '.')],
   run: () => runScript(ids.length > 0 ? `reference -- -t "${ids.join('|')}|lessons"` : 'reference'),
 };
 
