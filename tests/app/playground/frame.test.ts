@@ -34,6 +34,21 @@ describe('the charts beside a picture', () => {
     expect(planFrame(catalog, open('raft-figure-8', { charts: ['world.sent'] }), true).live).toBe(Infinity);
   });
 
+  it('are two curves in place of a mean that has settled during the warm-up', () => {
+    const plan = (view: ViewSettings) => planFrame(catalog, open('quorums', view), true);
+    expect(plan({ start: 5 })).toEqual({ live: 0, curves: 2 });
+    expect(plan({ start: 0 })).toEqual({ live: 1, curves: 1 });
+    expect(plan({ start: 5, window: 2 })).toEqual({ live: 1, curves: 1 });
+  });
+
+  it('are curves under the stage, unless those are turned off', () => {
+    const plan = (view: ViewSettings) => planFrame(catalog, open('team-designs', view), true);
+    const charts = ['environment.allRight', 'environment.tokens'];
+    expect(plan({ charts, scaling: undefined })).toEqual({ live: 0, curves: 2 });
+    expect(plan({ charts: ['environment.allRight'] })).toEqual({ live: 0, curves: 1 });
+    expect(plan({ scaling: { tile: false } })).toEqual({ live: 2, curves: 0 });
+  });
+
   it('are those that a link stored, without a curve that it did not ask for', () => {
     const stored = open('microservices', { scaling: undefined });
     expect(planFrame(catalog, stored, true)).toEqual({ live: Infinity, curves: 0 });

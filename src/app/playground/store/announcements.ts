@@ -1,10 +1,13 @@
-/** Describes a Playground's changes and their result to screen readers. Events are read only while it is paused. */
+/**
+ * Tells screen readers what happens in a Playground. A change is read at once, and its result a few seconds later or
+ * when the user pauses. Events of the run, such as an election, are read only while it is paused.
+ */
 import { withAgentNames } from '../../session/agentNames.ts';
+import type { LiveSession } from '../../session/liveSession.ts';
 import { announce, announceIfQuiet } from '../../common/store/announce.ts';
 import type { PlaygroundController } from './controller.ts';
-import { scenarioDifferences } from './differences.ts';
+import { commandsWithout, scenarioDifferences } from './differences.ts';
 import { describeCommand, timelineNotes } from './markers.ts';
-import { isSameValue } from './parameters.ts';
 import { exampleOf, headingOf } from './presentation.ts';
 import { describeSwitching, followsSwitch } from './switches.ts';
 import type { PlaygroundState } from './state.ts';
@@ -17,7 +20,23 @@ const MAX_LISTED_CHANGES = 3;
 /** The result that each Playground shows. There is none while it is stale, or hidden as in a lesson. */
 export const shownResults = new WeakMap<PlaygroundController, string>();
 
-/** A sentence about what the user changed between two states. Empty if nothing worth reading. */
+/** The latest action or live change that `previous` does not have, if there is one. */
+function describeNewCommand(
+  { catalog, document }: PlaygroundState,
+  previous: PlaygroundState,
+  { data }: LiveSession,
+): string | undefined {
+  const { commands, scenario } = document;
+  if (commands === previous.document.commands) return undefined;
+  const example = exampleOf(document);
+  const byUser = commands.filter((command, i) => !followsSwitch(example, command, commands[i - 1]));
+  const added = commandsWithout(byUser, previous.document.commands).at(-1);
+  if (!added) return undefined;
+  const nameAgent = (agent: number): string => data.agentName(agent);
+  return describeSwitching(example, added) ?? describeCommand(catalog, scenario, added, nameAgent);
+}
+
+/** A sentence about the largest change between two states. Empty if none is worth reading. */
 function describeChange(state: PlaygroundState, previous: PlaygroundState): string {
   const { catalog, document, session } = state;
   const before = previous.document;
@@ -27,22 +46,12 @@ function describeChange(state: PlaygroundState, previous: PlaygroundState): stri
     const changes = scenarioDifferences(catalog, document.scenario, before.scenario);
     return ['Run restarted', ...changes.slice(0, MAX_LISTED_CHANGES).map(({ text }) => text)].join('. ');
   }
-  if (document.commands !== before.commands) {
-    const example = exampleOf(document);
-    const added = document.commands
-      .filter((one, i, all) => !followsSwitch(example, one, all[i - 1]))
-      .findLast((one) => !before.commands.some((old) => isSameValue(one, old)));
-    if (added)
-      return (
-        describeSwitching(example, added) ??
-        describeCommand(catalog, document.scenario, added, (agent) => session.data.agentName(agent))
-      );
-  }
-  const pins = document.pinned.length - before.pinned.length;
-  if (pins !== 0) return pins > 0 ? 'Run pinned.' : 'Pinned run removed.';
-  return document.view.main && document.view.main !== before.view.main
-    ? `Showing ${document.view.main}.`
-    : '';
+  const command = describeNewCommand(state, previous, session);
+  if (command) return command;
+  if (document.pinned.length > before.pinned.length) return 'Run pinned.';
+  if (document.pinned.length < before.pinned.length) return 'Pinned run removed.';
+  const { main } = document.view;
+  return main && main !== before.view.main ? `Showing ${main}.` : '';
 }
 
 const changesResult = (state: PlaygroundState, previous: PlaygroundState): boolean =>
@@ -57,13 +66,13 @@ class Announcer {
   /** Whether the clock was playing at the last poll. */
   private wasPlaying = false;
   /** The simulated time up to which events have been collected. */
-  private readUntil = 0;
+  private collectedUntil = 0;
   /** The wall-clock time at which the result of the latest change is read. Infinity if none is awaited. */
   private resultDueAt = Infinity;
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
-    this.catchUpWithClock();
+    this.skipToPlayhead();
   }
 
   announceChange(state: PlaygroundState, previous: PlaygroundState): void {
@@ -74,45 +83,48 @@ class Announcer {
     if (state.opened !== previous.opened) this.resultDueAt = Infinity;
     else if (changesResult(state, previous)) this.resultDueAt = Date.now() + RESULT_DELAY_MS;
     // A new run has its start time and plays only after this notification.
-    queueMicrotask(() => this.catchUpWithClock());
+    queueMicrotask(() => this.skipToPlayhead());
   }
 
-  /** Announces one thing: the result if it is due, or else a start, or else a pause and the latest event. */
+  /** Makes at most one announcement. */
   poll(): void {
-    const { store, clock, keyEvents } = this.controller;
-    const { session, reachedDuration, isHolding } = store.getState();
+    const { state, clock, keyEvents, isAtEnd } = this.controller;
+    const { session, isHolding } = state;
     if (!session || isHolding) return;
-    const { playing, ended } = clock.status.getState();
-    this.collectEvents(session, playing || this.wasPlaying);
+    const { playing } = clock.status.getState();
     // The status line explains a pause that the user did not ask for.
-    const isAutomatic = ended || reachedDuration || Boolean(keyEvents.callout.getState());
-    const isToggled = playing !== this.wasPlaying && !isAutomatic;
+    const isAutomatic = isAtEnd || Boolean(keyEvents.callout.getState());
+    const userStarted = playing && !this.wasPlaying && !isAutomatic;
+    const userPaused = !playing && this.wasPlaying && !isAutomatic;
+    this.collectEvents(session, playing || this.wasPlaying);
     this.wasPlaying = playing;
-    const result = shownResults.get(this.controller) ?? '';
-    // A pause by the user reads the result at once.
-    const isResultDue = isToggled ? !playing : Date.now() >= this.resultDueAt;
-    if (result !== '' && isResultDue) return this.announceResult(isToggled ? `Paused. ${result}` : result);
-    if (playing) return isToggled ? announceIfQuiet('Playing.') : undefined;
-    const text = isToggled ? `Paused. ${this.unreadEvent}`.trim() : this.unreadEvent;
-    this.unreadEvent = '';
-    if (text) announceIfQuiet(withAgentNames(text, session.data.recording.names));
+
+    const result = shownResults.get(this.controller);
+    if (userStarted) announceIfQuiet('Playing.');
+    else if (userPaused && result) this.announceResult(`Paused. ${result}`);
+    else if (userPaused) announceIfQuiet(`Paused. ${this.takeEvent(session)}`.trim());
+    else if (result && Date.now() >= this.resultDueAt) this.announceResult(result);
+    else if (!playing && this.unreadEvent) announceIfQuiet(this.takeEvent(session));
   }
 
-  private catchUpWithClock(): void {
+  private takeEvent({ data }: LiveSession): string {
+    const text = withAgentNames(this.unreadEvent, data.recording.names);
+    this.unreadEvent = '';
+    return text;
+  }
+
+  private skipToPlayhead(): void {
     const { clock } = this.controller;
     this.wasPlaying = clock.status.getState().playing;
-    this.readUntil = clock.time;
+    this.collectedUntil = clock.time;
   }
 
   /** Keeps the last notable event that the clock has passed since the last poll. */
-  private collectEvents(
-    { data, readyUntil }: NonNullable<PlaygroundState['session']>,
-    hasPlayed: boolean,
-  ): void {
+  private collectEvents({ data, readyUntil }: LiveSession, hasPlayed: boolean): void {
     const { store, clock, keyEvents } = this.controller;
-    const from = this.readUntil;
+    const from = this.collectedUntil;
     const until = Math.min(clock.time, readyUntil);
-    this.readUntil = until;
+    this.collectedUntil = until;
     if (until < from) this.unreadEvent = '';
     if (until <= from) return;
     // A seek or step while paused reads only the events at its target.

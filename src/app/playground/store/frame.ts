@@ -3,11 +3,13 @@
  * is a small version of the Scaling tab's chart, which plots complete runs against a setting.
  */
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { Example } from '../../../content/examples/example.ts';
 import type { Catalog } from './parameters.ts';
-import { comparedPicture, exampleOf } from './presentation.ts';
+import { comparedPicture, exampleOf, exampleOfCharts } from './presentation.ts';
 
 export const MAX_CHARTS = 2;
 
+/** Charts that the user or a lesson chose are all shown, however many they are. */
 const ALL = Infinity;
 /** The `view.window` with which charts average over the whole run so far. */
 const SINCE_START = 0;
@@ -27,40 +29,41 @@ export const isStaged = (catalog: Catalog, document: PlaygroundDocument): boolea
 export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
   !document.scenario.learner && exampleOf(document)?.document.view.window === SINCE_START;
 
-/** The stage has curves in place of live charts, unless they are turned off. */
-function planForStage({ view, scenario }: PlaygroundDocument, allowsCurve: boolean): FramePlan {
-  const wantsCurve = view.scaling?.tile ?? true;
-  if (!allowsCurve || !wantsCurve) return { live: MAX_CHARTS, curves: 0 };
-  const isSecondChartTokens = view.charts?.[1] === 'environment.tokens';
+/** The stage has curves in place of live charts. A second one shows the tokens, if they are the second chart. */
+function planForStage({ view, scenario }: PlaygroundDocument): FramePlan {
+  const chartsTokens = view.charts?.[1] === 'environment.tokens';
   // A pipeline divides the same work among its agents, so its curve of tokens says little.
   const isPipeline = scenario.architecture?.id === 'chain';
-  return { live: 0, curves: isSecondChartTokens && !isPipeline ? MAX_CHARTS : 1 };
+  return { live: 0, curves: chartsTokens && !isPipeline ? 2 : 1 };
 }
 
-/**
- * An example has one live chart and its scaling curve, or two curves where the live chart would be flat. Charts that
- * the user or a lesson chose are all shown.
- */
+/** An example has one live chart and one curve, unless the live chart would repeat the picture or be flat. */
+function planForExample(example: Example, document: PlaygroundDocument): FramePlan {
+  const { scaling, window, start = 0 } = document.view;
+  const dependsOnAgents = !scaling?.sizeless;
+  if (example.hidesLiveChart) return { live: 0, curves: dependsOnAgents ? 1 : 0 };
+  const skipsWarmUp = start > 0;
+  const isLiveChartFlat = hasSettledMeans(document) && window === SINCE_START && skipsWarmUp;
+  return isLiveChartFlat ? { live: 0, curves: 2 } : { live: 1, curves: 1 };
+}
+
+/** The charts that a document asks for. `allowsCurve` is false where a lesson or an embed withholds curves. */
 export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
-  if (isStaged(catalog, document)) return planForStage(document, allowsCurve);
-  const { charts, scaling, window, start = 0 } = document.view;
-  const wantsCurve = scaling?.tile ?? false;
-  if (!allowsCurve || !wantsCurve) return { live: ALL, curves: 0 };
-  const example = exampleOf(document);
-  const hasExampleCharts = example && String(charts) === String(example.document.view.charts);
-  if (!hasExampleCharts) return { live: ALL, curves: 1 };
-  // In a `sizeless` scenario, the number of agents means nothing.
-  if (example.hidesLiveChart) return { live: 0, curves: scaling?.sizeless ? 0 : 1 };
-  // Means are still moving unless a warm-up was skipped.
-  const isLiveChartFlat = hasSettledMeans(document) && window === SINCE_START && start > 0;
-  return isLiveChartFlat ? { live: 0, curves: MAX_CHARTS } : { live: 1, curves: 1 };
+  const hasStage = isStaged(catalog, document);
+  const wantsCurve = document.view.scaling?.tile ?? hasStage;
+  if (!allowsCurve || !wantsCurve) return { live: hasStage ? MAX_CHARTS : ALL, curves: 0 };
+  if (hasStage) return planForStage(document);
+  const example = exampleOfCharts(document);
+  return example ? planForExample(example, document) : { live: ALL, curves: 1 };
 }
 
-/** The plan for room that holds `limit` charts. Live charts come first, unless an example `prefersCurve`. */
-export function fitFrame({ live, curves }: FramePlan, limit: number, prefersCurve: boolean): FramePlan {
-  if (limit === Infinity) return { live, curves };
-  const hasChosenCharts = live === ALL;
-  const reservedForCurves = prefersCurve && !hasChosenCharts ? Math.min(curves, limit) : 0;
-  const fittedLive = Math.min(live, limit - reservedForCurves);
-  return { live: fittedLive, curves: Math.min(curves, limit - fittedLive) };
+/** Cuts a plan down to `limit` charts. Live charts come first. `prefersCurve` reverses that, except for chosen ones. */
+export function fitFrame(plan: FramePlan, limit: number, prefersCurve: boolean): FramePlan {
+  if (limit === Infinity) return plan;
+  if (prefersCurve && plan.live !== ALL) {
+    const curves = Math.min(plan.curves, limit);
+    return { curves, live: Math.min(plan.live, limit - curves) };
+  }
+  const live = Math.min(plan.live, limit);
+  return { live, curves: Math.min(plan.curves, limit - live) };
 }

@@ -282,12 +282,15 @@ export function chartsOf(catalog: Catalog, { scenario, view }: PlaygroundDocumen
   return charts.length > 0 ? charts : defaultCharts(catalog, scenario);
 }
 
-/** The metric that the example names for its large number. Undefined once the user has changed the charts. */
-export function mainFigureOf(document: PlaygroundDocument): string | undefined {
+/** The document's example, unless the user or a lesson has chosen other charts than it declares. */
+export function exampleOfCharts(document: PlaygroundDocument): Example | undefined {
   const example = exampleOf(document);
-  const hasOriginalCharts = String(document.view.charts) === String(example?.document.view.charts);
-  return hasOriginalCharts ? example?.mainFigure : undefined;
+  return isSameValue(document.view.charts, example?.document.view.charts) ? example : undefined;
 }
+
+/** The metric that the example names for its large number. */
+export const mainFigureOf = (document: PlaygroundDocument): string | undefined =>
+  exampleOfCharts(document)?.mainFigure;
 
 const DEFAULT_STEPS_PER_SECOND = 40;
 

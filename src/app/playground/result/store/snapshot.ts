@@ -16,9 +16,12 @@ const MAX_LIVE_LAG = 0.01;
 /** Smaller counts can be checked against the picture, so the feed updates them as soon as they change. */
 const MAX_PICTURED_COUNT = 1000;
 
+/** One seed of a run, simulated up to `seconds`. Only a live one has `current`, its values at the playhead. */
+type Seed = SeedSource & MetricSeries;
+
 export interface RunInput {
   /** The seeds that have reached the instant with the present settings. None while the run is recomputed. */
-  seeds: readonly (SeedSource & MetricSeries)[];
+  seeds: readonly Seed[];
   /** Why the run stopped early or could not start. */
   error?: string;
 }
@@ -46,90 +49,88 @@ export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   counts: readonly { run: number; metric: string; value: number }[];
 }
 
+/** The time of a seed's latest sample up to `time`. The last sample of a run that has ended stays valid. */
+function findSampleTime({ series: { times }, finished, seconds }: Seed, time: number): number {
+  if (finished && seconds <= time) return time;
+  return times[bisectRight(times, time) - 1] ?? 0;
+}
+
 /** The latest time up to the playhead for which every run has a value, so that none is read ahead of another. */
 function findCommonTime({ runs, time, horizon }: SnapshotInput): number {
-  // Only a live run's seed has `current`, its values at the playhead. `seconds` is how far a seed is simulated.
-  function isKnownAtPlayhead({ current, seconds, finished }: RunInput['seeds'][number]): boolean {
-    const isLive = current !== undefined && seconds >= time - MAX_LIVE_LAG * horizon;
-    const hasEnded = finished && seconds <= time;
-    return isLive || hasEnded;
-  }
-  // The other seeds are known only at their samples.
-  const latestSamples = runs
-    .flatMap(({ seeds }) => seeds)
-    .filter((seed) => !isKnownAtPlayhead(seed))
-    .map(({ series: { times } }) => times[bisectRight(times, time) - 1] ?? 0);
-  return Math.min(time, ...latestSamples);
+  const isAtPlayhead = ({ current, seconds }: Seed): boolean =>
+    current !== undefined && seconds >= time - MAX_LIVE_LAG * horizon;
+  const sampled = runs.flatMap(({ seeds }) => seeds).filter((seed) => !isAtPlayhead(seed));
+  return Math.min(time, ...sampled.map((seed) => findSampleTime(seed, time)));
+}
+
+/** Whether a figure is a small count of a live run, which a viewer can check against the picture. */
+function isPicturedCount(seed: Seed, metric: string, { value, span }: Figure): boolean {
+  // Nobody counts moving messages, and their number changes in nearly every frame.
+  if (metric === 'world.in-flight') return false;
+  if (span || !Number.isInteger(value) || value >= MAX_PICTURED_COUNT) return false;
+  return seed.current !== undefined && seed.metrics.some(({ id, unit }) => id === metric && !unit);
+}
+
+const hasValue = ({ value }: Figure): boolean => !Number.isNaN(value);
+
+/** What decides whether a run's figures are up to date. */
+interface Freshness extends Pick<Snapshot, 'time' | 'horizon' | 'isProvisional'> {
+  firstSeed: Seed;
+  /** The time of the latest live change, or -Infinity. */
+  changedAt: number;
+}
+
+/** What to show as stale instead of a `measured` figure, or undefined if that is up to date. */
+function findStandIn(measured: Figure, lastShown: Figure, freshness: Freshness): Figure | undefined {
+  const { time, horizon, isProvisional, firstSeed, changedAt } = freshness;
+  // An action recomputes every seed. Falling back to the first few would look like its effect.
+  if (isProvisional && hasValue(lastShown) && measured.seeds < lastShown.seeds) return lastShown;
+  // Just after a change, a mean's window holds only old samples.
+  if (hasValue(measured) && measured.span && findSampleTime(firstSeed, time) <= changedAt) return measured;
+  // Then, for a while, it holds too few new ones.
+  const isRefilling = !hasValue(measured) && time - changedAt < defaultWindow(horizon);
+  return isRefilling && hasValue(lastShown) ? lastShown : undefined;
 }
 
 /** `shown` keeps the last figures that were up to date, which stand in for stale ones. Pass it to each snapshot. */
 export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figure>()): Snapshot {
-  const { document, horizon, isProvisional } = input;
+  const { document, horizon, isProvisional, time: playhead } = input;
   const time = findCommonTime(input);
   // A live run's values at the playhead do not apply to an earlier common time.
-  const seedsOf = (run: number): readonly SeedSource[] =>
+  const seedsOf = (run: number): Seed[] =>
     (input.runs.at(run)?.seeds ?? []).map((seed) =>
-      time === input.time ? seed : { ...seed, current: undefined },
+      time === playhead ? seed : { ...seed, current: undefined },
     );
-  const runs = input.runs.map(({ seeds, error }) => ({
-    isRecomputing: seeds.length === 0 && !error,
-    error,
-  }));
-  const changes = changeTimes(document).filter((change) => change <= input.time);
+  const runs = input.runs.map(({ seeds, error }) => ({ isRecomputing: seeds.length === 0 && !error, error }));
   const window = document.view.window ?? defaultWindow(horizon);
-  const lastChange = changes.at(-1);
-  const sinceChange = lastChange === undefined ? Infinity : time - lastChange;
-  const figures = new Map<string, Figure>();
+  const changes = changeTimes(document).filter((change) => change <= playhead);
+  const freshness = { time, horizon, isProvisional, changedAt: changes.at(-1) ?? -Infinity };
   const counts: Snapshot['counts'][number][] = [];
 
-  function noteCount(run: number, metric: string, { value, span }: Figure): void {
-    // Nobody counts moving messages, and their number changes in nearly every frame.
-    if (metric === 'world.in-flight') return;
-    const [seed] = seedsOf(run);
-    const isCount = !span && Number.isInteger(value) && value < MAX_PICTURED_COUNT;
-    if (isCount && seed.current && seed.metrics.some(({ id, unit }) => id === metric && !unit))
-      counts.push({ run, metric, value });
-  }
-
-  function isSampledSinceChange(run: number): boolean {
-    const [{ series, finished, seconds }] = input.runs[run].seeds;
-    const sampledAt = finished && seconds <= time ? time : series.times[bisectRight(series.times, time) - 1];
-    return lastChange === undefined || sampledAt > lastChange;
-  }
-
   function measure(run: number, chart: string, minSamples?: number): Figure {
-    const options = { time, horizon, window, changes, minSamples };
-    const figure = measureFigure(seedsOf(run), chartOfRun(document, run, chart), options);
     const key = `${run} ${chart}`;
-    const last = shown.get(key) ?? missingFigure;
-    const hasValue = !Number.isNaN(figure.value);
-    // An action recomputes every seed. Falling back to the first few would look like its effect.
-    if (isProvisional && figure.seeds < last.seeds && !Number.isNaN(last.value))
-      return { ...last, isStale: true };
-    // After a change, a window holds only old samples at first, and then too few new ones.
-    const hasOnlyOldSamples = hasValue && figure.span !== undefined && !isSampledSinceChange(run);
-    const awaitsNewSamples = !hasValue && !Number.isNaN(last.value) && sinceChange < defaultWindow(horizon);
-    if (runs.at(run)?.isRecomputing || hasOnlyOldSamples || awaitsNewSamples)
-      return { ...(hasValue ? figure : last), isStale: true };
-    shown.set(key, figure);
-    noteCount(run, chartOfRun(document, run, chart), figure);
+    const lastShown = shown.get(key) ?? missingFigure;
+    if (runs.at(run)?.isRecomputing) return { ...lastShown, isStale: true };
+    const seeds = seedsOf(run);
+    const metric = chartOfRun(document, run, chart);
+    const measured = measureFigure(seeds, metric, { time, horizon, window, changes, minSamples });
+    const standIn = findStandIn(measured, lastShown, { ...freshness, firstSeed: seeds[0] });
+    if (standIn) return { ...standIn, isStale: true };
+    shown.set(key, measured);
+    if (isPicturedCount(seeds[0], metric, measured)) counts.push({ run, metric, value: measured.value });
+    return measured;
+  }
+
+  // Several components read the same figure, which is measured once.
+  const figures = new Map<string, Figure>();
+  function read(run: number, chart: string, minSamples?: number): Figure {
+    const key = `${run} ${chart} ${minSamples}`;
+    const figure = figures.get(key) ?? measure(run, chart, minSamples);
+    figures.set(key, figure);
     return figure;
   }
 
-  return {
-    document,
-    time,
-    horizon,
-    isProvisional,
-    runs,
-    counts,
-    read(run, chart, minSamples) {
-      const key = `${run} ${chart} ${minSamples}`;
-      const figure = figures.get(key) ?? measure(run, chart, minSamples);
-      figures.set(key, figure);
-      return figure;
-    },
-    describe: (run, chart) =>
-      chartMetric(seedsOf(run).at(0)?.metrics ?? [], chartOfRun(document, run, chart)),
-  };
+  const describe: Snapshot['describe'] = (run, chart) =>
+    chartMetric(seedsOf(run).at(0)?.metrics ?? [], chartOfRun(document, run, chart));
+  return { document, time, horizon, isProvisional, runs, counts, read, describe };
 }
