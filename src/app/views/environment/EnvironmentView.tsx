@@ -5,24 +5,22 @@
  */
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Scene } from '../../../engine/contract/scene.ts';
-import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
+import type { PictureSummary } from '../drawing/draw/legend.ts';
 import { Memo } from '../drawing/draw/memo.ts';
-import { blankSurface, type Point, type Size } from '../drawing/draw/surface.ts';
+import { blankSurface, type Size } from '../drawing/draw/surface.ts';
 import { measureMinHeight } from './draw/arrange.ts';
 import { dropGenericTitle } from './draw/heading.ts';
 import { alignWithFigures, HeldScenes } from './draw/heldScenes.ts';
-import { drawPanels, overviewPanels } from './draw/layout.ts';
-import { findArea } from './draw/live/layer.ts';
+import { choosePanels, drawPanels } from './draw/layout.ts';
 import { Motion } from './draw/live/motion.ts';
 import { followPlayback } from './draw/live/playback.ts';
-import type { HitArea, Panel, RunFigures } from './draw/panel.ts';
+import type { Panel, RunFigures } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
 import { environmentPanels, playbackSecondsShown, resolveTitle } from './draw/panels.ts';
 import { SteadyLegend } from './draw/steadyLegend.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { explanationPanels } from '../failure/panels.ts';
-import { describeFailure } from '../failure/sentences.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import { selectedAgent } from '../network/draw/selection.ts';
@@ -36,6 +34,7 @@ import { type PlotSize, usePlotSize } from '../drawing/usePlotSize.ts';
 import { PaintScheduler, type RunViewProps, useRunCanvas, useSelection } from '../drawing/useRunCanvas.ts';
 import { useTimeWindow } from '../drawing/useTimeWindow.tsx';
 import type { SceneEditors } from './editorProps.ts';
+import { useAreaInput } from './useAreaInput.ts';
 import { useSceneEditor } from './useSceneEditor.tsx';
 
 const OVERVIEW = 'Overview';
@@ -55,23 +54,32 @@ interface EnvironmentViewProps extends RunViewProps {
   editTarget?: HTMLElement | null;
 }
 
-/** The hit area that the pointer or the arrow keys are on, and its tooltip. */
-interface Cursor {
-  area: HitArea;
-  /** Its position in the list of hit areas. */
-  index: number;
-  at: Point;
-  lines: string[];
+/** Sets a CSS variable to the height that some panels need, by which the style sheets size the view. */
+function publishHeight(canvas: HTMLElement, name: string, panels: readonly Panel[], size: PlotSize): void {
+  canvas.parentElement?.style.setProperty(name, `${measureMinHeight(panels, size.width) * size.scale}px`);
 }
 
-/** Sets a CSS variable to the height that some panels need, by which the style sheets size the view. */
-function publishHeight(
-  canvas: HTMLElement,
-  variable: string,
-  panels: readonly Panel[],
-  size: PlotSize,
-): void {
-  canvas.parentElement?.style.setProperty(variable, `${measureMinHeight(panels, size.width) * size.scale}px`);
+/** Returns a function that reads the scenes to draw at a time. The worker keeps them fresh while this is mounted. */
+function useScenes({ data, clock, figures }: EnvironmentViewProps, agent: number | undefined) {
+  const view = useRef(null);
+  useLayoutEffect(() => {
+    data.sceneViews.add(view);
+    return () => void data.sceneViews.delete(view);
+  }, [data]);
+  const held = useKept([data, agent], () => new HeldScenes());
+  // The figures above the picture update less often than the canvas. A scene that repeats one must show the same value.
+  const scenesAtFigures = useKept([figures, data, clock], () => (figures ? data.scenesAt(clock.time) : []));
+  return (time: number): readonly Scene[] => {
+    const { playing } = clock.status.getState();
+    const scenes = held.update(data.scenesAt(time), time, playing);
+    return playing ? alignWithFigures(scenes, scenesAtFigures) : scenes;
+  };
+}
+
+/** Keeps a value until one of `keys` changes. Unlike with `useMemo`, `create` need not use them. */
+function useKept<T>(keys: readonly unknown[], create: () => T): T {
+  const [memo] = useState(() => new Memo<T>());
+  return memo.get(keys, create);
 }
 
 export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
@@ -79,142 +87,53 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const areas = useRef<HitArea[]>([]);
   const [selection, select] = useSelection(props);
-  const [ownChoice, setChoice] = useState<string>();
-  const choice = resolveTitle(data, props.panel ?? ownChoice ?? OVERVIEW);
   const failure = useFailure(data);
-  const [cursor, setCursor] = useState<Cursor | null>(null);
-  const [announcement, announce] = useState('');
-  const [heldScenes] = useState(() => new Memo<HeldScenes>());
-  const [figureScenes] = useState(() => new Memo<readonly Scene[]>());
-  const [legend] = useState(() => new Memo<SteadyLegend>());
-  const readPlayback = useMemo(() => followPlayback(data, clock), [data, clock]);
-  const [motions] = useState(() => new Memo<Motion | undefined>());
-
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
-
-  useLayoutEffect(() => {
-    data.sceneViews.add(canvas);
-    return () => void data.sceneViews.delete(canvas);
-  }, [data]);
   const currentScenes = data.scenesAt(clock.time);
   const canEdit = props.editors && (!compact || props.editTarget);
   const editor = useSceneEditor(props.editors, canEdit ? currentScenes : [], props.editTarget);
+  const input = useAreaInput({ data, clock, failure, editor, select });
 
-  // `figures` are the numbers above the picture, which update less often than the canvas. These are the scenes as of
-  // their last update, so that the picture can show the same values.
-  const scenesAtFigures = figureScenes.get([figures, data, clock], () => (figures ? currentScenes : []));
-
-  const allPanels = (motion?: Motion): Panel[] => {
-    const { playing } = clock.status.getState();
-    const context = {
-      ...timeWindow.read(),
-      data,
-      peers,
-      figures,
-      palette,
-      motion,
-      playback: readPlayback(),
-      agent: selectedAgent(selection, data.n),
-    };
+  // The canvas paints between renders, so the panels are functions that read the clock.
+  const [ownChoice, setChoice] = useState<string>();
+  const choice = resolveTitle(data, props.panel ?? ownChoice ?? OVERVIEW);
+  const agent = selectedAgent(selection, data.n);
+  const readScenes = useScenes(props, agent);
+  const readPlayback = useMemo(() => followPlayback(data, clock), [data, clock]);
+  function allPanels(motion?: Motion): Panel[] {
+    const playback = readPlayback();
+    const context = { ...timeWindow.read(), data, peers, figures, palette, motion, playback, agent };
     if (failure) return explanationPanels(context, failure, size);
-    const held = heldScenes.get([data, context.agent], () => new HeldScenes());
-    const scenes = held.update(data.scenesAt(context.time), context.time, playing);
-    return environmentPanels(context, playing ? alignWithFigures(scenes, scenesAtFigures) : scenes);
-  };
-  // The panel that the user chose or is editing, or else the overview.
-  const shownPanels = (panels = allPanels(), room: Size = size): Panel[] => {
-    if (failure) return panels;
-    const chosen = panels.find((panel) => panel.title === choice);
-    const shown = chosen ? [chosen] : overviewPanels(panels, room);
-    const edited = panels.find((panel) => panel.title === editor.edited?.label);
-    if (!edited) return shown;
-    // A map or a workflow is edited alone, so that its cells are large and stay in place. A matrix keeps its neighbours.
-    const isVisibleMatrix = editor.edited?.kind === 'matrix' && shown.includes(edited);
-    return isVisibleMatrix ? shown : [edited];
-  };
+    return environmentPanels(context, readScenes(context.time));
+  }
+  const shownPanels = (panels = allPanels(), room: Size = size): Panel[] =>
+    failure ? panels : choosePanels(panels, room, choice, editor.edited);
 
+  const legend = useKept([data, palette, choice, failure, editor.edited?.label], () => new SteadyLegend());
+  const motions = useKept([data, size.width, size.height], () => new Memo<Motion | undefined>());
+  function paint(element: HTMLCanvasElement, ratio: number): () => PictureSummary {
+    const { playing } = clock.status.getState();
+    const motion = motions.get([playing], () =>
+      playing && !prefersReducedMotion() ? new Motion() : undefined,
+    );
+    const all = allPanels(motion?.startFrame());
+    const isCompared = (peers?.length ?? 0) > 1;
+    const panels = isCompared ? dropGenericTitle(shownPanels(all)) : shownPanels(all);
+    const { areas, ...drawn } = drawPanels(new CanvasSurface(element, size, ratio), palette, panels, size);
+    publishHeight(element, '--stack-height', panels, size);
+    publishHeight(element, '--phone-height', shownPanels(all, { ...size, height: MAX_PHONE_HEIGHT }), size);
+    input.track(areas);
+    editor.track(areas, size.scale);
+    return () => ({ ...drawn, legend: legend.update(drawn.legend, clock.time, playing) });
+  }
   const [scheduler] = useState(() => new PaintScheduler());
-  const summary = useRunCanvas({
-    scheduler,
-    canvas,
-    clock,
-    size,
-    paint(element, ratio) {
-      const { playing } = clock.status.getState();
-      const motion = motions.get([data, size.width, size.height, playing], () =>
-        playing && !prefersReducedMotion() ? new Motion() : undefined,
-      );
-      const all = allPanels(motion?.startFrame());
-      const isCompared = (peers?.length ?? 0) > 1;
-      const panels = isCompared ? dropGenericTitle(shownPanels(all)) : shownPanels(all);
-      const { areas: drawn, ...rest } = drawPanels(
-        new CanvasSurface(element, size, ratio),
-        palette,
-        panels,
-        size,
-      );
-      publishHeight(element, '--stack-height', panels, size);
-      publishHeight(element, '--phone-height', shownPanels(all, { ...size, height: MAX_PHONE_HEIGHT }), size);
-      areas.current = drawn;
-      editor.track(drawn, size.scale);
-      return () => {
-        const steady = legend.get(
-          [data, palette, choice, failure, editor.edited?.label],
-          () => new SteadyLegend(),
-        );
-        return { ...rest, legend: steady.update(rest.legend, clock.time, clock.status.getState().playing) };
-      };
-    },
-  });
+  const summary = useRunCanvas({ scheduler, canvas, clock, size, paint });
   // These scenes must change in the same frame as the figures above the picture.
   const followsFigures = currentScenes.some(({ totals, showsFigure }) => totals || showsFigure);
   useLayoutEffect(() => {
     if (figures && followsFigures) scheduler.run();
   }, [figures, followsFigures, scheduler]);
-
-  const indexAt = (point: Point): number => findArea(areas.current, point);
-  const explain = (next: Failure | undefined): void => {
-    explainFailure(data, clock, next ?? null);
-    setCursor(null);
-    announce(next ? `Task ${next.serial + 1} failed. ${describeFailure(data, next)}` : '');
-  };
-  const explainEarlierFailure = (): void => explain(findPreviousFailure(data.recording, clock.time, failure));
-  const closeExplanation = (): void => explain(undefined);
-  const pickArea = (area: HitArea | undefined): void => {
-    if (area?.failure) explain(area.failure);
-    else if (failure && !area) closeExplanation();
-    else if (editor.canPick(area)) editor.pick(area);
-    else select(area?.agent === undefined ? null : { kind: 'agent', agent: area.agent });
-  };
-  const moveCursor = (index: number, pointer?: Point): void => {
-    const area = areas.current[index];
-    if (!area) return setCursor(null);
-    const { x, y, width, height } = area.rect;
-    setCursor({
-      index,
-      at: pointer ?? { x: x + width / 2, y: y + height / 2 },
-      lines: area.describe(),
-      area,
-    });
-    if (!pointer) announce(area.describe().join('. '));
-  };
-
-  // True once the playhead has passed the first recorded cause of a failure.
-  const canExplain = data.recording.causes.at[0] <= clock.time;
-
-  const onKey = (key: string): boolean => {
-    const count = areas.current.length;
-    if (key === 'ArrowRight') moveCursor(((cursor?.index ?? -1) + 1) % count);
-    else if (key === 'ArrowLeft') moveCursor(((cursor?.index ?? 0) + count - 1) % count);
-    else if (key === 'Enter' && cursor) pickArea(cursor.area);
-    else if (key.toLowerCase() === 'w' && canExplain) explainEarlierFailure();
-    else if (key === 'Escape' && failure) closeExplanation();
-    else if (key === 'Escape' && cursor) setCursor(null);
-    else return hasTimeAxis(data) && timeWindow.onKey(key);
-    return true;
-  };
 
   const getFigure = (): ExportableFigure => ({
     title,
@@ -227,13 +146,15 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     tables: Object.fromEntries(allPanels().map((panel) => [panel.title, panel.table])),
   });
 
-  const titles = allPanels().map((panel) => panel.title);
+  const available = allPanels();
+  const titles = available.map((panel) => panel.title);
   const options = [OVERVIEW, ...titles].map((label) => ({ id: label, label }));
-  const showsMainScenes = shownPanels().some(({ main }) => main);
+  const showsMainScenes = shownPanels(available).some(({ main }) => main);
+  const modifiers = [compact && 'compact', failure && 'explaining', showsMainScenes && 'main-scenes'];
   const controls = (
     <>
-      {canExplain && (
-        <button type="button" className="viz-button" onClick={explainEarlierFailure}>
+      {input.canExplain && (
+        <button type="button" className="viz-button" onClick={input.explainEarlierFailure}>
           {failure ? 'Earlier failure' : 'Why did it fail?'}
         </button>
       )}
@@ -251,14 +172,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   return (
     <FigureFrame
       {...props}
-      className={[
-        'viz-environment',
-        compact && 'compact',
-        failure && 'explaining',
-        showsMainScenes && 'main-scenes',
-      ]
-        .filter(Boolean)
-        .join(' ')}
+      className={['viz-environment', ...modifiers].filter(Boolean).join(' ')}
       name={title}
       heading={props.title}
       controls={
@@ -266,7 +180,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
           {editor.button}
           {!compact && controls}
           {failure && (
-            <button type="button" className="viz-button" onClick={closeExplanation}>
+            <button type="button" className="viz-button" onClick={input.closeExplanation}>
               Close
             </button>
           )}
@@ -275,7 +189,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
       banner={editor.bar}
       legend={summary.legend}
       note={summary.note}
-      announcement={announcement}
+      announcement={input.announcement}
       plotRef={plotRef}
       getFigure={getFigure}
       animated
@@ -284,23 +198,13 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
         ref={canvas}
         size={size}
         description={summary.description}
-        keyboardHelp={`Left and right: read each item. Enter: select it.${canExplain ? ' W: why a task failed.' : ''}`}
-        clickable={
-          cursor?.area.agent !== undefined ||
-          cursor?.area.failure !== undefined ||
-          editor.canPick(cursor?.area)
-        }
-        onHover={(at) => (at ? moveCursor(indexAt(at), at) : setCursor(null))}
-        onPick={(at) => {
-          moveCursor(indexAt(at), at);
-          pickArea(areas.current[indexAt(at)]);
-        }}
-        onKey={onKey}
+        {...input.canvasProps}
+        onKey={(key) => input.onKey(key) || (hasTimeAxis(data) && timeWindow.onKey(key))}
       />
       {editor.overlay}
-      {cursor && (
-        <PlotTooltip at={cursor.at} size={size}>
-          <TooltipLines lines={cursor.lines} />
+      {input.cursor && (
+        <PlotTooltip at={input.cursor.at} size={size}>
+          <TooltipLines lines={input.cursor.lines} />
         </PlotTooltip>
       )}
     </FigureFrame>

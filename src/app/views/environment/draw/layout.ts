@@ -1,4 +1,5 @@
 /** Chooses the panels of the environment view, and draws them under their headings. */
+import type { Scene } from '../../../../engine/contract/scene.ts';
 import { type LegendItem, sortLegend } from '../../drawing/draw/legend.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import type { Size, Surface } from '../../drawing/draw/surface.ts';
@@ -58,4 +59,19 @@ export function drawPanels(
       .join(' '),
     note: drawn.flatMap(({ note }) => note || []).join(' '),
   };
+}
+
+/** The panel of the scene that is being edited, or else the one with the chosen title, or else the overview. */
+export function choosePanels(
+  panels: Panel[],
+  room: Size,
+  chosenTitle: string,
+  editedScene?: Pick<Scene, 'kind' | 'label'>,
+): Panel[] {
+  const chosen = panels.find(({ title }) => title === chosenTitle);
+  const shown = chosen ? [chosen] : overviewPanels(panels, room);
+  const edited = panels.find(({ title }) => title === editedScene?.label);
+  if (!edited) return shown;
+  // A map or a workflow is edited alone, so that its cells are large and stay in place. A matrix keeps its neighbours.
+  return editedScene?.kind === 'matrix' && shown.includes(edited) ? shown : [edited];
 }

@@ -1,0 +1,99 @@
+import { useRef, useState } from 'react';
+import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
+import type { Point } from '../drawing/draw/surface.ts';
+import type { RunViewProps } from '../drawing/useRunCanvas.ts';
+import { describeFailure } from '../failure/sentences.ts';
+import type { Selection } from '../network/draw/selection.ts';
+import { findArea } from './draw/live/layer.ts';
+import type { HitArea } from './draw/panel.ts';
+import type { useSceneEditor } from './useSceneEditor.tsx';
+
+/** The hit area that the pointer or the arrow keys are on, and its tooltip. */
+interface Cursor {
+  area: HitArea;
+  /** Its position in the list of hit areas. */
+  index: number;
+  at: Point;
+  lines: string[];
+}
+
+interface AreaInputOptions extends Pick<RunViewProps, 'data' | 'clock'> {
+  /** The failure that is being explained. */
+  failure: Failure | undefined;
+  editor: ReturnType<typeof useSceneEditor>;
+  select: (selection: Selection | null) => void;
+}
+
+/** Pointer and keyboard input on a picture's hit areas. Picking one explains its failure, edits it or selects its agent. */
+export function useAreaInput({ data, clock, failure, editor, select }: AreaInputOptions) {
+  const areas = useRef<HitArea[]>([]);
+  const [cursor, setCursor] = useState<Cursor | null>(null);
+  const [announcement, announce] = useState('');
+  // True once the playhead has passed the first recorded cause of a failure.
+  const canExplain = data.recording.causes.at[0] <= clock.time;
+
+  /** Takes the areas of the latest paint. */
+  function track(drawn: HitArea[]): void {
+    areas.current = drawn;
+  }
+
+  function explain(next: Failure | undefined): void {
+    explainFailure(data, clock, next ?? null);
+    setCursor(null);
+    announce(next ? `Task ${next.serial + 1} failed. ${describeFailure(data, next)}` : '');
+  }
+  const explainEarlierFailure = (): void => explain(findPreviousFailure(data.recording, clock.time, failure));
+  const closeExplanation = (): void => explain(undefined);
+
+  function pick(area: HitArea | undefined): void {
+    if (area?.failure) explain(area.failure);
+    else if (failure && !area) closeExplanation();
+    else if (editor.canPick(area)) editor.pick(area);
+    else select(area?.agent === undefined ? null : { kind: 'agent', agent: area.agent });
+  }
+
+  /** Without a `pointer`, the keyboard has moved it, so the area is also read out. */
+  function moveCursor(index: number, pointer?: Point): void {
+    const area = areas.current[index];
+    if (!area) return setCursor(null);
+    const { x, y, width, height } = area.rect;
+    const lines = area.describe();
+    setCursor({ area, index, lines, at: pointer ?? { x: x + width / 2, y: y + height / 2 } });
+    if (!pointer) announce(lines.join('. '));
+  }
+
+  /** Returns whether the key was used. */
+  function onKey(key: string): boolean {
+    const count = areas.current.length;
+    if (key === 'ArrowRight') moveCursor(((cursor?.index ?? -1) + 1) % count);
+    else if (key === 'ArrowLeft') moveCursor(((cursor?.index ?? 0) + count - 1) % count);
+    else if (key === 'Enter' && cursor) pick(cursor.area);
+    else if (key.toLowerCase() === 'w' && canExplain) explainEarlierFailure();
+    else if (key === 'Escape' && failure) closeExplanation();
+    else if (key === 'Escape' && cursor) setCursor(null);
+    else return false;
+    return true;
+  }
+
+  const hovered = cursor?.area;
+  const canvasProps = {
+    keyboardHelp: `Left and right: read each item. Enter: select it.${canExplain ? ' W: why a task failed.' : ''}`,
+    clickable: hovered?.agent !== undefined || hovered?.failure !== undefined || editor.canPick(hovered),
+    onHover: (at: Point | null) => (at ? moveCursor(findArea(areas.current, at), at) : setCursor(null)),
+    onPick(at: Point) {
+      const index = findArea(areas.current, at);
+      moveCursor(index, at);
+      pick(areas.current[index]);
+    },
+  };
+  return {
+    cursor,
+    announcement,
+    canvasProps,
+    onKey,
+    track,
+    canExplain,
+    explainEarlierFailure,
+    closeExplanation,
+  };
+}
