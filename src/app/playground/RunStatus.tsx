@@ -104,7 +104,7 @@ function useProgressText(hasCharts: boolean): string {
   const viewSpeed = usePlayground('viewSpeed');
   if (isBusy) return 'Starting…';
   if (isHolding) return 'Replays in a moment.';
-  if (caughtUp !== null && (!playing || caughtUp < NEARLY_CAUGHT_UP))
+  if (showsRun && caughtUp !== null && (!playing || caughtUp < NEARLY_CAUGHT_UP))
     return `Simulating up to this time… ${Math.floor(100 * caughtUp)}%`;
   if (showsRun && playing && speed > 1 && speed === viewSpeed && (achievedSpeed ?? speed) > 1)
     return `Fast-forwarding at ${formatNumber(achievedSpeed ?? speed, 2)}×.`;

@@ -141,7 +141,11 @@ export class PlaybackClock {
   /** Stops time without pausing, while no run is on screen. Returns a function that lets it continue. */
   suspend(): () => void {
     this.publish({ isSuspended: true, achievedSpeed: null });
-    return () => this.publish({ isSuspended: false });
+    return () => {
+      this.publish({ isSuspended: false });
+      // A run that was opened meanwhile may have postponed its way to this time.
+      if (this.caughtUp !== null) void this.seek(this.time);
+    };
   }
 
   /** Jumps to a time, which may be beyond `end`. Resolves when every run is there. */

@@ -63,6 +63,8 @@ export class LiveSession implements RunSource {
   /** The time of the last event before `data.time`, as the worker reported it. */
   private previousEventTime = 0;
   private isClosed = false;
+  /** See `postponeSeek`. */
+  private isPostponed = false;
   /** Settles when the last queued request has. */
   private requests: Promise<unknown> = Promise.resolve();
   /** The running `followTarget`, if there is one. */
@@ -116,9 +118,15 @@ export class LiveSession implements RunSource {
   seek(time: number, playing = false): Promise<void> {
     if (!playing && time !== this.target.time) this.jumps++;
     this.target = { ...this.target, time, playing };
+    this.isPostponed = false;
     if (playing && this.isAt(time)) return this.seeking ?? Promise.resolve();
     this.seeking ??= this.followTarget();
     return this.seeking;
+  }
+
+  /** Keeps the target, but simulates towards it only once another seek, a command or a reading needs the run there. */
+  postponeSeek(): void {
+    this.isPostponed = true;
   }
 
   async eventTime(time: number, direction: 1 | -1): Promise<number | null> {
@@ -256,10 +264,10 @@ export class LiveSession implements RunSource {
   /** Asks the worker for slices of simulation until it has reached the target, which may move meanwhile. */
   private async followTarget(): Promise<void> {
     try {
-      for (;;) {
-        const requested = await this.enqueue(() => this.moveTowards(this.target));
-        // Null means that the session has been closed.
-        if (requested === null) break;
+      while (!this.isClosed && !this.isPostponed) {
+        const requested = await this.enqueue(async () =>
+          this.isPostponed ? null : this.moveTowards(this.target),
+        );
         if (requested === this.target && this.isAt(requested.time)) break;
       }
     } catch (error) {

@@ -2,6 +2,9 @@ import { setImmediate } from 'node:timers/promises';
 import { expose } from 'comlink';
 import { randomLcg } from 'd3';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import * as liveRegion from '../../../src/app/common/store/announce.ts';
+import { announcePlayground, shownResults } from '../../../src/app/playground/store/announcements.ts';
+import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { blankDocument } from '../../../src/app/playground/store/presentation.ts';
 import { addCommands, applyEdit, moveItems } from '../../../src/app/playground/schedule/store/edits.ts';
@@ -183,6 +186,90 @@ it('keeps on Reset a switch that came in a link', async () => {
   const { catalog, document } = controller.state;
   expect(isSwitchedOn(catalog, document.scenario, one)).toBe(true);
   expect(document.commands).toEqual([]);
+});
+
+describe('a run that restarts while it is hidden', () => {
+  async function restartHidden() {
+    const controller = await openRaft();
+    controller.setView({ start: 2 });
+    const show = controller.clock.suspend();
+    await controller.setParameter('agents', 7);
+    async function readSimulatedTime() {
+      // Requests are answered in order, so this one waits for any simulation before it.
+      await controller.state.session?.inspect({ kind: 'agent', agent: 0 });
+      return controller.state.session?.data.time;
+    }
+    return { controller, show, readSimulatedTime };
+  }
+
+  it('is simulated only once it is shown', async () => {
+    const { show, readSimulatedTime } = await restartHidden();
+    expect(await readSimulatedTime()).toBe(0);
+    show();
+    await expect.poll(readSimulatedTime, { timeout: 20_000 }).toBe(2);
+  });
+
+  it('takes an action at the playhead', async () => {
+    const { controller } = await restartHidden();
+    await controller.send(crash);
+    expect(controller.state.document.commands).toEqual([{ ...crash, time: 2 }]);
+  });
+
+  it('has a leader for Try to crash', async () => {
+    const { controller } = await restartHidden();
+    await tryAction(controller, examples.find(({ id }) => id === 'raft')?.action ?? {});
+    expect(controller.state.document.commands).toMatchObject([{ do: 'crash', time: 2 }]);
+  });
+});
+
+describe('a screen reader', () => {
+  /** `hear` lets some milliseconds pass, and returns what has been announced since its last call. */
+  async function listen() {
+    const controller = await openRaft();
+    const heard: string[] = [];
+    const spies = (['announce', 'announceIfQuiet'] as const).map((name) =>
+      vi.spyOn(liveRegion, name).mockImplementation((text) => void heard.push(text)),
+    );
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
+    const stop = announcePlayground(controller);
+    onTestFinished(() => {
+      stop();
+      vi.useRealTimers();
+      for (const spy of spies) spy.mockRestore();
+    });
+    function hear(milliseconds = 250): string[] {
+      vi.advanceTimersByTime(milliseconds);
+      return heard.splice(0);
+    }
+    return { controller, clock: controller.clock, hear };
+  }
+
+  it('hears a change at once, and its result once, four seconds later', async () => {
+    const { controller, hear } = await listen();
+    shownResults.set(controller, 'Yes.');
+    await controller.setParameter('agents', 7);
+    expect(hear(3750)).toEqual(['Run restarted. 7 agents']);
+    expect(hear()).toEqual(['Yes.']);
+    controller.setView({ main: 'sequence' });
+    expect(hear(5000)).toEqual(['Showing sequence.']);
+    await controller.send(crash);
+    expect(hear(4000)).toEqual([expect.stringMatching(/4 crashed/), 'Yes.']);
+  });
+
+  it.each([
+    { result: 'Yes.', atPause: /^Paused\. Yes\.$/ },
+    { result: '', atPause: /^Paused\. .*leader/ },
+  ])('hears no event during playback, and $atPause at a pause', async ({ result, atPause }) => {
+    const { controller, clock, hear } = await listen();
+    shownResults.set(controller, result);
+    await clock.seek(0);
+    clock.play();
+    expect(hear()).toEqual(['Playing.']);
+    await clock.seek(2);
+    expect(hear()).toEqual([]);
+    clock.pause();
+    expect(hear(1000)).toEqual([expect.stringMatching(atPause)]);
+  });
 });
 
 describe('the queue', () => {

@@ -43,6 +43,20 @@ test('a playing run rests behind the Scaling tab, and then plays on', async ({ p
   await expect(playground.clock).not.toHaveText((await playground.clock.textContent()) ?? '');
 });
 
+test('a run that restarts behind the Scaling tab catches up when it is shown', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('quorums');
+  await playground.click('Play');
+  await playground.show('Scaling');
+  await expectIdle(page);
+  await playground.type('Agents', '7');
+  expect(await page.evaluate(() => performance.getEntriesByName('seek').length)).toBe(0);
+  await playground.show('Run');
+  await expect(playground.clock).not.toHaveText((await playground.clock.textContent()) ?? '');
+});
+
 test('a pinned run on screen is charted without being computed again', async ({ playground, page }) => {
   await playground.openExample('cliff');
   await page.evaluate(() => performance.clearMarks());

@@ -375,6 +375,8 @@ export class PlaygroundController {
     void clock.seek(options.time ?? view.time ?? stillAt ?? view.start ?? 0);
     this.keyEvents.pauseAtNext(view.pauseAt);
     if (shouldPlay) clock.play();
+    const isHidden = isRevision && clock.status.getState().isSuspended;
+    if (isHidden && clock.time > 0) session.postponeSeek();
   }
 
   /** Simulated seconds per second of playback at 1×. */

@@ -39,7 +39,8 @@ async function crashAgents(
   const { clock } = controller;
   // The playhead and the agents must be those of the run that earlier edits lead to.
   await new Promise<void>((resolve) => controller.afterEdits(resolve));
-  if (clock.time < from) await clock.seek(from);
+  const isRunBehind = clock.status.getState().caughtUp !== null;
+  if (clock.time < from || isRunBehind) await clock.seek(Math.max(from, clock.time));
   const data = controller.state.session?.data;
   if (!data) return;
   const agentOfLatest = (wanted: string): number | undefined =>
