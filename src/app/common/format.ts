@@ -10,11 +10,13 @@ import {
 
 export { displayUnit, formatMoney, formatNumber, formatQuantity, singularOf };
 
+export const isInThousands = (value: number): boolean => Math.abs(value) >= 1e4 && Math.abs(value) < 1e6;
+
 /** A short number for axis ticks: 1,500, 20k, 3M. */
 export function formatCompact(value: number): string {
   const size = Math.abs(value);
   if (size >= 1e6 && size < 1e12) return `${formatNumber(value / 1e6, 5)}M`;
-  if (size >= 1e4 && size < 1e6) return `${formatNumber(value / 1e3, 5)}k`;
+  if (isInThousands(value)) return `${formatNumber(value / 1e3, 5)}k`;
   return formatNumber(value, 6);
 }
 

@@ -88,8 +88,8 @@ interface LessonBarProps {
   index: number;
   isPresenting: boolean;
   nextLabel: string;
-  /** The step's prediction has no answer yet. */
-  isConcealed: boolean;
+  /** Nothing on the step is left to answer, reveal or wait for. */
+  isStepDone: boolean;
   onBack: () => void;
   onNext: () => void;
   onGoTo: (index: number) => void;
@@ -132,9 +132,7 @@ function LessonBar(props: LessonBarProps): ReactNode {
       </select>
       <button
         type="button"
-        className={
-          nextLabel === 'Next' && !props.isConcealed ? 'button lesson-next primary' : 'button lesson-next'
-        }
+        className={props.isStepDone ? 'button lesson-next primary' : 'button lesson-next'}
         disabled={isSummary}
         onClick={onNext}
       >
@@ -212,6 +210,7 @@ export function Player(props: PlayerProps): ReactNode {
   useClicker(back, next);
   usePageTitle(`${step?.title ?? 'Summary'} · ${lesson.title}`);
 
+  const isStepDone = !isConcealed && !isWaiting && !revealsOnNext && !pendingGuess;
   let nextLabel = isWaiting ? 'Skip ahead' : 'Next';
   if (revealsOnNext || pendingGuess) nextLabel = 'Reveal';
   let waitingText = isWaiting ? verdict.waitingText : undefined;
@@ -232,7 +231,7 @@ export function Player(props: PlayerProps): ReactNode {
   return (
     <div className="lesson-player">
       <LessonBar
-        {...{ id, lesson, index, isPresenting, isConcealed, nextLabel }}
+        {...{ id, lesson, index, isPresenting, isStepDone, nextLabel }}
         onBack={back}
         onNext={next}
         onGoTo={goTo}

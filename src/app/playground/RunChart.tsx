@@ -10,6 +10,7 @@ import {
   recentTimes,
   timeAxis,
 } from './store/curves.ts';
+import { isSameValue } from './store/parameters.ts';
 import { readHubShares } from './store/hubLine.ts';
 import { describePrevious } from './store/runLabels.ts';
 import { exampleOf } from './store/presentation.ts';
@@ -218,7 +219,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const isZoomed = Boolean(range.x ?? range.y);
   // A zoom that came with the example or lesson is not the user's, so its reset button shows only on hover.
   const { presetRanges = exampleOf(document)?.document.view.ranges } = use(ChartOverridesContext);
-  const isPreset = !range.x && String(range.y) === String(presetRanges?.[metric.id]?.y);
+  const isPreset = !range.x && isSameValue(range.y, presetRanges?.[metric.id]?.y);
   return (
     <Chart
       x={x}

@@ -16,32 +16,46 @@ import type { Replay } from '../../traces/replay/replay.ts';
 import { type Focus, LETTERS } from './focus.ts';
 import { PricesButton } from './PricesButton.tsx';
 
-/** The rows of totals, in order: each label with the text of one trace's cell. */
-const TOTALS: Record<string, (replay: Replay, prices: Prices) => string> = {
-  Outcome: ({ totals }) => totals.outcome ?? UNKNOWN,
-  Duration: ({ totals }) => formatDuration(totals.durationSeconds),
-  Agents: ({ totals }) => formatInteger(totals.agents),
-  'Model calls': ({ totals }) => formatInteger(totals.llmCalls),
-  'Tool calls': ({ totals }) => formatInteger(totals.toolCalls),
-  'Input tokens': ({ totals }) => formatInteger(totals.inputTokens),
-  'Output tokens': ({ totals, outputIsLowerBound }) =>
-    atLeast(formatInteger(totals.outputTokens), outputIsLowerBound),
-  'Cache share': ({ totals }) => formatShare(totals.cacheShare),
-  Cost: ({ totals, outputIsLowerBound }, prices) =>
-    formatKnownCost(computeCost(totals.bill, toPricing(prices)), outputIsLowerBound),
-};
+/** A row of the table. */
+interface Total {
+  label: string;
+  text(replay: Replay, prices: Prices): string;
+  /** The number that the "B vs A" column compares. Null if it is unknown or only a lower bound. */
+  amount?(replay: Replay, prices: Prices): number | null;
+}
 
-/** By a label of `TOTALS`: the number that the "B vs A" column compares. Null if it is unknown or only a lower bound. */
-const COMPARED_AMOUNTS: Partial<Record<string, (replay: Replay, prices: Prices) => number | null>> = {
-  Duration: ({ totals }) => totals.durationSeconds,
-  Agents: ({ totals }) => totals.agents,
-  'Model calls': ({ totals }) => totals.llmCalls,
-  'Tool calls': ({ totals }) => totals.toolCalls || null,
-  'Input tokens': ({ totals }) => totals.inputTokens,
-  'Output tokens': ({ totals, outputIsLowerBound }) => (outputIsLowerBound ? null : totals.outputTokens),
-  Cost: ({ totals, outputIsLowerBound }, prices) =>
+const countRow = (label: string, key: 'agents' | 'llmCalls' | 'toolCalls' | 'inputTokens'): Total => ({
+  label,
+  text: ({ totals }) => formatInteger(totals[key]),
+  amount: ({ totals }) => totals[key],
+});
+
+const OUTCOME: Total = { label: 'Outcome', text: ({ totals }) => totals.outcome ?? UNKNOWN };
+const COST: Total = {
+  label: 'Cost',
+  text: ({ totals, outputIsLowerBound }, prices) =>
+    formatKnownCost(computeCost(totals.bill, toPricing(prices)), outputIsLowerBound),
+  amount: ({ totals, outputIsLowerBound }, prices) =>
     outputIsLowerBound ? null : computeCost(totals.bill, toPricing(prices)).dollars,
 };
+const TOTALS: Total[] = [
+  {
+    label: 'Duration',
+    text: ({ totals }) => formatDuration(totals.durationSeconds),
+    amount: ({ totals }) => totals.durationSeconds,
+  },
+  countRow('Agents', 'agents'),
+  countRow('Model calls', 'llmCalls'),
+  { ...countRow('Tool calls', 'toolCalls'), amount: ({ totals }) => totals.toolCalls || null },
+  countRow('Input tokens', 'inputTokens'),
+  {
+    label: 'Output tokens',
+    text: ({ totals, outputIsLowerBound }) => atLeast(formatInteger(totals.outputTokens), outputIsLowerBound),
+    amount: ({ totals, outputIsLowerBound }) => (outputIsLowerBound ? null : totals.outputTokens),
+  },
+  { label: 'Cache share', text: ({ totals }) => formatShare(totals.cacheShare) },
+  COST,
+];
 
 interface SummaryProps {
   traces: readonly ShownTrace[];
@@ -93,8 +107,8 @@ function FindingRows({ traces, onFocus }: SummaryProps): ReactNode {
 export function Summary({ traces, onFocus }: SummaryProps): ReactNode {
   const prices = useStore(priceStore);
   const bills = traces.map(({ replay }) => replay.totals.bill);
-  function changeOf(label: string): string {
-    const [a, b] = traces.map(({ replay }) => COMPARED_AMOUNTS[label]?.(replay, prices) ?? null);
+  function changeOf(row: Total): string {
+    const [a, b] = traces.map(({ replay }) => row.amount?.(replay, prices) ?? null);
     return formatChange(a, b);
   }
   const hasOutcome = traces.some(({ replay }) => replay.totals.outcome);
@@ -119,19 +133,17 @@ export function Summary({ traces, onFocus }: SummaryProps): ReactNode {
         </tr>
       </thead>
       <tbody>
-        {Object.entries(TOTALS)
-          .filter(([label]) => label !== 'Outcome' || hasOutcome)
-          .map(([label, read]) => (
-            <tr key={label}>
-              <th scope="row">
-                {label} {label === 'Cost' && <PricesButton bills={bills} />}
-              </th>
-              {traces.map(({ replay }, index) => (
-                <td key={index}>{read(replay, prices)}</td>
-              ))}
-              {traces.length > 1 && <td className="traces-change">{changeOf(label)}</td>}
-            </tr>
-          ))}
+        {(hasOutcome ? [OUTCOME, ...TOTALS] : TOTALS).map((row) => (
+          <tr key={row.label}>
+            <th scope="row">
+              {row.label} {row === COST && <PricesButton bills={bills} />}
+            </th>
+            {traces.map(({ replay }, index) => (
+              <td key={index}>{row.text(replay, prices)}</td>
+            ))}
+            {traces.length > 1 && <td className="traces-change">{changeOf(row)}</td>}
+          </tr>
+        ))}
         <FindingRows traces={traces} onFocus={onFocus} />
       </tbody>
     </table>

@@ -20,7 +20,9 @@ export const scalingExamples: Example[] = defineExamples([
         if (run.has('world.alive') && run.value('world.alive') === 0)
           return 'Every server is down by the end.';
         const rate = 'environment.throughput';
-        const rival = `${base.text(rate)} ${base.label === 'Nothing shared' ? 'if they share nothing' : `for “${base.label}”`}`;
+        const sharesNothing =
+          base.setting('architecture.lockShare') === 0 && base.setting('architecture.coherency') === 0;
+        const rival = `${base.text(rate)} ${sharesNothing ? 'if they share nothing' : `for “${base.label}”`}`;
         const own = `with ${numberOf(run, 'agents')} it is ${run.text(rate)}, or ${rival}`;
         const top = findTop(run, rate);
         if (!top) return `Throughput averages ${run.text(rate)}, or ${rival}.`;

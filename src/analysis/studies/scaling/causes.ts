@@ -68,10 +68,9 @@ export interface Parts {
 }
 
 /** The part of a breakdown that leads a curve's change. */
-export interface PartCause {
+export interface PartCause extends Pick<Part, 'label' | 'index'> {
   kind: 'part';
   breakdown: Parts;
-  label: string;
   from: number;
   to: number;
   /** The change of the total over the same stretch. */
@@ -79,7 +78,7 @@ export interface PartCause {
   /** The stretch starts at the curve's peak or dip. */
   isAfterTurn: boolean;
   /** For a loss that shrinks: another part that is the largest at the end. */
-  largestLoss?: { label: string; amount: number };
+  largestLoss?: { label: string; index: number; amount: number };
 }
 
 export interface MechanismCause {
@@ -220,7 +219,7 @@ function findLargerLoss(parts: readonly Part[], leading: Part): PartCause['large
   const largest = parts.reduce((a, b) => (finalAmount(b) > finalAmount(a) ? b : a));
   const amount = finalAmount(largest);
   return largest !== leading && amount >= MIN_PERCENTAGE_POINTS
-    ? { label: largest.label, amount }
+    ? { label: largest.label, index: largest.index, amount }
     : undefined;
 }
 
@@ -260,6 +259,7 @@ export function findLeadingPart(
     kind: 'part',
     breakdown,
     label: leading.label,
+    index: leading.index,
     from: leading.amounts[start],
     to: leading.amounts[end],
     change,

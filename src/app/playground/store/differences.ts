@@ -23,6 +23,8 @@ export interface Difference {
   /** A module path, a parameter path, "agents", "seed" or "commands". */
   path: string;
   text: string;
+  /** It names a module that only the other scenario has. */
+  isMissing?: boolean;
 }
 
 export const countAgents = (count: number): string => formatCount(count, 'agent');
@@ -76,7 +78,7 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
   }
   for (const other of others) {
     const isMissing = isListFamily(other.family) ? !counterpart(other, own) : !scenario[other.family];
-    if (isMissing) modules.push({ path: other.path, text: `without ${other.description.label}` });
+    if (isMissing) modules.push({ path: other.path, text: `without ${other.description.label}`, isMissing });
   }
   if (scenario.seed !== base.seed) values.push({ path: 'seed', text: `seed ${scenario.seed}` });
   return [...modules, ...values];

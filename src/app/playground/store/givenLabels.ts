@@ -16,9 +16,8 @@ const wordsOf = (text: string): string[] => text.toLowerCase().match(/\d+(?:[.,]
 
 /** The words that describe the modules and values which `own` has and `other` does not. The seed is left out. */
 function distinctiveWords(catalog: Catalog, own: Scenario, other: Scenario): string[] {
-  // A difference that starts with "without" names something that only `other` has.
   return scenarioDifferences(catalog, own, other)
-    .filter(({ path, text }) => path !== 'seed' && !text.startsWith('without '))
+    .filter(({ path, isMissing }) => path !== 'seed' && !isMissing)
     .flatMap(({ text }) => wordsOf(text));
 }
 

@@ -50,11 +50,10 @@ function mergeNotes(notes: readonly string[]): string {
 }
 
 /** Items with the same key share an entry: message types that look the same, and other marks with the same label. */
-function mergeKeyOf({ label, mark, colour, secondColour, head }: LegendItem): string {
+function mergeKeyOf({ label, quantity = label, mark, colour, secondColour, head }: LegendItem): string {
   const isMessage = mark === 'arrow' || mark === 'comet';
   if (isMessage) return [mark, colour, secondColour, head].join(' ');
-  // A colour ramp's label ends in its range, as in "Value: 0 to 5", which is left out.
-  return [mark, mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label].join(' ');
+  return `${mark} ${quantity}`;
 }
 
 function listLabels(alike: readonly LegendItem[]): string[] {

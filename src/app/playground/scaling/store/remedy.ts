@@ -5,9 +5,9 @@ import type { PlannedVariant, ScalingSetup } from './setup.ts';
 /** The metric of what a cause's sentence blames. Where a loss shrinks, that is the loss that remains. */
 function findBlamedMetric({ plan }: PlannedVariant, cause: Cause): string | undefined {
   if (cause.kind === 'mechanism') return cause.mechanism.metric;
-  const blamed = cause.to > cause.from ? cause.label : cause.largestLoss?.label;
+  const blamed = cause.to > cause.from ? cause : cause.largestLoss;
   const parts = plan.breakdowns.find(({ id }) => id === cause.breakdown.id)?.parts ?? [];
-  return parts.find(({ label }) => label === blamed)?.metric;
+  return blamed && parts.at(blamed.index)?.metric;
 }
 
 /** The Overview's remedy for the cause of a curve against the number of agents, if it has one. */

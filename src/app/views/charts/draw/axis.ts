@@ -2,7 +2,13 @@
 import { nice, scaleLinear, scaleLog, ticks } from 'd3';
 import { clamp, type Scale } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { displayUnit, formatCompact, formatQuantity, labelWithUnit } from '../../../common/format.ts';
+import {
+  displayUnit,
+  formatCompact,
+  isInThousands,
+  formatQuantity,
+  labelWithUnit,
+} from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries } from './types.ts';
 
 /** An axis whose limits and display unit have been chosen for its data. */
@@ -146,7 +152,7 @@ function listTickValues(axis: FittedAxis, count: number): number[] {
 
 /** One format for all the ticks: if any is written like "20k", then 5,000 is written "5k" to match. */
 function chooseTickFormat(values: readonly number[]): (value: number) => string {
-  const countsThousands = values.some((value) => formatCompact(value).endsWith('k'));
+  const countsThousands = values.some(isInThousands);
   return (value) => {
     const hasFourDigits = Math.abs(value) >= 1e3 && Math.abs(value) < 1e4;
     return countsThousands && hasFourDigits ? `${formatCompact(value / 1e3)}k` : formatCompact(value);

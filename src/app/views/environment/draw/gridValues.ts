@@ -33,13 +33,15 @@ export function createValueScale(
   const ramp = range(RAMP_STEPS + 1).map((step) =>
     mix(palette.grid, palette.series[hue], (strength * step) / RAMP_STEPS),
   );
-  const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
+  const quantity = scene.valueLabel ?? 'Value';
+  const label = `${quantity}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
   return {
     shadeOf(cell) {
       const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
       return ramp[clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS)];
     },
-    legend: min < max ? [{ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] }] : [],
+    legend:
+      min < max ? [{ label, quantity, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] }] : [],
   };
 }
 

@@ -201,6 +201,7 @@ function createShading(context: PanelContext, scene: MatrixScene) {
     mix(grid, series[BLUE], MAX_SHADE * (clamp((value - low) / (high - low), 0, 1) || 0));
   const legendItem: LegendItem = {
     label: `${label}: ${formatNumber(low)} to ${formatNumber(high)}`,
+    quantity: label,
     mark: 'ramp',
     colour: shade(high),
     secondColour: shade(low),

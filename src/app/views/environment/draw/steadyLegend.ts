@@ -12,9 +12,7 @@ interface Entry {
   hasReturned: boolean;
 }
 
-/** A ramp's label ends with its range, which changes. */
-const keyOf = ({ mark, label }: LegendItem): string =>
-  `${mark} ${mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label}`;
+const keyOf = ({ mark, label, quantity = label }: LegendItem): string => `${mark} ${quantity}`;
 
 /**
  * The legend of a changing picture, in the picture's order. An entry leaves after its marks have gone. One whose

@@ -200,7 +200,9 @@ export class ChannelScale {
     const low = mix(palette.paper, high, 0.25);
     return {
       styles: range(RAMP_STEPS).map((step) => nodeStyle(mix(low, high, step / (RAMP_STEPS - 1)), palette)),
-      legend: [{ label: this.label, mark: 'ramp', colour: high, secondColour: low }],
+      legend: [
+        { label: this.label, quantity: this.channel.label, mark: 'ramp', colour: high, secondColour: low },
+      ],
     };
   }
 }
