@@ -4,6 +4,8 @@ import type { RunSource } from './source.ts';
 
 /** Real seconds that the clock may run ahead of the slowest simulation. Messages in flight keep moving meanwhile. */
 const MAX_LEAD = 0.15;
+/** A run's answer is read a frame or two after it was asked for, so slow frames get a lead of this many frames. */
+const LEAD_FRAMES = 3;
 /** `MAX_LEAD` is converted to simulated time at the playback speed actually reached, but at least at this speed. */
 const MIN_LEAD_SPEED = 0.5;
 /** Longer gaps between frames, as in a hidden tab, are not caught up. */
@@ -222,7 +224,7 @@ export class PlaybackClock {
     const rate = pace * speed;
     // Rates are in simulated seconds per real second.
     const leadRate = Math.min(rate, Math.max(this.recentRate, pace * MIN_LEAD_SPEED));
-    const lead = MAX_LEAD * leadRate;
+    const lead = Math.max(MAX_LEAD, LEAD_FRAMES * Math.min(MAX_FRAME, seconds)) * leadRate;
     const limit = this.readyUntil + lead;
     const elapsed = Math.max(0, Math.min(seconds * rate, limit - this.time));
     this.time = Math.min(this.time + elapsed, this.finalTime);

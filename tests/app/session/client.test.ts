@@ -135,6 +135,18 @@ describe('the playback clock', () => {
     expect(clock.status.getState().achievedSpeed).toBeLessThan(0.2);
   });
 
+  it('keeps its pace when frames are slow and the run answers only every second one', async () => {
+    const { clock, session } = await open(gossip);
+    clock.play();
+    for (let i = 0; i < 10; i++) {
+      clock.tick(0.1);
+      clock.tick(0.1);
+      await session.seek(clock.time, true);
+    }
+    expect(clock.time).toBeGreaterThan(1.9);
+    expect(clock.status.getState().achievedSpeed).toBeNull();
+  });
+
   it('reports progress, and no lack of speed, while a run catches up with a jump', async () => {
     const { clock } = await open(raft);
     const arrival = clock.seek(2);
