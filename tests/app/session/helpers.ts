@@ -31,14 +31,15 @@ export const raft: Scenario = {
   environment: { id: 'records' },
 };
 
-/** A session and its page-side data, without a worker. The fake timer causes frequent pauses and checkpoints. */
+/** A session and its page-side data, without a worker. Its fake timer advances with the work done. */
 export function drive(
   scenario: Scenario,
   commands: readonly Command[] = [],
   parts: Parts = partsOf(scenario),
   horizon = 0,
+  speed = 100,
 ) {
-  const scale = Math.ceil(scenario.agents / 40);
+  const scale = speed * Math.ceil(scenario.agents / 40);
   let calls = 0;
   const timer = { now: () => calls / scale, isLate: () => ++calls % (23 * scale) === 0 };
   const session = new Session(parts, commands, timer, { digest: true, horizon });
@@ -57,6 +58,10 @@ export function drive(
     command: (command: LiveCommand) => perform(session.command(command)),
   };
 }
+
+/** The same on a slow computer, which pauses and saves a checkpoint very often. */
+export const driveSlowly: typeof drive = (scenario, commands, parts, horizon) =>
+  drive(scenario, commands, parts, horizon, 1);
 
 /** The real service behind Comlink, in this thread. */
 export function connect(): Connection {

@@ -6,7 +6,7 @@ import { PlaybackClock } from '../../../src/app/session/clock.ts';
 import { LiveSession } from '../../../src/app/session/liveSession.ts';
 import { latestRules, runToRule } from '../../../src/app/session/rules.ts';
 import type { RunData } from '../../../src/app/session/runData.ts';
-import { connect, drive, gossip, raft } from './helpers.ts';
+import { connect, driveSlowly, gossip, raft } from './helpers.ts';
 
 const listRules = ({ recording }: RunData) => (recording.rules ?? []).flatMap(({ rules }) => rules);
 const findRule = (data: RunData, when: string): number =>
@@ -56,7 +56,7 @@ describe('rules', () => {
   });
 
   it('shows the same rules and glyphs after a rewind', () => {
-    const { data, seek } = drive(raft);
+    const { data, seek } = driveSlowly(raft);
     seek(1);
     const first = structuredClone([data.ruleActivity, data.glyphs]);
     seek(3);
@@ -66,15 +66,15 @@ describe('rules', () => {
   });
 
   it('does not change a run by searching for rules', () => {
-    const { session } = drive(raft);
+    const { session } = driveSlowly(raft);
     while (atOnce(session.seekRule({ rule: 4, agent: 1 }, 2)));
-    const plain = drive(raft);
+    const plain = driveSlowly(raft);
     plain.seek(2);
     expect(String(session.world.digest)).toBe(String(plain.session.world.digest));
   });
 
   it('reports the rules of gossip on its bulk paths', () => {
-    const { data, seek } = drive({
+    const { data, seek } = driveSlowly({
       ...gossip,
       agents: 1500,
       network: { id: 'constant', meanSeconds: 0.5 },
@@ -96,7 +96,7 @@ describe('rules', () => {
     ['retry-storm', 13, Object.values(flooding.rules ?? {}).map(({ when }) => when)],
   ])('the example %s follows all its rules within %d s, except %j', (id, seconds, exceptions: string[]) => {
     const [{ document }] = examples.filter((example) => example.id === id);
-    const { data, seek } = drive(document.scenario);
+    const { data, seek } = driveSlowly(document.scenario);
     seek(seconds);
     const unused = listRules(data).filter(({ index }) => !data.ruleActivity?.latest[index]);
     expect(listRules(data).length).toBeGreaterThan(1);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { partsOf } from '../../../src/engine/open.ts';
-import { drive, raft } from './helpers.ts';
+import { driveSlowly, raft } from './helpers.ts';
 
 const learners: Scenario = {
   ...raft,
@@ -13,7 +13,7 @@ const learners: Scenario = {
 const HORIZON = 600;
 
 function visit(times: number[], horizon: number) {
-  const { seek, data, session } = drive(learners, [], partsOf(learners), horizon);
+  const { seek, data, session } = driveSlowly(learners, [], partsOf(learners), horizon);
   for (const time of times) seek(time);
   return { series: data.recording.series, digest: session.world.digest };
 }

@@ -13,9 +13,9 @@ import { run } from '../../../src/node/package/index.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { everyEntry, scenarioWith } from '../../../src/analysis/conformance/scenarios.ts';
-import { drive, gossip, raft, serialsInFlight } from './helpers.ts';
+import { driveSlowly, gossip, raft, serialsInFlight } from './helpers.ts';
 
-function expectSameAsReplay({ session, data }: ReturnType<typeof drive>): void {
+function expectSameAsReplay({ session, data }: ReturnType<typeof driveSlowly>): void {
   const commands: Command[] = JSON.parse(JSON.stringify(data.commands));
   const replay = openWorld(session.world.scenario, commands, { digest: true, checks: false });
   replay.advance(data.time);
@@ -55,14 +55,14 @@ describe('updates add up to record(), after a rewind and a command', () => {
 
   it.each(cases)('$name', ({ scenario }) => {
     const horizon = record(scenario, [], findHorizon(scenario)).seconds;
-    const live = drive(scenario);
+    const live = driveSlowly(scenario);
     for (const share of [0.2, 0.5, 0.8, 0.4]) live.seek(horizon * share);
     atOnce(inspectAgent(live.session.world, 0));
     for (const serial of live.data.recording.messages.serial.slice(-20))
       live.session.contents.describe(serial);
     live.command({ do: 'set', path: 'network.loss', value: 0.1 });
     // A session ends as soon as no event remains.
-    const { time } = drive(scenario, live.data.commands).seek(horizon);
+    const { time } = driveSlowly(scenario, live.data.commands).seek(horizon);
     const recorded = record(scenario, live.data.commands, time);
     for (const share of [0.7, 0.1, 0.6, 1]) live.seek(recorded.seconds * share);
     expectSameRows(live.data.recording, recorded);
@@ -74,7 +74,7 @@ describe('commands', () => {
   const constant = { ...gossip, agents: 200, network: { id: 'constant', meanSeconds: 0.4 } };
 
   it.each([gossip, constant])('give the same bits live, replayed and in the CLI: $network.id', (scenario) => {
-    const live = drive(scenario);
+    const live = driveSlowly(scenario);
     live.seek(2.1);
     const serial = serialsInFlight(live.data, 2.1)[1];
     live.command({ do: 'drop', message: serial });
@@ -102,7 +102,7 @@ describe('commands', () => {
   });
 
   it('keep scripted commands that have not been reached', () => {
-    const live = drive(raft, [{ time: 5, do: 'crash', agent: 0 }]);
+    const live = driveSlowly(raft, [{ time: 5, do: 'crash', agent: 0 }]);
     live.seek(1);
     live.command({ do: 'crash', agent: 1 });
     live.seek(6);
@@ -110,7 +110,7 @@ describe('commands', () => {
   });
 
   it('isolate and slow an agent until it is healed', () => {
-    const live = drive({ ...constant, agents: 20 }, [
+    const live = driveSlowly({ ...constant, agents: 20 }, [
       { time: 0, do: 'isolate', agent: 1 },
       { time: 0, do: 'slow', agent: 10, value: 3 },
       { time: 10, do: 'heal' },
@@ -129,7 +129,7 @@ describe('commands', () => {
 
 describe('a rewind', () => {
   it('shows the same messages and state as before, and keeps the chart', () => {
-    const { data, seek } = drive(gossip, [{ time: 6, do: 'crash', agent: 3 }]);
+    const { data, seek } = driveSlowly(gossip, [{ time: 6, do: 'crash', agent: 3 }]);
     const stateAt = (time: number) => {
       seek(time);
       return structuredClone([serialsInFlight(data, time), data.channelAt(0, time), data.recording.states]);
@@ -147,7 +147,7 @@ describe('a rewind', () => {
       if (host.now > 3) throw new RangeError('too late');
     };
     const layers = [{ ...protocol, part: { ...protocol.part, round } }, ...others];
-    const live = drive(gossip, [], { ...parts, layers });
+    const live = driveSlowly(gossip, [], { ...parts, layers });
     live.seek(2);
     expect(live.seek(10)).toMatchObject({ finished: true, error: 'too late' });
     expect(live.data.recording.complete).toBe(false);
@@ -157,7 +157,7 @@ describe('a rewind', () => {
 
 describe('memory is bounded', () => {
   it('by sampling messages and keeping a window of them', () => {
-    const { data, seek } = drive({ ...gossip, agents: 15_000 });
+    const { data, seek } = driveSlowly({ ...gossip, agents: 15_000 });
     seek(1.1);
     const early = serialsInFlight(data, 1.1);
     expect(data.messageSampling).toBe(4);
