@@ -3,6 +3,7 @@
  * other module.
  */
 import { catalog } from '../../engine/catalog.ts';
+import type { Entry } from '../../engine/contract/entry.ts';
 import type { Params, Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { metricReaders } from '../../engine/kernel/outcome.ts';
@@ -46,6 +47,24 @@ function extremeValues(params: Params, extreme: 'lowest' | 'highest'): Record<st
   return values;
 }
 
+/** A pair is the same scenario from either side, so a check of many modules can skip those that it has `done`. */
+export const pairingCheck = {
+  says: 'runs with every module of the other families',
+  check(family: Family, entry: Entry, done?: ReadonlySet<Entry>): void {
+    const own = scenarioWith(family, entry.id)[family];
+    const wrong: string[] = [];
+    for (const other of Object.keys(catalog) as Family[]) {
+      if (other === family) continue;
+      for (const [id, partner] of catalog[other]) {
+        if (done?.has(partner)) continue;
+        const found = findProblem({ ...base, ...scenarioWith(other, id), [family]: own }, 600);
+        if (found !== null) wrong.push(`${other} ${id}: ${found}`);
+      }
+    }
+    expectSame(wrong, [], 'modules that it does not run with');
+  },
+};
+
 export const rangeChecks: readonly ConformanceCheck[] = [
   {
     says: 'runs with each parameter at its minimum and maximum',
@@ -83,19 +102,5 @@ export const rangeChecks: readonly ConformanceCheck[] = [
       }
     },
   },
-  {
-    says: 'runs with every module of the other families',
-    check(family, entry) {
-      const own = scenarioWith(family, entry.id)[family];
-      const wrong: string[] = [];
-      for (const other of Object.keys(catalog) as Family[]) {
-        if (other === family) continue;
-        for (const id of catalog[other].keys()) {
-          const found = findProblem({ ...base, ...scenarioWith(other, id), [family]: own }, 600);
-          if (found !== null) wrong.push(`${other} ${id}: ${found}`);
-        }
-      }
-      expectSame(wrong, [], 'modules that it does not run with');
-    },
-  },
+  pairingCheck,
 ];
