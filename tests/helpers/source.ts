@@ -73,7 +73,15 @@ export interface Import {
   typeOnly: boolean;
 }
 
+const importLists = new Map<string, Import[]>();
+
 export function listImports(path: string): Import[] {
+  const imports = importLists.get(path) ?? findImports(path);
+  importLists.set(path, imports);
+  return imports;
+}
+
+function findImports(path: string): Import[] {
   const found: Import[] = [];
   const add = (written: string, typeOnly: boolean): void => {
     const bare = written.replace(/\?.*$/, '');

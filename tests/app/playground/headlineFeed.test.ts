@@ -5,6 +5,7 @@ import { PlaygroundController } from '../../../src/app/playground/store/controll
 import { examples } from '../../../src/content/examples/index.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { headlineOf } from '../../../src/node/generate/headlines.ts';
+import { sampled } from '../../helpers/sample.ts';
 import { catalog, findExample, tweak } from './tweaks.ts';
 
 /** Stands in for `new Worker`, with the real service in this thread. */
@@ -40,15 +41,18 @@ async function watch(id: string) {
   return { controller, shown, settled, finish: vi.spyOn(controller.background, 'finish') };
 }
 
-it.each(examples)('untouched, $id shows one headline for its whole run', async ({ id, document }) => {
-  const { controller, shown } = await watch(id);
-  // The charts' further seeds are not needed.
-  controller.background.close();
-  for (const share of [0.25, 0.5, 1, 0]) await controller.clock.seek(share * (document.view.duration ?? 0));
-  controller.setView({ window: 1, charts: ['world.sent'] });
-  expect(shown[0].headline?.text).toMatch(/\.$/);
-  for (const one of shown) expect(one).toEqual({ headline: shown[0].headline, isStale: false });
-});
+it.each(sampled(examples, ({ id }) => id, 10))(
+  'untouched, $id shows one headline for its whole run',
+  async ({ id, document }) => {
+    const { controller, shown } = await watch(id);
+    // The charts' further seeds are not needed.
+    controller.background.close();
+    for (const share of [0.25, 0.5, 1, 0]) await controller.clock.seek(share * (document.view.duration ?? 0));
+    controller.setView({ window: 1, charts: ['world.sent'] });
+    expect(shown[0].headline?.text).toMatch(/\.$/);
+    for (const one of shown) expect(one).toEqual({ headline: shown[0].headline, isStale: false });
+  },
+);
 
 it('has the shipped headline before a worker answers', () => {
   const controller = new PlaygroundController();

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
@@ -16,23 +17,26 @@ export interface Variation {
 
 export type ReadMetric = (metric: string, variation?: Variation) => number;
 
-/** Reads metrics from an example as it ships, or with another seed or variation. Each variation runs once. */
+/** By a hash of the run. Examples and lesson steps share many runs. */
+const results = new Map<string, Record<string, number>>();
+
+/** Reads metrics from an example as it ships, or with another seed or variation. Equal runs are simulated once. */
 export function experiment({ id, document }: Example, seed?: number): ReadMetric {
-  const results = new Map<string, Record<string, number>>();
-  const simulate = ({ pinned, set = {}, commands = [], at = document.view.duration ?? 0 }: Variation) => {
+  return (metric, { pinned, set = {}, commands = [], at = document.view.duration ?? 0 } = {}) => {
     const run = pinned ? document.pinned.find(({ label }) => label === pinned) : document;
     if (!run) throw new Error(`${id} has no pinned run "${pinned}"`);
-    const world = openWorld(patched(run.scenario, { ...(seed !== undefined && { seed }), ...set }), [
-      ...run.commands,
-      ...commands,
-    ]);
-    world.advance(at);
-    return metricValues(world);
-  };
-  return (metric, variation = {}) => {
-    const key = JSON.stringify(variation);
-    const values: Record<string, number> = results.get(key) ?? simulate(variation);
-    results.set(key, values);
+    const scenario = patched(run.scenario, { ...(seed !== undefined && { seed }), ...set });
+    const allCommands = [...run.commands, ...commands];
+    const key = createHash('sha1')
+      .update(JSON.stringify([scenario, allCommands, at]))
+      .digest('hex');
+    let values = results.get(key);
+    if (!values) {
+      const world = openWorld(scenario, allCommands);
+      world.advance(at);
+      values = metricValues(world);
+      results.set(key, values);
+    }
     return values[metric];
   };
 }

@@ -76,16 +76,8 @@ export function withSeed(step: Step, seed: number): Step {
   return { ...step, playground: playground && { ...playground, scenario: { ...playground.scenario, seed } } };
 }
 
-/** By step. Curves that start from neighbouring seeds share most of their runs. */
-const experiments = new WeakMap<Step, ReadMetric>();
-
-function readerOf(step: Step): ReadMetric {
-  const { title, playground: document } = step;
-  if (!document) return () => Number.NaN;
-  const read = experiments.get(step) ?? experiment({ ...defaultExample, id: title, document });
-  experiments.set(step, read);
-  return read;
-}
+const readerOf = ({ title, playground: document }: Step): ReadMetric =>
+  document ? experiment({ ...defaultExample, id: title, document }) : () => Number.NaN;
 
 export function probe(shipped: Step, seed?: number): Probe {
   const step = seed === undefined ? shipped : withSeed(shipped, seed);
