@@ -42,7 +42,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   // A mean would still show the work from before the crashes.
   const isDown = snapshot?.read(run, 'world.alive').value === 0;
   const reading = formatReading(figure && !isDown ? figure.value : NaN, metric.unit);
-  const period = document.view.window === 0 ? ' so\u00a0far' : ' now';
+  const period = document.view.window === 0 || mainFigure !== undefined ? ' so\u00a0far' : ' now';
   const mean = means?.[run];
   if (mean)
     return (
@@ -52,8 +52,8 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
           {mean.noun}
           {mean.value !== '–' && ' (mean)'}{' '}
           <small>
-            This run{period}: {reading}
-            {!titles?.[metric.id] && ` (${metric.short ?? metric.label})`}
+            {titles?.[metric.id] ? 'This run' : (metric.short ?? metric.label)}
+            {period}: {reading}
           </small>
         </span>
       </p>

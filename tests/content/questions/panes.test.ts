@@ -32,3 +32,10 @@ it.each(questions.filter(({ guess }) => guess.kind !== 'axis'))(
     }
   },
 );
+
+it('stages the team that the sentence sets against a winning single agent', () => {
+  const [question] = questions.filter(({ id }) => id === 'recording');
+  const runs = orderedDesigns({ question, setting: { ...defaultSetting(question), design: 'alone' } });
+  const panes = choosePanes(question, runs, true, 'One agent beat the decentralized team.');
+  expect(panes.map((run) => runs[run].id)).toEqual(['alone', 'talk']);
+});

@@ -2,6 +2,7 @@
 import { type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/documents/document.ts';
+import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import { comparedPicture, headingOf } from '../store/presentation.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
@@ -68,7 +69,8 @@ function RunPane({
   const names = session?.data.graph.names ? null : session?.data.recording.names;
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
-  const hasOwnLayout = use(ChartOverridesContext).hasOwnLayouts && picture === 'network';
+  const hasOwnLayout =
+    use(ChartOverridesContext).hasOwnLayouts && (picture === 'network' || panel === DEGREE_PICTURE);
   const alikePeers = useMemo(
     () =>
       hasOwnLayout && session ? peers.filter((peer) => topologyOf(peer) === topologyOf(session.data)) : peers,
@@ -99,6 +101,8 @@ function RunPane({
     <Pane label={label} header={header} error={failure} isOutdated={isOutdated}>
       {session && (
         <RunView
+          // A graph of another kind must not inherit the positions of the last one.
+          key={hasOwnLayout ? topologyOf(session.data) : undefined}
           picture={picture}
           session={session}
           run={index}

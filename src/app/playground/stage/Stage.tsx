@@ -17,7 +17,7 @@ import {
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { exampleOf, hasStage } from '../store/presentation.ts';
 import type { PinnedResult } from '../usePinnedSession.ts';
-import { asFootnote, describeSample, readFigure } from './figures.ts';
+import { describeSample, readFigure } from './figures.ts';
 import './stage.css';
 
 const loadPinnedRun = async () => (await import('../compare/PinnedRuns.tsx')).PinnedRun;
@@ -117,11 +117,11 @@ export function Stage({ isCompared, panes, editable, toolbarTarget }: StageProps
       heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
       selected: selection?.kind === 'agent' && (selection.run ?? 0) === run ? selection.agent : undefined,
       readFigures(replays) {
+        if (means) return [means[run]];
         const teams = scenarios.map((_, one) => replays[rows.indexOf(one)] ?? null);
-        const live = charts.flatMap(
+        return charts.flatMap(
           (id) => (snapshot && readFigure(snapshot, run, Math.max(...rows) + 1, id, teams, minSamples)) ?? [],
         );
-        return means ? [means[run], ...live.slice(0, 1).map(asFootnote)] : live;
       },
     };
   });

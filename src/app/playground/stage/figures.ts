@@ -91,12 +91,6 @@ export function readFigure(
   };
 }
 
-/** A live figure in small print, under the mean of finished runs. Only a bar that replays outcomes is kept. */
-export function asFootnote(figure: StageFigure): StageFigure {
-  const parts = figure.parts.filter(({ outcome }) => outcome);
-  return { ...figure, value: '', noun: `Live, so far: ${figure.value} ${figure.noun}`, isTied: false, parts };
-}
-
 /** What the figures are counted over. */
 export function describeSample(snapshot: Snapshot | undefined, id: string): string {
   const { seeds = 1, span } = snapshot?.read(0, id) ?? {};

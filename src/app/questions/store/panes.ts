@@ -25,7 +25,9 @@ export function choosePanes(
   sentence = '',
 ): number[] {
   const single = singleAgentOf(question);
-  const named = runs.filter(({ label }) => sentence.includes(label));
+  const named = runs.filter(
+    ({ label }) => sentence.includes(label) || sentence.includes(`the ${inSentence(label)} `),
+  );
   const hasOnlyBaselines = !runs.some((run) => question.designs.includes(run));
   const usual = runs.filter(
     (run) => hasOnlyBaselines || (single ? run === single : question.designs.includes(run)),
@@ -43,7 +45,7 @@ export function meanFigure(
   { sentence, results, isStale }: Measured,
 ): StageFigure {
   const result = results.find(({ design }) => design.id === id);
-  const noun = inSentence(metric.label);
+  const noun = inSentence(metric.label).replace(/^mean /, '');
   const blank = {
     value: '–',
     noun,

@@ -11,11 +11,11 @@ import { allDesigns, type Axis, type Sample, type Sweep } from '../../../../anal
 import type { ChartAxis, ChartSeries } from '../../charts/draw/types.ts';
 import { type Colour, runColour } from '../../drawing/draw/palette.ts';
 
-/** Designs take the colours of compared runs. The second of those, grey, is left to a baseline if there is one. */
+/** Designs take the colours of compared runs. The second of those, grey, is left to a baseline. */
 export function lineColour({ designs, baselines = [] }: Sweep, id: string): Colour {
   const index = designs.findIndex((design) => design.id === id);
   if (index < 0) return baselines[0]?.id === id ? runColour(1) : 'muted';
-  return runColour(index > 0 && baselines.length > 0 ? index + 1 : index);
+  return runColour(index > 0 ? index + 1 : index);
 }
 
 /** The tint of a design's cells: its own colour, its line's hue, or else the palette's. Baselines are neutral. */
