@@ -6,7 +6,9 @@ export const LATER_BENCHMARKS_MISS =
   'A hypothesis fitted to one paper. It did not predict SWE-bench Verified or Terminal-Bench.';
 
 /** Whether a `Caveat` appears on this page. Outside a `CaveatOnce`, it always does. */
-const CaveatContext = createContext<{ isVisible: boolean; markShown?: () => void }>({ isVisible: true });
+export const CaveatContext = createContext<{ isVisible: boolean; markShown?: () => void }>({
+  isVisible: true,
+});
 
 /** Keeps a caveat to the first page of a lesson on which the reader meets it. */
 export function CaveatOnce({ page, children }: { page: number; children: ReactNode }): ReactNode {

@@ -2,14 +2,16 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatResult } from '../../analysis/studies/sweep/format.ts';
 import { headlineScope } from '../../content/questions/answers.ts';
+import { causes } from '../../content/questions/causes.ts';
 import { settingNote } from '../../content/questions/counterparts.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
+import { hasChanges } from './store/changes.ts';
 import { applicableGuess } from './store/model.ts';
 import type { Measured } from './store/panes.ts';
 import { guessFeedback } from './store/guesses.ts';
 import type { Measuring } from '../views/sweep/useMeasurements.ts';
 import { useQuestion } from './context.ts';
-import { Finding } from './QuestionFrame.tsx';
+import { Finding, useIsNarrow } from './QuestionFrame.tsx';
 import { useOwnPageId } from './QuestionLinks.tsx';
 
 function pendingText({ progress, isStopped }: Measuring): string {
@@ -35,7 +37,11 @@ export function Answer({
   const isPending = measuring.progress < 1 && !measuring.isStopped;
   const shown = !isStale || isPending ? sentence : '';
   const place = axisPhrase(question.axis, column.at);
+  const needsPlace = question.guess.kind === 'axis' || !sentence.includes(` ${place}`);
   const isPage = useOwnPageId() !== null;
+  // A lesson gives its own explanation, and an edited scenario may work differently.
+  const cause = isPage && !hasChanges(setting) ? causes[question.id] : undefined;
+  const isNarrow = useIsNarrow();
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Revealing removes the focused button.
@@ -51,11 +57,11 @@ export function Answer({
       aria-busy={measuring.progress < 1}
       tabIndex={-1}
     >
-      <Finding sentence={shown || pendingText(measuring)} isStale={isStale && shown !== ''}>
+      <Finding sentence={shown || pendingText(measuring)} isStale={isStale && shown !== ''} cause={cause}>
         {guess && <strong>{guessFeedback(question, guess, comparison)} </strong>}
-        {state.view === 'run' && !sentence.includes(` ${place}`) && <strong>Shown below: {place}. </strong>}
+        {state.view === 'run' && needsPlace && <strong>Shown below: {place}. </strong>}
         {question.condition && `${headlineScope(question, setting)}. `}
-        {isPage && settingNote(question, setting)}
+        {isPage && isNarrow && settingNote(question, setting)}
       </Finding>
       {selected && (
         <p className="visually-hidden">

@@ -24,11 +24,12 @@ interface FindingProps {
   sentence: string;
   /** Dims the sentence of an earlier setting. */
   isStale?: boolean;
+  cause?: string;
   /** A small line under the sentence. */
   children?: ReactNode;
 }
 
-export function Finding({ sentence, isStale, children }: FindingProps): ReactNode {
+export function Finding({ sentence, isStale, cause, children }: FindingProps): ReactNode {
   return (
     <>
       <p
@@ -38,6 +39,7 @@ export function Finding({ sentence, isStale, children }: FindingProps): ReactNod
       >
         {sentence}
       </p>
+      {cause && <p className="question-cause">{cause}</p>}
       {children && <p className="question-note muted">{children}</p>}
     </>
   );

@@ -16,7 +16,7 @@ import { openLink } from './store/openLink.ts';
 import type { Measured } from './store/panes.ts';
 import type { RunScope } from './store/runSync.ts';
 import { presentingStore } from '../common/store/presentation.ts';
-import { Caveat } from '../evidence/Caveat.tsx';
+import { Caveat, CaveatContext } from '../evidence/Caveat.tsx';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { SlideLegend, SlideLegendScope } from '../playground/present/SlideLegend.tsx';
 import { RunStatus } from '../playground/RunStatus.tsx';
@@ -95,6 +95,16 @@ function Notice(): ReactNode {
       </button>
     </p>
   );
+}
+
+const noCaveat = { isVisible: false };
+
+/** Questions on consensus and crashes borrow the team model's workers, but claim nothing about LLMs. */
+function LiveStatus(): ReactNode {
+  const [{ question }] = useQuestion();
+  const status = <RunStatus hasCharts={false} />;
+  const borrowsTeams = question.topic === 'Consensus and replication' || question.topic === 'Fault tolerance';
+  return borrowsTeams ? <CaveatContext value={noCaveat}>{status}</CaveatContext> : status;
 }
 
 function QuestionMethod({ plotted, headline }: Results): ReactNode {
@@ -229,6 +239,7 @@ function Layout({
         <div
           className="question-stage"
           data-view={isRevealed ? view : 'guess'}
+          data-tall-charts={question.run.hasTallCharts}
           data-figures={isRevealed ? view === 'run' : setting.at === question.axis.baselineAt}
         >
           {log && <ExampleLog name={log} />}
@@ -258,7 +269,7 @@ function Layout({
           <div className="playground-status question-status" data-changed={hasChanges(setting)}>
             {isLive && <RunNote comparison={comparison} />}
             <SweepStatus measuring={measuring}>{view === 'curve' && usesTeamModel && <Caveat />}</SweepStatus>
-            {isLive && <RunStatus hasCharts={false} />}
+            {isLive && <LiveStatus />}
           </div>
         )}
       </QuestionFrame>

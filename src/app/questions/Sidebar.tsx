@@ -2,6 +2,7 @@ import { SlidersHorizontal, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { Value } from '../../engine/contract/params.ts';
 import { formatTick } from '../../analysis/studies/sweep/format.ts';
+import { settingNote } from '../../content/questions/counterparts.ts';
 import type { Parameter, ParameterOption } from '../../content/questions/question.ts';
 import { acceptedOptions, designsAt, selectedDesign } from '../../content/questions/setting.ts';
 import { describeChanges, withoutChange } from './store/changes.ts';
@@ -11,6 +12,8 @@ import { SeedField } from '../views/transport/SeedField.tsx';
 import { seedOf } from './store/model.ts';
 import { useQuestion } from './context.ts';
 import { MoreParameters } from './MoreParameters.tsx';
+import { useIsNarrow } from './QuestionFrame.tsx';
+import { useOwnPageId } from './QuestionLinks.tsx';
 
 const CUSTOM: ParameterOption = { value: 'custom', label: 'Custom' };
 
@@ -150,6 +153,8 @@ export function Sidebar({
 }): ReactNode {
   const [{ question, setting }, model] = useQuestion();
   const { axis, parameters } = question;
+  const note = useOwnPageId() !== null && settingNote(question, setting);
+  const isNarrow = useIsNarrow();
   const shows = (...names: string[]) => !controls || names.some((name) => controls.includes(name));
   return (
     <>
@@ -179,8 +184,9 @@ export function Sidebar({
       {!controls && (
         <>
           <ChangeList />
+          {note && !isNarrow && <p className="question-note muted">{note}</p>}
           <FollowUp />
-          <AllParameters>{children}</AllParameters>{' '}
+          <AllParameters>{children}</AllParameters>
         </>
       )}
     </>

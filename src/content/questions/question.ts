@@ -83,6 +83,8 @@ export interface RunSettings {
   patch?: Patch;
   /** The metric plotted against time. Absent: the question's metric. */
   chart?: string;
+  /** For a run whose chart shows the cause better than its picture. */
+  hasTallCharts?: boolean;
   /** The simulated second from which to play, so as to skip a warm-up. */
   start?: number;
   /** Replace the picture and the panel of the most similar example, where those do not suit all designs. */

@@ -17,6 +17,7 @@ import {
   narrowQuestion,
   questionHeadline,
 } from '../../../src/content/questions/answers.ts';
+import { causes } from '../../../src/content/questions/causes.ts';
 import { designNote } from '../../../src/content/questions/designNotes.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Setting } from '../../../src/content/questions/question.ts';
@@ -168,6 +169,10 @@ it.each([
 ])('%s at %j answers what was asked', (id, values, text) => {
   const { question, setting, comparison } = shipped(id, values);
   expect(questionHeadline(question, comparison, setting.design)?.answer).toMatch(text);
+});
+
+it('has a cause for every question, and for nothing else', () => {
+  expect(new Set(Object.keys(causes))).toEqual(new Set(questions.map(({ id }) => id)));
 });
 
 it('states the deadline with the headline, and its caveat only for the preset task', () => {

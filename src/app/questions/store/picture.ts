@@ -42,9 +42,12 @@ export function choosePicture(
   document: PlaygroundDocument,
   run: RunSettings,
 ): ViewSettings {
-  // The stage shows how tasks turn out, so it does not suit a run that charts something else.
+  // The stage shows how tasks turn out, so it does not suit a run that charts or pictures something else.
   const suitsStage =
-    !run.chart && run.view !== 'network' && scenariosOf(document).every((one) => hasStage(catalog, one));
+    !run.chart &&
+    !run.panel &&
+    run.view !== 'network' &&
+    scenariosOf(document).every((one) => hasStage(catalog, one));
   if (suitsStage) return { compared: 'stage' };
   const { scenario } = document;
   const family = subjectOf(scenario);

@@ -199,7 +199,7 @@ const votesToOne: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: { ahead: 'No' } },
   guess: { kind: 'design', at: 16, prompt: 'Which protocol needs fewer messages with 16 nodes?' },
-  run: { pace: 0.05 },
+  run: { pace: 0.05, start: 0.6 },
   seconds: 3,
   seeds: 20,
 };
@@ -283,7 +283,7 @@ const whoIsStillThere: Question = {
   },
   details: [messagesSent, { id: 'protocol.false-suspicions', label: 'False suspicions', unit: '' }],
   guess: { kind: 'design', at: 60, prompt: 'Which detector notices the crash first among 60 nodes?' },
-  run: { pace: 1, start: 5.5 },
+  run: { pace: 0.6, start: 6 },
   seconds: 60,
   seeds: 20,
 };

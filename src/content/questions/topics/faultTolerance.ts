@@ -67,7 +67,7 @@ const moreFailures: Question = {
       'Each node is up 95% of the time. What share of requests does two-phase commit complete in time with 33 nodes?',
   },
   startAt: 17,
-  run: { pace: 0.5, start: 5, view: 'network' },
+  run: { pace: 0.4, start: 8, view: 'network' },
   seconds: 15,
   seeds: 40,
 };
@@ -129,7 +129,7 @@ const onePoint: Question = {
     at: 10,
     prompt: 'The 10 best-connected nodes crash. What share of a scale-free network is still reached?',
   },
-  run: { pace: 0.16, start: 0.3, seconds: 1.2 },
+  run: { pace: 0.12, start: 0.45, seconds: 1.2 },
   seconds: 4,
   seeds: 60,
 };
@@ -234,7 +234,9 @@ const save: Question = {
   },
   startAt: 1,
   run: {
-    pace: 20,
+    pace: 8,
+    start: 70,
+    hasTallCharts: true,
     patch: { 'environment.limit': 1 },
     chart: 'remedies.0.done',
     view: 'environment',
@@ -282,7 +284,7 @@ const receipts: Question = {
     at: 15,
     prompt: 'What share of transactions do 15 nodes decide at 10% loss with no mitigation?',
   },
-  run: { pace: 0.3, start: 0.8 },
+  run: { pace: 0.8, start: 1 },
   seconds: 20,
   seeds: 90,
 };
@@ -324,7 +326,7 @@ const repeatOrCorrect: Question = {
     at: 15,
     prompt: 'At 5% packet loss, which design decides the most transactions with 15 nodes?',
   },
-  run: { pace: 0.3, start: 1.5 },
+  run: { pace: 0.8, start: 2.5 },
   seconds: 20,
   seeds: 90,
 };

@@ -92,7 +92,7 @@ const data: Question = {
     at: 8,
     prompt: 'What accuracy do 8 clients reach with DP-FedAvg at ε = 8?',
   },
-  run: { pace: 1.5, start: 4 },
+  run: { pace: 0.7, start: 11 },
   seconds: 20,
   seeds: 20,
 };
@@ -148,7 +148,7 @@ const privacy: Question = {
     at: 48,
     prompt: 'What accuracy do 48 clients reach with local DP at ε = 11?',
   },
-  run: { pace: 2, start: 6, view: 'environment', panel: 'Test samples' },
+  run: { pace: 2, start: 20, view: 'environment', panel: 'Test samples' },
   seconds: 60,
   seeds: 12,
 };
@@ -301,9 +301,9 @@ const stragglers: Question = {
     { id: 'learner.idle', label: 'Idle time', unit: '%' },
   ],
   headline: 'contrast',
-  subject: { design: '3', reference: '1', others: ['2'] },
+  subject: { design: '3', reference: '1', others: ['2'], replies: { behind: 'No' } },
   guess: { kind: 'design', at: 24, prompt: 'Which reaches the lowest loss with 24 nodes?' },
-  run: { pace: 1.2, start: 7 },
+  run: { pace: 0.7, start: 11 },
   seconds: 20,
   seeds: 20,
 };

@@ -2,6 +2,7 @@
  * Questions about gossip. The environment 'facts' creates the updates to spread: at most `limit`, one every `meanSeconds`.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import {
   bytesSent,
   messagesSent,
@@ -141,7 +142,7 @@ const talk: Question = {
     prompt: 'All-to-all broadcast takes 56 messages with 8 nodes. How many with 256?',
   },
   startAt: 8,
-  run: { pace: 0.5, view: 'network' },
+  run: { pace: 0.07, view: 'network' },
   seeds: 20,
 };
 
@@ -182,7 +183,14 @@ const hubs: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 400, prompt: 'Which graph of 400 nodes delivers an update soonest?' },
-  run: { pace: 1.5, start: 7, seconds: 30, chart: 'environment.spread' },
+  run: {
+    pace: 0.7,
+    start: 9,
+    seconds: 30,
+    view: 'environment',
+    panel: DEGREE_PICTURE,
+    chart: 'environment.spread',
+  },
   seconds: 300,
   seeds: 30,
 };
@@ -224,7 +232,7 @@ const fourVillages: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: yesIfWorse },
   guess: { kind: 'design', at: 320, prompt: 'Which graph of 320 nodes delivers an update soonest?' },
-  run: { pace: 2, seconds: 60, chart: 'environment.spread' },
+  run: { pace: 0.8, start: 4, seconds: 60, chart: 'environment.spread' },
   seconds: 300,
   seeds: 20,
 };
@@ -268,7 +276,7 @@ const crowdAverage: Question = {
   },
   details: [messagesSent],
   guess: { kind: 'design', at: 120, prompt: 'Which protocol gets 120 nodes closest to the true average?' },
-  run: { pace: 1.7, start: 5, colour: 'value' },
+  run: { pace: 1, start: 11, colour: 'value' },
   seconds: 20,
   seeds: 30,
 };

@@ -68,8 +68,9 @@ const colleagues: Question = {
   ],
   metric: correctSteps,
   details: [tokensPerTask],
+  subject: { reference: 'copies' },
   guess: { kind: 'design', at: 9, prompt: 'Which simulated ensemble of 9 gets the most steps right?' },
-  run: { view: 'environment', pace: 2.5 },
+  run: { view: 'environment', panel: 'Votes', pace: 4, start: 900 },
   seeds: 30,
 };
 
@@ -80,7 +81,7 @@ const experts: Question = {
   topic: 'Heterogeneity and incentives',
   keywords: 'experts, heterogeneity, roles, division of labour, specialization',
   description:
-    'The agents model LLMs. Specialists and generalists have the same total skill, but a specialist has most of it in one skill type.',
+    'The agents model LLMs. Specialists and generalists have the same total skill, but a specialist has most of it in one skill type, shown as a letter.',
   notes:
     'Specialists help only if steps are routed by skill and the team covers every skill type. Generalists are identical, so routing does not affect them. The single agents are generalists; with the full budget, one votes over 3 passes.',
   scenario: {
@@ -146,7 +147,7 @@ const assign: Question = {
   topic: 'Heterogeneity and incentives',
   keywords: 'task allocation, auction, bids, scheduling, delegation, trust',
   description:
-    'The agents model LLMs. They vary in skill, and the orchestrator does not know who is good at what.',
+    'The agents model LLMs. They vary in skill, and the orchestrator does not know who is good at what. Letters are skill types.',
   notes:
     'Contract net asks every agent for a bid, which costs more tokens in a larger team. Reputation is learned over 50 tasks and costs none. The full-budget single agent votes over 3 passes.',
   scenario: {
@@ -194,7 +195,8 @@ const pay: Question = {
   topic: 'Heterogeneity and incentives',
   keywords:
     'incentives, free riding, credit assignment, marginal contribution, mechanism design, different objectives',
-  description: 'The agents model LLMs. Effort is costly, and selfish agents learn how much of it pays.',
+  description:
+    'The agents model LLMs. Effort is costly, and selfish agents learn how much of it pays. The scales weigh extra pay against that cost.',
   notes:
     'A piece rate pays for every step, right or wrong. An equal share also pays free riders. A difference reward is the agent’s marginal contribution. The cost of effort, 15% of the reward for a correct step, is assumed and not measured. Single agents always work at full effort, so they are shown but not ranked; with the full budget, one votes over 3 passes.',
   scenario: {
@@ -226,7 +228,7 @@ const pay: Question = {
   metric: correctSteps,
   details: [{ id: 'architecture.effort', label: 'Effort', unit: '%' }],
   guess: { kind: 'design', at: 6, prompt: 'Which reward gets the most steps right with 6 agents?' },
-  run: { pace: 50, start: 150, seconds: 600, chart: 'architecture.effort' },
+  run: { pace: 8, start: 450, seconds: 600, chart: 'architecture.effort' },
   seeds: 20,
 };
 

@@ -218,7 +218,7 @@ const posts: Question = {
     at: 24,
     prompt: 'Which design shows the fewest harmful posts with 24 moderators?',
   },
-  run: { pace: 4, start: 60, view: 'environment' },
+  run: { pace: 4, start: 150, view: 'environment' },
   seconds: 300,
   seeds: 30,
 };

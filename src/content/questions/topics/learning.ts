@@ -169,8 +169,9 @@ const climbing: Question = {
   details: [],
   headline: 'contrast',
   subject: { design: '1', reference: '2', others: ['3'] },
-  guess: { kind: 'design', at: 100, prompt: 'Which learner finds the best joint action most often?' },
-  run: { pace: 15, start: 280, panel: 'Payoffs' },
+  guess: { kind: 'design', at: 20, prompt: 'Which learner finds the best joint action most often?' },
+  startAt: 100,
+  run: { pace: 6, start: 330, panel: 'Payoffs' },
   seconds: 400,
   seeds: 20,
 };
@@ -240,7 +241,7 @@ const neighbours: Question = {
   topic: 'Reinforcement learning',
   keywords: 'multi-armed bandit, regret, exploration, exploitation, topology',
   description:
-    'Every agent plays a 5-armed bandit for 300 rounds and averages its estimates with its neighbours.',
+    'Every agent plays a 5-armed bandit for 300 rounds and averages its estimates with its neighbours. Regret is the reward lost on worse arms.',
   notes:
     'Without communication each agent runs UCB1, with its exploration constant matched to that of cooperative UCB. Sharing saves exploration if agents face the same rewards, and misleads them if rewards differ.',
   scenario: {
@@ -278,7 +279,7 @@ const neighbours: Question = {
   },
   details: [messagesSent],
   headline: 'contrast',
-  subject: { design: '1', reference: '2', others: ['3'] },
+  subject: { design: '1', reference: '2', others: ['3'], replies: { tied: 'Yes' } },
   guess: { kind: 'design', at: 32, prompt: 'Which network gives 32 agents the lowest regret?' },
   run: { pace: 2.5 },
   seconds: 30,

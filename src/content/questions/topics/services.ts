@@ -22,7 +22,7 @@ const services: Question = {
   keywords:
     'deployment, rolling update, queueing, latency, p99, architecture, memory, fault isolation, easier deployment',
   description:
-    'Machines have 4 cores and get enough requests to keep them 68% busy. A request uses 3 services, of which the last is optional, and must be answered within 3 s.',
+    'Four-core machines are 68% busy. A request has 3 s to pass 3 services, the last one optional.',
   notes:
     'A monolith has no network calls, and any machine can replace any other. That wins when machines are few, because a microservice then has only 1 or 2, and restarting one leaves a gap. But each core needs a copy of the code: 3.5 GB for the monolith, 1.5 GB for one service. With little memory the monolith leaves cores idle, and a crash in its optional code stops required work too. A deploy changes one service, which restarts every monolith machine for 3 s, but only a third of the others.',
   scenario: {
@@ -214,7 +214,7 @@ const whyFall: Question = {
       'Traffic is 4× normal for 2 s. What share of requests is answered in time with immediate retries?',
   },
   startAt: 5,
-  run: { pace: 3, start: 9, seconds: 40, chart: 'environment.in-system', view: 'environment' },
+  run: { pace: 1.5, start: 14, seconds: 40, chart: 'environment.in-system', view: 'environment' },
   seconds: 60,
   seeds: 30,
 };
@@ -317,7 +317,7 @@ const turnAway: Question = {
   headline: 'contrast',
   subject: { design: '2', reference: '1', replies: yesIfBetter },
   guess: { kind: 'design', at: 24, prompt: 'At 150% load, which design answers the most requests in time?' },
-  run: { pace: 1, start: 4, view: 'environment' },
+  run: { pace: 1, start: 9, view: 'environment' },
   seconds: 30,
   seeds: 12,
 };

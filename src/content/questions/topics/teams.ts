@@ -323,7 +323,7 @@ const turned: Question = {
   metric: correctSteps,
   details: [tokensPerTask],
   guess: { kind: 'design', at: 9, prompt: 'Which simulated team of 9 gets the most steps right?' },
-  run: { pace: 10, start: 20, view: 'network' },
+  run: { pace: 5, start: 90, view: 'network' },
   seconds: 3000,
   seeds: 20,
 };
