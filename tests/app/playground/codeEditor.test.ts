@@ -1,0 +1,104 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import '../../../src/node/package/sandbox.ts';
+import { createCheckRunner } from '../../../src/programs/checks/runner.ts';
+import { flooding } from '../../../src/programs/sources/dissemination.ts';
+import { SessionService } from '../../../src/worker/session/service.ts';
+import { stubBrowser, writeInOtherTab } from '../fakeBrowser.ts';
+import { withProtocol } from '../../programs/helpers.ts';
+
+stubBrowser({ session: () => new SessionService(), checks: createCheckRunner });
+const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
+const { CodeEditor, getCodeEditor } = await import('../../../src/app/playground/code/store/codeEditor.ts');
+const { draftStore, findDraft } = await import('../../../src/app/playground/code/store/drafts.ts');
+const { openProgramFile } = await import('../../../src/app/playground/code/store/programFile.ts');
+
+const edited = `${flooding}\n// Edited`;
+const document = {
+  scenario: withProtocol(flooding, { agents: 2 }),
+  commands: [],
+  pinned: [],
+  view: { check: { goal: 'broadcast' as const, runs: 1, faults: [], faultSeconds: 1, settleSeconds: 5 } },
+};
+
+async function openEditor() {
+  draftStore.setState(new Map(), true);
+  const controller = new PlaygroundController();
+  onTestFinished(() => controller.close());
+  await controller.open(document);
+  const editor = getCodeEditor(controller);
+  const scenario = () => controller.state.document.scenario;
+  editor.follow(scenario());
+  return { controller, editor, scenario };
+}
+
+it('saves edits as a draft of the running program, which another editor finds', async () => {
+  const { controller, editor, scenario } = await openEditor();
+  editor.edit(flooding);
+  expect([editor.unrunSource, findDraft(flooding)]).toEqual([null, undefined]);
+  editor.edit(edited);
+  expect(editor.unrunSource).toBe(edited);
+  const reloaded = new CodeEditor(controller);
+  reloaded.follow(scenario());
+  expect(reloaded.state.source).toBe(edited);
+  expect(await editor.runEdits()).toBe(true);
+  expect(scenario()).toMatchObject({ agents: 2, protocol: { source: edited } });
+  const [id, draft] = findDraft(edited) ?? expect.unreachable();
+  writeInOtherTab(`murmuration.program-draft.${id}`, { ...draft, source: 'From another tab' });
+  expect(editor.unrunSource).toBe('From another tab');
+});
+
+it('keeps the run and the text if a program cannot start, and the draft if a shown solution runs', async () => {
+  const { editor, scenario } = await openEditor();
+  editor.edit('(');
+  expect(await editor.run()).toBe(false);
+  editor.follow(scenario());
+  expect(editor.state).toMatchObject({ source: '(', error: expect.any(String) });
+  expect(scenario().protocol.source).toBe(flooding);
+  editor.show(edited);
+  expect(await editor.run()).toBe(true);
+  expect([...draftStore.getState().values()]).toMatchObject([{ source: '(' }]);
+});
+
+it('replays a counterexample, and solves the exercise in its own scenario once the check passes', async () => {
+  const { editor, scenario } = await openEditor();
+  const onSolved = vi.fn();
+  editor.setExercise({ draftId: 'exercise-1', document, onSolved });
+  const silent = flooding.replaceAll(/me\.(send|broadcast)\w*/g, 'void ');
+  editor.edit(silent);
+  const checking = editor.checker.check();
+  expect(editor.state.progress).toMatchObject({ done: 0 });
+  await checking;
+  expect(editor.state).toMatchObject({
+    progress: null,
+    checked: { source: silent, report: { passed: false } },
+  });
+  expect(onSolved).not.toHaveBeenCalled();
+  const [counterexample] =
+    editor.state.checked?.report.properties.flatMap((property) => property.counterexample ?? []) ?? [];
+  await editor.checker.replay(counterexample);
+  expect([editor.isReplaying, editor.state.side]).toEqual([true, 'sequence']);
+  editor.edit(edited);
+  await editor.checker.check();
+  expect(onSolved).toHaveBeenCalledOnce();
+  expect([editor.isReplaying, editor.state.side]).toEqual([false, 'network']);
+  expect(scenario()).toMatchObject({ seed: 1, agents: 2, protocol: { source: edited } });
+  expect(draftStore.getState().get('exercise-1')?.source).toBe(edited);
+});
+
+it('reports nothing of a cancelled check', async () => {
+  const { editor } = await openEditor();
+  const checking = editor.checker.check();
+  editor.checker.cancelCheck();
+  await checking;
+  expect(editor.state).toMatchObject({ progress: null, checked: null, error: null });
+});
+
+it('runs a file with Windows line ends in the Code tab', async () => {
+  const { controller, editor } = await openEditor();
+  await openProgramFile(controller, new File([edited.replaceAll('\n', '\r\n')], 'mine.js'));
+  expect(editor.state.source).toBe(edited);
+  expect(controller.state).toMatchObject({
+    document: { view: { main: 'code' } },
+    report: { title: 'Opened mine.js.' },
+  });
+});

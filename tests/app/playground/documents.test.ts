@@ -1,0 +1,348 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import { editor } from '../../../src/worker/playground/editor.ts';
+import { SessionService } from '../../../src/worker/session/service.ts';
+import { settle, stubBrowser } from '../fakeBrowser.ts';
+import * as scenarios from '../session/helpers.ts';
+
+stubBrowser({
+  editor: () => editor,
+  session: () => new SessionService(),
+  series: () => new SessionService(),
+});
+const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
+const { openFile, setText } = await import('../../../src/app/playground/store/importing.ts');
+const { editPin, removePin, sendToRun, updatePin } = await import(
+  '../../../src/app/playground/store/pinning.ts'
+);
+const { chooseModule, combineModule, removeModule, revealModule } = await import(
+  '../../../src/app/playground/store/choosing.ts'
+);
+const { modulesOf } = await import('../../../src/app/playground/store/parameters.ts');
+const { UrlState } = await import('../../../src/app/playground/store/urlState.ts');
+const { keepRun, showAlone } = await import('../../../src/app/playground/store/views.ts');
+const { listChoices } = await import('../../../src/app/playground/schedule/store/choices.ts');
+const { dialogStore } = await import('../../../src/app/common/store/dialogs.ts');
+const { filesToAskAbout } = await import('../../../src/app/common/store/handover.ts');
+const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
+const { navigate } = await import('../../../src/app/common/store/route.ts');
+
+const gossip = { ...scenarios.gossip, agents: 10 };
+const raft = { ...scenarios.raft, environment: { id: 'records', rate: 1 } };
+const document = { scenario: raft, commands: [], pinned: [], view: { duration: 2 } };
+const notices = () => noticeStore.getState().notices;
+let controller = new PlaygroundController();
+
+/** Passes a second on the page's timers. */
+async function rest(): Promise<void> {
+  for (let part = 0; part < 4; part++) {
+    await vi.advanceTimersByTimeAsync(250);
+    await settle();
+  }
+}
+
+vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], shouldAdvanceTime: true });
+beforeEach(() => {
+  controller = new PlaygroundController();
+  noticeStore.setState({ notices: [] });
+});
+afterEach(() => controller.close());
+
+describe('the address', () => {
+  const link = encodeLink(document);
+
+  async function visit() {
+    const url = new UrlState(controller, () => {});
+    navigate(link);
+    const leave = url.watch();
+    await url.read(link);
+    return { url, leave };
+  }
+
+  it('follows edits in one history entry, and adds one for another document', async () => {
+    await visit();
+    const { length } = history;
+    for (const [edit, added] of [
+      [() => controller.setParameter('agents', 3), 0],
+      [() => controller.open({ ...document, scenario: gossip }), 1],
+      [() => controller.setParameter('agents', 12), 1],
+    ] as const) {
+      await edit();
+      await rest();
+      await expect
+        .poll(() => location.hash, { timeout: 30_000 })
+        .toBe(`#${encodeLink(controller.state.document)}`);
+      expect(history).toHaveLength(length + added);
+    }
+  });
+
+  it('returns to the time and speed at which the user left', async () => {
+    const { url, leave } = await visit();
+    await controller.clock.seek(1);
+    controller.clock.setSpeed(4);
+    leave();
+    expect(controller.state.session).toBeNull();
+    await url.read(link);
+    await rest();
+    expect(controller.clock.status.getState()).toMatchObject({ time: 1, speed: 4, playing: false });
+    expect(controller.state.session?.data.n).toBe(5);
+  });
+
+  it('is restored after a broken link, and the run stays', async () => {
+    const { url } = await visit();
+    const { session } = controller.state;
+    navigate('v1.broken');
+    await url.read('v1.broken');
+    expect(notices()).toMatchObject([{ text: expect.stringContaining('The link could not be opened') }]);
+    expect(controller.state.session).toBe(session);
+    expect(location.hash).toBe(`#${encodeLink(controller.state.document)}`);
+  });
+});
+
+describe('a file', () => {
+  const open = (name: string, text: string) => openFile(controller, new File([text], name));
+  beforeEach(() => controller.open({ ...document, scenario: gossip }));
+
+  it('with a graph sets the agents, and keeps only the unlinked runs of the same task', async () => {
+    const own = { scenario: gossip, commands: [] };
+    await controller.open({
+      ...document,
+      ...own,
+      pinned: [own, { ...own, linked: true }, { scenario: raft, commands: [] }],
+    });
+    await open('edges.csv', 'source,target\na,b\nb,c\n');
+    expect(controller.state).toMatchObject({
+      document: { scenario: { agents: 3 }, pinned: [own] },
+      report: { title: 'Opened edges.csv.' },
+    });
+    await setText(controller, 'topology.graph', 'a b\nb c\nc d');
+    expect(controller.state).toMatchObject({
+      document: { scenario: { agents: 4 } },
+      report: { title: 'Read the pasted text.' },
+    });
+    expect(controller.state.lastImport?.file.name).toBe('edges.csv');
+  });
+
+  it('with measurements opens in Scaling', async () => {
+    await open('load.csv', 'threads,throughput\n1,10\n2,19\n4,35\n8,60\n');
+    expect(controller.state).toMatchObject({
+      document: { view: { main: 'scaling', measured: { name: 'load.csv', alone: true } } },
+      report: { title: 'Opened load.csv.' },
+    });
+  });
+
+  it('with a table of no known kind leads to a question', async () => {
+    await open('table.csv', 'x,y,z,w\n1.5,2,3,4\n2.5,3,4,6\n3.5,1,2,9\n');
+    expect(dialogStore.getState().dialog).toMatchObject({
+      request: { name: 'table.csv', isKindUnclear: true },
+    });
+  });
+
+  it('that is unreadable or in doubt leads to the import options', async () => {
+    await open('broken.json', '{');
+    expect(controller.state.importRequest).toBeNull();
+    notices()[0].action?.run();
+    expect(controller.state.importRequest?.file.name).toBe('broken.json');
+    const file = new File([], 'doubt.csv');
+    filesToAskAbout.set(file, { tableKind: 'evaluation' });
+    await openFile(controller, file);
+    expect(controller.state.importRequest?.tableKind).toBe('evaluation');
+  });
+});
+
+describe('a run', () => {
+  it('keeps its speed and selection in a revision, with the earlier run behind it, but not in another document', async () => {
+    await controller.open({ ...document, view: { duration: 2, speed: 2, pace: 0.5, agent: 3 } });
+    await controller.clock.seek(1);
+    await controller.setParameter('agents', 4);
+    expect(controller.state).toMatchObject({
+      selection: { agent: 3 },
+      previousRun: { scenario: raft, seeds: [{ finished: false }] },
+      canUndo: true,
+      opened: { scenario: raft },
+    });
+    expect(controller.clock.status.getState()).toMatchObject({ time: 0, speed: 2, pace: 0.5 });
+    await controller.open({ ...document, view: { agent: 5 } });
+    expect(controller.state).toMatchObject({ selection: null, previousRun: null });
+    expect(controller.clock.status.getState().speed).toBe(1);
+  });
+
+  it('doubles its timeline until the playhead fits', async () => {
+    await controller.open({ ...document, view: { duration: 0.25 } });
+    for (const [time, horizon] of [
+      [0.25, 0.25],
+      [0.3, 0.5],
+      [1.1, 2],
+    ]) {
+      await controller.clock.seek(time);
+      expect(controller.state.horizon).toBe(horizon);
+    }
+  });
+
+  it('offers only the scheduled actions that have an effect', async () => {
+    await controller.open(document);
+    const commands = listChoices(controller.state.session ?? expect.unreachable()).map((choice) =>
+      choice.create(2),
+    );
+    expect(commands).toContainEqual({ do: 'crash', agent: 2 });
+    expect(commands).toContainEqual({ do: 'slow', agent: 2, value: expect.any(Number) });
+    expect(commands).toContainEqual(expect.objectContaining({ do: 'act', agent: 2 }));
+    expect(commands.map((command) => command.do)).not.toContain('freeze');
+  });
+
+  it('can be kept, renamed, edited again and removed', async () => {
+    await controller.open(document);
+    keepRun(controller);
+    await controller.setParameter('agents', 3);
+    keepRun(controller);
+    updatePin(controller, 0, { label: 'First' });
+    await editPin(controller, 0);
+    expect(controller.state.document).toMatchObject({
+      label: 'First',
+      scenario: { agents: 5 },
+      view: { main: 'compare', compared: 'network' },
+    });
+    expect(controller.state.document.pinned.map(({ label }) => label)).toEqual([undefined, undefined]);
+    removePin(controller, 1);
+    await expect(editPin(controller, 1)).rejects.toThrow('has been removed');
+    showAlone(controller);
+    expect(controller.state.document.view.main).toBe('network');
+  });
+
+  it('shares an action on another only if the two are linked', async () => {
+    const crash = { do: 'crash', agent: 1 } as const;
+    await controller.open({
+      ...document,
+      pinned: [true, false].map((linked) => ({ scenario: raft, commands: [], linked })),
+    });
+    await sendToRun(controller, 1, crash);
+    await expect(sendToRun(controller, 2, crash)).rejects.toThrow('no longer shown');
+    expect(controller.state.document).toMatchObject({
+      commands: [crash],
+      pinned: [{ commands: [crash] }, { commands: [] }],
+    });
+  });
+});
+
+describe('a module', () => {
+  beforeEach(() =>
+    controller.open({
+      ...document,
+      scenario: gossip,
+      view: { duration: 2, charts: ['world.sent', 'world.bytes'] },
+    }),
+  );
+
+  it('that mitigates gets a chart, up to three, and is removed alone', async () => {
+    const services = {
+      ...raft,
+      protocol: { id: 'flooding' },
+      environment: { id: 'requests' },
+      architecture: { id: 'microservices' },
+    };
+    await controller.open({ ...controller.state.document, scenario: services });
+    for (const [index, id] of ['shed', 'hedge', 'breaker'].entries()) {
+      await chooseModule(controller, 'remedies', id);
+      expect(controller.state.added).toBe(`remedies.${index}`);
+    }
+    const { scenario, view } = controller.state.document;
+    expect(view.charts).toEqual(['world.sent', 'world.bytes', 'remedies.0.turned-away']);
+    const [, second] = modulesOf(controller.state.catalog, scenario).filter(
+      ({ family }) => family === 'remedies',
+    );
+    await removeModule(controller, second);
+    expect(controller.state.document.scenario.remedies).toMatchObject([{ id: 'shed' }, { id: 'breaker' }]);
+  });
+
+  it('that fits leaves the rest of the system as it is', async () => {
+    await combineModule(controller, 'protocol', 'flooding');
+    expect(controller.state).toMatchObject({
+      document: { scenario: { ...gossip, protocol: { id: 'flooding' } } },
+      report: null,
+    });
+  });
+
+  it('is revealed, with the switch that a parameter depends on', async () => {
+    await revealModule(controller, 'topology.ring', null);
+    expect(controller.state).toMatchObject({
+      revealed: 'topology',
+      document: { scenario: { topology: { id: 'ring' } } },
+    });
+    await chooseModule(controller, 'protocol', 'swim');
+    await revealModule(controller, 'protocol.swim', 'healthAtMost');
+    expect(controller.state).toMatchObject({
+      revealed: 'protocol.healthAtMost',
+      document: { scenario: { agents: 10, protocol: { health: true } } },
+    });
+    expect(controller.state.document.view.controls).toEqual(
+      expect.arrayContaining(['protocol.health', 'protocol.healthAtMost']),
+    );
+    await expect(revealModule(controller, 'protocol.swim', 'speed')).rejects.toThrow('parameter: "speed"');
+    await expect(revealModule(controller, 'topology.swim', null)).rejects.toThrow('module: "topology.swim"');
+  });
+});
+
+describe('background runs', () => {
+  const results = () => controller.background.store.getState();
+  const pinned = [{ scenario: { ...raft, seed: 6 }, commands: [] }];
+
+  async function finishAll() {
+    while (results().remaining > 0) await rest();
+    return results().runs;
+  }
+
+  it('compute consecutive seeds once each, and leave a single seed to the live run', async () => {
+    await controller.open({ ...document, pinned });
+    expect(results().remaining).toBe(1);
+    const [
+      current,
+      {
+        seeds: [seed6],
+      },
+    ] = await finishAll();
+    expect(current.seeds).toEqual([]);
+    expect(seed6.seconds).toBe(2);
+    controller.setView({ seeds: 2 });
+    expect(results().remaining).toBe(2);
+    expect((await finishAll())[0].seeds[1]).toBe(seed6);
+    expect(await controller.background.finish(pinned[0], 2, new AbortController().signal)).toBe(seed6);
+    expect(await controller.background.finish(pinned[0], 1, new AbortController().signal)).toMatchObject({
+      seconds: 1,
+    });
+  });
+
+  it('show the earlier curves until they have caught up with an action', async () => {
+    await controller.open({ ...document, view: { duration: 2, seeds: 2 } });
+    const [{ seeds }] = await finishAll();
+    await controller.send({ do: 'crash', agent: 1 });
+    expect(results().runs[0].seeds[1]).toBe(seeds[1]);
+    expect(results().runs[0].upToDateSeeds).toEqual([]);
+    expect((await finishAll())[0].seeds[1]).not.toBe(seeds[1]);
+  });
+
+  it('report an invalid run, and go on to the next', async () => {
+    await controller.open({
+      ...document,
+      pinned: [{ scenario: { ...raft, agents: -1 }, commands: [] }, ...pinned],
+    });
+    expect((await finishAll()).slice(1)).toMatchObject([
+      { seeds: [], error: expect.stringContaining('agents') },
+      { seeds: [{ seconds: 2 }], error: undefined },
+    ]);
+  });
+
+  it('hold further seeds back for work that has priority', async () => {
+    let release = (): void => {};
+    const work = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    void controller.background.prioritize(() => work);
+    await controller.open({ ...document, view: { duration: 2, seeds: 3 } });
+    while (results().remaining > 2) await rest();
+    await rest();
+    expect(results()).toMatchObject({ remaining: 2, isGivingWay: true });
+    release();
+    await finishAll();
+    expect(results().isGivingWay).toBe(false);
+  });
+});
