@@ -411,6 +411,8 @@ export interface PlotScene extends SceneHeading {
   /** A point beyond a range is drawn at its edge. Keep them to a few hundred. */
   points: readonly PlotPoint[];
   intervalLabel?: string;
+  /** What a diagram shows, for its CSV: rows whose keys are the column names. Default: the points' coordinates. */
+  data?: readonly Readonly<Record<string, string | number>>[];
   /** Names of places, centred unless they have an `anchor`. One with a colour is bold. A `note` is a second line. */
   landmarks?: readonly {
     at: PlotPosition;

@@ -16,6 +16,7 @@ import {
   TICK_PADDING,
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
+import type { DataTable } from '../../export/draw/figure.ts';
 import { measureShifts, shiftOf, type Shifts } from './live/plotMotion.ts';
 import { drawFlow } from './live/traffic.ts';
 import { boxAround, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
@@ -281,6 +282,21 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   return { areas, legend: [...legend, ...lineLegend.values()], description: describePlot(scene) };
 }
 
+function tabulate({ data, x, y, points }: PlotScene): DataTable {
+  if (!data)
+    return {
+      headers: ['Name', titleOf(x) || 'x', titleOf(y) || 'y', 'Low', 'High'],
+      rows: points.map(({ name, at, interval = ['', ''] }) => [
+        name,
+        x.categories?.[at[0]] ?? at[0],
+        y.categories?.[at[1]] ?? at[1],
+        ...interval,
+      ]),
+    };
+  const headers = [...new Set(data.flatMap((row) => Object.keys(row)))];
+  return { headers, rows: data.map((row) => headers.map((header) => row[header] ?? '')) };
+}
+
 const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({
   title: scene.label,
   minHeight:
@@ -289,10 +305,7 @@ const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({
   minWidth: scene.minWidth ?? 270,
   fill: (room) => measureFill(scene, room),
   draw: (surface, rect) => drawPlot(surface, rect, context, scene),
-  table: () => ({
-    headers: ['Name', titleOf(scene.x) || 'x', titleOf(scene.y) || 'y', 'Low', 'High'],
-    rows: scene.points.map(({ name, at, interval = ['', ''] }) => [name, ...at, ...interval]),
-  }),
+  table: () => tabulate(scene),
 });
 
 /** Points, lines and regions in a plane, or piles of agents if the scene has `stacks`. */

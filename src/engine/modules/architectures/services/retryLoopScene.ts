@@ -211,6 +211,16 @@ export function retryLoopScene(deployment: Deployment, queues: readonly Queue[])
     isLabelled: true,
     showsFigure: true,
     aspect: 2,
+    data: [
+      {
+        'New (1/s)': arrived,
+        'Retried (1/s)': retried,
+        'Retries refused (1/s)': refused,
+        'In time (1/s)': inTime,
+        'Failed or late (1/s)': missed,
+        Waiting: waiting,
+      },
+    ],
     x: { range: [0, 2] },
     y: { range: [0, 1] },
     lines: [

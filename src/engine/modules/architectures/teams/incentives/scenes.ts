@@ -97,16 +97,19 @@ function drawBalance({ bars }: BarsScene, incentive: Incentive, host: Host): Mar
   };
 }
 
+const readEffort = ({ recent }: EffortLearner, { traits }: Host, agent: number): number =>
+  traits.selfishness[agent] === 0 ? 1 : recent[agent];
+
 /** A disc per worker, whose area is filled as far as its recent effort. */
 function drawWorkers(
   effort: EffortLearner,
-  { traits, alive }: Host,
+  host: Host,
   workers: readonly number[],
   nameAgent: (agent: number) => string,
 ): PlotPoint[] {
   const pitch = (ROW.right - ROW.left) / workers.length;
   return workers.flatMap((agent, place): PlotPoint[] => {
-    const share = traits.selfishness[agent] === 0 ? 1 : effort.recent[agent];
+    const share = readEffort(effort, host, agent);
     const disc = {
       name: nameAgent(agent),
       // Even the lowest level of effort is above 0.
@@ -120,7 +123,7 @@ function drawWorkers(
       { ...disc, room: fit(1), style: { label: '', colour: 'grey', pale: true } },
       {
         ...disc,
-        room: fit(alive[agent] ? share : 1),
+        room: fit(host.alive[agent] ? share : 1),
         style: { label: '', colour: share < SHIRKING_BELOW ? 'wrong' : 'blue' },
       },
     ];
@@ -172,6 +175,16 @@ export function effortScenes(
     main: true,
     isLabelled: true,
     showsMessages: true,
+    data: [
+      ...payoff.bars.map(({ label, value }) => ({
+        Quantity: `Hard work ${label.toLowerCase()} (points)`,
+        Value: value,
+      })),
+      ...workers.slice(0, MAX_DISCS).map((agent) => ({
+        Quantity: `${nameAgent(agent)}: effort (%)`,
+        Value: 100 * readEffort(effort, host, agent) || NaN,
+      })),
+    ],
     x: { range: [0, 1] },
     y: { range: [ROW.nameY, 1] },
     lines,

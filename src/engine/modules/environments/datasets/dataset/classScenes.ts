@@ -234,6 +234,11 @@ function accuracyScene(
     main: true,
     showsFigure: true,
     isLabelled: true,
+    data: columns.map(({ name, recall, trainedShare }) => ({
+      Class: name,
+      'Accuracy (%)': 100 * recall,
+      'Share of training (%)': 100 * trainedShare,
+    })),
     x: { range: [-namesWidth, columns.length] },
     y: { range: [BOTTOM_Y, hasClients ? CLIENT_Y + CLIENT_HEIGHT / 2 : 1] },
     lines: drawRibbons(placed, columns),

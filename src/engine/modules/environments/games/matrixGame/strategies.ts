@@ -183,6 +183,13 @@ function triangleScene(
     main: true,
     isFallback: true,
     aspect: 1,
+    data: PLAYERS.flatMap(({ label }, player) =>
+      now[player].map((share, action) => ({
+        Player: label,
+        Action: names[action],
+        'Share (%)': 100 * share,
+      })),
+    ),
     // The triangle has sides of length 1, and the margins leave room for the names of the actions.
     x: { range: [-0.06, 1.06] },
     y: { range: [-0.13, 0.99] },

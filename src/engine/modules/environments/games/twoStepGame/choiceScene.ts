@@ -112,6 +112,12 @@ export function choiceScene(games: readonly Game[], form: JointValues['form']): 
     caption: 'player 1 picks a game, then both move at once',
     isLabelled: true,
     showsFigure: true,
+    data: games.map((game, side) => ({
+      Game: game.label,
+      'Best payoff': bestOf(game),
+      'Expected payoff': weights[side],
+      Pairs: game.pairs.flat().length,
+    })),
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines,

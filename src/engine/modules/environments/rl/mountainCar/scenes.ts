@@ -63,6 +63,11 @@ function hillScene(cars: Cars, n: number): PlotScene {
     label: 'Hill',
     caption: 'the slope is too steep to climb without a run-up',
     main: true,
+    data: Array.from({ length: Math.min(n, MAX_CARS_SHOWN) }, (_, agent) => ({
+      Agent: agent,
+      Position: cars.position[agent],
+      Velocity: cars.velocity[agent],
+    })),
     x: { range: [MIN_POSITION, MAX_POSITION] },
     y: { range: [-1.15, 1.6] },
     lines: [

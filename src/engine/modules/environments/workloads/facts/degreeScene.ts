@@ -183,6 +183,14 @@ export function degreeScenes(state: FactsState, { graph, alive, now, isEpidemic 
       isLabelled: true,
       showsFigure: true,
       aspect: WIDTH / HEIGHT,
+      data: bands.flatMap((band) =>
+        band.places.map((place) => ({
+          Agent: place.agent,
+          Group: band.name,
+          Links: place.links,
+          State: styleOf(place).label,
+        })),
+      ),
       x: { range: [0, WIDTH] },
       y: { range: [0, HEIGHT] },
       lines: [

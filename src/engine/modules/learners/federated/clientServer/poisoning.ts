@@ -305,6 +305,14 @@ export function poisoningScene(state: ClientServerState, host: Host, attack: num
     caption: 'mean weights of the updates and the global model',
     isLabelled: true,
     showsMessages: true,
+    data: recorded.map(({ round, honest, poisoned, global }) => ({
+      Round: round,
+      'Honest clients': honest.count,
+      'Mean honest weight': honest.weight,
+      'Poisoned updates': poisoned.count,
+      'Mean poisoned weight': poisoned.weight,
+      'Mean global weight': global,
+    })),
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     ...(rounds.length > 0

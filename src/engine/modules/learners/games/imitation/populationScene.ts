@@ -21,7 +21,7 @@ const NOTE_WIDTH = 0.24;
 const MIN_SCALE_ROUNDS = 10;
 
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
-type Marks = Required<Pick<PlotScene, 'points' | 'landmarks'>>;
+type Marks = Required<Pick<PlotScene, 'points' | 'landmarks' | 'data'>>;
 
 /** The latest matches of the `featured` strategy. The defector is the first player. */
 interface Samples {
@@ -102,7 +102,7 @@ function drawMatches({ featured, againstDefector, againstItself }: Samples): Mar
     { match: againstDefector?.[0], name: 'Defect', colour: 'wrong', y: DEFECTOR_Y },
   ] as const;
   const matches = rows.flatMap(({ match }) => match ?? []);
-  if (matches.length === 0) return { points: [], landmarks: [] };
+  if (matches.length === 0) return { points: [], landmarks: [], data: [] };
   // Totals compare only over equally many rounds, and one match may predate a change of their number.
   const rounds = Math.min(...matches.map(({ payoffs }) => payoffs.length));
   const stacks = rows.flatMap(({ match, ...row }) =>
@@ -133,12 +133,18 @@ function drawMatches({ featured, againstDefector, againstItself }: Samples): Mar
     const at = [measure(payoffs) + 0.015, DEFECTOR_Y] as const;
     landmarks.push({ at, text: '← never punished', anchor: 'start', colour: 'ink', isLarge: true });
   }
-  return { points: stacks.flatMap((stack) => drawStack(stack, measure)), landmarks };
+  const data = stacks.flatMap((stack) =>
+    stack.payoffs.map((payoff, round) => ({
+      Quantity: `${stack.name} against ${partner}: payoff in round ${round + 1}`,
+      Value: payoff,
+    })),
+  );
+  return { data, points: stacks.flatMap((stack) => drawStack(stack, measure)), landmarks };
 }
 
 /** `strategies` has each agent's index into `STRATEGIES`. */
 export function populationScene(strategies: readonly number[], samples: Samples): PlotScene {
-  const { points, landmarks } = drawMatches(samples);
+  const { points, landmarks, data } = drawMatches(samples);
   const defectors = strategies.filter((strategy) => strategy === DEFECTOR).length;
   return {
     kind: 'plot',
@@ -147,6 +153,11 @@ export function populationScene(strategies: readonly number[], samples: Samples)
     caption: `${formatRounded(defectors)} of ${formatRounded(strategies.length)} always defect`,
     main: true,
     isLabelled: true,
+    data: [
+      { Quantity: 'Agents', Value: strategies.length },
+      { Quantity: 'Agents that always defect', Value: defectors },
+      ...data,
+    ],
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: [],

@@ -60,6 +60,13 @@ export function versionsScene(state: State, host: Host): PlotScene {
     kind: 'plot',
     label: `Batch ${batch.sequence}`,
     main: true,
+    data: batch.votes.map((votes, agent) => ({
+      Agent: agent,
+      Role: agent === batch.primary ? 'primary' : 'backup',
+      Lies: isMalicious(host, agent) ? 'yes' : 'no',
+      'Voted for': votes.join(' and '),
+      Executed: batch.outcomes[agent] ?? '',
+    })),
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: [...replicas.lines, quorumLine],

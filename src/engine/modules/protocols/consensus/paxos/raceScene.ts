@@ -222,6 +222,13 @@ export function raceScenes(state: State, host: Host, values: Values): PlotScene[
       label: 'Round trip and timeout',
       isLabelled: true,
       showsFigure: true,
+      data: races.map(({ ballot, startedAt, timeout, reply }) => ({
+        Ballot: ballot,
+        Proposer: proposerOf(ballot, host.n),
+        'Start (s)': startedAt,
+        'Timeout (s)': timeout,
+        'Majority after (s)': reply?.arrived ?? '',
+      })),
       x: { range: [0, 1] },
       y: { range: [0, 1] },
       lines: parts.flatMap(({ lines }) => lines),

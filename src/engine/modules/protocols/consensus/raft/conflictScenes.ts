@@ -323,6 +323,13 @@ export function conflictScenes(state: State, host: Host): PlotScene[] {
       label: `Two versions of entry ${conflict.index}`,
       main: true,
       isLabelled: true,
+      data: readTerms(state, conflict.index).map((term, agent) => ({
+        Agent: agent,
+        'Term of the entry before': conflict.terms[agent] > 0 ? conflict.terms[agent] : '',
+        'Last term before': conflict.lastTerms[agent],
+        Election: conflict === state.conflict ? readVote(conflict, agent) : '',
+        'Term of the entry now': term > 0 ? term : '',
+      })),
       x: { range: [0, 1] },
       y: { range: [0, 1] },
       lines: [...backdrops, ...frames.flatMap(({ lines }) => lines)],

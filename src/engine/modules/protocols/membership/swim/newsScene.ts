@@ -110,6 +110,7 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       kind: 'plot',
       label: 'How the news spread',
       showsMessages: true,
+      data: [...host.alive.keys()].map((agent) => tabulateMember(state, host, tree, agent)),
       x: { range: [-EXTENT, EXTENT] },
       y: { range: [-EXTENT, EXTENT] },
       lines: [...phases.map((phase) => shadePhase(phase, end)), ...drawEdges(tree, places)],
@@ -117,6 +118,23 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       landmarks: [...phases.flatMap((phase) => labelPhase(phase, end)), ...labelCrashes(state, host, places)],
     },
   ];
+}
+
+function tabulateMember(
+  state: SwimState,
+  { alive }: Host,
+  tree: NewsTree,
+  agent: number,
+): Record<string, string | number> {
+  if (!alive[agent]) return { Agent: agent, State: 'Crashed' };
+  const style = styleMember(state, tree, agent);
+  const informer = tree.parents.get(agent) ?? NO_AGENT;
+  return {
+    Agent: agent,
+    State: style === INFORMED ? 'Told' : style.label,
+    'Knew after (s)': tree.delays.get(agent) ?? '',
+    'Told by': informer === NO_AGENT || informer === tree.crashed ? '' : informer,
+  };
 }
 
 /** Gives every member a direction of its own. Near the centre, the same distance takes a wider angle. */

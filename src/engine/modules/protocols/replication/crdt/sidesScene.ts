@@ -84,6 +84,15 @@ export function sidesScene(state: CrdtState, host: Host, { kind }: Values): Plot
     ...(updatesPerTile > 1 && { caption: `a tile stands for ${updatesPerTile}` }),
     isLabelled: updatesPerTile === 1,
     showsMessages: true,
+    data: stacks.flatMap((stack) =>
+      stack.sources.map(({ name, made, received, kept }) => ({
+        Replica: stack.agent,
+        'Updates of': name,
+        Made: made,
+        Received: received,
+        Kept: kept,
+      })),
+    ),
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: [

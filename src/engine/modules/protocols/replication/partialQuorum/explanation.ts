@@ -186,6 +186,7 @@ export function scenes(state: QuorumState, host: Host, values: Values): Scene[] 
       caption: describeQuorums(host, values),
       main: true,
       showsFigure: true,
+      data: rows.map(({ overlap, count }) => ({ 'Replicas in both quorums': overlap, Reads: count })),
       x: { range: [0, 1] },
       y: { range: [-rows.length - top, top] },
       landmarks: labelRows(rows, top),
