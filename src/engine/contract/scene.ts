@@ -430,6 +430,40 @@ export interface PlotScene extends SceneHeading {
   crowd?: PlotCrowd;
 }
 
+export interface GraphNode extends Pick<PlotPoint, 'name' | 'text' | 'icon' | 'agent'> {
+  /** Unique in the scene, and the same from frame to frame. */
+  id: number;
+  /** An index into the scene's `groups`. */
+  group: number;
+  /** What it is or does now, for its tooltip and the CSV. */
+  state: string;
+  /** Without one, only its links are drawn. */
+  style?: SceneStyle;
+  /** A `tile` is a thing, where a disc is an agent. */
+  size?: 'large' | 'tile';
+}
+
+/** From one node to another, by their ids. */
+export interface GraphLink extends Pick<PlotLine, 'style' | 'isArrow'> {
+  from: number;
+  to: number;
+  look?: 'thin' | 'thick' | 'dashed';
+}
+
+/** Nodes in groups, and the links between them. It has no coordinates: the page lays it out. */
+export interface GraphScene extends SceneHeading {
+  kind: 'graph';
+  /**
+   * `columns` puts the groups side by side, and `ring` the other groups around the first. In a `tree`, the first group
+   * grows outwards in its order, parents first, into a crowd of the others, which is even if their ids are consecutive.
+   */
+  layout: 'columns' | 'ring' | 'tree';
+  /** The `name` is for the CSV. A `text` and its second line label a column, or the middle of a ring. */
+  groups: readonly { name: string; text?: string; note?: string; colour?: Hue }[];
+  nodes: readonly GraphNode[];
+  links: readonly GraphLink[];
+}
+
 /** What one replica of a service holds now. */
 export interface Replica {
   agent: number;
@@ -477,6 +511,7 @@ export type Scene =
   | ScheduleScene
   | BarsScene
   | PlotScene
+  | GraphScene
   | ServicesScene
   | TableScene
   | WorkflowScene;

@@ -2,6 +2,7 @@ import { mean } from 'd3';
 import { expect, it } from 'vitest';
 import type {
   BarsScene,
+  GraphScene,
   MatrixScene,
   PlotScene,
   ScheduleScene,
@@ -12,6 +13,7 @@ import type { WorkflowState } from '../../../src/engine/modules/environments/wor
 import { partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
+import { layOutGraph } from '../../../src/app/views/environment/draw/graph/panel.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { listPairs } from '../../../src/app/views/network/draw/traffic.ts';
 
@@ -103,23 +105,26 @@ it('the merged stack has a tile for each update, and the single total loses one 
 
 it('a case’s contacts infect in proportion to the susceptible share of the population', () => {
   const [population, contacts] = look('sir-epidemic', 12).scenes;
-  const { points } = population as PlotScene;
-  const susceptible = points.filter(({ style }) => style.label === 'Susceptible').length;
+  const { nodes } = population as GraphScene;
+  const susceptible = nodes.filter(({ state }) => state === 'susceptible').length;
   const [all, wasted, infecting] = (contacts as BarsScene).bars.map(({ value }) => value);
-  expect([points.length, all]).toEqual([400, 3]);
+  expect([nodes.length, all]).toEqual([400, 3]);
   expect(infecting).toBeCloseTo((3 * susceptible) / 399, 1);
   expect(wasted + infecting).toBeCloseTo(all);
 });
 
 it('every later case of an epidemic is linked to one nearer the centre', () => {
-  const [first, later] = [0.05, 12].map((time) => look('sir-epidemic', time).scene as PlotScene);
+  const [first, later] = [0.05, 12].map((time) =>
+    layOutGraph(look('sir-epidemic', time).scene as GraphScene, { width: 2, height: 2 }),
+  );
   const listCases = ({ points }: PlotScene) => points.filter(({ style }) => style.label !== 'Susceptible');
   const cases = listCases(later);
   expect(later.lines.length).toBeGreaterThan(100);
   expect(later.lines).toHaveLength(cases.length - listCases(first).length);
   for (const { positions } of later.lines) {
     const ends = [positions[0], positions[positions.length - 1]];
-    expect(Math.hypot(...ends[0])).toBeLessThan(Math.hypot(...ends[1]));
+    const [inner, outer] = ends.map(([x, y]) => Math.hypot(x - 1, y - 1));
+    expect(inner).toBeLessThan(outer);
     for (const [x, y] of ends)
       expect(cases.some(({ at }) => Math.hypot(at[0] - x, at[1] - y) < 1e-9)).toBe(true);
   }

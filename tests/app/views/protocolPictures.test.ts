@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { demoScenario } from '../../../src/engine/contract/demo.ts';
 import type { Note } from '../../../src/engine/contract/frame.ts';
-import type { MatrixScene, PlotScene } from '../../../src/engine/contract/scene.ts';
+import type { MatrixScene, GraphScene } from '../../../src/engine/contract/scene.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { twoPhaseCommitDemo } from '../../../src/engine/modules/protocols/consensus/demos.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -152,11 +152,11 @@ it('shows each worker of a monolith as working, holding the lock or waiting for 
     (one) =>
       runTo(one, 5)
         .scenesAt(5)
-        .filter((scene) => scene.kind === 'plot')[0],
+        .filter((scene) => scene.kind === 'graph')[0],
   );
-  const count = ({ points, lines }: PlotScene): number[] =>
+  const count = ({ nodes, links }: GraphScene): number[] =>
     ['Working', 'Holder', 'Waiting', 'Updating the others'].map(
-      (label) => [...points, ...lines].filter(({ style }) => style.label === label).length,
+      (label) => [...nodes, ...links].filter(({ style }) => style?.label === label).length,
     );
   const [working, holding, waiting, updates] = count(locked);
   expect([holding, working + holding + waiting, updates]).toEqual([1, 16, 15]);

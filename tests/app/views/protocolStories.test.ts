@@ -1,5 +1,6 @@
 /** The pictures with which the protocol examples open, against what their runs measure. */
 import { describe, expect, it } from 'vitest';
+import { layOutGraph } from '../../../src/app/views/environment/draw/graph/panel.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { DEGREE_PICTURE } from '../../../src/engine/contract/degreePicture.ts';
@@ -21,7 +22,9 @@ function look(id: string, time: number, run = 0, changes: Partial<Scenario> = {}
   atOnce(recorder.describe());
   const { world } = recorder;
   world.advance(time);
-  const scenes = readScenes(world, 0);
+  const scenes: Scene[] = readScenes(world, 0).map((scene) =>
+    scene.kind === 'graph' ? layOutGraph(scene, { width: 480, height: 320 }) : scene,
+  );
   const ofKind = <K extends Scene['kind']>(kind: K) =>
     scenes.filter((scene): scene is Extract<Scene, { kind: K }> => scene.kind === kind);
   return { world, ofKind, metrics: metricValues(world) };
@@ -212,7 +215,7 @@ describe('Raft’s ring', () => {
 it('two-phase commit draws a no vote with its arrow', () => {
   const protocol = { id: 'two-phase-commit', timeoutSeconds: 2.5, refusal: 0.5 };
   const [scene] = look('two-phase-commit', 0.9, 0, { protocol, agents: 9, faults: [] }).ofKind('plot');
-  const refusers = listAgents(scene, /^Participant.*voted no/).length;
+  const refusers = scene.points.filter(({ agent, note }) => agent !== 0 && note === 'voted no').length;
   expect(refusers).toBeGreaterThan(0);
   expect(readTexts(scene)[0]).toBe(`${8 - refusers} of 8 vote yes`);
   expect(scene.lines.filter(({ style }) => style.colour === 'purple')).toHaveLength(refusers);
@@ -220,7 +223,7 @@ it('two-phase commit draws a no vote with its arrow', () => {
 
 it('two-phase commit does not call a decision missing that left before the crash', () => {
   const [scene] = look('two-phase-commit', 1.4, 0, { faults: [] }, crash(1.3, 0)).ofKind('plot');
-  expect(listAgents(scene, /blocked/)).toHaveLength(4);
+  expect(scene.points.filter(({ note }) => note === 'blocked')).toHaveLength(4);
   expect(readTexts(scene)[2]).toBe('decision: commit');
   expect(scene.lines.filter((line) => line.look === 'dashed')).toEqual([]);
 });

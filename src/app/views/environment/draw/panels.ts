@@ -4,6 +4,7 @@ import { agentStatesPanel } from './agentStates.ts';
 import { activityChannel } from './availability.ts';
 import { barsPanel } from './bars.ts';
 import { ganttPanel, hasMultiStepTasks } from './gantt.ts';
+import { graphPanel } from './graph/panel.ts';
 import { gridPanel } from './grid.ts';
 import { addLiveLayer } from './live/layer.ts';
 import { matrixPanel } from './matrix.ts';
@@ -53,6 +54,8 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
     case 'plot':
       if (scene.crowd) return crowdPanel(context, scene, scene.crowd);
       return plotPanel(context, scene);
+    case 'graph':
+      return graphPanel(context, scene);
     case 'services':
       return servicesPanel(context, scene);
     case 'table':

@@ -10,7 +10,7 @@ const RADII = { small: 0.35, medium: 0.7, large: 1 };
 /** The least and the greatest radius of a node, in pixels. */
 const NODE_RADII = [11, 26] as const;
 /** The limit for a node whose `room` gives its size in the axes' units. */
-const MAX_NODE_RADIUS = 36;
+export const MAX_NODE_RADIUS = 36;
 
 export interface PlotLayout {
   plot: Rect;

@@ -50,12 +50,11 @@ function drawSelection(surface: Surface, { ink }: Palette, area: HitArea): void 
 }
 
 /** The agents that a scene crosses out itself, as when it shows them both before and after their crash. */
-const listCrossedOut = (scene: Scene): Set<number | undefined> =>
-  new Set(
-    scene.kind === 'plot'
-      ? scene.points.filter(({ icon }) => icon === 'cross').map(({ agent }) => agent)
-      : [],
-  );
+function listCrossedOut(scene: Scene): Set<number | undefined> {
+  if (scene.kind !== 'plot' && scene.kind !== 'graph') return new Set();
+  const marks = scene.kind === 'plot' ? scene.points : scene.nodes;
+  return new Set(marks.filter(({ icon }) => icon === 'cross').map(({ agent }) => agent));
+}
 
 export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene): Panel => ({
   ...panel,

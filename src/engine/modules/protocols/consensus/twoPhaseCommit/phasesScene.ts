@@ -1,30 +1,14 @@
-// Draws one transaction from left to right: the participants' votes meet at the coordinator, and its decision fans out
+// One transaction from left to right: the participants' votes meet at the coordinator, and its decision fans out
 // to the same participants. A message that a crashed agent never sent is a dashed arrow.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { GraphLink, GraphNode, GraphScene, SceneStyle } from '../../../../contract/scene.ts';
 import { COORDINATOR, nameAgent, type State } from './state.ts';
 
 const MAX_AGENTS = 25;
 /** With more agents, the arrows are thin. */
 const MAX_BOLD_AGENTS = 8;
-
-/** As shares of the picture. The votes end at `inbox`, spread over INBOX_SHARE of the rows' height. */
-const X = {
-  voter: 0.07,
-  votes: 0.2,
-  inbox: 0.41,
-  coordinator: 0.5,
-  decision: 0.75,
-  tip: 0.86,
-  outcome: 0.93,
-};
-const Y = { labels: 0.97, rows: 0.9, coordinator: 0.45, name: 0.2 };
-const INBOX_SHARE = 0.3;
-/** A decision points at the centre of its disc, and stops this share of the way before it. */
-const TIP_SHARE = (X.outcome - X.tip) / (X.outcome - (1 - X.inbox));
-const DISC_WIDTH = 0.12;
-const COORDINATOR_ROOM = [0.16, 0.32] as const;
+const [VOTES, HUB, OUTCOMES] = [0, 1, 2];
 
 const IDLE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const DECIDER: SceneStyle = { label: '', colour: 'ink' };
@@ -44,12 +28,11 @@ const LOOKS = {
   'voted yes': { style: YES, text: 'yes' },
   'voted no': { style: NO, text: 'no' },
   'no vote': { style: IDLE },
-} satisfies Record<string, Partial<PlotPoint>>;
+} satisfies Record<string, Partial<GraphNode>>;
 type Status = keyof typeof LOOKS;
 
 interface Row {
   agent: number;
-  y: number;
   vote: Status;
   outcome: Status;
 }
@@ -78,38 +61,30 @@ function readVote(state: State, { alive }: Host, agent: number, transaction: num
 function readRow(state: State, host: Host, agent: number, transaction: number): Row {
   return {
     agent,
-    y: Y.rows * (1 - (agent - 0.5) / (host.n - 1)),
     vote: readVote(state, host, agent, transaction),
     outcome: readOutcome(state, host, agent, transaction),
   };
 }
 
-function createDisc({ n }: Host, agent: number, status: Status, x: number, y: number): PlotPoint {
-  const room = agent === COORDINATOR ? COORDINATOR_ROOM : ([DISC_WIDTH, (0.88 * Y.rows) / (n - 1)] as const);
-  return { name: `${nameAgent(agent)}: ${status}`, at: [x, y], ...LOOKS[status], size: 'node', room, agent };
+const idOf = (group: number, agent: number): number => group * MAX_AGENTS + agent;
+
+function createNode(group: number, agent: number, state: Status): GraphNode {
+  return { id: idOf(group, agent), group, name: nameAgent(agent), state, agent, ...LOOKS[state] };
 }
 
-function drawArrows({ n }: Host, { y, vote, outcome }: Row, isDecided: boolean): PlotLine[] {
+function listMessages({ n }: Host, { agent, vote, outcome }: Row, isDecided: boolean): GraphLink[] {
   const sent = { isArrow: true, look: n > MAX_BOLD_AGENTS ? 'thin' : 'thick' } as const;
   const missing = { isArrow: true, look: 'dashed', style: MISSING } as const;
-  const hubY = Y.coordinator + INBOX_SHARE * (y - Y.coordinator);
-  const inwards = [
-    [X.voter, y],
-    [X.inbox, hubY],
-  ] as const;
-  const outwards = [
-    [1 - X.inbox, hubY],
-    [X.tip, y + TIP_SHARE * (hubY - y)],
-  ] as const;
-  const lines: PlotLine[] = [];
-  if (vote === 'voted yes') lines.push({ ...sent, positions: inwards, style: YES });
-  if (vote === 'voted no') lines.push({ ...sent, positions: inwards, style: NO });
-  if (vote === 'crashed') lines.push({ ...missing, positions: inwards });
-  if (outcome === 'blocked' && !isDecided) lines.push({ ...missing, positions: outwards });
+  const inwards = { from: idOf(VOTES, agent), to: idOf(HUB, COORDINATOR) };
+  const outwards = { from: inwards.to, to: idOf(OUTCOMES, agent) };
+  const links: GraphLink[] = [];
+  if (vote === 'voted yes') links.push({ ...sent, ...inwards, style: YES });
+  if (vote === 'voted no') links.push({ ...sent, ...inwards, style: NO });
+  if (vote === 'crashed') links.push({ ...missing, ...inwards });
+  if (outcome === 'blocked' && !isDecided) links.push({ ...missing, ...outwards });
   // A participant that votes no is free without a decision.
-  if (outcome === 'free' && vote === 'voted yes')
-    lines.push({ ...sent, positions: outwards, style: DECISION });
-  return lines;
+  if (outcome === 'free' && vote === 'voted yes') links.push({ ...sent, ...outwards, style: DECISION });
+  return links;
 }
 
 function describeDecision({ participants, outcomes }: State, rows: Row[], transaction: number) {
@@ -120,7 +95,7 @@ function describeDecision({ participants, outcomes }: State, rows: Row[], transa
     : { text: 'undecided' };
 }
 
-export function phasesScenes(state: State, host: Host): PlotScene[] {
+export function phasesScenes(state: State, host: Host): GraphScene[] {
   const { n, alive } = host;
   if (n < 2 || n > MAX_AGENTS) return [];
   const transaction = chooseTransaction(state, host);
@@ -128,34 +103,27 @@ export function phasesScenes(state: State, host: Host): PlotScene[] {
   const votes = rows.filter(({ vote }) => vote === 'voted yes').length;
   const isDecided = state.participants[COORDINATOR].finished.has(transaction);
   const ownStatus = readVote(state, host, COORDINATOR, transaction) === 'voted no' ? 'voted no' : 'running';
-  const voters = rows.map(({ agent, vote, y }) => createDisc(host, agent, vote, X.voter, y));
-  const outcomes = rows.map(({ agent, outcome, y }) => createDisc(host, agent, outcome, X.outcome, y));
+  const voters = rows.map(({ agent, vote }) => createNode(VOTES, agent, vote));
+  const outcomes = rows.map(({ agent, outcome }) => createNode(OUTCOMES, agent, outcome));
   return [
     {
-      kind: 'plot',
+      kind: 'graph',
       label: 'Votes and decision',
       isLabelled: true,
       showsFigure: true,
       showsMessages: true,
-      x: { range: [0, 1] },
-      y: { range: [0, 1] },
-      lines: rows.flatMap((row) => drawArrows(host, row, isDecided)),
-      points: [
-        createDisc(
-          host,
-          COORDINATOR,
-          alive[COORDINATOR] ? ownStatus : 'crashed',
-          X.coordinator,
-          Y.coordinator,
-        ),
+      layout: 'columns',
+      groups: [
+        { name: 'Votes', text: `${votes} of ${n - 1} vote yes`, colour: YES.colour },
+        { name: 'Coordinator', text: nameAgent(COORDINATOR) },
+        { name: 'Outcomes', ...describeDecision(state, rows, transaction) },
+      ],
+      nodes: [
+        { ...createNode(HUB, COORDINATOR, alive[COORDINATOR] ? ownStatus : 'crashed'), size: 'large' },
         // Messages use an agent's first disc.
         ...(isDecided ? [...outcomes, ...voters] : [...voters, ...outcomes]),
       ],
-      landmarks: [
-        { at: [X.votes, Y.labels], text: `${votes} of ${n - 1} vote yes`, colour: YES.colour, isLarge: true },
-        { at: [X.coordinator, Y.name], text: nameAgent(COORDINATOR), isLarge: true },
-        { at: [X.decision, Y.labels], ...describeDecision(state, rows, transaction), isLarge: true },
-      ],
+      links: rows.flatMap((row) => listMessages(host, row, isDecided)),
     },
   ];
 }
