@@ -48,10 +48,11 @@ export function writeWithin(
   style: TextStyle,
 ): void {
   const { text, size } = fitLabel(label, width, style);
+  if (text === '' && label !== '') surface.omit?.(label);
   surface.text(text, x, y, { ...style, size });
 }
 
-function textBox(text: string, x: number, y: number, style: TextStyle): Rect {
+export function textBox(text: string, x: number, y: number, style: TextStyle): Rect {
   const width = textWidth(text, style);
   const height = (style.size ?? FONT_SIZE) + 1;
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[style.anchor ?? 'start'];
@@ -63,7 +64,7 @@ const pad = (box: Rect): Rect => ({ ...box, x: box.x - LABEL_PADDING, width: box
 /** Draws labels inside a rectangle, leaving out any that would overlap an earlier one or an obstacle. */
 export class LabelPlacer {
   readonly taken: Rect[] = [];
-  private readonly surface: Surface;
+  readonly surface: Surface;
   private readonly bounds: Rect;
   private readonly background?: string;
 
@@ -124,6 +125,7 @@ export function guardLabels(surface: Surface, { width, height }: Size): Surface 
   return {
     ratio: surface.ratio,
     path: (style, build) => surface.path(style, build),
+    omit: (text) => surface.omit?.(text),
     axis: (ticks) => surface.axis(ticks),
     image: (source, rect) => surface.image(source, rect),
     clip(rect, draw, origin) {
@@ -137,7 +139,7 @@ export function guardLabels(surface: Surface, { width, height }: Size): Surface 
       const left = clamp(box.x, 0, width - box.width);
       const area = { ...box, x: left, y: box.y + LEADING, height: box.height - 2 * LEADING };
       const isInside = box.width <= width && area.y >= 0 && area.y + area.height <= height;
-      if (!isInside || written.some((other) => overlaps(area, other))) return;
+      if (!isInside || written.some((other) => overlaps(area, other))) return surface.omit?.(text);
       written.push(area);
       surface.text(text, x + left - box.x, y, style);
     },

@@ -59,6 +59,8 @@ export interface Surface {
   path(style: PathStyle, build: (path: PathBuilder) => void): void;
   /** Draws one line of text, vertically centred on `y`. */
   text(text: string, x: number, y: number, style: TextStyle): void;
+  /** Hears of a label that was left out for lack of room. */
+  omit?(text: string): void;
   axis(ticks: AxisTicks): void;
   image(source: HTMLCanvasElement, rect: Rect): void;
   /** Clips `draw` to `rect`, whose top left corner has the coordinates `origin` inside (default: unchanged). */

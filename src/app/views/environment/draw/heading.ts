@@ -51,6 +51,8 @@ export function drawHeading(surface: Surface, { ink: fill }: Palette, panel: Pan
   if (caption && box.width >= MIN_INLINE_WIDTH)
     writeWithin(surface, box.width - indent - CORNER_WIDTH, caption, box.x + indent, y, { fill, size: 13 });
   const top = isCaptionOnly ? y : y + 1 + CAPTION_HEIGHT;
-  for (const [line, text] of wrapCaption(panel, box.width).entries())
+  const lines = wrapCaption(panel, box.width);
+  if (caption && box.width < MIN_INLINE_WIDTH && lines.length === 0) surface.omit?.(caption);
+  for (const [line, text] of lines.entries())
     writeWithin(surface, box.width, text, box.x, top + line * CAPTION_HEIGHT, { ...CAPTION_FONT, fill });
 }

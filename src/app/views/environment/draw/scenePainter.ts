@@ -58,10 +58,11 @@ export function drawFittedText(
   fill: string,
   maxSize = Infinity,
 ): void {
-  const size = text === '' ? 0 : Math.min(maxSize, fitTextSize(text, box));
+  if (text === '') return;
+  const size = Math.min(maxSize, fitTextSize(text, box));
   if (size < MIN_TEXT_SIZE && keepNumber(text) !== text)
     return drawFittedText(surface, keepNumber(text), box, fill, maxSize);
-  if (size < MIN_TEXT_SIZE) return;
+  if (size < MIN_TEXT_SIZE) return surface.omit?.(text);
   const style = { fill, size, bold: true, anchor: 'middle' } as const;
   surface.text(text, box.x + box.width / 2, box.y + box.height / 2, style);
 }

@@ -204,7 +204,7 @@ function drawHeader(
   const centre = clamp(x, rect.x + titleWidth + 8 + half, rect.x + rect.width - half - 1);
   const labels = new LabelPlacer(surface, rect);
   labels.reserve({ x: rect.x, y: y - 6, width: titleWidth, height: 12 });
-  labels.place(text, centre, y, { ...style, anchor: 'middle' });
+  if (!labels.place(text, centre, y, { ...style, anchor: 'middle' })) surface.omit?.(text);
 }
 
 /** The area to the right of the lanes' names and above the time axis. */

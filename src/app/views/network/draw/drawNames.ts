@@ -114,6 +114,7 @@ interface AgentLabeller {
   /** As `beside`, in large type. */
   emphasize(...lines: string[]): boolean;
   inside(text: string): boolean;
+  omit(text: string): void;
 }
 
 /** Whether one agent alone has a caption, in a picture with room for large type. */
@@ -121,6 +122,14 @@ function hasFocalCaption({ glyphs, alive, projection }: NetworkFrame): boolean {
   const texts = findGlyph(glyphs, 'caption')?.texts ?? [];
   const shown = texts.filter((text, agent) => text && alive[agent]);
   return shown.length === 1 && projection.radius >= MIN_FOCAL_RADIUS;
+}
+
+/** Writes a caption's shortest form on two lines. Returns whether there was room. */
+function writeWrapped(label: AgentLabeller, headings: readonly string[], caption: string): boolean {
+  const words = (listShorterForms(caption).at(-1) ?? caption).split(' ');
+  const half = Math.ceil(words.length / 2);
+  const lines = [words.slice(0, half).join(' '), words.slice(half).join(' ')];
+  return headings.some((heading) => label.beside(heading, ...lines));
 }
 
 /** Writes the name and state beside a node, above its caption with a line per clause, in the longest form that fits. */
@@ -138,7 +147,7 @@ function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string
 
   // A node that is large enough for "Term 3" holds its own name while it has no number or state to show.
   if (findNumberName(frame) && !stateName(frame, agent) && label.inside(name)) {
-    if (caption) listShorterForms(caption).some((form) => label.beside('', form));
+    if (caption && !listShorterForms(caption).some((form) => label.beside('', form))) label.omit(caption);
     return;
   }
 
@@ -153,6 +162,8 @@ function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string
     for (const form of listShorterForms(caption)) {
       for (const heading of headingsOrNone) if (label.beside(heading, form)) return;
     }
+    if (data.n <= MAX_UNCROWDED_AGENTS && writeWrapped(label, headingsOrNone, caption)) return;
+    label.omit(caption);
   }
   // Last choice: the heading alone.
   for (const heading of headings) if (label.beside(heading)) return;
@@ -249,6 +260,7 @@ export function drawNames(
       beside: (...lines) => placeBeside(placer, node, lines, style),
       emphasize: (...lines) => placeBeside(placer, node, lines, { ...style, size: FOCAL_SIZE }),
       inside: (text) => writeInside(surface, frame, agent, text),
+      omit: (text) => surface.omit?.(text),
     };
     labelAgent(frame, label, names);
   }

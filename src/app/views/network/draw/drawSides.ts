@@ -114,9 +114,9 @@ export function drawSideLabels(placer: LabelPlacer, frame: NetworkFrame): void {
     if (!verdict) continue;
     const fill = palette.series[verdict === 'commits' ? BLUE : ORANGE];
     const style = { fill, halo: palette.paper, size: projection.width < 300 ? 13 : 17, bold: true };
-    for (const { x, y, anchor } of listLabelPlaces(hull, reach)) {
-      const isPlaced = placer.place(verdict, x, y, { ...style, anchor });
-      if (isPlaced) break;
-    }
+    const isPlaced = listLabelPlaces(hull, reach).some(({ x, y, anchor }) =>
+      placer.place(verdict, x, y, { ...style, anchor }),
+    );
+    if (!isPlaced) placer.surface.omit?.(verdict);
   }
 }

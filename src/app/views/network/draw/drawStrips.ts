@@ -53,13 +53,16 @@ function drawTile(surface: Surface, palette: Palette, box: Rect, style: SceneSty
   surface.text(item.glyph, box.x + side / 2, box.y + side / 2, { ...font, anchor: 'middle' });
 }
 
+/** The side of a tile with its gap, for nodes of some radius. */
+export const measureStripPitch = (radius: number): number =>
+  Math.max((radius >= MIN_GLYPH_RADIUS ? MIN_GLYPH_SIDE : GAP) + GAP, Math.round(PITCH * radius));
+
 /** Returns the areas that labels must avoid. */
 export function drawStrips(surface: Surface, frame: NetworkFrame, agents: readonly number[]): Rect[] {
   const strips = findStrips(frame);
   if (!strips) return [];
   const { x, y, centre, radius } = frame.projection;
-  const minSide = radius >= MIN_GLYPH_RADIUS ? MIN_GLYPH_SIDE : GAP;
-  const pitch = Math.max(minSide + GAP, Math.round(PITCH * radius));
+  const pitch = measureStripPitch(radius);
   const side = pitch - GAP;
   return agents.map((agent) => {
     const tiles = strips.tiles.at(agent) ?? [];

@@ -4,7 +4,7 @@ import { clamp, FONT_SIZE, type Point, type Size, type TextStyle } from '../../d
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { layOutBadge, outerRadius } from './drawGlyphs.ts';
-import { findStrips } from './drawStrips.ts';
+import { findStrips, measureStripPitch } from './drawStrips.ts';
 import type { NetworkFrame } from './frame.ts';
 
 const MIN_LINE_HEIGHT = 15;
@@ -109,9 +109,11 @@ function findLabelCentre(
     // Above or below a node at the side of the layout, a wide caption shifts outwards, away from the links.
     const side = clamp(2 * findOutwards(frame, agent).x, -1, 1);
     const shift = isCaptioned ? side * Math.max(0, width / 2 - radius / 2) : 0;
+    const isPastStrip = findStrips(frame) && dy === (y > projection.centre.y + 1 ? 1 : -1);
+    const strip = isPastStrip ? measureStripPitch(projection.radius) : 0;
     return {
       x: clamp(x + shift, width / 2 + 1, projection.width - width / 2 - 1),
-      y: y + dy * (radius + VERTICAL_GAP + height / 2),
+      y: y + dy * (radius + strip + VERTICAL_GAP + height / 2),
     };
   }
   const reach = dy === 0 ? radius : DIAGONAL_REACH * radius;

@@ -256,6 +256,7 @@ export function paintScript(
   for (const { look, route, size } of tiles)
     if (route.length === 1) drawTile(surface, palette, look, route[0], size);
   for (const label of shown(script.labels)) drawLabel(surface, palette, label);
+  for (const text of script.omitted) surface.omit?.(text);
   // Moving tiles pass over the labels, and resting ones lie under them.
   for (const tile of tiles.filter(({ route }) => route.length > 1)) {
     const at = measureRoute(tile.route).pointAt(progressOf(tile, time));

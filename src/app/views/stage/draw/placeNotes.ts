@@ -212,6 +212,7 @@ export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]):
       return best && { ...best, text };
     };
     const place = findBest(note.text) ?? (note.shortText && findBest(note.shortText));
+    if (!place && !note.isMinor) draft.script.omitted.push(note.text);
     if (!place) continue;
     const { text, box, leader, hasPlate } = place;
     draft.script.labels.push({

@@ -120,6 +120,8 @@ export interface Script {
   dots: Dot[];
   bars: Bar[];
   labels: Label[];
+  /** The texts of the notes that found no room, other than minor ones. */
+  omitted: string[];
 }
 
 /** What all rows have in common, so that equal things have equal sizes. */

@@ -69,7 +69,17 @@ export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom,
     // A low row leaves room for the captions under its trays.
     axis: area.y + area.height / 2 - (area.height < 110 ? 6 : 0),
     when: (time) => timing(replay, time),
-    script: { links: [], trays: [], discs: [], pills: [], tiles: [], dots: [], bars: [], labels: [] },
+    script: {
+      links: [],
+      trays: [],
+      discs: [],
+      pills: [],
+      tiles: [],
+      dots: [],
+      bars: [],
+      labels: [],
+      omitted: [],
+    },
     notes: [],
     errors: [...results].filter((result) => result !== RIGHT && isAnswer(result)),
   };

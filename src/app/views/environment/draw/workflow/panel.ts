@@ -123,8 +123,10 @@ function drawTerminals(
       circle(path, centre.x, centre.y, width / 2 - 1),
     );
     const style = { fill: palette.soft };
-    if (isDownwards) labels.place(text, x + width + 6, centre.y, style);
-    else labels.place(text, anchor === 'start' ? x : x + width, y - 11, { ...style, anchor });
+    const isPlaced = isDownwards
+      ? labels.place(text, x + width + 6, centre.y, style)
+      : labels.place(text, anchor === 'start' ? x : x + width, y - 11, { ...style, anchor });
+    if (!isPlaced) surface.omit?.(text);
   }
 }
 
@@ -141,7 +143,10 @@ function labelEdges(
     const points = LABEL_SHARES.map((share) => pointAlong(lines[index], share));
     const places = LABEL_OFFSETS.flatMap(([dx, dy]) => points.map(({ x, y }) => ({ x: x + dx, y: y + dy })));
     // The longest form of the label goes in the first place that has room for it.
-    listShorterForms(label).some((text) => places.some(({ x, y }) => labels.place(text, x, y, style)));
+    const isPlaced = listShorterForms(label).some((text) =>
+      places.some(({ x, y }) => labels.place(text, x, y, style)),
+    );
+    if (!isPlaced) labels.surface.omit?.(label);
   }
 }
 

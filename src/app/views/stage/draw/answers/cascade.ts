@@ -64,7 +64,8 @@ export function addCascade(draft: Draft, ends: Ends): Cast['centre'] {
   const decidedAt = Math.max(comparedAt, strongAnswer?.readyAt ?? 0);
   const answeredAt = submitTile(draft, ends.answer, ONLY_STEP, finalRoute, decidedAt + BEAT_SECONDS);
   const hasFailed = replay.causes.length > 0;
-  if (hasFailed && strongAnswer) addNote(draft, 'strong model is wrong', 'wrong', answeredAt, finalRoute[0]);
+  if (hasFailed && strongAnswer)
+    addNote(draft, 'strong model is wrong', 'wrong', answeredAt, finalRoute[0], 'wrong');
   else if (hasFailed && hasAgreed)
     addNote(draft, 'agreed on a mistake', 'wrong', answeredAt, ends.answer.cells[ONLY_STEP]);
   return (agent) => (agent === strongAgent ? strong : cheap).centre(agent);

@@ -104,6 +104,7 @@ function noteSwitches(draft: Draft, { end, answers, switches, placeOf }: Debate)
   const earlier = new Map(answers.map(({ attempt }) => [attempt.agent, attempt.result]));
   const misled = [...switches.values()].find(({ agent }) => earlier.get(agent) === RIGHT);
   const convinced = [...switches.values()].find(({ result }) => result === RIGHT);
-  if (misled) addNote(draft, 'talked out of a right answer', 'wrong', end, placeOf(misled.agent));
-  if (convinced) addNote(draft, 'talked into the right answer', 'right', end, placeOf(convinced.agent));
+  if (misled) addNote(draft, 'talked out of a right answer', 'wrong', end, placeOf(misled.agent), 'misled');
+  if (convinced)
+    addNote(draft, 'talked into the right answer', 'right', end, placeOf(convinced.agent), 'convinced');
 }

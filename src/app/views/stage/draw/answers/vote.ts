@@ -49,8 +49,8 @@ function addVoteNotes(
 ): void {
   const [winners, runnersUp = []] = piles;
   if (!winners) return;
-  const note = (pile: number, text: string, tone: Tone): void =>
-    addNote(draft, text, tone, from, places[pile]);
+  const note = (pile: number, text: string, tone: Tone, shortText?: string): void =>
+    addNote(draft, text, tone, from, places[pile], shortText);
   const { rule, lead = 0 } = draft.replay;
   const margin = winners.length - runnersUp.length;
   const { result } = winners[0].attempt;
@@ -61,9 +61,9 @@ function addVoteNotes(
 
   if (result === RIGHT) return;
   const rightPile = piles.findIndex(([{ attempt }]) => attempt.result === RIGHT);
-  if (rightPile < 0) note(piles.length - 1, 'no right answer given', 'wrong');
+  if (rightPile < 0) note(piles.length - 1, 'no right answer given', 'wrong', 'all wrong');
   else if (piles[rightPile].length === winners.length) note(rightPile, 'right, but lost the tie', 'right');
-  else note(rightPile, OUTVOTED, 'right');
+  else note(rightPile, OUTVOTED, 'right', 'outvoted');
 }
 
 /** Each agent of a column sends its answer along a line of its own. */
@@ -143,7 +143,7 @@ export function addDirectVote(draft: Draft, ends: Ends, cast: Cast, answers: rea
   const [winners, ...losers] = groupAnswers(answers, replay.steps[ONLY_STEP].result, Infinity);
   const outvoted = losers.flat().find(({ attempt }) => attempt.result === RIGHT);
   if (losers.some(({ length }) => length === winners.length)) addNote(draft, TIE, 'ink', countedAt, pill);
-  else if (outvoted) addNote(draft, OUTVOTED, 'right', countedAt, outvoted.port);
+  else if (outvoted) addNote(draft, OUTVOTED, 'right', countedAt, outvoted.port, 'outvoted');
   submitTile(draft, ends.answer, ONLY_STEP, [pill.exit], countedAt + BEAT_SECONDS);
 }
 

@@ -3,6 +3,7 @@
  * holds the script, the list of timed marks, while it is being built (see ../script.ts). `when` converts a
  * simulated time to seconds of the animation. A `Cast` is a group of agents with their places (see ../cast.ts).
  */
+import { listShorterForms } from '../../../drawing/draw/labels.ts';
 import type { ReplayAttempt } from '../../../../../engine/contract/replay.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
@@ -26,8 +27,15 @@ export interface Answer {
   readyAt: number;
 }
 
-export function addNote({ notes }: Draft, text: string, tone: Tone, from: number, at: Point): void {
-  notes.push({ text, tone, from, at });
+export function addNote(
+  { notes }: Draft,
+  text: string,
+  tone: Tone,
+  from: number,
+  at: Point,
+  shortText = listShorterForms(text).at(1),
+): void {
+  notes.push({ text, tone, from, at, shortText });
 }
 
 /** The centre of the tile that shows an agent's answer, to the right of its disc. */

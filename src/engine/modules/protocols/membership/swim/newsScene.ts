@@ -101,7 +101,6 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       agent: crashed,
       at: [0, 0],
       style: CRASHED,
-      text: 'crash',
       size: 'node',
       room: [2 * CENTRE_RADIUS, 2 * CENTRE_RADIUS],
     });
