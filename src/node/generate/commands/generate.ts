@@ -19,6 +19,7 @@ import { hasSensitivity, updateSensitivity } from '../sensitivity.ts';
 
 const EXAMPLES = 'src/content/examples';
 const THUMBNAILS = 'src/app/gallery/thumbnails';
+const PICTURES = 'tests/reference/__snapshots__/pictures';
 
 const ids = process.argv.slice(2);
 const chosen = new Set(selectById('example or question', [...examples, ...questions], ids));
@@ -28,7 +29,8 @@ const simulator = hashSources('engine', 'input', 'analysis', 'node/generate', 'n
 const playground = hashSources('worker', 'content/documents', 'app/playground');
 
 const read = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
-const listFolder = (folder: string): string[] => readdirSync(folder).map((name) => `${folder}/${name}`);
+const listFolder = (folder: string): string[] =>
+  (existsSync(folder) ? readdirSync(folder) : []).map((name) => `${folder}/${name}`);
 const thumbnailsOf = ({ id }: Example): string[] =>
   ['light', 'dark'].map((theme) => `${THUMBNAILS}/${id}-${theme}.webp`);
 
@@ -118,6 +120,8 @@ const referenceJob: Job = {
 function removeFilesOfDeletedExamples(): void {
   const wanted = new Set(examples.flatMap((example) => [fileOf(example), ...thumbnailsOf(example)]));
   for (const path of [CURVES_FOLDER, THUMBNAILS].flatMap(listFolder)) if (!wanted.has(path)) rmSync(path);
+  for (const path of listFolder(PICTURES))
+    if (!examples.some(({ id }) => path.startsWith(`${PICTURES}/${id}.`))) rmSync(path);
   writeHeadlines(readHeadlines());
 }
 
