@@ -16,7 +16,7 @@ const MAX_CAPTION_LINES = 2;
 /** In narrower panels, the caption has a line of its own. */
 const MIN_INLINE_WIDTH = 420;
 /** The export button covers the top right corner of a compact view. */
-const CORNER_WIDTH = 26;
+export const CORNER_WIDTH = 26;
 
 /** The lines of a caption under its title. One that would need too many loses its last clauses. */
 function wrapCaption({ caption }: Panel, width: number): string[] {

@@ -2,6 +2,7 @@
 import { cumsum, interpolateNumber, quantize } from 'd3';
 import type { GraphNode, GraphScene, PlotPosition, PlotScene } from '../../../../../engine/contract/scene.ts';
 import type { Size } from '../../../drawing/draw/surface.ts';
+import { CORNER_WIDTH } from '../heading.ts';
 import { MAX_NODE_RADIUS } from '../plotSizes.ts';
 
 /** The share of its place that a node fills. */
@@ -44,7 +45,7 @@ function layOutColumns({ groups, nodes }: GraphScene, { width, height }: Size): 
   };
   const placeLabel = (group: number): { at: PlotPosition; anchor?: 'start' | 'end' } => {
     if (group === 0) return { at: [0, height], anchor: 'start' };
-    if (group === groups.length - 1) return { at: [width, height], anchor: 'end' };
+    if (group === groups.length - 1) return { at: [width - CORNER_WIDTH, height], anchor: 'end' };
     const [first, second] = listColumn(group);
     const isHub = first?.size === 'large' && !second;
     return { at: [toX(group), isHub ? (top - seat(first).room[1]) / 2 - LABEL_HEIGHT : height] };
