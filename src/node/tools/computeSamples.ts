@@ -9,7 +9,7 @@ import type { Study } from '../../analysis/studies/study.ts';
 import { type Sample, toSample } from '../../analysis/studies/sweep/sweep.ts';
 import { rowOf } from './rowOf.ts';
 
-const round = (value: number): number => Number(value.toPrecision(4));
+const round = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(4)));
 
 /** The number of seeds that are run again to test whether a stored sample is still current. */
 const PROBE_SEEDS = 2;
