@@ -4,6 +4,7 @@ import { type LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import type { Surface } from '../../drawing/draw/surface.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
 import type { ChartLayout } from './layout.ts';
 import { createLineTest } from './lineTest.ts';
 import type { ChartSpec } from './types.ts';
@@ -65,14 +66,20 @@ export function drawMarkerLabels(
   const rows = range(plot.y + 7, plot.y + plot.height - 6, ROW_STEP);
   const maxInstants = Math.max(1, Math.floor(plot.height / HEIGHT_PER_LABEL));
   const labelledInstants = new Set<string>();
-  for (const marker of groupMarkers(markers, x.scale).slice(-MAX_LABELS).reverse()) {
+  const groups = groupMarkers(markers, x.scale).slice(-MAX_LABELS);
+  for (const marker of groups.toReversed()) {
     const isInstant = marker.end === undefined;
     if (isInstant && (labelledInstants.size >= maxInstants || labelledInstants.has(marker.label))) continue;
+    const previous = Math.max(
+      ...groups.filter((other) => other.x < marker.x).map((other) => x.scale(other.x)),
+    );
     const more = marker.labels.size > 1 ? ` +${marker.labels.size - 1} more` : '';
     const candidates = cartesianProduct(listShorterForms(marker.label), listPlaces(layout, marker));
     for (const [text, { edge, side, distance }] of candidates) {
       const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
       const start = edge + side * distance;
+      // A label is read as that of a marker at its start, so one on the left must not reach an earlier marker.
+      if (side < 0 && start - textWidth(text + more) < previous + 2 * DISTANCES[0]) continue;
       const row = rows.find((y) => placer.fits(text + more, start, y, style, crossesLine));
       if (row === undefined) continue;
       if (distance > DISTANCES[0])

@@ -63,7 +63,7 @@ function locateAgent(
   );
 }
 
-/** One disc per occupied place, with a count if several agents share it. */
+/** One disc per place and style, with a count if several agents share it. Several styles stand along a diagonal. */
 export function drawAgents(
   surface: Surface,
   context: PanelContext,
@@ -76,13 +76,20 @@ export function drawAgents(
   const present = range(scene.places.length)
     .filter((agent) => boxes[scene.places[agent]])
     .map((agent) => ({ agent, ...locateAgent(context, scene, boxes, agent, alive[agent] === 1) }));
-  return groups(present, ({ agent, x, y }) => `${x} ${y} ${alive[agent]}`).map(([, members]): HitArea => {
-    const [{ x, y, agent: first }] = members;
+  const discs = groups(
+    present,
+    ({ agent, x, y }) => `${x} ${y} ${alive[agent]}`,
+    ({ agent }) => scene.agentStyles?.[agent]?.label,
+  ).flatMap(([, kinds]) => kinds.map(([, members], index) => ({ members, index, count: kinds.length })));
+  return discs.map(({ members, index, count }): HitArea => {
+    const [{ agent: first, ...place }] = members;
     const agents = members.map(({ agent }) => agent);
     const cell = scene.places[first];
     const style = scene.agentStyles?.[first];
     const radiusShare = alive[first] ? placeDisc(scene, cell, agents).radiusShare : RADIUS.crashed;
-    const radius = Math.max(2, boxes[cell].width * radiusShare);
+    const radius = Math.max(2, (boxes[cell].width * radiusShare) / Math.sqrt(count));
+    const shift = (index - (count - 1) / 2) * Math.SQRT2 * radius;
+    const [x, y] = [place.x + shift, place.y + shift];
     const outline = { stroke: palette.paper, width: 1.5 };
     if (style)
       painter.drawDisc({ x, y }, radius, style, agents.length > 1 ? String(agents.length) : style.glyph);
