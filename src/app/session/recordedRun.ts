@@ -1,4 +1,9 @@
-import type { Detail, Inspection, InspectTarget } from '../../engine/contract/inspection.ts';
+import {
+  type Detail,
+  type Inspection,
+  type InspectTarget,
+  statusDetail,
+} from '../../engine/contract/inspection.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
 import { inspectMessage } from './messageInspection.ts';
 import { RunData } from './runData.ts';
@@ -51,7 +56,7 @@ export class RecordedRun implements RunSource {
       const value = data.channelAt(channel, time)[agent];
       return { label, value: categories?.[value] ?? value };
     });
-    details.unshift({ label: 'Status', value: data.aliveAt(time)[agent] ? 'Running' : 'Crashed' });
+    details.unshift(statusDetail(Boolean(data.aliveAt(time)[agent])));
     return { title: data.agentName(agent), sections: [{ label: 'State', details }] };
   }
 

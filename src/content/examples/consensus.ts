@@ -109,8 +109,8 @@ export const consensusExamples: Example[] = defineExamples([
           : 'The script takes another course, and no entry that a majority holds is lost.';
       },
     },
-    suggestion: 'crash agent 2, so that one running server has the entry.',
-    action: { crash: [2], from: 1.06 },
+    suggestion: 'crash agent 2.',
+    action: { crash: [2], from: 1.06, effect: 'one running server has the entry' },
     hidesLiveChart: true,
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
     stillAt: 1.3,
@@ -248,8 +248,8 @@ export const consensusExamples: Example[] = defineExamples([
         return conclude(run, COMMITTED, liars > 0 ? 'Yes' : undefined, facts);
       },
     },
-    suggestion: 'crash two honest replicas, so that no quorum is left.',
-    action: { crash: [1, 2] },
+    suggestion: 'crash two honest replicas.',
+    action: { crash: [1, 2], effect: 'no quorum is left' },
     menu: 'protocol',
     sliderRanges: {
       agents: [4, 22],
@@ -354,8 +354,8 @@ export const consensusExamples: Example[] = defineExamples([
         return from < to ? compareInSplit(...runs.map((run) => run.during(from, to))) : undefined;
       },
     },
-    suggestion: 'crash three servers, so that no majority is left.',
-    action: { crash: [0, 1, 2] },
+    suggestion: 'crash three servers.',
+    action: { crash: [0, 1, 2], effect: 'no majority is left' },
     menu: 'protocol',
     sliderRanges: {
       agents: [5, 25],

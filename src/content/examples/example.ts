@@ -15,6 +15,8 @@ export interface TryAction {
   from?: number;
   /** The kind of event at which playback then pauses with a callout. */
   pauseAt?: string;
+  /** What the change leads to at the example's own settings. It follows "so that". */
+  effect?: string;
 }
 
 /** A live on-or-off parameter under a plain name. */

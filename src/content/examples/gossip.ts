@@ -206,8 +206,8 @@ export const gossipExamples: Example[] = defineExamples([
         )(fewer, more);
       },
     },
-    suggestion: 'cut the infectious period to 1.2 s, so that R₀ is below 1.',
-    action: { set: { 'protocol.recoverySeconds': 1.2 } },
+    suggestion: 'cut the infectious period to 1.2 s.',
+    action: { set: { 'protocol.recoverySeconds': 1.2 }, effect: 'R₀ is below 1' },
     sliderRanges: {
       agents: [50, 5000],
       'protocol.contactRate': [0.1, 3],
@@ -325,8 +325,8 @@ export const gossipExamples: Example[] = defineExamples([
         );
       },
     },
-    suggestion: 'lose 30% of the packets, so that the error stops shrinking.',
-    action: { set: { 'network.loss': 0.3 }, from: 20 },
+    suggestion: 'lose 30% of the packets.',
+    action: { set: { 'network.loss': 0.3 }, from: 20, effect: 'the error stops shrinking' },
     menu: 'topology',
     sliderRanges: {
       agents: [8, 500],

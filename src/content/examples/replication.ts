@@ -57,8 +57,8 @@ export const replicationExamples: Example[] = defineExamples([
           ? 'Operations that ask a crashed replica time out. Set Ask to “All replicas”.'
           : describeStaleReads(...runs),
     },
-    suggestion: 'raise Agents to 9, so that 3 + 3 is too few as well.',
-    action: { set: { agents: 9 } },
+    suggestion: 'raise Agents to 9.',
+    action: { set: { agents: 9 }, effect: '3 + 3 is too few as well' },
     sliderRanges: {
       agents: [5, 15],
       'protocol.write': [1, 5],

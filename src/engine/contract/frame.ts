@@ -73,6 +73,8 @@ export interface MetricInfo {
   primary?: boolean;
   /** Marks a counter of episodes or rounds, which charts offer as an x-axis. */
   axis?: 'episode' | 'round';
+  /** What the counter counts, in the singular, if `axis` is not the word for it. */
+  axisNoun?: string;
   /** Marks a running total, which charts can also show as a rate. */
   cumulative?: boolean;
   /**

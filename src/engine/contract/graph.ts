@@ -56,3 +56,10 @@ export function minHubDegree(graph: Graph): number {
 export function edgeCount(graph: Graph): number {
   return graph.complete ? (graph.n * (graph.n - 1)) / 2 : graph.targets.length / 2;
 }
+
+/** The endings of the warnings about what an imported graph has and runs ignore. */
+export const IGNORED_IN_GRAPH = {
+  directions: 'The graph is directed; its edges are treated as undirected.',
+  weights: 'Edge weights are ignored.',
+  column: 'was read as a weight and ignored.',
+};

@@ -16,6 +16,11 @@ export interface TableDetail {
 
 export type Detail = ValueDetail | TableDetail;
 
+export const statusDetail = (isRunning: boolean): ValueDetail => ({
+  label: 'Status',
+  value: isRunning ? 'Running' : 'Crashed',
+});
+
 /** `serial` is a value of the recording's `messages.serial` column. */
 export type InspectTarget = { kind: 'agent'; agent: number } | { kind: 'message'; serial: number };
 

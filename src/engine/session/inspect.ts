@@ -1,5 +1,5 @@
 import type { ChannelInfo } from '../contract/frame.ts';
-import type { Detail, Inspection } from '../contract/inspection.ts';
+import { type Detail, type Inspection, statusDetail } from '../contract/inspection.ts';
 import { type Resumable, resultOf } from '../contract/resumable.ts';
 import { degree } from '../contract/graph.ts';
 import type { Layer } from '../kernel/host/layer.ts';
@@ -40,7 +40,7 @@ function nameValue(
 }
 
 function statusOf({ alive, byzantine, graph, links, wire }: World, agent: number): Detail[] {
-  const details: Detail[] = [{ label: 'Status', value: alive[agent] ? 'Running' : 'Crashed' }];
+  const details: Detail[] = [statusDetail(Boolean(alive[agent]))];
   const factor = links.agentFactors.get(agent);
   if (links.isolated.has(agent)) details.push({ label: 'Links', value: 'Isolated' });
   if (factor) details.push({ label: 'Slowdown', value: factor, unit: '×' });

@@ -1,6 +1,6 @@
 /** Converts a user's graph to an edge list or node-link JSON, and builds it once in the engine to validate it. */
 import { atOnce, resultOf } from '../../engine/contract/resumable.ts';
-import { edgeCount, type Graph } from '../../engine/contract/graph.ts';
+import { edgeCount, type Graph, IGNORED_IN_GRAPH } from '../../engine/contract/graph.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { given } from '../../engine/modules/topologies/given.ts';
 import type { ColumnChoice } from '../kinds.ts';
@@ -35,8 +35,8 @@ function convert(text: string, report: ImportReport, columns?: readonly string[]
     withContext(format.name, () => format.read(text, graph));
   } else readTabularGraph(text, graph, report, columns);
   report.warnings.push(...graph.warnings, ...graph.describeGroups());
-  if (graph.isDirected) report.warnings.push('The graph is directed; its edges are treated as undirected.');
-  if (graph.isWeighted) report.warnings.push('Edge weights are ignored.');
+  if (graph.isDirected) report.warnings.push(IGNORED_IN_GRAPH.directions);
+  if (graph.isWeighted) report.warnings.push(IGNORED_IN_GRAPH.weights);
   return graph.toText();
 }
 

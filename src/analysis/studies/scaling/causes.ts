@@ -39,6 +39,7 @@ const MAX_STEADY = 0.5;
 const MAX_REVERSAL = 0.35;
 
 interface Part {
+  metric?: string;
   label: string;
   /** Its position among all declared parts, including those that are left out. */
   index: number;
@@ -180,7 +181,10 @@ function countBreakdown(
   const busiest = isOfMessages
     ? samples.map((sample, i) => totals[i] * sample.means[BUSIEST_SHARE])
     : undefined;
-  const parts = collected.parts.map((part) => ({ ...part, isSpare: breakdown.parts[part.index]?.isSpare }));
+  const parts = collected.parts.map((part) => {
+    const declared = breakdown.parts.at(part.index);
+    return { ...part, metric: declared?.metric, isSpare: declared?.isSpare };
+  });
   return { id, label, total, sum, sizes: collected.sizes, parts, busiest };
 }
 

@@ -33,9 +33,8 @@ export function ResultSentence(): ReactNode {
     return () => void shownResults.delete(controller);
   }, [controller, text, isStale]);
   const seeds = headline?.seeds ?? 1;
-  const runs = `of ${seeds} runs`;
-  // A sentence that has no figure, or counts the runs itself, states no mean.
-  const basis = seeds > 1 && /\d/.test(text) && !text.includes(runs) ? `mean ${runs}` : undefined;
+  // A sentence that has no figure, or reports a stop, states no mean.
+  const basis = seeds > 1 && /\d/.test(text) && !headline?.isStop ? `mean of ${seeds} runs` : undefined;
   const method =
     seeds > 1
       ? `From finished runs with these settings, over ${seeds} seeds`

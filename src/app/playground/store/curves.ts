@@ -69,8 +69,7 @@ export function chartMetric(metrics: readonly MetricInfo[], chart: string): Metr
 }
 
 /** What a counter on the x-axis counts, in the singular. A round in which each learner acts once is a step. */
-export const countedNoun = ({ axis, label }: MetricInfo): string | undefined =>
-  axis && label === 'Steps' ? 'step' : axis;
+export const countedNoun = ({ axis, axisNoun }: MetricInfo): string | undefined => axisNoun ?? axis;
 
 /** Charts cover a quarter, half or all of the timeline, so that early data fill them. */
 export const chartedTime = (time: number, horizon: number): number =>

@@ -93,8 +93,8 @@ export function wordSuggestion(state: PlaygroundState, suggestion: string, actio
   const isTried = ({ path }: { path: string }): boolean => path in (action.set ?? {});
   const hasOtherChanges = !changes.every(isTried);
   const hasMovedSlider = changes.some(isTried) && !isApplied(state, action);
-  const unwantedEnding = hasOtherChanges ? /(, so that .*|\.)$/ : /\.$/;
-  const text = suggestion.replace(unwantedEnding, '');
+  const effect = action.effect && !hasOtherChanges ? `, so that ${action.effect}` : '';
+  const text = suggestion.replace(/\.$/, '') + effect;
   return hasMovedSlider ? text.replace(/^(raise|lower|cut|shorten) /, 'set ') : text;
 }
 

@@ -1,6 +1,6 @@
 import { type ReactNode, type Ref, use, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { LegendItem } from './draw/legend.ts';
+import type { GeneralNotes, LegendItem } from './draw/legend.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
 import { ExportMenu } from '../export/ExportMenu.tsx';
 import { FigureGroupContext } from '../export/figureGroup.ts';
@@ -39,6 +39,7 @@ interface FigureFrameProps extends FigureProps {
   legend: readonly LegendItem[];
   /** A caveat about the picture, such as sampling. */
   note?: string;
+  generalNotes?: GeneralNotes;
   /** For pictures too small to have a free corner. */
   noteInLegend?: boolean;
   /** Read out by screen readers when it changes. */
@@ -56,8 +57,8 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   const figure = useLatest((): ExportableFigure => {
     const own = props.getFigure();
     const captionWithFullStop = props.caption?.replace(/[^.!?]$/, '$&.');
-    const sentences = [captionWithFullStop, own.caption, own.note ?? note];
-    return { ...own, caption: sentences.filter(Boolean).join(' ') };
+    const remarks = [own.caption, own.note ?? note].filter(Boolean).join(' ');
+    return { ...own, remarks, caption: [captionWithFullStop, remarks].filter(Boolean).join(' ') };
   });
   // Figures of runs that are shown side by side register with a group, so that they can be exported together.
   const group = use(FigureGroupContext);
@@ -99,7 +100,11 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
         )}
         {note && !noteInLegend && <p className="viz-note">{note}</p>}
       </div>
-      <ViewLegend items={props.legend} note={noteInLegend ? note : undefined} />
+      <ViewLegend
+        items={props.legend}
+        note={noteInLegend ? note : undefined}
+        generalNotes={props.generalNotes}
+      />
       <span className="viz-announcement" aria-live="polite">
         {props.announcement}
       </span>

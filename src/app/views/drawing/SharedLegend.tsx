@@ -6,13 +6,14 @@ import { groups } from 'd3';
 import { createContext, type ReactNode, use, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { LegendItem } from './draw/legend.ts';
+import type { GeneralNotes, LegendItem } from './draw/legend.ts';
 import { splitLegend } from './draw/slideLegend.ts';
 import { Legend } from './Legend.tsx';
 
 interface LegendProps {
   items: readonly LegendItem[];
   note?: string;
+  generalNotes?: GeneralNotes;
 }
 
 /** The legends of some views, as JSON by view. Views rebuild theirs on every frame, so they are compared as text. */
@@ -38,13 +39,10 @@ export function ViewLegend(props: LegendProps): ReactNode {
 
 const splitSentences = (text: string): string[] => text.split(/(?<=\.) /);
 
-const withoutSamplingRate = (sentence: string): string =>
-  sentence.replace(/^Showing 1 in [\d,]+/, 'Showing a sample of the');
-
 /** Joins the distinct sentences. "Showing 1 in 10 …" and "Showing 1 in 50 …" become "Showing a sample of the …". */
-function mergeNotes(notes: readonly string[]): string {
+function mergeNotes(notes: readonly string[], generalNotes: GeneralNotes): string {
   const sentences = new Set(notes.flatMap(splitSentences));
-  return groups(sentences, withoutSamplingRate)
+  return groups(sentences, (sentence) => generalNotes[sentence] ?? sentence)
     .map(([general, alike]) => (alike.length > 1 ? general : alike[0]))
     .join(' ');
 }
@@ -78,8 +76,9 @@ export function useMergedLegend(store: LegendStore): LegendProps {
     json ? [JSON.parse(json)] : [],
   );
   const items = mergeItems(legends.flatMap((legend) => legend.items));
-  const note = mergeNotes(legends.flatMap((legend) => legend.note || []));
-  return { items, note };
+  const notes = legends.flatMap((legend) => legend.note || []);
+  const generalNotes: GeneralNotes = Object.assign({}, ...legends.map((legend) => legend.generalNotes));
+  return { items, note: mergeNotes(notes, generalNotes), generalNotes };
 }
 
 /** The merged legend, unless it is itself part of a larger one. */

@@ -3,7 +3,7 @@ import { createStore, useStore } from 'zustand';
 import type { ActionOffer } from '../../../engine/contract/action.ts';
 import { degree, neighbour } from '../../../engine/contract/graph.ts';
 import type { Value } from '../../../engine/contract/params.ts';
-import type { Inspection, TableDetail } from '../../../engine/contract/inspection.ts';
+import { type Inspection, statusDetail, type TableDetail } from '../../../engine/contract/inspection.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
 import { canTakeEffect } from '../../session/genericCommands.ts';
@@ -133,8 +133,10 @@ const rowsOf = (section?: Section): InspectorRow[] =>
     .filter((detail) => 'value' in detail)
     .map(({ label, value, unit }) => ({ label, value: formatCell(value, unit) }));
 
+const CRASHED = statusDetail(false);
 /** A crashed agent's other state is stale, so this row is moved to the top. */
-const isCrash = ({ label, value }: InspectorRow): boolean => label === 'Status' && value === 'Crashed';
+const isCrash = ({ label, value }: InspectorRow): boolean =>
+  label === CRASHED.label && value === CRASHED.value;
 
 const tablesOf = (section?: Section): ReactNode =>
   section?.details.map(

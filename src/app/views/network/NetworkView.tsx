@@ -194,6 +194,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
       }
       legend={summary.legend}
       note={summary.note}
+      generalNotes={summary.generalNotes}
       noteInLegend={compact || isTiled(data)}
       announcement={announcement}
       plotRef={plotRef}

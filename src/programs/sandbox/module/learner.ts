@@ -53,6 +53,7 @@ const builtInMetrics: readonly Metric<LearnerState>[] = [
     unit: '',
     help: 'Environment steps so far. All agents act once per step.',
     axis: 'round',
+    axisNoun: 'step',
     read: ({ steps }) => steps,
   },
 ];

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { IGNORED_IN_GRAPH } from '../../../../engine/contract/graph.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import {
@@ -26,8 +27,6 @@ import { captureSheet, findFreePoint, placeSheet, projectOnSheet, type Sheet } f
 
 /** Drawings kept for undo and redo: one for each undo step. */
 const MAX_DRAWINGS = 100;
-/** Matches the engine's warnings that an imported graph has weights or directions. */
-const WEIGHTED_OR_DIRECTED = /\bweights?\b.*ignored|is directed/;
 const WEIGHTS_DROPPED = 'The edited graph has no weights or directions; runs ignore them anyway.';
 
 export type Tool = 'draw' | 'move' | 'erase' | 'partition';
@@ -281,7 +280,11 @@ export class NetworkEditor {
       return this.cancelEdits();
     }
     const { document, notices } = editDocument(catalog, current, change);
-    if (session?.warnings.some((warning) => WEIGHTED_OR_DIRECTED.test(warning)))
+    if (
+      session?.warnings.some((warning) =>
+        Object.values(IGNORED_IN_GRAPH).some((end) => warning.endsWith(end)),
+      )
+    )
       notices.push(WEIGHTS_DROPPED);
     if (keepsRingLayout(current, change.edit, drawing.sheet)) document.view.layout = 'ring';
     // A new network starts in the middle of the view, whose size may change with the heading.

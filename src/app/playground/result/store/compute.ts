@@ -7,7 +7,7 @@ import { applySettings, exampleOf } from '../../store/presentation.ts';
 import { measurePoints, type StudyRunner } from './curvePoint.ts';
 import { type Headline, runsOf } from './request.ts';
 import { type Results, resultsOfSeries } from './results.ts';
-import { findAnswer, orderRuns, writeSentence } from './sentence.ts';
+import { describeStop, findAnswer, orderRuns, writeSentence } from './sentence.ts';
 
 const MIN_SEEDS = 6;
 
@@ -71,6 +71,9 @@ export async function stateSettings(
       ? await measurePoints(runner, document, runs, answer)
       : { ...extent, results: await finishRuns(runner, document, runs, extent) };
   if (!measured) return undefined;
-  const text = writeSentence({ catalog, document, runs, ...measured }, answer?.state);
+  const evidence = { catalog, document, runs, ...measured };
+  const stop = describeStop(evidence);
+  if (stop) return { text: stop, seeds: measured.seeds, isStop: true };
+  const text = writeSentence(evidence, answer?.state);
   return text ? { text, seeds: measured.seeds } : undefined;
 }

@@ -12,6 +12,8 @@ export interface Headline {
   text: string;
   /** The number of finished runs of each design behind it. */
   seeds: number;
+  /** It reports that runs stopped, in place of their result. */
+  isStop?: boolean;
 }
 
 export const runsOf = (document: PlaygroundDocument): RunSpec[] => [document, ...document.pinned];

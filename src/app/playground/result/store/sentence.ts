@@ -113,7 +113,7 @@ function stateMetric(
 }
 
 /** Says that a run has stopped, since its figures then no longer compare with those of the others. */
-function describeStop({ catalog, document, results, seeds }: Evidence): string | undefined {
+export function describeStop({ catalog, document, results, seeds }: Evidence): string | undefined {
   const isAlone = document.pinned.length === 0;
   for (const [run, label] of runLabels(catalog, document).entries()) {
     const violations = Math.round((seeds * results[run].read(SAFETY_VIOLATED).value) / 100);

@@ -25,7 +25,7 @@ const LINE_POINTS = 48;
 /** For a breakdown's parts. The colours that runs are least likely to use come first. */
 const PART_COLOURS: readonly Colour[] = [BLUE, OCHRE, CYAN, PURPLE, GREEN, ORANGE, 'live'];
 /** Parts in which nothing happens are grey. */
-const INACTIVE_PART = /^(?:idle|lost or in flight)/i;
+const INACTIVE_PARTS = ['architecture.time-idle', 'architecture.timeWaiting', 'world.sent:undelivered'];
 /** Names of laws for an axis other than the number of agents. Their usual names mention n. */
 const PARAMETER_LAWS: Partial<Record<LawId, string>> = {
   log: 'Logarithmic',
@@ -260,9 +260,9 @@ export function partSeries(
   const hasFixedColours = parts.every(({ index }) => index < free.length);
   const series: ChartSeries[] = [];
   let base = sizes.map(() => 0);
-  for (const [position, { label, index, amounts }] of parts.entries()) {
+  for (const [position, { metric = '', label, index, amounts }] of parts.entries()) {
     const colourIndex = hasFixedColours ? index : position;
-    const colour = INACTIVE_PART.test(label) ? 'muted' : free[colourIndex % free.length];
+    const colour = INACTIVE_PARTS.includes(metric) ? 'muted' : free[colourIndex % free.length];
     const top = base.map((start, size) => start + amounts[size]);
     series.push({ label, colour, ...keptLooks[position], mark: 'bar', x: sizes, y: top, base });
     base = top;

@@ -141,6 +141,9 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
   }
 }
 
+/** By sentence of a note: its wording without figures, for views that share a legend and differ in them. */
+export type GeneralNotes = Record<string, string>;
+
 /** The text that accompanies a canvas. */
 export interface PictureSummary {
   legend: LegendItem[];
@@ -148,6 +151,7 @@ export interface PictureSummary {
   description: string;
   /** A caveat, such as sampling. */
   note?: string;
+  generalNotes?: GeneralNotes;
 }
 
 /** Groups the entries by mark. Boxes are in alphabetical order, since that of their appearance changes. */

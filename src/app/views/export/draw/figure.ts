@@ -13,6 +13,8 @@ export interface DataTable {
 export interface ExportableFigure {
   title: string;
   caption: string;
+  /** The caption without the run's name, if it has one. */
+  remarks?: string;
   /** Replaces the note on screen, because a larger picture may leave out less. */
   note?: string;
   palette: Palette;

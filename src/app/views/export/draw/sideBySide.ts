@@ -23,7 +23,7 @@ function mergeLegends(runs: readonly NamedFigure[]): LegendItem[] {
 
 /** What the figures' captions say after their runs' names: once if they all agree, or else for each run. */
 function listRemarks(runs: readonly NamedFigure[]): string[] {
-  const remarks = runs.map(({ runName, figure }) => figure.caption.replace(runName, '').replace(/^\.? /, ''));
+  const remarks = runs.map(({ figure }) => figure.remarks ?? figure.caption);
   if (remarks.every((text) => text === remarks[0])) return [remarks[0]];
   return remarks.map((text, index) => text && `${runs[index].runName}: ${text}`);
 }

@@ -241,11 +241,17 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const crashed = countEqual(frame.alive, 0);
   const byzantine = data.n - countEqual(frame.byzantine, 0);
   run.seen.crashes ||= crashed > 0;
+  const generalNotes: PictureSummary['generalNotes'] = {};
+  const noteSample = (sampling: number, things: string): string => {
+    const note = samplingNote(sampling, things);
+    if (note) generalNotes[note] = `Showing a sample of the ${things}.`;
+    return note;
+  };
   const notes = [
     frame.showsLinks
-      ? samplingNote((frame.isMesh ? meshSampling : linkSampling)(frame), 'links')
+      ? noteSample((frame.isMesh ? meshSampling : linkSampling)(frame), 'links')
       : 'Computing the layout…',
-    samplingNote(
+    noteSample(
       run.sampling * data.messageSampling,
       hasRareLies(data, frame.time) ? 'honest messages' : 'messages',
     ),
@@ -258,6 +264,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
       ...describeStrips(frame),
     ]),
     note: notes.filter(Boolean).join(' '),
+    generalNotes,
   };
 }
 

@@ -56,6 +56,7 @@ export const createRlMetrics = <M, V>(
     unit: '',
     help: 'Environment steps so far. All agents act once per step.',
     axis: 'round',
+    axisNoun: 'step',
     read: ({ time }) => time,
   },
 ];

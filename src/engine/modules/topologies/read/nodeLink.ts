@@ -1,3 +1,4 @@
+import { IGNORED_IN_GRAPH } from '../../../contract/graph.ts';
 import { isObject } from '../../../contract/values.ts';
 import { type ParsedGraph, NameIndex, quote } from './parsedGraph.ts';
 import { isPauseDue, type Resumable } from '../../../contract/resumable.ts';
@@ -40,8 +41,7 @@ export function* readNodeLink(text: string): Resumable<ParsedGraph> {
       resolveEndpoint(link.target, `${path}.target`, names, usesIndices),
     );
   }
-  const warnings =
-    root.directed === true ? ['The graph is directed; its edges are treated as undirected.'] : [];
+  const warnings = root.directed === true ? [IGNORED_IN_GRAPH.directions] : [];
   return {
     names: names.list,
     edges,
