@@ -64,6 +64,8 @@ export interface MetricInfo {
   label: string;
   /** A label of one or two words, if `label` is longer. */
   short?: string;
+  /** Charts with the same quantity and unit share the range of their y-axis. Default: the label. */
+  quantity?: string;
   unit: string;
   /** One sentence that defines it, with its formula where it has one. */
   help: string;

@@ -41,9 +41,9 @@ function describeParts(parts: readonly BarPart[]): string {
   return `Of these: ${parts.map(({ kind, share }) => `${kind} ${formatReading((100 * share) / total, '%')}`).join(', ')}.`;
 }
 
-function nounOf(id: string, label: string, short: string): string {
+function nounOf(id: string, short: string): string {
   if (countsTasks(id)) return 'solved';
-  const isPerTask = /^(Tokens|Cost|Time) per task$/.test(label);
+  const isPerTask = [TOKENS, 'environment.cost', 'environment.seconds'].includes(id);
   if (!isPerTask) return short.toLowerCase();
   return id === TOKENS ? 'tokens a task' : 'a task';
 }
@@ -82,7 +82,7 @@ export function readFigure(
   const points = Math.max(1, Math.round(margin));
   return {
     value: formatValue(id, value, unit),
-    noun: nounOf(id, label, short),
+    noun: nounOf(id, short),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
     isTied: others.some((other) => areClose(figure, other)),
     help: id === TOKENS && value > 0 ? `${help} ${describeParts(parts)}` : help,

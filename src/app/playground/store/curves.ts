@@ -64,6 +64,7 @@ export function chartMetric(metrics: readonly MetricInfo[], chart: string): Metr
     ...metric,
     id: chart,
     label: `${metric.label} per second`,
+    quantity: `${quantityOf(metric)} per second`,
     unit: metric.unit && `${metric.unit}/s`,
   };
 }
@@ -87,8 +88,7 @@ export function timeAxis(time: number, horizon: number, zoom?: readonly [number,
   return { label: 'Time', unit: 's', domain: [0, chartedTime(time, horizon)], magnitude: horizon };
 }
 
-/** A label without its parentheses and digits. */
-const quantityOf = ({ label }: MetricInfo): string => label.replace(/\([^()]*\)|\d+/g, '');
+const quantityOf = ({ label, quantity = label }: MetricInfo): string => quantity;
 
 /** Whether two metrics measure one quantity for different groups, as "Trust (honest)" and "Trust (untrustworthy)" do. */
 export const areComparable = (a: MetricInfo, b: MetricInfo): boolean =>

@@ -154,6 +154,7 @@ export const quarantine = defineRemedy<typeof params, State>({
     {
       id: 'trust-honest',
       label: 'Trust (honest)',
+      quantity: 'trust',
       unit: '',
       help: 'Mean trust score, from 0 to 1, of agents that follow the protocol and report truthfully.',
       better: 'more',
@@ -163,6 +164,7 @@ export const quarantine = defineRemedy<typeof params, State>({
     {
       id: 'trust-untrustworthy',
       label: 'Trust (untrustworthy)',
+      quantity: 'trust',
       unit: '',
       help: 'Mean trust score, from 0 to 1, of Byzantine, dishonest and noisy agents. A score resets to 0.5 after quarantine.',
       better: 'less',

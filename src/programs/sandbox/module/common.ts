@@ -36,6 +36,8 @@ export function createCommonModule<S extends ProgramState>(
   const counter = (id: string, index: number): Metric<S> => ({
     id,
     label: id,
+    // Counters such as "phase 1" and "phase 2" are comparable.
+    quantity: id.replace(/\([^()]*\)|\d+/g, ''),
     unit: '',
     help: 'Counted by the program with me.count.',
     cumulative: true,

@@ -81,8 +81,8 @@ function findRequests(kinds: readonly MessageKind[]): (MessageKind | undefined)[
 }
 
 /** The hue for the kind's role, or a spare one if that is taken. Heartbeats are grey, so that other messages stand out. */
-function chooseHue({ label, glyph }: MessageKind, taken: ReadonlySet<Hue | undefined>): Hue {
-  const preferred = /heartbeat/i.test(label) ? 'grey' : ROLE_HUES[glyph];
+function chooseHue({ id, glyph }: MessageKind, taken: ReadonlySet<Hue | undefined>): Hue {
+  const preferred = /heartbeat|^beat$/i.test(id) ? 'grey' : ROLE_HUES[glyph];
   return [preferred, ...SPARE_HUES].find((hue) => !taken.has(hue)) ?? preferred;
 }
 

@@ -125,6 +125,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
     {
       id: 'won',
       label: 'Player 1 win rate',
+      quantity: 'win rate',
       unit: '%',
       help: 'Percentage of completed games won by the first player of a pair.',
       primary: true,
@@ -134,6 +135,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
     {
       id: 'lost',
       label: 'Player 2 win rate',
+      quantity: 'win rate',
       unit: '%',
       help: 'Percentage of completed games won by the second player of a pair.',
       primary: true,

@@ -94,6 +94,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
   {
     id: 'p95',
     label: 'p95 latency',
+    quantity: 'tail latency',
     unit: 's',
     help: '95th percentile of response time.',
     better: 'less',
@@ -103,6 +104,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
   {
     id: 'p99',
     label: 'p99 latency',
+    quantity: 'tail latency',
     unit: 's',
     help: '99th percentile of response time.',
     better: 'less',
