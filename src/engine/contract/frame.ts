@@ -98,6 +98,8 @@ export interface Note {
   text: string;
   agent?: number;
   tone: 'neutral' | 'good' | 'bad' | 'command';
+  /** The name of a period that starts here and lasts until the next note of this kind. */
+  period?: string;
 }
 
 export interface Verdict {

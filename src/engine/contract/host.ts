@@ -1,3 +1,4 @@
+import type { Note } from './frame.ts';
 import type { Resumable } from './resumable.ts';
 import type { Demand } from './demand.ts';
 import type { Envelope } from './envelope.ts';
@@ -168,8 +169,8 @@ export interface Host {
   worked(steps: number): void;
   /** Counts messages that carried no new information. */
   redundant(count?: number): void;
-  /** Adds a mark to the timeline. */
-  note(kind: string, text: string, agent?: number, tone?: 'neutral' | 'good' | 'bad' | 'command'): void;
+  /** Adds a mark to the timeline. It may start a named `period`, which the next mark of its kind ends. */
+  note(kind: string, text: string, agent?: number, tone?: Note['tone'], period?: string): void;
   /** Reports a violated invariant, which stops the run. */
   violate(invariant: string, text: string): void;
   /** Mean latency of one hop, in seconds. */

@@ -335,9 +335,10 @@ export class World implements WorldContext {
     this.note('restart', `Agent ${agent} restarted${wiped ? ' with an empty disk' : ''}.`, agent, 'good');
   }
 
-  note(kind: string, text: string, agent?: number, tone: Note['tone'] = 'neutral'): void {
+  note(kind: string, text: string, agent?: number, tone: Note['tone'] = 'neutral', period?: string): void {
     const time = this.now;
-    addNote(this.notes, agent === undefined ? { time, kind, text, tone } : { time, kind, text, agent, tone });
+    const note = agent === undefined ? { time, kind, text, tone } : { time, kind, text, agent, tone };
+    addNote(this.notes, period ? { ...note, period } : note);
   }
 
   violate(invariant: string, text: string): void {

@@ -71,7 +71,7 @@ export interface WorldContext extends CoreState {
   skipAhead(delaySeconds: number): boolean;
   crash(agent: number): void;
   restart(agent: number, wiped?: boolean): void;
-  note(kind: string, text: string, agent?: number, tone?: Note['tone']): void;
+  note(kind: string, text: string, agent?: number, tone?: Note['tone'], period?: string): void;
   violate(invariant: string, text: string): void;
   /** Counts an event and adds it to the digest, if enabled. */
   count(event: Message): void;

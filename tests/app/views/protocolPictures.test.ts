@@ -129,7 +129,7 @@ describe('charts', () => {
     const notes = [
       note(1, 'crash', 'Agent 1 crashed.'),
       note(1, 'crash', 'Agent 2 crashed.'),
-      note(2, 'spike', 'Traffic spike started: 6× the normal rate.'),
+      { ...note(2, 'spike', 'Traffic rose to 6× the normal rate.'), period: 'Traffic spike' },
       note(3, 'fact', 'Update 1 appears at agent 0.'),
       note(4, 'spike', 'Traffic spike ended.'),
     ];

@@ -92,7 +92,7 @@ export function markersOf(
 
 /**
  * Markers for the events of some kinds. Simultaneous events of one kind share a marker ("20 agents crashed"),
- * and something that has "started" is a period until the next event of its kind.
+ * and a period lasts until the next event of its kind.
  */
 export function eventMarkers(notes: readonly Note[], kinds: readonly string[]): Marker[] {
   const groups = groupBy(
@@ -101,15 +101,13 @@ export function eventMarkers(notes: readonly Note[], kinds: readonly string[]): 
   );
   const markers: Marker[] = [];
   const openPeriods = new Map<string, Marker>();
-  for (const [, [{ kind, time, text }, ...others]] of groups) {
+  for (const [, [{ kind, time, text, period: subject }, ...others]] of groups) {
     const period = openPeriods.get(kind);
     if (period) {
       period.end = time;
       openPeriods.delete(kind);
       continue;
     }
-    // "Packet loss burst started." opens a period with the label "Packet loss burst".
-    const subject = /^(.+) started\b/.exec(text)?.[1];
     // "Agent 3 crashed." stands for all of its group as "20 agents crashed".
     const label =
       others.length > 0 ? text.replace(/^Agent \d+(?= \w+ed\b)/, `${others.length + 1} agents`) : text;

@@ -1,3 +1,4 @@
+import type { Note } from '../../contract/frame.ts';
 import { deliverEnvelope } from '../transport/deliver.ts';
 import { learned, learnedMany } from './learned.ts';
 import type { Demand } from '../../contract/demand.ts';
@@ -300,8 +301,8 @@ export class LayerHost implements Host {
   redundant(count = 1): void {
     this.world.redundant += count;
   }
-  note(kind: string, text: string, agent?: number, tone?: 'neutral' | 'good' | 'bad' | 'command'): void {
-    this.world.note(kind, text, agent, tone);
+  note(kind: string, text: string, agent?: number, tone?: Note['tone'], period?: string): void {
+    this.world.note(kind, text, agent, tone, period);
   }
   violate(invariant: string, text: string): void {
     this.world.violate(invariant, text);

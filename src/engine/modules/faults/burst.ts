@@ -23,14 +23,14 @@ interface BurstTexts {
   listing: Listing;
   words?: string;
   source: string;
-  startNote: string;
+  period: string;
   endNote: string;
 }
 
 /** Defines a fault that raises the network's loss, duplication or reordering probability during bursts. */
 export const defineBurstFault = (
   key: 'loss' | 'duplication' | 'reordering',
-  { startNote, endNote, ...entry }: BurstTexts,
+  { period, endNote, ...entry }: BurstTexts,
 ): Fault =>
   defineNetworkFault({
     id: key,
@@ -41,7 +41,7 @@ export const defineBurstFault = (
     lastsSeconds: 5,
     inject(host, { share }) {
       host.raiseNetwork(key, share);
-      host.note(key, startNote, undefined, 'bad');
+      host.note(key, `${period} started.`, undefined, 'bad', period);
     },
     update: (host, { share }) => host.raiseNetwork(key, share),
     recover(host) {

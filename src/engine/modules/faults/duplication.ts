@@ -7,6 +7,6 @@ export const duplication = defineBurstFault('duplication', {
   listing: { topic: 'networkFaults', tagline: 'Many messages arrive twice for a while' },
   words: 'duplicate packets, at-least-once, idempotence',
   source: 'Fair-loss links with finite duplication; Cachin, Guerraoui & Rodrigues 2011, section 2.4.',
-  startNote: 'Duplication burst started.',
+  period: 'Duplication burst',
   endNote: 'Duplication burst ended.',
 });

@@ -13,7 +13,7 @@ const networkWide = defineBurstFault('loss', {
   words: 'burst loss, message loss, omission fault, Gilbert-Elliott',
   source:
     'The two-state channel of Gilbert, Bell System Technical Journal 39, 1960, and Elliott, ibid. 42, 1963.',
-  startNote: 'Packet loss burst started.',
+  period: 'Packet loss burst',
   endNote: 'Packet loss burst ended.',
 });
 

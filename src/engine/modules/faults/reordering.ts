@@ -8,6 +8,6 @@ export const reordering = defineBurstFault('reordering', {
   words: 'out-of-order delivery, packet reordering',
   source:
     'Bennett, Partridge & Shectman, Packet reordering is not pathological network behavior, IEEE/ACM ToN 7(6), 1999.',
-  startNote: 'Reordering burst started.',
+  period: 'Reordering burst',
   endNote: 'Reordering burst ended.',
 });

@@ -4,7 +4,14 @@
  */
 import { sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
-import { clamp, type Point, type Rect, type Surface, type TextStyle } from '../../drawing/draw/surface.ts';
+import {
+  clamp,
+  padRect,
+  type Point,
+  type Rect,
+  type Surface,
+  type TextStyle,
+} from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -29,13 +36,6 @@ const SEARCH_STEP = 12;
 const CLEARANCE = 5;
 /** Vertical offsets from a line at which its name may stand, in order of preference. */
 const LABEL_OFFSETS = [-10, 10, -17, 17];
-
-const grow = ({ x, y, width, height }: Rect, by: number): Rect => ({
-  x: x - by,
-  y: y - by,
-  width: width + 2 * by,
-  height: height + 2 * by,
-});
 
 /** Points just above and below a line, from its end backwards. */
 function listPointsAlong(layout: ChartLayout, series: number): Point[] {
@@ -154,5 +154,5 @@ export function drawEndLabels(
   for (const label of unplaced)
     if (!writeAlongLine(layout, label, obstacles)) writeOverLines(layout, label, placer, palette.paper);
   // Reserves a margin around the names, because a later label that touched one would read as part of it.
-  placer.taken.push(...placer.taken.map((area) => grow(area, CLEARANCE)));
+  placer.taken.push(...placer.taken.map((area) => padRect(area, CLEARANCE)));
 }

@@ -64,8 +64,8 @@ export interface StageMark extends Point {
 }
 
 /** In a task of one step, a tile is the question or an answer, and a small letter names a mistake. */
-function describeQuestionTile(state: TileLook['state'], text: string): string[] {
-  if (state === 'wrong' && /[a-z]/.test(text)) return ['Answer', `Wrong: mistake “${text}”`];
+function describeQuestionTile({ state, text, names }: TileLook): string[] {
+  if (state === 'wrong' && names === 'mistake') return ['Answer', `Wrong: mistake “${text}”`];
   return [state === 'waiting' ? 'Question' : 'Answer', TILE_STATES[state]];
 }
 
@@ -88,9 +88,10 @@ export function listMarks(
   });
   if (!replay) return discs;
   const resting = script.tiles.filter((tile) => tile.route.length === 1 && isShown(tile, time));
-  const tiles = resting.map(({ route: [{ x, y }], size, step, look: { state, text } }): StageMark => {
+  const tiles = resting.map(({ route: [{ x, y }], size, step, look }): StageMark => {
+    const { state } = look;
     const name = showsOneItem(replay) ? 'Item' : `Part ${step + 1}`;
-    const lines = replay.steps.length > 1 ? [name, TILE_STATES[state]] : describeQuestionTile(state, text);
+    const lines = replay.steps.length > 1 ? [name, TILE_STATES[state]] : describeQuestionTile(look);
     return { x, y, radius: size / 2, lines, isFault: state === 'wrong' || state === 'missing' };
   });
   return [...discs, ...tiles];

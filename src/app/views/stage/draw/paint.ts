@@ -3,9 +3,9 @@ import { easeSinInOut, range } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect } from '../../drawing/draw/shapes.ts';
-import type { PathBuilder, Point, Surface } from '../../drawing/draw/surface.ts';
+import { padRect, type PathBuilder, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import { formatNumber } from '../../../common/format.ts';
-import { boundsOfLabel, fontOfLabel, padRect } from './placeNotes.ts';
+import { boundsOfLabel, fontOfLabel } from './placeNotes.ts';
 import { measureRoute, type Route } from './routes.ts';
 import {
   ALWAYS,
@@ -135,7 +135,7 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
 function drawTileText(
   surface: Surface,
   palette: Palette,
-  { state, text }: TileLook,
+  { state, text, names }: TileLook,
   { x, y }: Point,
   size: number,
 ): void {
@@ -153,7 +153,7 @@ function drawTileText(
       ]),
     );
   const fontSize = Math.min(Math.max(13, size * 0.58), size * fontShare(text));
-  const lowerCaseLift = /[a-z]/.test(text) ? 0.8 : 0;
+  const lowerCaseLift = names === 'mistake' ? 0.8 : 0;
   surface.text(text, x, y - lowerCaseLift, {
     fill: ink,
     size: fontSize,
@@ -161,7 +161,7 @@ function drawTileText(
     anchor: 'middle',
   });
   // A small letter already marks a wrong answer. A wrong step has its number or capital, and so needs a badge.
-  if (state !== 'wrong' || !/[\dA-Z]/.test(text)) return;
+  if (state !== 'wrong' || names !== 'step') return;
   const colour = tileColour(palette, state);
   const [badgeX, badgeY, radius] = [x + size * 0.44, y - size * 0.44, size * 0.24];
   surface.path({ fill: palette.paper, stroke: colour }, (path) => circle(path, badgeX, badgeY, radius));

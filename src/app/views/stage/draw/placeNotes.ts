@@ -4,7 +4,7 @@
  * A `Draft` holds the script, the list of timed marks, while it is being built (see script.ts).
  */
 import { least, range, sort } from 'd3';
-import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';
+import { clamp, contains, overlaps, padRect, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { measureRoute, type Route } from './routes.ts';
 import { type Draft, type Label, MIXED, type Note, since } from './script.ts';
@@ -76,13 +76,6 @@ export function samplePoints(route: Route): Point[] {
 const nearestPoint = ({ x, y, width, height }: Rect, at: Point): Point => ({
   x: clamp(at.x, x, x + width),
   y: clamp(at.y, y, y + height),
-});
-
-export const padRect = ({ x, y, width, height }: Rect, by: number): Rect => ({
-  x: x - by,
-  y: y - by,
-  width: width + 2 * by,
-  height: height + 2 * by,
 });
 
 /** Runs towards `at`, and stops where it enters `subject`. */

@@ -21,6 +21,8 @@ export const moveFrom = (from: number, seconds = MOVE_SECONDS): Span => ({ from,
 export interface TileLook {
   state: 'waiting' | 'taken' | 'working' | 'redoing' | 'right' | 'wrong' | 'missing';
   text: string;
+  /** What the text of a result identifies, unless it is only a symbol. */
+  names?: 'step' | 'mistake';
   /** A result that was rejected, or adopted from another agent. */
   isRinged?: boolean;
 }
@@ -173,9 +175,10 @@ export const showsOneItem = ({ isRelay, links }: TaskReplay): boolean => isRelay
 /** In a task of one step, a tile is an answer, and equal letters are equal mistakes. */
 export function resultLook({ replay, errors }: Draft, step: number, result: number): TileLook {
   const state = result === RIGHT ? 'right' : isAnswer(result) && !showsOneItem(replay) ? 'wrong' : 'missing';
-  if (replay.steps.length > 1) return { state, text: stepText(replay, step) };
+  if (replay.steps.length > 1) return { state, text: stepText(replay, step), names: 'step' };
   if (state !== 'wrong') return { state, text: state === 'right' ? '✓' : '' };
-  return { state, text: LETTERS[errors.indexOf(result)] ?? '×' };
+  const letter = LETTERS[errors.indexOf(result)];
+  return letter ? { state, text: letter, names: 'mistake' } : { state, text: '×' };
 }
 
 export function addLabel(

@@ -22,8 +22,8 @@ const ALL_STOPPED = 0;
 export function advanceDeploy(deployment: Deployment): void {
   const { state, host, values } = deployment;
   const isRolling = values.deployStrategy === 'rolling';
-  if (state.deploying === NO_DEPLOY)
-    host.note('deploy', isRolling ? 'Rolling deploy started.' : 'All-at-once deploy started.');
+  const period = isRolling ? 'Rolling deploy' : 'All-at-once deploy';
+  if (state.deploying === NO_DEPLOY) host.note('deploy', `${period} started.`, undefined, 'neutral', period);
   if (!isRolling) replaceAll(deployment);
   else if (deployment.isPooled && host.n > 1) replaceNextInstance(deployment);
   else replaceNextReplica(deployment);

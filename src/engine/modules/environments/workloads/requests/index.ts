@@ -170,7 +170,8 @@ function handleSpikeTimer(state: RequestState, host: Host, values: Values, timer
   if (timerValue === SPIKE_END) host.note('spike', 'Traffic spike ended.');
   else {
     host.after(NO_AGENT, SPIKE_TIMER, values.spikeSeconds, SPIKE_END);
-    host.note('spike', `Traffic spike started: ${values.spikeFactor}× the normal rate.`);
+    const text = `Traffic spike started: ${values.spikeFactor}× the normal rate.`;
+    host.note('spike', text, undefined, 'neutral', 'Traffic spike');
   }
   // The rate has changed, so the pending arrival is drawn again.
   if (values.arrivals !== 'closed') scheduleArrival(host, values);
