@@ -74,18 +74,15 @@ function ChangeList(): ReactNode {
   );
 }
 
-/** The first number in an option's label, such as "1,000", or Infinity if it has none. */
-const numberIn = ({ label }: ParameterOption): number =>
-  Number(/\d[\d,.]*/.exec(label)?.[0].replaceAll(',', '') ?? Infinity);
-
-/** A slider's stops in the order of the numbers in their labels, with those such as "None" last. */
-const sortStops = (options: readonly ParameterOption[]): ParameterOption[] =>
-  // Two labels without numbers give NaN, and keep their order.
-  options.toSorted((a, b) => Math.sign(numberIn(a) - numberIn(b)) || 0);
+function sortStops(options: readonly ParameterOption[], { order }: Parameter): ParameterOption[] {
+  const rank = ({ value }: ParameterOption): number =>
+    order === 'zeroLast' && value === 0 ? Infinity : Number(value);
+  return options.toSorted((a, b) => (order === 'descending' ? -1 : 1) * (rank(a) - rank(b)));
+}
 
 /** Adds a stop for the reader's own value, between its neighbours. */
 function withCustomStop(stops: readonly ParameterOption[], value: Value): ParameterOption[] {
-  // The stops are ordered by their labels, so their values may ascend or descend.
+  // The values of the stops may ascend or descend.
   const direction = Math.sign(Number(stops[1].value) - Number(stops[0].value));
   const next = stops.findIndex((stop) => direction * (Number(stop.value) - Number(value)) > 0);
   return stops.toSpliced(next < 0 ? stops.length : next, 0, CUSTOM);
@@ -109,7 +106,7 @@ function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
   const suitsSlider = presets.length >= 2 && presets.every((option) => typeof option.value === 'number');
   if (!suitsSlider)
     return <Picker {...control} options={custom === undefined ? presets : [...presets, CUSTOM]} />;
-  const stops = sortStops(presets);
+  const stops = sortStops(presets, parameter);
   return <PresetSlider {...control} options={custom === undefined ? stops : withCustomStop(stops, custom)} />;
 }
 

@@ -127,6 +127,7 @@ export const howMany: Question = {
       id: DEADLINE,
       path: 'environment.deadlineSeconds',
       label: 'Deadline',
+      order: 'zeroLast',
       options: [
         ...numberOptions([4, 8, 12], ' turns').map((option) => ({
           ...option,

@@ -53,6 +53,8 @@ export interface Parameter {
   path: string;
   label: string;
   options: readonly ParameterOption[];
+  /** The order of a slider's stops, if not ascending. `zeroLast` is for a 0 that means no limit. */
+  order?: 'descending' | 'zeroLast';
   /** No longer offered, but still accepted in links. */
   formerOptions?: readonly ParameterOption[];
 }

@@ -45,7 +45,7 @@ export function meanFigure(
   { sentence, results, isStale }: Measured,
 ): StageFigure {
   const result = results.find(({ design }) => design.id === id);
-  const noun = inSentence(metric.label).replace(/^mean /, '');
+  const noun = metric.noun ?? inSentence(metric.label);
   const blank = {
     value: '–',
     noun,

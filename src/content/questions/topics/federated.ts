@@ -53,6 +53,7 @@ const data: Question = {
       id: 'kinds',
       path: 'environment.alpha',
       label: 'Client data',
+      order: 'descending',
       options: [
         { value: 100, label: 'IID' },
         { value: 0.5, label: 'Non-IID' },
@@ -63,6 +64,7 @@ const data: Question = {
       id: 'noise',
       path: 'learner.noise',
       label: 'Privacy budget',
+      order: 'descending',
       options: [
         { value: 22.5, label: 'ε = 1' },
         { value: 11.5, label: 'ε = 2' },
@@ -128,6 +130,7 @@ const privacy: Question = {
       id: SOLE_PARAMETER,
       path: 'learner.noise',
       label: 'Privacy budget',
+      order: 'descending',
       options: [
         { value: 16, label: 'ε = 2.5' },
         { value: 8, label: 'ε = 5.2' },

@@ -175,6 +175,7 @@ const hubs: Question = {
   metric: {
     id: 'environment.delay',
     label: 'Mean delivery time',
+    noun: 'delivery time',
     phrase: 'averaged #',
     unit: 's',
     better: 'less',
@@ -223,6 +224,7 @@ const fourVillages: Question = {
   metric: {
     id: 'environment.delay',
     label: 'Mean delivery time',
+    noun: 'delivery time',
     phrase: 'took # on average',
     unit: 's',
     better: 'less',

@@ -84,6 +84,7 @@ const services: Question = {
       id: 'often',
       path: 'architecture.deployEverySeconds',
       label: 'Deploy interval',
+      order: 'zeroLast',
       options: [{ value: 0, label: 'Never' }, ...numberOptions([60], ' s')],
       formerOptions: numberOptions([120, 30, 15], ' s'),
     },
