@@ -5,7 +5,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { curveBetween } from '../../../../contract/plotLayout.ts';
 import { sum } from '../../../../math/sum.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
-import { type CounterVector, countsByAgent, getCount } from './counterVector.ts';
+import { type CounterVector, countsByAgent, getCount, sumCounts } from './counterVector.ts';
 import { dataTypes } from './dataTypes.ts';
 import type { Values } from './params.ts';
 import type { CrdtState, Replica } from './state.ts';
@@ -112,7 +112,7 @@ function placeSides(sides: readonly number[][]): Span[] {
   return widths.map((width, side) => ({ x: sum(widths.slice(0, side)) + width / 2, width }));
 }
 
-/** During a partition, the stacks are those of each side's first running agent. Otherwise there is one for all. */
+/** One stack per side of a partition, or else one for all. Like the metric, each is of the replica that has lost most. */
 function readStacks(
   state: CrdtState,
   { alive }: Host,
@@ -120,13 +120,20 @@ function readStacks(
   isSplit: boolean,
 ): Stack[] {
   const { replicas } = state;
-  const firstRunning = (agents: number[]): number => agents.find((agent) => alive[agent]) ?? agents[0];
+  const lost = replicas.map(
+    ({ versionVector, retained = versionVector }) => sumCounts(versionVector) - sumCounts(retained),
+  );
+  const pickShown = (agents: number[]): number =>
+    agents
+      .filter((agent) => alive[agent])
+      .sort((a, b) => lost[b] - lost[a])
+      .at(0) ?? agents[0];
   const spans = placeSides(sides).map(({ x, width }) => ({ x, width: SIDE_FILL * width }));
   const hasOwnDiscs = replicas.length <= MAX_DISCS;
   const sourcesBySide = sides.map((agents, side) =>
     (hasOwnDiscs ? agents.map((agent) => [agent]) : [agents]).map(
       (group, place, { length }): Source => ({
-        ...countUpdates(state, group, replicas[firstRunning(isSplit ? agents : sides.flat())]),
+        ...countUpdates(state, group, replicas[pickShown(isSplit ? agents : sides.flat())]),
         ...(group.length === 1
           ? { name: `Agent ${group[0]}`, agent: group[0] }
           : { name: `${group.length} agents` }),
@@ -136,9 +143,9 @@ function readStacks(
     ),
   );
   const readStack = (agents: number[], sources: Source[], span: Span): Stack => ({
-    ...countUpdates(state, agents, replicas[firstRunning(agents)]),
+    ...countUpdates(state, agents, replicas[pickShown(agents)]),
     ...span,
-    agent: firstRunning(agents),
+    agent: pickShown(agents),
     sources,
   });
   return isSplit
@@ -275,6 +282,6 @@ const drawBorders = (sides: readonly Span[], isSplit: boolean): PlotLine[] =>
       [x - width / 2, isSplit ? 0 : DISC.y - 0.7 * DISC.height],
       [x - width / 2, 1],
     ],
-    style: { label: 'Partition', colour: 'grey' },
+    style: { label: isSplit ? 'Partition' : 'Healed partition', colour: 'grey' },
     look: isSplit ? 'thick' : 'dashed',
   }));
