@@ -52,8 +52,9 @@ export const attemptExamples: Example[] = defineExamples([
         if (!top || !run.curve)
           return `A vote solves ${describeSamples(run)}, or ${describeSamples(early)} if it stops early.`;
         const { points } = run.curve;
-        const ends = [points[0], points[points.length - 1]]
-          .filter(({ at }) => at !== run.setting('agents'))
+        const quoted = [points[0].at, top.from, top.last];
+        const ends = points
+          .filter(({ at }) => quoted.includes(at) && at !== run.setting('agents'))
           .map((end) => `${end.run.text(SUCCESS)} for ${end.at}`);
         const enough = top.from === 1 ? 'One is enough' : `About ${top.from} are enough`;
         return `${top.from === top.last ? `${top.last} or more` : enough}: ${own}, against ${listOf(ends)}.`;

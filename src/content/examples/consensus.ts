@@ -103,7 +103,7 @@ export const consensusExamples: Example[] = defineExamples([
       state(...runs) {
         const [isLostAlone, isLostUnderNewer] = runs.map((run) => run.value('protocol.overwritten') > 0);
         if (isLostUnderNewer) return 'An entry on a majority is lost, as no newer entry commits it in time.';
-        if (isLostAlone) return 'An entry on a majority is lost, unless a newer one also reaches a majority.';
+        if (isLostAlone) return 'No, it can be lost until a newer entry also reaches a majority.';
         return runs[0].setting('protocol.noOp')
           ? 'With a no-op after each election, no entry that a majority holds is lost.'
           : 'The script takes another course, and no entry that a majority holds is lost.';
@@ -288,12 +288,16 @@ export const consensusExamples: Example[] = defineExamples([
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
     answer: {
       source: 'point',
-      state: unlessMissing(IN_DOUBT, 'Participants do not learn the decision', (coordinator, participant) =>
+      state: unlessMissing(IN_DOUBT, 'Participants do not learn the decision', (coordinator, participant) => {
+        const wait = coordinator.value(IN_DOUBT);
         // Without a crash, the wait is a round trip, give or take rounding.
-        coordinator.value(IN_DOUBT) < 1.001 * roundTripOf(coordinator.setting)
-          ? `No vote is open at the crash, so nobody is blocked: participants wait ${coordinator.text(IN_DOUBT)} for the decision.`
-          : `Participants wait up to ${coordinator.text(IN_DOUBT)} for the decision, against ${participant.text(IN_DOUBT)} if one of them crashes instead.`,
-      ),
+        if (wait < 1.001 * roundTripOf(coordinator.setting))
+          return `No vote is open at the crash, so nobody is blocked: participants wait ${coordinator.text(IN_DOUBT)} for the decision.`;
+        const outlastsCrash =
+          !coordinator.hasOtherSettings && wait >= numberOf(coordinator, 'faults.0.lastsSeconds');
+        const subject = outlastsCrash ? 'Participants block until it returns: they' : 'Participants';
+        return `${subject} wait ${coordinator.text(IN_DOUBT)}, or ${participant.text(IN_DOUBT)} if one of them crashes instead.`;
+      }),
     },
     suggestion: 'restart the crashed agent after 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },

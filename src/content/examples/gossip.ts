@@ -43,7 +43,7 @@ export const gossipExamples: Example[] = defineExamples([
       state(run) {
         const half = run.when(COVERAGE, { atLeast: 50 });
         return half.has('world.seconds')
-          ? `The rumour reaches half of the agents in ${half.text('world.seconds')}, and ${describeReach(run)}.`
+          ? `The rumour reaches half of ${count(numberOf(run, 'agents'), 'agent')} in ${half.text('world.seconds')}, and ${describeReach(run)}.`
           : `The rumour reaches only ${run.text(COVERAGE)} of the agents in ${run.time}.`;
       },
     },

@@ -10,6 +10,9 @@ export const CROWDED_AGENTS = 32;
 /** With fewer spare clues per pixel than this, losing agents tends to leave pixels that nobody sees. */
 const FEW_SPARE_CLUES = 0.75;
 
+/** The match, in percent, from which the picture counts as found. */
+const RECOGNIZABLE_MATCH = 80;
+
 function describeObstacles(run: Reading, obstacles: readonly Obstacle[]): string | undefined {
   const isOn = ({ path, on = true }: ExampleSwitch): boolean => run.setting(path) === on;
   const present = obstacles.filter(isOn);
@@ -47,7 +50,9 @@ export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => (
   source: 'point',
   state(run) {
     const reason = explain(run, obstacles);
-    return `They find ${run.text('environment.match')} of it in ${run.time}${reason ? `: ${reason}` : ''}.`;
+    const match = run.value('environment.match');
+    const subject = match >= RECOGNIZABLE_MATCH ? 'Yes, they find' : 'They find';
+    return `${subject} ${run.text('environment.match')} of it in ${run.time}${reason ? `: ${reason}` : ''}.`;
   },
   // The timeline may end just after a new picture has begun, so its last match says nothing.
   inThisRun(run) {

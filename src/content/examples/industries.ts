@@ -179,7 +179,7 @@ export const industryExamples: Example[] = defineExamples([
           return `The jobs need at least ${local.text(finish)} with the local rule, and at least ${central.text(finish)} with a plan.`;
         return contrast(
           finish,
-          { ahead: 'It helps', behind: 'No', tied: 'Hardly' },
+          { ahead: 'No, but it saves time', behind: 'No', tied: 'Hardly' },
           ([byRule, byPlan]) =>
             `this shop finishes in ${byPlan} with a plan, and in ${byRule} with the local rule`,
         )(local, central);

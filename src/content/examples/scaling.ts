@@ -23,12 +23,13 @@ export const scalingExamples: Example[] = defineExamples([
         const sharesNothing =
           base.setting('architecture.lockShare') === 0 && base.setting('architecture.coherency') === 0;
         const rival = `${base.text(rate)} ${sharesNothing ? 'if they share nothing' : `for “${base.label}”`}`;
-        const own = `with ${numberOf(run, 'agents')} it is ${run.text(rate)}, or ${rival}`;
+        const own = `${numberOf(run, 'agents')} handle${run.setting('agents') === 1 ? 's' : ''} ${run.text(rate)}, or ${rival}`;
         const top = findTop(run, rate);
         if (!top) return `Throughput averages ${run.text(rate)}, or ${rival}.`;
         if (top.from === top.last) return `Throughput still grows at ${top.last} servers; ${own}.`;
         if (top.to === top.last) return `Throughput levels off by ${count(top.from, 'server')}; ${own}.`;
-        return `Throughput peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}; ${own}.`;
+        const subject = run.setting('architecture.coherency') ? 'With updates, throughput' : 'Throughput';
+        return `${subject} peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}; ${own}.`;
       },
     },
     suggestion: 'raise Agents (the servers) to 48.',
