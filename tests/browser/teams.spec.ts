@@ -69,7 +69,7 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
   const answer = page.getByText(/^Try .* a task: it solves/);
   await expect(answer).toBeVisible({ timeout: 45_000 });
   await expect(lab.answer).toContainText('rests on overlooked subtasks', { timeout: 45_000 });
-  await lab.button('All parameters').click();
+  await expect(lab.button('All parameters')).toHaveAttribute('aria-expanded', 'true');
   const before = await answer.innerText();
   const price = page.getByRole('textbox', { name: 'Output price value' });
   await expect(price).toHaveValue('5');

@@ -1,10 +1,17 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { OVERLOOK } from '../../../content/advisor/headToHead.ts';
-import { type AdvisorField, advisorFields } from '../../../content/questions/advisor/inputs.ts';
+import {
+  type AdvisorField,
+  advisorFields,
+  defaultInputs,
+} from '../../../content/questions/advisor/inputs.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import { roundNoise } from '../../common/store/quantity.ts';
 import { type AdvisorState, withInputs, withOverlook } from './store/advisor.ts';
+
+const DETAILS = ['spread', 'minutes', 'tokens', 'outputShare', 'cacheHits'] as const;
+const PRICES = ['inputPrice', 'outputPrice', 'cachePrice'] as const;
 
 interface AdvisorFormProps {
   state: AdvisorState;
@@ -37,7 +44,10 @@ function OverlookSlider({ state, onChange }: AdvisorFormProps): ReactNode {
 /** The inputs that decide between one agent and a team, and behind a button those that set time and cost. */
 export function AdvisorForm({ state, onChange }: AdvisorFormProps): ReactNode {
   const { inputs } = state;
-  const [isOpen, setIsOpen] = useState(false);
+  // A link's own values are never hidden.
+  const [isOpen, setIsOpen] = useState(() =>
+    (['tests', ...DETAILS, ...PRICES] as const).some((key) => inputs[key] !== defaultInputs[key]),
+  );
   const sliders = (...keys: AdvisorField[]): ReactNode =>
     keys.map((key) => (
       <Slider
@@ -74,9 +84,9 @@ export function AdvisorForm({ state, onChange }: AdvisorFormProps): ReactNode {
             />{' '}
             Automated tests catch most errors
           </label>
-          {sliders('spread', 'minutes', 'tokens', 'outputShare', 'cacheHits')}
+          {sliders(...DETAILS)}
           <h2>Prices ($ per million tokens)</h2>
-          {sliders('inputPrice', 'outputPrice', 'cachePrice')}
+          {sliders(...PRICES)}
         </div>
       )}
     </>
