@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { Task } from '../../../../../src/engine/contract/task.ts';
 import { WORKING } from '../../../../../src/engine/contract/work.ts';
-import { agentLoad, type PoolState } from '../../../../../src/engine/modules/architectures/teams/pool.ts';
+import type { PoolState } from '../../../../../src/engine/modules/architectures/teams/pool.ts';
 import type { TeamState } from '../../../../../src/engine/modules/architectures/teams/shared/defineTeam.ts';
 import { record } from '../../../../../src/engine/open.ts';
 import { expectBinomial, expectShare, openLayer } from '../../../../helpers/layers.ts';
@@ -105,9 +105,23 @@ it.each([1, 3])('a task joins the longer of two queues only if all %i choices fa
   const step = { needs: [], skill: 0, difficulty: 0, work: 1, tools: 1, evidence: 1 };
   const task: Task = { serial: 0, arrivedAt: 0, deadline: Infinity, value: 1, steps: [step] };
   state.agentQueues[0] = Array.from({ length: 1000 }, () => task);
-  const before = agentLoad(state, 0);
   for (let serial = 1; serial <= 500; serial++) world.layer('environment')?.host.offer({ ...task, serial });
-  expectBinomial(agentLoad(state, 0) - before, 500, 0.5 ** choices);
+  const started = state.runs[0] ? 1 : 0;
+  expectBinomial(state.agentQueues[0].length + started - 1000, 500, 0.5 ** choices);
+});
+
+it('a task prefers an idle agent to a busy one whose queue is as short', () => {
+  const step = { needs: [], skill: 0, difficulty: 0, work: 1, tools: 1, evidence: 1 };
+  const scenario = teamScenario('pool', { agents: 2, architecture: { dispatch: 'lines', choices: 3 } });
+  const areBothBusy = Array.from({ length: 100 }, (_, seed) => {
+    const { world, state } = openLayer<PoolState>('architecture', { ...scenario, seed });
+    for (const serial of [1, 2])
+      world
+        .layer('environment')
+        ?.host.offer({ serial, arrivedAt: 0, deadline: Infinity, value: 1, steps: [step] });
+    return state.runs.every(Boolean);
+  });
+  expectBinomial(areBothBusy.filter(Boolean).length, 100, 7 / 8);
 });
 
 it('agents give a checker the same answers as a vote only if it has its own random stream', () => {
