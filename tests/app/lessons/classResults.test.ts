@@ -1,0 +1,70 @@
+import { afterEach, expect, it } from 'vitest';
+import type { Lesson } from '../../../src/content/lessons/lesson.ts';
+import { partial } from '../../helpers/partial.ts';
+import { settle, stubBrowser } from '../fakeBrowser.ts';
+
+stubBrowser();
+const { addResultFiles, cancelVerifying, classStore, closeResults, listUnverified, verifyAll } = await import(
+  '../../../src/app/lessons/results/store/classResults.ts'
+);
+const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
+const { builtInLessons } = await import('../../../src/content/lessons/library/index.ts');
+
+/** Three students claim a challenge and an exercise, without solutions. The first two hand in the same work. */
+function openClass(): void {
+  const lesson = partial<Lesson>({ steps: [{}, { challenge: {} }, { exercise: {} }, { challenge: {} }] });
+  const steps = [{ isSolved: true }, { isSolved: true }, { isSolved: true }, {}];
+  const students = [1, 1, 2].map((models) => ({ lesson, result: { models, steps } }));
+  classStore.setState(partial<ReturnType<typeof classStore.getState>>({ roster: { lesson, students } }));
+}
+
+afterEach(closeResults);
+
+it.each([
+  { withExercises: false, total: 2 },
+  { withExercises: true, total: 4 },
+])('verifies each distinct claim once: %j', async ({ total, ...scope }) => {
+  openClass();
+  const verifying = verifyAll(scope);
+  expect(classStore.getState().progress).toEqual({ done: 0, total });
+  await verifying;
+  const state = classStore.getState();
+  expect([...state.verifications.values()].map(({ outcome }) => outcome)).toEqual(
+    Array(total).fill('not verified'),
+  );
+  expect(state.progress).toBeNull();
+  expect(listUnverified(state, scope).size).toBe(0);
+});
+
+it.each([
+  ['cancelling', cancelVerifying],
+  ['closing', closeResults],
+])('records nothing after %s', async (_name, stop) => {
+  openClass();
+  const verifying = verifyAll({ withExercises: true });
+  stop();
+  await verifying;
+  expect(classStore.getState().progress).toBeNull();
+  expect(classStore.getState().verifications.size).toBe(0);
+});
+
+it('adds files to the class, and keeps verifications while the lesson is the same', async () => {
+  const [{ lesson }] = builtInLessons;
+  const steps = lesson.steps.map(({ challenge }) => (challenge ? { isSolved: true as const } : {}));
+  const fileOf = (name: string) => new File([encodeResultFile(name, lesson, { steps, restarts: 0 })], name);
+  classStore.setState({ verifications: new Map([['other lesson', { outcome: 'verified' }]]) });
+  await addResultFiles([fileOf('B'), new File([], 'empty')]);
+  await settle();
+  const { verifications } = classStore.getState();
+  expect(new Set([...verifications.values()].map(({ outcome }) => outcome))).toEqual(
+    new Set(['not verified']),
+  );
+  await addResultFiles([fileOf('A')]);
+  expect(classStore.getState().verifications).toBe(verifications);
+  expect(classStore.getState()).toMatchObject({
+    roster: { students: [{ fileName: 'A' }, { fileName: 'B' }] },
+    unread: [{ fileName: 'empty' }],
+  });
+  closeResults();
+  expect(classStore.getState().files).toEqual([]);
+});
