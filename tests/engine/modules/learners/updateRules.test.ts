@@ -39,7 +39,7 @@ function learn(learner: object, moves: (typeof ENTER)[], agents = 2) {
   for (const [round, forced] of moves.entries()) {
     move = forced;
     observed = move.state;
-    atOnce(resultOf(module.round?.(state, host, values, round)));
+    atOnce(resultOf(module.round?.(state, host, values, round + 1)));
   }
   const { q, weights, policy } = state.memory ?? {};
   return {
