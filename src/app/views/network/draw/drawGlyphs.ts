@@ -88,8 +88,11 @@ export class GlyphPainter {
       else if (fill.colour && colour === style.fill) this.cover(node, palette.muted);
     }
 
-    const weights = glyphReading(findGlyph(glyphs, 'pie'), agent);
-    if (weights) this.drawPie(node, weights);
+    const pie = findGlyph(glyphs, 'pie');
+    const weights = glyphReading(pie, agent);
+    // An empty pie is hollow, because the node's own colour would read as the first default colour.
+    if (pie && !pie.colours && !weights?.some((weight) => weight > 0)) this.drawFill(node, 0, palette.muted);
+    else if (weights) this.drawPie(node, weights);
 
     const arc = findGlyph(glyphs, 'arc');
     const share = glyphReading(arc, agent);

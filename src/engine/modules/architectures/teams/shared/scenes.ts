@@ -30,7 +30,12 @@ const isBenchmark = ({ models }: Ballot): boolean => models !== undefined;
 type NameAgent = (agent: number) => string;
 
 /** Empty until there has been a vote. */
-export function teamScenes({ ballots }: History, host: Host, nameAgent: NameAgent): MatrixScene[] {
+export function teamScenes(
+  { ballots }: History,
+  host: Host,
+  nameAgent: NameAgent,
+  isWeighted: boolean,
+): MatrixScene[] {
   const latest = ballots.at(-1);
   if (!latest) return [];
   const isPluralityVote = latest.isPlurality && host.n > 1;
@@ -44,7 +49,7 @@ export function teamScenes({ ballots }: History, host: Host, nameAgent: NameAgen
   if (host.n > 1) rows.push(createSubmittedRow(ballots, isPluralityVote));
   const omitted = host.n > MAX_SCENE_AGENTS ? `; first ${MAX_SCENE_AGENTS} of ${host.n} agents` : '';
   const names = ballots.map(({ name }) => name);
-  const caption = describeRule(latest, isPluralityVote) + omitted;
+  const caption = describeRule(latest, isPluralityVote, isWeighted) + omitted;
   return [{ kind: 'matrix', label: 'Votes', caption, columns: alignRight(names, ''), rows }];
 }
 
@@ -64,10 +69,11 @@ function nameVoter(ballot: Ballot, agent: number, nameAgent: NameAgent): string 
   return hasMixedModels(ballot) ? `Cheap ${agent}` : nameAgent(agent);
 }
 
-function describeRule(ballot: Ballot, isPluralityVote: boolean): string {
+function describeRule(ballot: Ballot, isPluralityVote: boolean, isWeighted: boolean): string {
   if (isBenchmark(ballot))
     return ballot.isCascade ? 'Strong gets only the disputed, harder tasks' : 'one column per task';
-  return isPluralityVote ? 'the most common answer wins' : 'one column per step';
+  if (!isPluralityVote) return 'one column per step';
+  return isWeighted ? 'the answer with the most weight wins' : 'the most common answer wins';
 }
 
 const isError = (result: number): boolean => result !== OPEN && result !== RIGHT && result !== NO_ANSWER;

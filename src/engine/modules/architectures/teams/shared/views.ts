@@ -33,7 +33,7 @@ export const teamViewHooks = <V extends TeamValues>(design: Design<V>) => ({
     const firstWorker = design.structure?.(values).links === 'tree' && host.n > 1 ? 1 : 0;
     const { incentive = 'wage' } = values;
     return [
-      ...teamScenes(history, host, nameAgent),
+      ...teamScenes(history, host, nameAgent, values.voting === 'record'),
       ...effortScenes(effort, host, incentive, firstWorker, nameAgent),
     ];
   },

@@ -35,8 +35,9 @@ const FULL_SIZE = 34;
 
 const HIGH: SceneStyle = { label: 'Emergent or above', colour: 'purple' };
 const LOW: SceneStyle = { label: 'Other patients', colour: 'grey' };
-/** An index into `ACUITY_NAMES`. */
+/** Indexes into `ACUITY_NAMES`. */
 const EMERGENT = 1;
+const LESS_URGENT = 3;
 
 const MEAN_WAITS: SceneTotals = {
   label: 'Mean wait of those seen',
@@ -103,6 +104,9 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
   const serving = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));
   // In order of arrival, an earlier patient waits only if a crash has interrupted the treatment.
   const canOvertake = !state.usesArchitecture && values.order !== 'first';
+  // While most less urgent patients still wait, the mean of the few who were seen would mislead.
+  const unseen = waiting.filter(({ arrivalLevel }) => arrivalLevel === LESS_URGENT).length;
+  const bars = unseen > state.seen[LESS_URGENT] ? MEAN_WAITS.bars.slice(0, 1) : MEAN_WAITS.bars;
   return {
     kind: 'queues',
     label: 'Waiting room',
@@ -123,7 +127,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
         serving: serving.map((patient) => (patient ? toItem(patient, 0) : null)),
       },
     ],
-    totals: MEAN_WAITS,
+    totals: { ...MEAN_WAITS, bars },
   };
 }
 

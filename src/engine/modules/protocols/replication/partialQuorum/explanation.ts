@@ -154,7 +154,7 @@ function labelRows(rows: readonly Row[], margin: number): PlotScene['landmarks']
     ...rows.map((row) => ({
       at: [findBarEnd(row) + BAR.labelGap, row.y] as const,
       anchor: 'start' as const,
-      text: `${row.count} ${row.overlap > 0 ? 'fresh' : 'stale'}`,
+      text: row.count === 0 ? 'not yet' : `${row.count} ${row.overlap > 0 ? 'fresh' : 'stale'}`,
       colour: styleCount(row).colour,
       isLarge: true,
     })),
