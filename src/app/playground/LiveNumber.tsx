@@ -52,7 +52,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
           {mean.noun}
           {mean.value !== '–' && ' (mean)'}{' '}
           <small>
-            {titles?.[metric.id] ? 'This run' : (metric.short ?? metric.label)}
+            {mean.progressLabel ?? (titles?.[metric.id] ? 'This run' : (metric.short ?? metric.label))}
             {period}: {reading}
           </small>
         </span>

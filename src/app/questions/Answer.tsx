@@ -22,7 +22,7 @@ function pendingText({ progress, isStopped }: Measuring): string {
 /** The headline and how the reader's guess fared. A screen reader also gets the value at the selected point. */
 export function Answer({
   comparison,
-  measured: { sentence, isStale },
+  measured: { headline, isStale },
   measuring,
 }: {
   comparison: Comparison;
@@ -35,9 +35,9 @@ export function Answer({
   const selected = column.results.find(({ design }) => design === selectedDesign(question, setting));
   const guess = applicableGuess(state);
   const isPending = measuring.progress < 1 && !measuring.isStopped;
-  const shown = !isStale || isPending ? sentence : '';
+  const shown = !isStale || isPending ? headline.answer : '';
   const place = axisPhrase(question.axis, column.at);
-  const needsPlace = question.guess.kind === 'axis' || !sentence.includes(` ${place}`);
+  const needsPlace = headline.statedAt !== column.at;
   const isPage = useOwnPageId() !== null;
   // A lesson gives its own explanation, and an edited scenario may work differently.
   const cause = isPage && !hasChanges(setting) ? causes[question.id] : undefined;
@@ -60,7 +60,7 @@ export function Answer({
       <Finding sentence={shown || pendingText(measuring)} isStale={isStale && shown !== ''} cause={cause}>
         {guess && <strong>{guessFeedback(question, guess, comparison)} </strong>}
         {state.view === 'run' && needsPlace && <strong>Shown below: {place}. </strong>}
-        {question.condition && `${headlineScope(question, setting)}. `}
+        {question.condition && `${headlineScope(question, setting)} `}
         {isPage && isNarrow && settingNote(question, setting)}
       </Finding>
       {selected && (

@@ -156,13 +156,13 @@ function useResults(design: string | undefined): Results {
       ? questionHeadline(askAt(narrowed, at), plotted, setting.design)
       : null;
   // The last sentence and its means stay, dimmed, while those of a new setting are measured.
-  const [last, setLast] = useState({ sentence: '', comparison });
-  if (headline && (headline.answer !== last.sentence || comparison !== last.comparison))
-    setLast({ sentence: headline.answer, comparison });
+  const [last, setLast] = useState({ headline: { answer: '' }, comparison });
+  if (headline && (headline.answer !== last.headline.answer || comparison !== last.comparison))
+    setLast({ headline, comparison });
   const isStale = !headline;
   const measured = useMemo(() => {
     const { results = [] } = last.comparison.columns.find((column) => column.at === setting.at) ?? {};
-    return isRevealed ? { sentence: last.sentence, results, isStale } : undefined;
+    return isRevealed ? { headline: last.headline, results, isStale } : undefined;
   }, [last, setting.at, isRevealed, isStale]);
   return { measuring, comparison, plotted, headline, measured };
 }

@@ -116,7 +116,7 @@ export function RunPanes({ measured }: { measured?: Measured }): ReactNode {
     const means =
       measured && !hasActions ? runs.map((run) => meanFigure(question, run, measured)) : undefined;
     return {
-      panes: choosePanes(question, runs, document.view.compared === 'stage', measured?.sentence),
+      panes: choosePanes(question, runs, document.view.compared === 'stage', measured?.headline.mentions),
       overrides: { ...inherited, means, notes: runs.map(designNote) },
     };
   }, [question, document, inherited, measured, hasActions]);

@@ -54,11 +54,11 @@ export function questionHeadline(
   const [curve, shown] = [design, selected].map((id) => curveHeadline(question, comparison, id));
   if (!curve || !shown || question.isNarrowed) return shown;
   const subject = { design, ...question.subject };
-  const answer = answerGuess(comparison, guess.kind, { ...guess, design, subject, curve, template });
+  const guessed = answerGuess(comparison, guess.kind, { ...guess, design, subject, curve, template });
   return {
     ...curve,
-    answer,
-    details: joinSentences(shown.answer !== answer && shown.answer, shown.details),
+    ...guessed,
+    details: joinSentences(shown.answer !== guessed.answer && shown.answer, shown.details),
     focus: guess.kind === 'axis' ? curve.focus : undefined,
   };
 }
@@ -78,7 +78,7 @@ export function narrowQuestion(question: Question, design: string): Question {
   };
 }
 
-/** The parameter that a headline must state, as in "deadline: 8 turns". Undefined unless it has an offered value. */
+/** The parameter that a headline must state, as in "Deadline: 8 turns". Undefined unless it has an offered value. */
 function describeCondition(
   { parameters, condition }: Question,
   setting: Setting,
@@ -86,15 +86,15 @@ function describeCondition(
   const parameter = parameters.find((one) => one.id === condition && !isCustom(setting, one));
   const option = parameter?.options.find(({ value }) => value === setting.values[parameter.id]);
   if (!parameter || !option) return undefined;
-  return { text: `${inSentence(parameter.label)}: ${inSentence(option.label)}`, caveat: option.caveat };
+  return { text: `${parameter.label}: ${inSentence(option.label)}`, caveat: option.caveat };
 }
 
-/** Introduces the headline: "In this model (deadline: 8 turns)". */
+/** The setting for which the headline holds, if it must state one: "Deadline: 8 turns." */
 export function headlineScope(question: Question, setting: Setting): string {
   const condition = describeCondition(question, setting);
-  if (!condition) return 'In this model';
+  if (!condition) return '';
   // A caveat describes the preset scenario and may not hold for an edited one.
   const isEdited = Object.keys(setting.changes ?? {}).length > 0;
   const caveat = condition.caveat && !isEdited ? `, ${condition.caveat}` : '';
-  return `In this model (${condition.text}${caveat})`;
+  return `${condition.text}${caveat}.`;
 }

@@ -22,8 +22,7 @@ export const causes: Readonly<Partial<Record<string, string>>> = {
   leader: 'Similar timeouts make servers stand together and split the vote. Long ones notice the crash late.',
   liars: 'PBFT needs 3f + 1 nodes to survive f liars. Voting has it easier, with a trusted vote counter.',
   'votes-to-one': 'A round of votes takes about n messages through a leader, and n² from all to all.',
-  'how-many-copies':
-    'A read can miss every replica with the latest write, unless R + W exceeds their number.',
+  'how-many-copies': 'A read can miss the latest write, unless R + W exceeds the total number of replicas.',
   'who-is-still-there':
     'SWIM waits for a ping to fail, and heartbeats for a timeout. Phi accrual misses a crash that comes before it has learned the rhythm.',
   learn: 'Once one agent finds the goal, the others can learn from it without searching.',

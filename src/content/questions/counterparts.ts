@@ -3,6 +3,7 @@
  * tests/content/questions/counterparts.test.ts checks each one against both scenarios.
  */
 import type { Value } from '../../engine/contract/params.ts';
+import { examples } from '../examples/index.ts';
 import { FULL_BUDGET, howMany, PASSES } from './howMany.ts';
 import type { Question, Setting } from './question.ts';
 import { baseScenario, settingPatch, valueAtPath } from './setting.ts';
@@ -105,10 +106,12 @@ function readSettings(
   return (path) => patch[path] ?? valueAtPath(scenario, path);
 }
 
+const nameExample = (id: string): string => `example “${examples.find((one) => one.id === id)?.title}”`;
+
 /** Whether a team pays depends on what is counted, on the deadline, and on how often one agent may start over. */
 function describeTeamSettings(read: (path: string) => Value | undefined): string {
   if (read('environment.parallelShare') === 0)
-    return `This counts steps, for the best team. The related example counts whole tasks, for a pipeline.`;
+    return `This counts steps, for the best team. The ${nameExample('sequential-task')} counts whole tasks, for a pipeline.`;
   const others = 'The example and the advisor count whole tasks';
   const passes = Number(read(PASSES) ?? 1);
   if (passes > 1)
@@ -124,5 +127,5 @@ export function settingNote(question: Question, setting: Setting): string | unde
   const read = readSettings(question, setting, question.guess.design ?? question.designs[0].id);
   const texts = counterpart.has.filter(([path, value]) => read(path) !== value).map(([, , text]) => text);
   if (texts.length === 0) return undefined;
-  return `${counterpart.effect ?? ''} The related example has ${texts.join(' and ')}.`.trim();
+  return `${counterpart.effect ?? ''} Unlike this page, the ${nameExample(counterpart.example)} has ${texts.join(' and ')}.`.trim();
 }

@@ -21,9 +21,15 @@ export function singleAgents(changes: Patch = {}, passes?: number): Design[] {
     {
       id: FULL_BUDGET,
       label: 'Single agent (full budget)',
+      noun: 'one agent',
       patch: { ...patch, 'architecture.tries': 'all', ...(passes && { [PASSES]: passes }) },
     },
-    { id: ONE_TRY, label: 'Single agent (one try)', patch: { ...patch, 'architecture.tries': 'once' } },
+    {
+      id: ONE_TRY,
+      label: 'Single agent (one try)',
+      noun: 'one agent (one try)',
+      patch: { ...patch, 'architecture.tries': 'once' },
+    },
   ];
 }
 

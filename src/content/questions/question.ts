@@ -35,6 +35,8 @@ export interface Design extends DesignLabel {
   patch: Patch;
   /** The id of the question's metric in this design, if it differs. */
   metric?: string;
+  /** Names the live figure, if it counts up to the result and so cannot be compared with the mean yet. */
+  progressLabel?: string;
 }
 
 export interface ParameterOption {

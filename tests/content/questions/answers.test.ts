@@ -161,7 +161,7 @@ it.each([
   ['learn', {}, /^Yes: with 16 agents, Q-value sharing took \d+ steps per agent, against/],
   ['redundancy', {}, /^With 9 agents, the independent \(voting\) team got \d+% of steps right/],
   ['doctors', {}, /^With 8 clinicians, 1 opinion did best/],
-  ['hubs', {}, /^No: .* for the scale-free graph/],
+  ['hubs', {}, /^With .* for the scale-free graph/],
   ['how-many', {}, /^Teams gained little beyond 6 agents/],
   ['how-many', { bell: 0 }, /^No team size clearly helped: .* a tie with/],
   ['analysts', { dial: 0.5 }, /^With 40 analysts, .* too close to call/],
@@ -177,9 +177,9 @@ it('has a cause for every question, and for nothing else', () => {
 
 it('states the deadline with the headline, and its caveat only for the preset task', () => {
   const { question, setting } = shipped('how-many');
-  expect(headlineScope(question, setting)).toContain('(deadline: 8 turns, too short for one agent)');
+  expect(headlineScope(question, setting)).toContain('Deadline: 8 turns, too short for one agent.');
   expect(headlineScope(question, { ...setting, changes: { 'environment.steps': 2 } })).toContain(
-    '(deadline: 8 turns)',
+    'Deadline: 8 turns.',
   );
 });
 

@@ -32,7 +32,9 @@ it.each(Object.keys(counterparts))('%s names settings that its example has and i
 });
 
 it('leaves out a setting that the reader has matched', () => {
-  expect(noteFor('learn', {}, { 'topology.id': 'ring' })).toMatch(/example has a latency of 1 s\.$/);
+  expect(noteFor('learn', {}, { 'topology.id': 'ring' })).toMatch(
+    /example “[A-Z].*” has a latency of 1 s\.$/,
+  );
   expect(noteFor('redundancy', {}, { 'environment.spread': 0 })).toBeUndefined();
 });
 

@@ -2,7 +2,6 @@
  * The one sentence that answers what the reader was asked to guess: a value, the best design or a point on the axis.
  * It names its own design and axis value, so it holds whichever point is selected.
  */
-import { meanOf } from '../../statistics/interval.ts';
 import {
   type Comparison,
   isNarrowLead,
@@ -31,13 +30,15 @@ export interface Asked {
   template: HeadlineKind;
 }
 
+type Mentions = NonNullable<Headline['mentions']>;
+
 const fillPhrase = ({ phrase = 'scored #' }: SweepMetric, figure: string): string =>
   phrase.replace('#', () => figure);
 
 /** A design as the subject or object of a sentence. */
-function nameDesign({ designPhrase }: Sweep, { design: { label }, isBaseline }: Result): string {
-  if (label.startsWith('No ')) return `the design with ${inSentence(label)}`;
-  if (isBaseline) return label.replace(/^Single agent( \(full budget\))?/, 'one agent');
+function nameDesign({ designPhrase }: Sweep, { design: { label, noun, lacks }, isBaseline }: Result): string {
+  if (lacks) return `the design with no ${lacks}`;
+  if (noun || isBaseline) return noun ?? label;
   return designPhrase?.replace('#', () => inSentence(label)) ?? label;
 }
 
@@ -57,9 +58,9 @@ export function quoteResult({ sweep }: Comparison, result: Result, rival?: Resul
     return isSameDesign
       ? alone
       : `${alone}, while ${nameDesign(sweep, rival)} ${describeBreakdown(metric, rival)}`;
-  const name = isSameDesign
-    ? `with ${axisPhrase(axis, rival.at)}`
-    : `for ${nameDesign(sweep, rival)}`.replace('for the design with', 'with');
+  const { lacks } = rival.design;
+  const otherDesign = lacks ? `with no ${lacks}` : `for ${nameDesign(sweep, rival)}`;
+  const name = isSameDesign ? `with ${axisPhrase(axis, rival.at)}` : otherDesign;
   const [own, other] = formatPair(metric, result.mean, rival.mean);
   const links = {
     ahead: 'against',
@@ -68,6 +69,13 @@ export function quoteResult({ sweep }: Comparison, result: Result, rival?: Resul
     unknown: 'too close to call against',
   };
   return `${fillPhrase(metric, own)}, ${links[measureLead(metric, result, rival).relation]} ${other} ${name}`;
+}
+
+/** The results and figures of `quoteResult`. */
+function mentionPair({ sweep }: Comparison, result: Result, rival?: Result): Mentions {
+  if (!rival || result.unfinished > 0) return [{ result }];
+  const figures = rival.unfinished > 0 ? [] : formatPair(sweep.metric, result.mean, rival.mean);
+  return [result, rival].map((one, index) => ({ result: one, figure: figures[index] }));
 }
 
 function findStrongestBaseline({ columns }: Comparison): Result | undefined {
@@ -86,26 +94,21 @@ function findTitlePair(
   return [subject.design, subject.reference].map((id) => named.find(({ design }) => design.id === id));
 }
 
-/** Opens with the axis value, after a Yes or No if the named results settle the title's question. */
+/** Opens with the axis value, after the law of growth or the `reply` to the title, if there is one. */
 function writeSentence(
   { sweep }: Comparison,
   asked: Asked,
-  named: (Result | undefined)[],
+  mentions: Mentions,
   clause: string,
-): string {
-  const [first, second] = findTitlePair(
-    asked,
-    named.flatMap((one) => one ?? []),
-  );
-  const reply =
-    first && second && replyTo(sweep.metric, asked.subject, measureLead(sweep.metric, first, second));
+  reply?: string,
+): Headline {
   const opening = asked.curve.law ?? reply?.replace('.', '');
-  const preposition = named[0]?.isBaseline ? 'Beside teams of' : 'With';
+  const preposition = mentions[0].result.isBaseline ? 'Beside teams of' : 'With';
   const sentence = `${preposition} ${axisPhrase(sweep.axis, asked.at)}, ${clause}.`;
-  return opening ? `${opening}: ${inSentence(sentence)}` : sentence;
+  return { answer: opening ? `${opening}: ${inSentence(sentence)}` : sentence, mentions, statedAt: asked.at };
 }
 
-function answerValue(comparison: Comparison, asked: Asked): string | undefined {
+function answerValue(comparison: Comparison, asked: Asked): Headline | undefined {
   const { design, at, known, subject, template } = asked;
   const result = findResult(comparison, design, at);
   if (!result) return undefined;
@@ -114,11 +117,14 @@ function answerValue(comparison: Comparison, asked: Asked): string | undefined {
     template === 'trend'
       ? resultsOf(comparison, design)[0]
       : (findResult(comparison, other, at) ?? findStrongestBaseline(comparison));
+  const { metric } = comparison.sweep;
+  const [first, second] = findTitlePair(asked, rival ? [result, rival] : [result]);
   return writeSentence(
     comparison,
     asked,
-    [result, rival],
+    mentionPair(comparison, result, rival),
     `${nameDesign(comparison.sweep, result)} ${quoteResult(comparison, result, rival)}`,
+    first && second && replyTo(metric, subject, measureLead(metric, first, second)),
   );
 }
 
@@ -131,12 +137,13 @@ function describeEquals(metric: SweepMetric, { kind, best }: Verdict, hasLosers:
     const isQuoted = best.length === 2 && best.every(({ unfinished }) => unfinished === 0);
     return `${names} ${hasLosers ? 'led, and ' : ''}were too close to call${isQuoted ? ` at ${figures}` : ''}`;
   }
-  const isUniform = new Set(best.map(({ mean }) => formatRoughly(metric, mean))).size === 1;
-  const figure = `${isUniform ? '' : 'about '}${formatRoughly(metric, meanOf(best.map(({ mean }) => mean)))}`;
+  const means = best.map(({ mean }) => mean);
+  const [low, high] = [Math.min(...means), Math.max(...means)].map((mean) => formatRoughly(metric, mean));
+  const figure = low === high ? low : `${low} to ${high}`;
   return `${names} tied${hasLosers ? ' for best' : ''} and ${fillPhrase(metric, figure)}`;
 }
 
-function answerDesign(comparison: Comparison, asked: Asked): string | undefined {
+function answerDesign(comparison: Comparison, asked: Asked): Headline | undefined {
   const { metric } = comparison.sweep;
   const column = comparison.columns.find(({ at }) => at === asked.at);
   if (!column?.verdict) return undefined;
@@ -151,14 +158,15 @@ function answerDesign(comparison: Comparison, asked: Asked): string | undefined 
       : [reference && design, reference];
   const rival = losers.find((one) => wanted.includes(one.design.id));
   if (verdict.kind !== 'winner') {
+    const equals = best.map((result) => ({ result }));
     const isBehindAll = rival && best.every((one) => measureLead(metric, one, rival).relation === 'ahead');
     if (!isBehindAll)
-      return writeSentence(comparison, asked, [...best], describeEquals(metric, verdict, losers.length > 0));
+      return writeSentence(comparison, asked, equals, describeEquals(metric, verdict, losers.length > 0));
     const closeness = verdict.kind === 'tie' ? 'tied for best' : 'were too close to call';
     return writeSentence(
       comparison,
       asked,
-      [...best, rival],
+      [...equals, { result: rival }],
       `${listDesigns(best)} ${closeness}, ahead of ${nameDesign(comparison.sweep, rival)}`,
     );
   }
@@ -172,7 +180,7 @@ function answerDesign(comparison: Comparison, asked: Asked): string | undefined 
   return writeSentence(
     comparison,
     asked,
-    [leader, quoted],
+    mentionPair(comparison, leader, quoted),
     `${nameDesign(comparison.sweep, leader)} ${rank}${quoteResult(comparison, leader, quoted)}`,
   );
 }
@@ -191,19 +199,23 @@ function answerTeamSize(comparison: Comparison, team: Result, single: Result, is
 function answerAxis(
   comparison: Comparison,
   { template, curve: { focus, range } }: Asked,
-): string | undefined {
+): Headline | undefined {
   const single = findStrongestBaseline(comparison);
   if (!focus) return undefined;
   if (template === 'baseline' && single)
-    return answerTeamSize(comparison, focus, single, range !== undefined);
+    return {
+      answer: answerTeamSize(comparison, focus, single, range !== undefined),
+      mentions: mentionPair(comparison, focus, single),
+    };
   if (template !== 'threshold' || !range) return undefined;
   const before = resultsOf(comparison, focus.design.id).findLast(({ at }) => at < focus.at);
   const { sweep } = comparison;
-  return `With ${axisPhrase(sweep.axis, focus.at)}, ${nameDesign(sweep, focus)} ${quoteResult(comparison, focus, before)}.`;
+  const answer = `With ${axisPhrase(sweep.axis, focus.at)}, ${nameDesign(sweep, focus)} ${quoteResult(comparison, focus, before)}.`;
+  return { answer, mentions: mentionPair(comparison, focus, before) };
 }
 
 const writers = { value: answerValue, design: answerDesign, axis: answerAxis };
 
-export function answerGuess(comparison: Comparison, kind: keyof typeof writers, asked: Asked): string {
-  return writers[kind](comparison, asked) ?? asked.curve.answer;
+export function answerGuess(comparison: Comparison, kind: keyof typeof writers, asked: Asked): Headline {
+  return writers[kind](comparison, asked) ?? asked.curve;
 }

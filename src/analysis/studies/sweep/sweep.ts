@@ -47,6 +47,10 @@ export interface SweepMetric extends MetricLabel {
 export interface DesignLabel {
   id: string;
   label: string;
+  /** Its name in a sentence, where the label does not fit: "one agent". */
+  noun?: string;
+  /** What a control goes without: "retries" makes it "the design with no retries". */
+  lacks?: string;
   /** Palette index, to match the same design in other sweeps. Absent: its position. */
   colour?: number;
   /** Drawn for reference but not ranked, because it plays by other rules. */

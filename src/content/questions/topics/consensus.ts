@@ -122,6 +122,7 @@ const liars: Question = {
     {
       id: 'agree',
       label: 'PBFT',
+      progressLabel: 'Commands agreed',
       patch: { 'protocol.id': 'pbft', 'environment.rate': 50, 'environment.limit': 10 },
     },
     {
@@ -210,7 +211,8 @@ const howManyCopies: Question = {
   subtitle: 'Dynamo-style read and write quorums, which always overlap if R + W > N',
   topic: 'Consensus and replication',
   keywords: 'partial quorum, eventual consistency, stale read, database, R W N, redundancy',
-  description: 'A write waits for W replicas, and the read that follows waits for R.',
+  description:
+    'A write waits for W replicas, and the read that follows waits for R. Each row counts the reads that overlapped the write in that way.',
   notes:
     'A read is sure to see the latest write only if R + W exceeds the number of replicas, N. Majority quorums ensure this: W=2 R=2 for 3 replicas, W=3 R=3 for 5. Larger quorums take longer and time out more often under packet loss.',
   scenario: {

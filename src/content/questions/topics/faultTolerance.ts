@@ -155,7 +155,7 @@ const selfRepair: Question = {
   },
   axis: sizeAxis('Nodes', [25, 50, 100, 200]),
   designs: [
-    { id: '1', label: 'No mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
     { id: '2', label: 'Self-healing links', patch: { 'remedies.0.id': 'heal' } },
     { id: '3', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
   ],
@@ -266,7 +266,7 @@ const receipts: Question = {
   },
   axis: sizeAxis('Nodes', [3, 5, 9, 15]),
   designs: [
-    { id: '1', label: 'No mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
     { id: '2', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
     { id: '3', label: 'Erasure coding', patch: { 'remedies.0.id': 'parity' } },
   ],
@@ -310,7 +310,7 @@ const repeatOrCorrect: Question = {
   },
   axis: sizeAxis('Nodes', [3, 5, 9, 15]),
   designs: [
-    { id: '1', label: 'No mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
     { id: '2', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
     { id: '3', label: 'Reed–Solomon code', patch: { 'remedies.0.id': 'correct' } },
   ],

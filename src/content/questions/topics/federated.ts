@@ -18,9 +18,9 @@ const data: Question = {
   topic: 'Federated learning',
   keywords: 'federated learning, federated averaging, non-IID, privacy, epsilon, DP',
   description:
-    'Each client has 20 samples. FedAvg shares only model updates. DP-FedAvg clips them and adds noise; a smaller ε is more private.',
+    'Each client has 20 samples, and one is also the server. FedAvg shares only model updates. DP-FedAvg clips them and adds noise; a smaller ε is more private.',
   notes:
-    'ε covers a client’s whole dataset over all rounds, at δ = 0.00001. Values far above 8 give no meaningful guarantee. Only DP-FedAvg depends on ε. All designs take 5 gradient steps per second, and the cost of moving raw data is not counted. One of the clients also acts as the server.',
+    'ε covers a client’s whole dataset over all rounds, at δ = 0.00001. Values far above 8 give no meaningful guarantee. Only DP-FedAvg depends on ε. All designs take 5 gradient steps per second, and the cost of moving raw data is not counted.',
   scenario: {
     version: 1,
     seed: 1,
@@ -213,7 +213,7 @@ const poisoned: Question = {
   topic: 'Federated learning',
   keywords: 'model poisoning, Byzantine, robust aggregation, federated learning, attack, trust',
   description:
-    'In every round, 3 Byzantine clients send a model with every weight set to the same extreme value.',
+    'In every round, 3 Byzantine clients send a model with every weight set to the same extreme value. The picture shows how far that pulls the global model. Training loss is measured on the clients’ own models.',
   notes:
     'One extreme value can move a mean arbitrarily far. The coordinate-wise median stays among the honest values while most clients are honest. One of the clients also acts as the server.',
   scenario: {
@@ -250,7 +250,7 @@ const poisoned: Question = {
   },
   details: [],
   guess: { kind: 'design', at: 48, prompt: 'Which aggregation gives the lower loss with 48 clients?' },
-  run: { pace: 1, start: 2, panel: 'Pull of the poison' },
+  run: { pace: 1, start: 2, panel: 'Loss surface' },
   seconds: 60,
   seeds: 20,
 };

@@ -41,7 +41,14 @@ const learn: Question = {
     { id: 'conclude', label: 'Q-value sharing', patch: { 'learner.shares': 'policy' } },
     { id: 'walks', label: 'Episode sharing', patch: { 'learner.shares': 'episode' } },
   ],
-  baselines: [{ id: 'alone', label: 'Single agent', patch: { agents: 1, 'learner.shares': 'nothing' } }],
+  baselines: [
+    {
+      id: 'alone',
+      label: 'Single agent',
+      noun: 'one agent',
+      patch: { agents: 1, 'learner.shares': 'nothing' },
+    },
+  ],
   headline: 'baseline',
   subject: { replies: yesIfBetter },
   parameters: [
@@ -207,7 +214,7 @@ const hunters: Question = {
   axis: sizeAxis('Agents', [4, 5, 7, 9]),
   designs: [
     { id: '1', label: 'Shared observations', patch: {} },
-    { id: '2', label: 'No communication', patch: { 'learner.shares': 'nothing' } },
+    { id: '2', label: 'No communication', lacks: 'communication', patch: { 'learner.shares': 'nothing' } },
   ],
   parameters: [
     {
@@ -229,7 +236,7 @@ const hunters: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 9, prompt: 'Which design catches the prey sooner with 9 agents?' },
-  run: { pace: 0.7, start: 60, view: 'environment' },
+  run: { pace: 0.2, start: 60, view: 'environment' },
   seconds: 600,
   seeds: 12,
 };
@@ -258,7 +265,12 @@ const neighbours: Question = {
   designs: [
     { id: '1', label: 'Ring', patch: {} },
     { id: '2', label: 'Complete graph', patch: { 'topology.id': 'complete' } },
-    { id: '3', label: 'No communication', patch: { 'learner.id': 'ucb1', 'learner.width': 0.6 } },
+    {
+      id: '3',
+      label: 'No communication',
+      lacks: 'communication',
+      patch: { 'learner.id': 'ucb1', 'learner.width': 0.6 },
+    },
   ],
   parameters: [
     {

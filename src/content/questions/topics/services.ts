@@ -178,7 +178,7 @@ const whyFall: Question = {
     phrase: '#× traffic',
   },
   designs: [
-    { id: 'once', label: 'No retries', patch: { 'architecture.retries': 0 } },
+    { id: 'once', label: 'No retries', lacks: 'retries', patch: { 'architecture.retries': 0 } },
     { id: 'again', label: 'Immediate retries', patch: { 'architecture.retries': 3 } },
     {
       id: 'seldom',
@@ -247,7 +247,7 @@ const askTwice: Question = {
   },
   axis: sizeAxis('Workers', [3, 6, 12, 24]),
   designs: [
-    { id: '1', label: 'No mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
     { id: '2', label: 'Hedged requests', patch: { 'remedies.0.id': 'hedge' } },
     { id: '3', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
   ],
@@ -297,7 +297,7 @@ const turnAway: Question = {
   },
   axis: sizeAxis('Workers', [3, 6, 12, 24]),
   designs: [
-    { id: '1', label: 'No mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
     { id: '2', label: 'Load shedding', patch: { 'remedies.0.id': 'shed' } },
     { id: '3', label: 'Circuit breaker', patch: { 'remedies.0.id': 'breaker' } },
   ],
@@ -317,7 +317,11 @@ const turnAway: Question = {
   details: [],
   headline: 'contrast',
   subject: { design: '2', reference: '1', replies: yesIfBetter },
-  guess: { kind: 'design', at: 24, prompt: 'At 150% load, which design answers the most requests in time?' },
+  guess: {
+    kind: 'design',
+    at: 24,
+    prompt: 'Each of 24 workers gets 10 requests a second. Which design answers the most in time?',
+  },
   run: { pace: 1, start: 9, view: 'environment' },
   seconds: 30,
   seeds: 12,

@@ -190,7 +190,7 @@ const check: Question = {
   },
   axis: sizeAxis('Agents', [2, 3, 4, 6, 12]),
   designs: [
-    { id: 'never', label: 'No review', patch: { 'architecture.checks': 'never' } },
+    { id: 'never', label: 'No review', lacks: 'review', patch: { 'architecture.checks': 'never' } },
     { id: 'handover', label: 'Handoff review', patch: { 'architecture.checks': 'handover' } },
     { id: 'end', label: 'Final review', patch: { 'architecture.checks': 'end' } },
   ],
@@ -228,9 +228,9 @@ const storm: Question = {
   topic: 'LLM agent teams',
   keywords: 'crash, churn, MTBF, MTTR, fault tolerance, resilience, robustness',
   description:
-    'The agents model LLMs. Each crashes at random and restarts later. The team shares 30,000 tokens and has no deadline.',
+    'The agents model LLMs. Each crashes at random and restarts later, but a crash ends a single agent’s task. The team shares 30,000 tokens and has no deadline.',
   notes:
-    'Every agent has the same crash rate, so a larger team sees more crashes. A crash ends a single agent’s task. Part of a team’s lead exists without crashes, because a single agent makes one pass and is assumed to overlook some subtasks.',
+    'Every agent has the same crash rate, so a larger team sees more crashes. Part of a team’s lead exists without crashes, because a single agent makes one pass and is assumed to overlook some subtasks.',
   scenario: {
     ...howMany.scenario,
     environment: { ...howMany.scenario.environment, deadlineSeconds: 0 },

@@ -213,20 +213,15 @@ it.each<[Parameters<typeof answerGuess>[1], HeadlineKind, Table, string]>([
     'design',
     'baseline',
     { A: [40], Solo: [50] },
-    'No: beside teams of 2 agents, Solo scored 50%, against 40% for A.',
+    'Beside teams of 2 agents, Solo scored 50%, against 40% for A.',
   ],
   [
     'design',
     'winner',
     { A: [80], B: [50], C: [60] },
-    'Yes: with 2 agents, A did best and scored 80%, against 50% for B.',
+    'With 2 agents, A did best and scored 80%, against 50% for B.',
   ],
-  [
-    'design',
-    'winner',
-    { A: [80], B: [50], C: [80] },
-    'Yes: with 2 agents, A and C tied for best, ahead of B.',
-  ],
+  ['design', 'winner', { A: [80], B: [50], C: [80] }, 'With 2 agents, A and C tied for best, ahead of B.'],
   ['design', 'winner', { A: [80], B: [80], C: [50] }, 'With 2 agents, A and B tied for best and scored 80%.'],
   ['design', 'winner', { A: [80], B: [80], C: [80] }, 'With 2 agents, all 3 designs tied and scored 80%.'],
   [
@@ -235,6 +230,7 @@ it.each<[Parameters<typeof answerGuess>[1], HeadlineKind, Table, string]>([
     { A: [50], B: [noisy(45)] },
     'With 2 agents, A and B were too close to call at 50% and 45%.',
   ],
+  ['design', 'winner', { A: [80], B: [81] }, 'With 2 agents, A and B tied and scored 80% to 81%.'],
   ['design', 'winner', { A: [null], B: [null] }, 'With 2 agents, no design had a result in every run.'],
   [
     'axis',
@@ -260,7 +256,7 @@ it.each<[Parameters<typeof answerGuess>[1], HeadlineKind, Table, string]>([
   const comparison = compare(table);
   const curve = writeHeadline(comparison, template, subject) ?? expect.unreachable();
   expect(
-    answerGuess(comparison, kind, { design: 'A', at: 2 ** table.A.length, subject, curve, template }),
+    answerGuess(comparison, kind, { design: 'A', at: 2 ** table.A.length, subject, curve, template }).answer,
   ).toBe(answer);
 });
 
