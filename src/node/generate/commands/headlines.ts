@@ -3,10 +3,12 @@
  * `--write` ships those of the defaults.
  */
 import { parseArgs } from 'node:util';
+import { formatCount } from '../../../app/common/format.ts';
 import { applySettings } from '../../../app/playground/store/presentation.ts';
 import { reviseDocument } from '../../../app/playground/store/revise.ts';
 import { examples } from '../../../content/examples/index.ts';
 import type { Value } from '../../../engine/contract/params.ts';
+import { errorText } from '../../../engine/contract/values.ts';
 import { catalog } from '../demos.ts';
 import { headlineOf, thisRunOf, writeHeadline } from '../headlines.ts';
 import { selectById } from '../select.ts';
@@ -42,8 +44,10 @@ for (const example of selectById('example', examples, ids)) {
   const { document: original, action = {} } = example;
   const scenario = applySettings(applySettings(original.scenario, options.try ? action : {}), { set });
   const document = isChanged ? reviseDocument(catalog, original, scenario, original.commands) : original;
-  const headline = await (options['this-run'] ? thisRunOf(document) : headlineOf(document));
+  const headline = await (options['this-run'] ? thisRunOf(document) : headlineOf(document)).catch((error) =>
+    refuse(`${example.id}: ${errorText(error)}`),
+  );
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
-  console.log(`${example.id} (${headline.seeds} seeds, ${seconds} s): ${headline.text}`);
+  console.log(`${example.id} (${formatCount(headline.seeds, 'seed')}, ${seconds} s): ${headline.text}`);
   if (options.write) writeHeadline(example, headline);
 }

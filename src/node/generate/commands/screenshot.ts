@@ -39,7 +39,7 @@ try {
     page.setDefaultTimeout(60_000);
     try {
       await take(page, server.address);
-      console.log(`Took ${name}.`);
+      console.log(`Saved the picture of ${name}.`);
     } catch (error) {
       console.error(`Could not take ${name}. ${String(error)}`);
       process.exitCode = 1;

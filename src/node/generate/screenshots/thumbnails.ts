@@ -80,8 +80,10 @@ async function takeThumbnails(example: Example, page: Page, address: string): Pr
       element.style.cssText = `position: fixed; inset: ${box.margin}px auto auto ${box.margin}px;
         width: ${box.width}px; height: ${box.height}px; min-height: 0; margin: 0; padding: 0; border: 0;
         overflow: hidden; color: inherit; background: var(--paper); outline: ${2 * box.margin}px solid var(--paper)`;
-      for (const note of element.querySelectorAll<HTMLElement>('.viz-note, .on-hover, .stage-figures'))
-        note.style.visibility = 'hidden';
+      // A rule also hides the notes that only appear at the new size.
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync('.viz-note, .on-hover, .stage-figures { visibility: hidden }');
+      document.adoptedStyleSheets.push(sheet);
     },
     { width: width - 2 * MARGIN, height: height - 2 * MARGIN, margin: MARGIN },
   );
