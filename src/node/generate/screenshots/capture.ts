@@ -29,6 +29,7 @@ export async function waitUntilIdle(page: Page): Promise<void> {
   const isBusy = (source: string): boolean =>
     new RegExp(source).test(document.body.innerText) ||
     document.fonts.status === 'loading' ||
+    document.querySelector('.playground-result[data-stale="true"]') !== null ||
     document.querySelector('progress, [aria-busy="true"], canvas[aria-label="Loading"]') !== null;
   const deadline = Date.now() + MAX_WAIT_MS;
   let idleFrames = 0;
