@@ -30,6 +30,8 @@ export const slowUnitTests = [
   'tests/content/examples/learningScenes.test.ts',
   'tests/content/examples/actions.test.ts',
   'tests/content/examples/sliders.test.ts',
+  'tests/app/views/stage/examples.test.ts',
+  'tests/content/examples/hiddenPictureModel.test.ts',
   'tests/content/questions/answers.test.ts',
   'tests/content/lessons/tradeoffs.test.ts',
   'tests/tweaks/tweaks.test.ts',
