@@ -45,11 +45,11 @@ it('counts simultaneous events, and joins a start and an end into a period', () 
   const notes = [
     note(1, 'crash', 'Agent 3 crashed.'),
     note(1, 'crash', 'Agent 4 crashed.'),
-    note(2, 'loss', 'Loss started.'),
+    { ...note(2, 'loss', 'Loss started.'), period: 'Loss' },
     note(3, 'crash', 'Agent 5 crashed.'),
     note(4, 'loss', 'Loss ended.'),
     note(5, 'other'),
-    note(6, 'loss', 'Loss started.'),
+    { ...note(6, 'loss', 'Loss started.'), period: 'Loss' },
   ];
   expect(eventMarkers(notes, ['crash', 'loss'])).toEqual([
     { time: 1, label: '2 agents crashed' },
