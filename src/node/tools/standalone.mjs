@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { extname, join, relative } from 'node:path';
 
 /** Files that the running page never reads. */
 const unused = new Set(['index.html', 'offline.js', 'scenario.schema.json']);
@@ -43,6 +43,8 @@ export const standaloneManifest = () => ({
     const files = [...Object.keys(bundle), ...publicFiles()].filter(
       (path) => !unused.has(path) && !optionalFolders.some((folder) => path.startsWith(folder)),
     );
+    // Files of one type compress better side by side.
+    files.sort((a, b) => extname(a).localeCompare(extname(b)));
     /** @type {import('../../worker/offline/launcher.ts').Manifest} */
     const manifest = { entry, launcher, modules: [...modules], styles: [...styles], files };
     this.emitFile({ type: 'asset', fileName: 'standalone.json', source: JSON.stringify(manifest) });
