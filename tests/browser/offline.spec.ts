@@ -25,7 +25,7 @@ test('the page works offline after the first visit', async ({ lab, page, context
   await context.setOffline(true);
   await page.reload();
   await lab.open('analysts?agents=5');
-  await expect(lab.answer).toContainText(/^With 40 analysts/);
+  await expect(lab.answer).toContainText(/^With 5 analysts/);
   // The workers are cached too, so a changed scenario can be measured.
   await lab.open('analysts?agents=10&environment.limit=5');
   await expect(lab.answer).toContainText(/with 10 analysts, \d/);
