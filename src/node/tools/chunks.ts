@@ -20,12 +20,20 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
   {
     name: 'helpers',
     test: anyOf(
-      ['idb-keyval', 'd3-format', 'icons/undo-2.', 'icons/pencil.'],
+      [
+        'idb-keyval',
+        'd3-format',
+        'icons/undo-2.',
+        'icons/pencil.',
+        'icons/play.',
+        'icons/sliders-horizontal.',
+      ],
       sources('app', 'help/WithTerms', 'evidence/Caveat', 'playground/ViewTabs', 'session/searchableRun'),
+      sources('app/playground', 'code/store/editors'),
       sources('app/views', 'charts/draw/span', 'network/draw/selection'),
       sources('app/common', 'format', 'useAsync', 'usePageTitle', 'download', 'delay', 'store/storedRecords'),
       sources('app/common/controls', 'Slider', 'DraftInput'),
-      sources('content/documents', 'document', 'fragment', 'longTexts', 'savedFile'),
+      sources('content/documents', 'document', 'fragment', 'longTexts', 'pacing', 'savedFile'),
       sources('content/examples', 'teamSettings'),
       sources('engine/contract', 'scenario', 'command', 'profile', 'graph', 'demo', 'description', 'pixels'),
     ),
@@ -36,7 +44,7 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
     name: 'drawing',
     test: anyOf(
       ['d3-array/', 'd3-color/', 'd3-interpolate/', 'd3-path/', 'd3-scale/', 'd3-shape/'],
-      sources('app', 'common/store/quantity', 'views/timeline/activities'),
+      sources('app', 'common/store/quantity', 'views/timeline/activities', 'views/network/draw/glyphs'),
       sources('app/views/drawing', 'useLatest', 'usePalette', 'usePlotSize'),
       sources('app/views/drawing/draw', 'canvasSurface', 'labels', 'shapes'),
     ),
