@@ -27,7 +27,7 @@ export type GlyphKind = 'number' | 'badge' | 'arc' | 'fill' | 'pie' | 'pips' | '
 
 export interface GlyphInfo {
   kind: GlyphKind;
-  /** The legend entry, such as "Time to election timeout". */
+  /** The legend entry, such as "Time to timeout". */
   label: string;
   /** Of an arc (default: grey), a fill (default: the node's) or links. With a number, of the nodes where it is not 0. */
   colour?: Hue;

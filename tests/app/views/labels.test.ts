@@ -131,7 +131,7 @@ it('a small network names its types of message in the picture, and a large one u
     'End of log (pale: uncommitted)',
     'From the leader',
     'Message',
-    'Time to election timeout',
+    'Time to timeout',
   ]);
   expect(labelsOf(40)).toEqual(expect.arrayContaining(['RequestVote', 'AppendEntries', 'Hollow: reply']));
   const { sentAt, kind } = show(raft, 2).data.recording.messages;

@@ -25,7 +25,7 @@ async function measure(bench, document, panels) {
   await page.goto(`${bench.address}#v2.${deflateRawSync(JSON.stringify(document)).toString('base64url')}`);
   const canvases = Array.from({ length: panels }, (_, panel) => `${NETWORK_CANVAS} >> nth=${panel}`);
   for (const canvas of canvases) await page.locator(canvas).waitFor();
-  await page.getByText('Time to election timeout').first().waitFor();
+  await page.getByText('Time to timeout').first().waitFor();
   await page.waitForTimeout(WARM_UP_MS);
   const rates = await Promise.all(canvases.map((canvas) => framesPerSecond(page, canvas)));
   await page.close();

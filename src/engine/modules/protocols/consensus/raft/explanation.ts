@@ -73,7 +73,7 @@ export const glyphs: Glyph<State, Values>[] = [
   },
   {
     kind: 'arc',
-    label: 'Time to election timeout',
+    label: 'Time to timeout',
     colour: 'purple',
     read({ servers }, host, { electionTimeoutMax }, agent) {
       const { role, electionTimerSetAt, electionTimeout } = servers[agent];
