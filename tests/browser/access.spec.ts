@@ -60,7 +60,7 @@ test('the focus follows the user, and Back returns through choosers and examples
   playground,
   page,
 }) => {
-  await playground.openExample('raft');
+  await playground.open('playground?example=raft');
   await page.keyboard.press('Tab');
   await expect(playground.button('Skip to main view')).toBeInViewport();
   await page.keyboard.press('Enter');

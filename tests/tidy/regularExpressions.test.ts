@@ -17,6 +17,7 @@ const exemptions: Readonly<Record<string, string>> = {
   [/\.?0+$/.source]: 'a number of five digits',
   [/\B(?<!\.\d*)(?=(\d{3})+(?!\d))/.source]: 'a number as it is printed',
   [/\W*\w*$/.source]: 'a text that has been cut short',
+  [/[^*]{1,40}(?=\**\.?$)/.source]: 'the end of a reply',
 };
 
 const trial = new Script('for (const run of runs) run.search(expression)');

@@ -46,7 +46,11 @@ const MEANINGS: readonly { meaning: string; words: RegExp; hues: readonly Hue[] 
     words: /^(leader|primary|coordinator|commander|root|has the lock)$/i,
     hues: ['ink'],
   },
-  { meaning: 'message', words: /^(message|network|coordination|updating the others)\b/i, hues: ['pink'] },
+  {
+    meaning: 'message',
+    words: /^(message|network|coordination|updating the others)\b|^(result|\d+ requests)$/i,
+    hues: ['pink'],
+  },
 ];
 
 /** Every labelled colour anywhere in a description: styles, bars, parts, and channels with their categories. */

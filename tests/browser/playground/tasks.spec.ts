@@ -301,11 +301,11 @@ test('11. each of the four industries has its own view and results', { tag: '@al
 test('12. gossip runs among 10,000 agents', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('scale-free-gossip');
   await playground.type('Agents', '10,000');
-  await expect(playground.view.getByRole('img', { name: /Who knows/ })).toBeVisible();
-  await playground.show('Network');
   await expect(playground.view.getByRole('img', { name: /10,000 agents and [\d,]{5,} links/ })).toBeVisible();
   await playground.seek(0.8);
   expect(await playground.lastValue('Coverage')).toBeGreaterThan(30);
+  await playground.page.getByText('Summary', { exact: true }).click();
+  await expect(playground.view.getByRole('img', { name: /Who knows/ })).toBeVisible();
 });
 
 test('13. a scenario is built from blank, with title and charts following', async ({ playground }) => {

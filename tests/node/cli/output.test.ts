@@ -20,7 +20,7 @@ it('names the design that ran, and how to run the others', () => {
 
 it('defines the main metrics', () => {
   expect(summarizeRun(runWithReport('gossip', small))).toContain(
-    'Metric environment.spread: Percentage of agents that have the latest update.',
+    'Metric environment.spread: Percentage of all agents, including crashed ones, that have the latest update.',
   );
 });
 
