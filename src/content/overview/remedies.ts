@@ -47,6 +47,10 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
   talk: {
     action: 'Bundle the news, and tell two',
     drawback: 'Copies are stale. The gain comes from bundling, not from telling fewer.',
+    assumption: {
+      label: 'assumed',
+      text: 'A bundle is assumed to cost as much as one message, however many writes it carries. Any cost per write reduces the gain.',
+    },
     settings: { peers: 2 },
     picture: 'bundles',
     question: 'Does bundling the news help?',
@@ -68,7 +72,7 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     drawback: 'The checker is assumed and costs money. A weak one gains little or nothing.',
     assumption: {
       label: 'assumed',
-      text: 'The checker is assumed to reject 80% of wrong answers and 5% of correct ones, and to add 50% to the cost. The circles are recorded votes of gpt-oss-20b, without a checker.',
+      text: 'The checker is assumed to reject 80% of wrong answers and 5% of correct ones, and to add 50% to the cost. Real LLMs caught 15% to 87% of errors. The circles are recorded votes of gpt-oss-20b, without a checker.',
     },
     settings: { strategy: 'checker', sameAnswers: true, testCatches: 0.8, testAlarms: 0.05, checkCost: 0.5 },
     question: 'Does an assumed checker beat a vote?',
@@ -87,10 +91,10 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
   },
   handoffs: {
     action: 'Review each handoff',
-    drawback: 'It only slows the loss. Its rates are assumed; we know of no measured ones.',
+    drawback: 'It only slows the loss. Its rates are assumed, near the best that were measured.',
     assumption: {
       label: 'assumed',
-      text: 'The next agent is assumed to reject 80% of wrong rewrites and 5% of correct ones, which are redone once. This costs tokens and time. The circles are recorded edits by GPT 5 Chat, without review.',
+      text: 'The next agent is assumed to reject 80% of wrong rewrites and 5% of correct ones, which are redone once. This costs tokens and time. Real LLMs caught 15% to 87% of errors. The circles are recorded edits by GPT 5 Chat, without review.',
     },
     settings: handoffReview,
     pictureStart: 900,

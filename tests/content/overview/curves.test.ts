@@ -91,7 +91,8 @@ describe.each([...remediedSystems].map(([system, remedied]) => ({ system, remedi
     it('loses most of its gain at one end of its slider', () => {
       const [, path] = comparisonAt(system, 16).view.controls ?? [];
       const study = overviewStudy(remedied);
-      const worst = { ...study.designs[remedied.id], [path]: remedied.remedy?.assumption ? 0 : 1 };
+      const isDetectionRate = /catches$/i.test(path);
+      const worst = { ...study.designs[remedied.id], [path]: isDetectionRate ? 0 : 1 };
       const [{ outcomes }] = computeSamples(
         { ...study, designs: { worst }, vary: { agents: [16] }, seeds: 1 },
         1,

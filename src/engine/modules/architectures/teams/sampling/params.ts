@@ -50,7 +50,7 @@ export const params = {
   testCatches: number({
     ...teamParams.testCatches,
     label: 'Checker detection rate',
-    help: 'Percentage of wrong answers that the checker rejects. It judges each attempt anew.',
+    help: 'Percentage of wrong answers that the checker rejects (15% to 87% measured for LLMs). It judges each attempt anew.',
     default: 1,
     ...forChecker,
   }),

@@ -45,7 +45,7 @@ export const testParams = {
 export const reviewParams = {
   catches: number({
     label: 'Review detection rate',
-    help: 'Percentage of wrong results that a reviewer rejects (15% to 80% measured).',
+    help: 'Percentage of wrong results that a reviewer rejects (15% to 87% measured).',
     percent: true,
     default: 0.5,
     when: { key: 'tests', is: [false] },
