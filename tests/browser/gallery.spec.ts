@@ -1,10 +1,10 @@
-import { topics } from '../../src/content/gallery/topics.ts';
+import { chapters } from '../../src/content/gallery/chapters.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './playground/fixture.ts';
 
 const RAFT_QUESTION = 'How do agents agree on a leader?';
 
-test('the Examples page keeps the run, and opens an example, which links to its question and lesson and back', async ({
+test('the Examples page keeps the run, and opens an example, which leads to its lesson and back', async ({
   playground,
   page,
 }) => {
@@ -24,9 +24,8 @@ test('the Examples page keeps the run, and opens an example, which links to its 
   await expect(playground.button('Play')).toBeVisible();
 
   await link('Browse examples').press('Enter');
-  await link('Findings').click();
-  await expect(gallery.getByRole('region').locator('p')).toHaveText(topics.map(({ finding }) => finding));
-  await link('All').click();
+  await expect(gallery.locator('.gallery-finding')).toHaveText(chapters.map(({ finding }) => finding));
+  expect(await findings(page)).toEqual([]);
   await gallery.getByRole('searchbox').focus();
   await page.keyboard.type('raft election');
   await expect(gallery.getByRole('region')).toHaveCount(1);
@@ -41,20 +40,7 @@ test('the Examples page keeps the run, and opens an example, which links to its 
     )
     .toContain('raft-dark');
   expect(await findings(page)).toEqual([]);
-  await link('Raft leader election').press('Enter');
+  await link(RAFT_QUESTION).press('Enter');
   await expect(playground.title).toHaveText(RAFT_QUESTION);
   await expect(playground.title).toBeFocused();
-
-  await link('Browse examples').click();
-  await gallery
-    .getByRole('region', { name: 'Related' })
-    .getByRole('link', { name: 'What happens when the Raft leader crashes?' })
-    .click();
-  await expect(playground.title).toHaveText('What happens when the Raft leader crashes?');
-  await playground.button('Examples and lesson').click();
-  await expect(link('Raft leader election')).toBeVisible();
-  await link('Consensus and quorums').click();
-  await playground.button('Examples and questions').click();
-  await link('Raft leader election').click();
-  await expect(playground.title).toHaveText(RAFT_QUESTION);
 });

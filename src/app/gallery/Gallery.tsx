@@ -1,111 +1,122 @@
 import { type ReactNode, useRef, useState } from 'react';
-import { filterTopics, findTopic, type ItemKind, itemKinds } from '../../content/gallery/contents.ts';
-import { formatCount } from '../common/format.ts';
-import { useAsync } from '../common/useAsync.ts';
+import { flushSync } from 'react-dom';
+import { splitFragment } from '../../content/documents/fragment.ts';
+import { chapters, entries } from '../../content/gallery/chapters.ts';
+import { builtInLessons } from '../../content/lessons/library/index.ts';
+import { lessonLink } from '../../content/lessons/links.ts';
+import type { Route } from '../common/store/route.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
-import { describeCatalog } from '../session/client.ts';
-import { RelatedLinks } from './RelatedLinks.tsx';
-import { TopicSection, type TopicSectionProps } from './TopicSection.tsx';
+import { Cards, ChapterSection } from './ChapterSection.tsx';
+import { FilterResults } from './FilterResults.tsx';
+import { UnknownPage } from './UnknownPage.tsx';
+import { usePlace } from './usePlace.ts';
 import './gallery.css';
 
-/** What the page lists, by the URL fragment that shows it. */
-export const galleryViews = {
-  examples: { label: 'All', kinds: itemKinds },
-  findings: { label: 'Findings', kinds: [] },
-  questions: { label: 'Questions', kinds: ['question'] },
-} satisfies Record<string, { label: string; kinds: readonly ItemKind[] }>;
+/** The last two were separate lists in earlier releases. */
+const pageNames = ['examples', 'findings', 'questions'];
 
-export type GalleryView = keyof typeof galleryViews;
+const leading = entries.filter(({ listing }) => !listing.chapter);
+const tour = builtInLessons.find(({ id }) => id === 'tour');
 
-interface GalleryProps extends Pick<TopicSectionProps, 'current' | 'renderProgress'> {
-  view: GalleryView;
-  /** A notice above the topics. */
-  children?: ReactNode;
-}
-
-/** The Examples page: every topic's finding, examples, questions and lessons. */
-export function Gallery({ view, current, renderProgress, children }: GalleryProps): ReactNode {
+function Catalogue({ hash }: { hash: string }): ReactNode {
   usePageTitle('Examples');
-  const [query, setQuery] = useState('');
-  const list = useRef<HTMLDivElement>(null);
-  // Only the filter needs the catalog, which starts the engine.
-  const needsCatalog = query !== '';
-  const catalog = useAsync(String(needsCatalog), async () => (needsCatalog ? describeCatalog() : [])).value;
-  const { kinds } = galleryViews[view];
-  const shown = filterTopics(query, catalog, kinds);
-  const counts = kinds.map((kind) => {
-    const ids = new Set(shown.flatMap(({ contents }) => contents[kind].map(({ id }) => id)));
-    return formatCount(ids.size, kind);
+  const { name, query: keys } = splitFragment(hash);
+  const isKnown = pageNames.includes(name) || keys?.get('door') === 'questions';
+  const current = keys?.get('from') ?? undefined;
+  const page = useRef<HTMLDivElement>(null);
+  const [{ query, expanded }, choose] = usePlace(page, {
+    query: '',
+    expanded: chapters.filter(({ more }) => more.some(({ id }) => id === current)).map(({ id }) => id),
   });
+  const [inView, setInView] = useState(-1);
+  const isFiltered = query.trim() !== '';
+  const listHeadings = (): HTMLElement[] => [...(page.current?.querySelectorAll('h2') ?? [])];
 
-  function showTopic(index: number): void {
-    const heading = list.current?.querySelectorAll('h2')[index];
-    heading?.focus({ preventScroll: true });
-    heading?.scrollIntoView();
+  function showChapter(index: number): void {
+    flushSync(() => choose({ query: '', expanded }));
+    const heading = listHeadings()[index];
+    heading.focus({ preventScroll: true });
+    heading.scrollIntoView();
   }
 
+  function toggle(id: string): void {
+    choose({
+      query,
+      expanded: expanded.includes(id) ? expanded.filter((other) => other !== id) : [...expanded, id],
+    });
+  }
+
+  const markChapterInView = (): void =>
+    setInView(
+      listHeadings().findLastIndex((heading) => heading.getBoundingClientRect().top < innerHeight / 3),
+    );
+
   return (
-    <div className="gallery" data-view={view}>
+    <div ref={page} className="gallery" onScroll={markChapterInView}>
       <div className="gallery-index">
         <h1>Examples</h1>
-        <div className="muted">
-          Watch an example run, or predict the answer to a question and see it tested.
-        </div>
-        <nav className="segments" aria-label="Show">
-          {Object.entries(galleryViews).map(([id, { label }]) => (
-            <a key={id} href={`#${id}`} aria-current={id === view || undefined}>
-              {label}
-            </a>
-          ))}
-        </nav>
+        <p className="muted">Each asks one question, and answers it with a simulation that you can change.</p>
+        {tour && (
+          <a className="button primary gallery-tour" href={`#${lessonLink(tour.id, 1)}`}>
+            Take the tour <span>· {tour.lesson.minutes} min</span>
+          </a>
+        )}
         <input
           type="search"
           className="input"
           aria-label="Filter examples"
           placeholder="Filter, such as “Raft”"
+          maxLength={200}
           value={query}
           onChange={(event) => {
-            setQuery(event.target.value);
-            list.current?.scrollTo(0, 0);
+            choose({ query: event.target.value, expanded });
+            page.current?.scrollTo(0, 0);
           }}
         />
-        <nav className="gallery-topics" aria-label="Topics">
-          {shown.map(({ topic }, index) => (
-            <button key={topic.title} type="button" className="menu-item" onClick={() => showTopic(index)}>
-              {topic.title}
+        <nav className="gallery-contents" aria-label="Chapters">
+          {chapters.map(({ id, title, cards, more }, index) => (
+            <button
+              key={id}
+              type="button"
+              className="menu-item"
+              aria-current={(index === inView && !isFiltered) || undefined}
+              onClick={() => showChapter(index)}
+            >
+              <span className="muted">{index + 1}</span> {title}
+              <small className="muted" aria-hidden>
+                {cards.length + more.length}
+              </small>
             </button>
           ))}
         </nav>
-        <p className="muted" role="status">
-          {counts.join(', ') || formatCount(shown.length, 'finding')}
-        </p>
       </div>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the findings have no link to scroll by */}
-      <div key={view} ref={list} className="gallery-list" tabIndex={kinds.length === 0 ? 0 : undefined}>
-        {children}
-        {current && findTopic('example', current) && query === '' && (
-          <section className="gallery-related" aria-label="Related">
-            <p className="muted">Related to the open example</p>
-            <RelatedLinks kind="example" id={current} />
-          </section>
-        )}
-        {shown.map((match) => (
-          <TopicSection
-            key={match.topic.title}
-            {...match}
-            current={current}
-            // A finding would give away the answers to guess.
-            showsFinding={view !== 'questions'}
-            renderProgress={renderProgress}
-          />
-        ))}
-        {shown.length === 0 && (
-          <p>
-            Nothing matches “{query}”. Search, in the page’s header, also finds algorithms that have no
-            example.
-          </p>
+      <div className="gallery-list">
+        {!isKnown && <UnknownPage name={name} />}
+        {isFiltered ? (
+          <FilterResults query={query} current={current} />
+        ) : (
+          <>
+            <section className="gallery-lead" aria-label="Start here">
+              <Cards entries={leading} current={current} isEager describe={({ summary }) => summary} />
+            </section>
+            {chapters.map((chapter, index) => (
+              <ChapterSection
+                key={chapter.id}
+                chapter={chapter}
+                number={index + 1}
+                current={current}
+                isExpanded={expanded.includes(chapter.id)}
+                onToggle={() => toggle(chapter.id)}
+              />
+            ))}
+          </>
         )}
       </div>
     </div>
   );
+}
+
+/** The Examples page. It also answers every fragment that names no other page. */
+export function Gallery({ hash, visit }: Route): ReactNode {
+  return <Catalogue key={visit} hash={hash} />;
 }

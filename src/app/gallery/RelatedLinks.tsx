@@ -1,13 +1,9 @@
 import type { ReactNode } from 'react';
-import { type ItemKind, itemKinds, listRelated } from '../../content/gallery/contents.ts';
-import { ItemLinks } from './ItemLinks.tsx';
+import { listLessonExamples } from '../../content/gallery/chapters.ts';
+import { EntryLinks } from './EntryLinks.tsx';
 
-export interface RelatedProps {
-  kind: ItemKind;
-  id: string;
-}
-
-/** Links from an example, question or built-in lesson to its counterparts of the other two kinds. */
-export function RelatedLinks({ kind, id }: RelatedProps): ReactNode {
-  return <ItemLinks contents={listRelated(kind, id)} kinds={itemKinds} />;
+/** Links to the examples of a built-in lesson. */
+export function RelatedLinks({ lesson }: { lesson: string }): ReactNode {
+  const entries = listLessonExamples(lesson);
+  return entries.length > 0 && <EntryLinks label="Examples of this lesson" entries={entries} />;
 }

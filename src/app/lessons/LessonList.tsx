@@ -1,7 +1,7 @@
 import { Check, Trash2 } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { findTopic, listRelated } from '../../content/gallery/contents.ts';
+import { describeLesson } from '../../content/gallery/chapters.ts';
 import type { BuiltInLesson } from '../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../content/lessons/library/index.ts';
 import { editorLink, lessonLink, packLesson, RESULTS_ID } from '../../content/lessons/links.ts';
@@ -17,16 +17,13 @@ import { usePageTitle } from '../common/usePageTitle.ts';
 function LessonCard({ id, lesson: { title, goal, minutes, steps } }: BuiltInLesson): ReactNode {
   const step = useStore(progressStore, (all) => all.get(id)?.step ?? 0);
   const isFinished = step >= steps.length;
-  const topic = findTopic('lesson', id);
-  const { example: examples } = listRelated('lesson', id);
-  // A lesson without examples of its own shares those of its topic, whose first already illustrates another lesson.
-  const pictured = examples.at(topic?.extraLessons?.includes(id) ? 1 : 0);
+  const { chapter, picture } = describeLesson(id);
   const progress =
     step > 0 ? `Continue at step ${step + 1}` : `${minutes} min · ${formatCount(steps.length, 'step')}`;
   return (
     <li className="lesson-card">
-      {pictured && <Thumbnail example={pictured.id} />}
-      <small className="muted">{topic?.title}</small>
+      <Thumbnail example={picture} />
+      <small className="muted">{chapter}</small>
       <h2>
         <a href={`#${lessonLink(id, isFinished ? 1 : undefined)}`}>{title}</a>
       </h2>

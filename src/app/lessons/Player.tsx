@@ -105,7 +105,7 @@ function LessonBar(props: LessonBarProps): ReactNode {
       <strong>{lesson.title}</strong>
       {!isPresenting && !id.startsWith(PACKED_PREFIX) && (
         <span className="lesson-related">
-          <RelatedMenu kind="lesson" id={originalId(id)} />
+          <RelatedMenu lesson={originalId(id)} />
         </span>
       )}
       <button

@@ -43,7 +43,7 @@ export function Summary({ id, lesson, progress, onRestart, children }: SummaryPr
         </button>
       </div>
       {children}
-      <RelatedLinks kind="lesson" id={originalId(id)} />
+      <RelatedLinks lesson={originalId(id)} />
       <Sources sources={lesson.sources} />
     </div>
   );

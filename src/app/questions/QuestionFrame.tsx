@@ -2,7 +2,7 @@
 import { type CSSProperties, type ReactNode, useState, useSyncExternalStore } from 'react';
 import { Dialog } from '../common/Dialog.tsx';
 import { BrowseExamples } from '../gallery/BrowseExamples.tsx';
-import { QuestionLinks, useOwnPageId } from './QuestionLinks.tsx';
+import { useOwnPageId } from './QuestionLinks.tsx';
 import '../playground/playground.css';
 import '../playground/panels.css';
 import '../playground/narrow.css';
@@ -92,7 +92,6 @@ export function QuestionFrame(props: QuestionFrameProps): ReactNode {
       <section className="playground-controls" aria-label="Setup">
         {!isNarrow && heading}
         {controls}
-        <QuestionLinks />
       </section>
       {!isNarrow && card}
     </div>

@@ -1,7 +1,6 @@
-import { createContext, type ReactNode, use } from 'react';
+import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import { presentingStore } from '../common/store/presentation.ts';
-import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 
 /** The id of the question that owns the URL. Questions in lessons and embeds have none. */
 export const RoutedIdContext = createContext<string | null>(null);
@@ -10,10 +9,4 @@ export const RoutedIdContext = createContext<string | null>(null);
 export function useOwnPageId(): string | null {
   const id = use(RoutedIdContext);
   return useStore(presentingStore) ? null : id;
-}
-
-/** The menu of related examples and lessons. */
-export function QuestionLinks(): ReactNode {
-  const id = useOwnPageId();
-  return id !== null && <RelatedMenu kind="question" id={id} />;
 }

@@ -5,8 +5,7 @@ import { questionEntries } from '../../content/questions/index.ts';
 import type { Route } from '../common/store/route.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
 import { Lazy } from '../common/Lazy.tsx';
-import { type GalleryView, galleryViews } from '../gallery/Gallery.tsx';
-import { ExamplesPage } from './ExamplesPage.tsx';
+import { Gallery } from '../gallery/Gallery.tsx';
 import { RoutedIdContext } from './QuestionLinks.tsx';
 
 /** Questions that have their own page, by id. List them in `content/questions/customPages.ts`. */
@@ -24,19 +23,14 @@ function capture(): Capture {
   return { title, stage: { question: location.hash.slice(1) } };
 }
 
-const isGalleryView = (name: string): name is GalleryView => Object.hasOwn(galleryViews, name);
-
 /** The Examples section: the list, a question, or a question with its own page. */
 export function QuestionsPage(route: Route): ReactNode {
   const { name, query } = splitFragment(route.hash);
-  // Any link with `door=questions` opens the list of questions.
-  const page = query?.get('door') === 'questions' ? 'questions' : name;
-  const isList = isGalleryView(page);
+  const isList = query?.get('door') === 'questions';
   const isCustom = Object.hasOwn(customPages, name);
   const isQuestion = !isList && (isCustom || Boolean(findQuestion(route.hash, [])));
   useCapture(isQuestion ? capture : null);
-  if (isList) return <ExamplesPage view={page} current={query?.get('from') ?? undefined} />;
-  if (!isQuestion) return <ExamplesPage view="questions" unknownId={name} />;
+  if (!isQuestion) return <Gallery {...route} />;
   return (
     <RoutedIdContext value={name}>
       <Lazy key={name} load={isCustom ? customPages[name] : loadQuestion} props={route} />

@@ -10,9 +10,10 @@ import { examples } from '../examples/index.ts';
 import { readArchitectureLink } from './architectureLink.ts';
 import { describeChangedDefaults } from './changedDefaults.ts';
 import type { LoadedDocument, RunSpec } from './document.ts';
-import { findExample } from './exampleLink.ts';
+import { exampleLink, findExample } from './exampleLink.ts';
 import { checkNesting, invalidField, requireObject, wholeNumber } from './fields.ts';
 import { fragmentOf, splitFragment } from './fragment.ts';
+import { findNearest } from './nearestId.ts';
 import { unpackJson } from './packedJson.ts';
 import { questionIds } from './questionLookup.ts';
 import { readDocument } from './readDocument.ts';
@@ -35,6 +36,15 @@ const exampleIds = (): string => examples.map(({ id }) => id).join(', ');
 /** All ids that can be opened, for error messages. */
 export const describeKnownIds = (): string =>
   `an example (${exampleIds()}) or a question (${questionIds.join(', ')})`;
+
+function unknownExample(id: string): RangeError {
+  const nearest = findNearest(id, examples);
+  return invalidField(
+    'example',
+    id,
+    `the id of an example${nearest ? `; the nearest is "${nearest.id}"` : `, such as "raft"`}`,
+  );
+}
 
 /** A document as read. Examples and questions have no revision, because they always use the current models. */
 type ReadDocument = LoadedDocument & { revision?: number };
@@ -61,12 +71,13 @@ function readLink(link: string): ReadDocument {
   const [, version, packed] = /^v(\d+)\.(.*)$/s.exec(fragment) ?? [];
   if (version) return readPackedLink(version, packed);
 
-  const example = findExample(link);
-  if (example)
-    return { document: { ...structuredClone(example.document), example: example.id }, notices: [] };
   const { name, query } = splitFragment(link);
+  // A bare id that a question and an example share means the question.
+  const isBareId = name !== '' && name !== 'playground' && !query && !questionIds.includes(name);
+  const example = findExample(isBareId ? exampleLink(name) : link);
+  if (example) return { document: structuredClone(example.document), notices: [] };
   // A link such as "playground?example=raft", whose example does not exist.
-  if (name === 'playground') throw invalidField('example', query?.get('example'), `one of ${exampleIds()}`);
+  if (name === 'playground') throw unknownExample(query?.get('example') ?? '');
 
   const architecture = readArchitectureLink(fragment);
   if (architecture) return { document: architecture, notices: [] };

@@ -81,7 +81,7 @@ const compareLatency = unlessMissing(
 export const architectureExamples: Example[] = defineExamples([
   {
     id: 'team-designs',
-    listing: { topic: 'LLM agent teams', question: 'architecture', lesson: 'more-agents', rank: 1 },
+    listing: { chapter: 'teams', card: 1, lesson: 'more-agents' },
     title: 'Five team designs on a divisible task',
     question: 'Where does a team gain, and what does it cost?',
     description:
@@ -112,7 +112,7 @@ export const architectureExamples: Example[] = defineExamples([
   },
   {
     id: 'sequential-task',
-    listing: { topic: 'LLM agent teams', question: 'how-many', lesson: 'more-agents', rank: 2 },
+    listing: { chapter: 'teams', card: 2, lesson: 'more-agents' },
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
@@ -142,7 +142,7 @@ export const architectureExamples: Example[] = defineExamples([
   },
   {
     id: 'llm-relay',
-    listing: { topic: 'LLM agent teams', question: 'check', lesson: 'more-agents', rank: 3 },
+    listing: { chapter: 'teams', more: 1, lesson: 'more-agents' },
     title: 'A relay that loses content',
     question: 'How much survives a chain of rewrites?',
     description:
@@ -182,7 +182,7 @@ export const architectureExamples: Example[] = defineExamples([
   },
   {
     id: 'microservices',
-    listing: { topic: 'Services', question: 'services', lesson: 'microservices', rank: 1 },
+    listing: { chapter: 'architecture', more: 1, lesson: 'microservices' },
     title: 'Monolith and microservices',
     question: 'What do microservices cost in latency?',
     description:

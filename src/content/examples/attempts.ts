@@ -37,7 +37,7 @@ const describeSamples = (run: Reading): string =>
 export const attemptExamples: Example[] = defineExamples([
   {
     id: 'votes-level-off',
-    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 6 },
+    listing: { chapter: 'teams', card: 3, lesson: 'attempts' },
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
@@ -78,7 +78,7 @@ export const attemptExamples: Example[] = defineExamples([
   },
   {
     id: 'finding-and-choosing',
-    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 7 },
+    listing: { chapter: 'teams', card: 4, lesson: 'attempts' },
     title: 'Finding an answer is easier than choosing it',
     question: 'Is a checker worth more than a vote?',
     description:
@@ -120,7 +120,7 @@ export const attemptExamples: Example[] = defineExamples([
   },
   {
     id: 'cheap-or-strong',
-    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 8 },
+    listing: { chapter: 'teams', more: 2, lesson: 'attempts' },
     title: 'Many cheap attempts or one strong one',
     question: 'A cheap model many times, or a strong one once?',
     description:
@@ -171,7 +171,7 @@ export const attemptExamples: Example[] = defineExamples([
   },
   {
     id: 'debate-or-vote',
-    listing: { topic: 'LLM agent teams', question: 'redundancy', lesson: 'attempts', rank: 9 },
+    listing: { chapter: 'teams', more: 3, lesson: 'attempts' },
     title: 'Debate against voting at equal cost',
     question: 'Is debate better than voting at equal cost?',
     description:

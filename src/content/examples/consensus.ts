@@ -41,7 +41,7 @@ function compareInSplit(...runs: Reading[]): string {
 export const consensusExamples: Example[] = defineExamples([
   {
     id: 'raft',
-    listing: { topic: 'Consensus and replication', question: 'leader', lesson: 'consensus', rank: 1 },
+    listing: { chapter: 'communication', card: 4, lesson: 'consensus' },
     title: 'Raft leader election',
     question: 'How do agents agree on a leader?',
     description:
@@ -91,7 +91,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'raft-figure-8',
-    listing: { topic: 'Consensus and replication', question: 'leader', lesson: 'consensus', rank: 2 },
+    listing: { chapter: 'communication', more: 11, lesson: 'consensus' },
     title: 'Raft’s Figure 8: a majority is not enough',
     question: 'Is an entry safe once a majority has it?',
     description:
@@ -143,7 +143,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'paxos-duel',
-    listing: { topic: 'Consensus and replication', question: 'leader', lesson: 'consensus', rank: 3 },
+    listing: { chapter: 'communication', more: 10, lesson: 'consensus' },
     title: 'Duelling proposers in Paxos',
     question: 'Can Paxos keep voting and never decide?',
     description: 'A proposer that times out starts a new ballot, which cancels the last one.',
@@ -230,7 +230,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'pbft',
-    listing: { topic: 'Consensus and replication', question: 'liars', lesson: 'consensus', rank: 4 },
+    listing: { chapter: 'communication', more: 7, lesson: 'consensus' },
     title: 'PBFT with a Byzantine replica',
     question: 'Can servers agree when one of them lies?',
     description:
@@ -279,7 +279,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'two-phase-commit',
-    listing: { topic: 'Consensus and replication', question: 'receipts', lesson: 'consensus', rank: 5 },
+    listing: { chapter: 'communication', more: 9, lesson: 'consensus' },
     title: 'Two-phase commit blocks',
     question: 'What happens when the coordinator crashes?',
     description:
@@ -333,12 +333,7 @@ export const consensusExamples: Example[] = defineExamples([
   },
   {
     id: 'partition',
-    listing: {
-      topic: 'Consensus and replication',
-      question: 'how-many-copies',
-      lesson: 'consensus',
-      rank: 6,
-    },
+    listing: { chapter: 'communication', more: 8, lesson: 'consensus' },
     title: 'Paxos and two-phase commit in a partition',
     question: 'Who keeps working when the network splits?',
     description:

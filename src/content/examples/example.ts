@@ -2,7 +2,6 @@ import type { PlaygroundDocument } from '../documents/document.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { SingleFamily } from '../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
-import type { QuestionEntry } from '../questions/question.ts';
 import type { Answer, Reading } from './answer.ts';
 
 /** What an example's Try button does. */
@@ -48,23 +47,37 @@ export interface Alternatives {
 /** A run's present value of a parameter, by its path. Undefined if the run has no such parameter. */
 export type ReadSetting = Reading['setting'];
 
+/** In the order of the Examples page. `gallery/chapters.ts` has their titles and findings. */
+export const chapterIds = [
+  'teams',
+  'architecture',
+  'communication',
+  'learning',
+  'heterogeneity',
+  'robustness',
+  'industries',
+] as const;
+export type ChapterId = (typeof chapterIds)[number];
+
 /** An example's place on the Examples page. */
 interface Listing {
-  topic: QuestionEntry['topic'];
-  /** The ids of the question that measures its effect, and of the lesson that teaches it. */
-  question: string;
+  /** Without a chapter, it leads the page. */
+  chapter?: ChapterId;
+  /** Its position among the chapter's four cards, from 1. */
+  card?: number;
+  /** Without a card, its position under More, from 1. Default: last. */
+  more?: number;
+  /** The id of the lesson that teaches it. */
   lesson: string;
-  /** Its position within the topic, from 1. Default: last. */
-  rank?: number;
 }
 
 /** A ready-made Playground scenario. */
 export interface Example {
-  /** Appears in links and on the command line; must differ from every question id. */
+  /** Appears in links and on the command line. If a question has the same id, the bare id means the question. */
   id: string;
   listing: Listing;
   title: string;
-  /** The heading in the Playground. */
+  /** The heading in the Playground, and the title of its card. */
   question: string;
   /** Sets the scene in plain words. It claims no result, so it still holds after a parameter has changed. */
   description: string;

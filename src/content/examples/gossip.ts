@@ -32,7 +32,7 @@ const describeReach = (run: Reading): string =>
 export const gossipExamples: Example[] = defineExamples([
   {
     id: 'scale-free-gossip',
-    listing: { topic: 'Gossip and communication', question: 'hubs', lesson: 'gossip', rank: 1 },
+    listing: { chapter: 'communication', more: 2, lesson: 'gossip' },
     title: 'Gossip on a scale-free graph',
     question: 'How fast does a rumour cross a network with hubs?',
     description:
@@ -76,7 +76,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'small-world-gossip',
-    listing: { topic: 'Gossip and communication', question: 'four-villages', lesson: 'gossip', rank: 2 },
+    listing: { chapter: 'communication', card: 3, lesson: 'gossip' },
     title: 'Shortcuts make a small world',
     question: 'Do a few shortcuts speed up a rumour?',
     description:
@@ -125,7 +125,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'large-gossip',
-    listing: { topic: 'Gossip and communication', question: 'gossip', lesson: 'gossip', rank: 3 },
+    listing: { chapter: 'communication', more: 1, lesson: 'gossip' },
     title: 'Gossip among 10,000 agents',
     question: 'How much longer does gossip take in a crowd?',
     description:
@@ -183,7 +183,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'sir-epidemic',
-    listing: { topic: 'Gossip and communication', question: 'hubs', lesson: 'gossip', rank: 5 },
+    listing: { chapter: 'communication', more: 6, lesson: 'gossip' },
     title: 'An SIR epidemic',
     question: 'Do fewer contacts flatten the curve?',
     description: 'Infected agents meet others at random until they recover. After that, they are immune.',
@@ -248,7 +248,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'plumtree',
-    listing: { topic: 'Gossip and communication', question: 'talk', lesson: 'gossip', rank: 6 },
+    listing: { chapter: 'communication', more: 4, lesson: 'gossip' },
     title: 'Plumtree prunes a flood to a tree',
     question: 'Can a flood do without its duplicates?',
     description:
@@ -304,7 +304,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'push-sum',
-    listing: { topic: 'Gossip and communication', question: 'crowd-average', lesson: 'gossip', rank: 4 },
+    listing: { chapter: 'communication', more: 3, lesson: 'gossip' },
     title: 'Averaging with push-sum',
     question: 'Can agents find their average without a leader?',
     description:
@@ -357,12 +357,7 @@ export const gossipExamples: Example[] = defineExamples([
   },
   {
     id: 'swim',
-    listing: {
-      topic: 'Consensus and replication',
-      question: 'who-is-still-there',
-      lesson: 'consensus',
-      rank: 9,
-    },
+    listing: { chapter: 'communication', more: 5, lesson: 'consensus' },
     title: 'SWIM failure detection',
     question: 'How soon does a group find out about a crash?',
     description:

@@ -32,7 +32,7 @@ const paidTeam = { ...oneAttempt, effortCost: 0.2 };
 export const heterogeneityExamples: Example[] = defineExamples([
   {
     id: 'specialists',
-    listing: { topic: 'Heterogeneity and incentives', question: 'experts', lesson: 'trust', rank: 1 },
+    listing: { chapter: 'heterogeneity', card: 1, lesson: 'trust' },
     title: 'Specialists and generalists',
     question: 'Do specialists beat generalists?',
     description: 'Each step of a task needs one skill, and an orchestrator decides which worker gets it.',
@@ -84,7 +84,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
   },
   {
     id: 'incentives',
-    listing: { topic: 'Heterogeneity and incentives', question: 'pay', lesson: 'trust', rank: 2 },
+    listing: { chapter: 'heterogeneity', more: 1, lesson: 'trust' },
     title: 'Selfish agents and free riding',
     question: 'When do selfish agents stop working?',
     description:
@@ -131,7 +131,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
   },
   {
     id: 'trust',
-    listing: { topic: 'Heterogeneity and incentives', question: 'assign', lesson: 'trust', rank: 3 },
+    listing: { chapter: 'heterogeneity', card: 4, lesson: 'trust' },
     title: 'Trust and reputation',
     question: 'Can a team find its dishonest members?',
     description:

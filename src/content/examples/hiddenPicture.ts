@@ -65,7 +65,7 @@ const obstacles: readonly Obstacle[] = [
 export const [hiddenPicture] = defineExamples([
   {
     id: 'hidden-picture',
-    listing: { topic: 'Federated learning', question: 'poisoned', lesson: 'whole-system', rank: 1 },
+    listing: { lesson: 'whole-system' },
     title: 'The hidden picture',
     question: 'Can they find the hidden picture?',
     description: 'Each agent sees a few of these 49 pixels, and shows its guess at the whole.',

@@ -1,13 +1,20 @@
-import { questionTopics } from '../questions/question.ts';
 import * as all from './all.ts';
-import type { Example } from './example.ts';
+import { chapterIds, type Example } from './example.ts';
 
-const topicOf = ({ listing }: Example): number => questionTopics.indexOf(listing.topic);
-const rankOf = ({ listing }: Example): number => listing.rank ?? Number.MAX_SAFE_INTEGER;
+const LAST = Number.MAX_SAFE_INTEGER;
 
-export const examples: readonly Example[] = Object.values(all)
-  .flat()
-  .sort((a, b) => topicOf(a) - topicOf(b) || rankOf(a) - rankOf(b) || (a.id < b.id ? -1 : 1));
+function compareListings({ listing: a }: Example, { listing: b }: Example): number {
+  const chapterIndex = ({ chapter }: Example['listing']): number =>
+    chapter ? chapterIds.indexOf(chapter) : -1;
+  return (
+    chapterIndex(a) - chapterIndex(b) ||
+    (a.card ?? LAST) - (b.card ?? LAST) ||
+    (a.more ?? LAST) - (b.more ?? LAST)
+  );
+}
+
+/** In the order of the Examples page. */
+export const examples: readonly Example[] = Object.values(all).flat().sort(compareListings);
 
 /** The start page. */
 export const defaultExample: Example = all.hiddenPicture;

@@ -37,7 +37,7 @@ const moderation = {
 export const industryExamples: Example[] = defineExamples([
   {
     id: 'healthcare',
-    listing: { topic: 'Industries', question: 'doctors', lesson: 'industries', rank: 1 },
+    listing: { chapter: 'industries', more: 1, lesson: 'industries' },
     title: 'Healthcare: emergency triage',
     question: 'Who gains when the sickest go first?',
     description:
@@ -84,7 +84,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'finance',
-    listing: { topic: 'Industries', question: 'payments', lesson: 'industries', rank: 2 },
+    listing: { chapter: 'industries', more: 2, lesson: 'industries' },
     title: 'Finance: fraud review',
     question: 'Which payments should reviewers check first?',
     description: 'Suspicious payments queue for review, and go through unchecked if they wait too long.',
@@ -116,7 +116,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'herding',
-    listing: { topic: 'Industries', question: 'analysts', lesson: 'industries', rank: 3 },
+    listing: { chapter: 'industries', card: 2, lesson: 'industries' },
     title: 'Finance: herding among analysts',
     question: 'Does hearing others improve a forecast?',
     description:
@@ -163,7 +163,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'manufacturing',
-    listing: { topic: 'Industries', question: 'assign', lesson: 'industries', rank: 4 },
+    listing: { chapter: 'industries', card: 3, lesson: 'industries' },
     title: 'Manufacturing: job-shop scheduling',
     question: 'Do machines need a central plan?',
     description:
@@ -207,7 +207,7 @@ export const industryExamples: Example[] = defineExamples([
   },
   {
     id: 'entertainment',
-    listing: { topic: 'Industries', question: 'posts', lesson: 'industries', rank: 5 },
+    listing: { chapter: 'industries', more: 3, lesson: 'industries' },
     title: 'Entertainment: feed moderation',
     question: 'Which posts should moderators review first?',
     description:

@@ -57,7 +57,7 @@ const describePoisoning = (median: Reading, mean: Reading): string =>
 export const learningExamples: Example[] = defineExamples([
   {
     id: 'shared-learning',
-    listing: { topic: 'Reinforcement learning', question: 'neighbours', lesson: 'learning', rank: 5 },
+    listing: { chapter: 'learning', card: 3, lesson: 'learning' },
     title: 'Learning together on a small-world graph',
     question: 'Does sharing speed up learning?',
     description:
@@ -102,7 +102,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'q-learning',
-    listing: { topic: 'Reinforcement learning', question: 'learn', lesson: 'learning', rank: 1 },
+    listing: { chapter: 'learning', more: 1, lesson: 'learning' },
     title: 'Q-learning in a maze',
     question: 'How does an agent learn its way through a maze?',
     description:
@@ -145,7 +145,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'shared-q-learning',
-    listing: { topic: 'Reinforcement learning', question: 'learn', lesson: 'learning', rank: 4 },
+    listing: { chapter: 'learning', card: 2, lesson: 'learning' },
     title: 'Q-learning with shared Q-values',
     question: 'Do agents learn a maze faster together?',
     description:
@@ -195,7 +195,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'value-factorization',
-    listing: { topic: 'Reinforcement learning', question: 'climbing', lesson: 'learning', rank: 6 },
+    listing: { chapter: 'learning', more: 6, lesson: 'learning' },
     title: 'IQL, VDN and QMIX',
     question: 'Which learner finds the best joint move?',
     description:
@@ -248,7 +248,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'fedavg',
-    listing: { topic: 'Federated learning', question: 'data', lesson: 'learning', rank: 2 },
+    listing: { chapter: 'learning', more: 4, lesson: 'learning' },
     title: 'Federated learning with non-IID data',
     question: 'Does uneven data slow federated learning?',
     description:
@@ -324,7 +324,7 @@ export const learningExamples: Example[] = defineExamples([
   },
   {
     id: 'model-poisoning',
-    listing: { topic: 'Federated learning', question: 'poisoned', lesson: 'learning', rank: 3 },
+    listing: { chapter: 'heterogeneity', more: 2, lesson: 'learning' },
     title: 'Model poisoning and robust aggregation',
     question: 'Can a few clients ruin a shared model?',
     description:

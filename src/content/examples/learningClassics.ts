@@ -32,7 +32,7 @@ const parameterServer = { id: 'parameter-server', rate: 0.01, stepSeconds: 0.1, 
 export const classicLearningExamples: Example[] = defineExamples([
   {
     id: 'cliff',
-    listing: { topic: 'Reinforcement learning', question: 'learn', lesson: 'learning', rank: 2 },
+    listing: { chapter: 'learning', more: 2, lesson: 'learning' },
     title: 'Cliff walking: SARSA and Q-learning',
     question: 'Is the shortest path the best one to learn?',
     description:
@@ -96,7 +96,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'bandit-strategies',
-    listing: { topic: 'Reinforcement learning', question: 'neighbours', lesson: 'learning', rank: 3 },
+    listing: { chapter: 'learning', more: 3, lesson: 'learning' },
     title: 'Bandit strategies: explore or exploit',
     question: 'Explore, or stay with what pays?',
     description:
@@ -157,7 +157,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'prisoners-dilemma',
-    listing: { topic: 'Reinforcement learning', question: 'climbing', lesson: 'learning', rank: 7 },
+    listing: { chapter: 'heterogeneity', more: 3, lesson: 'learning' },
     title: 'The iterated prisoner’s dilemma',
     question: 'When does cooperation pay?',
     description:
@@ -221,7 +221,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'predator-prey',
-    listing: { topic: 'Reinforcement learning', question: 'hunters', lesson: 'learning', rank: 8 },
+    listing: { chapter: 'learning', more: 5, lesson: 'learning' },
     title: 'Predators and prey',
     question: 'Do hunters gain from sharing what they see?',
     description:
@@ -278,7 +278,7 @@ export const classicLearningExamples: Example[] = defineExamples([
   },
   {
     id: 'training-stragglers',
-    listing: { topic: 'Federated learning', question: 'stragglers', lesson: 'learning', rank: 4 },
+    listing: { chapter: 'heterogeneity', card: 2, lesson: 'learning' },
     title: 'Stragglers in distributed training',
     question: 'What does a slow worker cost in training?',
     description:

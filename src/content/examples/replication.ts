@@ -36,12 +36,7 @@ const describeStaleReads = unlessMissing(STALE, 'Reads do not finish', (first, s
 export const replicationExamples: Example[] = defineExamples([
   {
     id: 'quorums',
-    listing: {
-      topic: 'Consensus and replication',
-      question: 'how-many-copies',
-      lesson: 'consensus',
-      rank: 7,
-    },
+    listing: { chapter: 'communication', more: 12, lesson: 'consensus' },
     title: 'Read and write quorums',
     question: 'When does a read miss the latest write?',
     description:
@@ -91,12 +86,7 @@ export const replicationExamples: Example[] = defineExamples([
   },
   {
     id: 'crdts',
-    listing: {
-      topic: 'Consensus and replication',
-      question: 'how-many-copies',
-      lesson: 'consensus',
-      rank: 8,
-    },
+    listing: { chapter: 'communication', more: 13, lesson: 'consensus' },
     title: 'A CRDT counter in a partition',
     question: 'Can both sides of a partition keep counting?',
     description: 'A G-Counter merges one count per replica. Last writer wins keeps only the newest total.',

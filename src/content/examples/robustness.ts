@@ -47,7 +47,7 @@ function describeVotes(...runs: Reading[]): string {
 export const robustnessExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
-    listing: { topic: 'Fault tolerance', question: 'redundancy', lesson: 'robustness', rank: 1 },
+    listing: { chapter: 'robustness', card: 2, lesson: 'robustness' },
     title: 'Redundancy by majority vote',
     question: 'When does a vote beat a single answer?',
     description:
@@ -97,7 +97,7 @@ export const robustnessExamples: Example[] = defineExamples([
   },
   {
     id: 'erasure-coding',
-    listing: { topic: 'Fault tolerance', question: 'repeat-or-correct', lesson: 'robustness', rank: 2 },
+    listing: { chapter: 'robustness', card: 3, lesson: 'robustness' },
     title: 'Error correction on a lossy network',
     question: 'Can a message survive lost packets?',
     description:
@@ -147,7 +147,7 @@ export const robustnessExamples: Example[] = defineExamples([
   },
   {
     id: 'self-healing',
-    listing: { topic: 'Fault tolerance', question: 'mend-itself', lesson: 'robustness', rank: 3 },
+    listing: { chapter: 'robustness', card: 4, lesson: 'robustness' },
     title: 'A network that heals itself',
     question: 'Can a network survive the loss of its hubs?',
     description:
@@ -202,7 +202,7 @@ export const robustnessExamples: Example[] = defineExamples([
   },
   {
     id: 'retry-storm',
-    listing: { topic: 'Services', question: 'why-fall', lesson: 'microservices', rank: 2 },
+    listing: { chapter: 'architecture', card: 4, lesson: 'microservices' },
     title: 'Retry storm',
     question: 'Why does an overload outlast its cause?',
     description:

@@ -7,7 +7,7 @@ const monolith = { id: 'monolith', layout: 'pooled' };
 export const scalingExamples: Example[] = defineExamples([
   {
     id: 'how-far',
-    listing: { topic: 'Services', question: 'talk', lesson: 'scaling', rank: 3 },
+    listing: { chapter: 'architecture', card: 1, lesson: 'scaling' },
     title: 'How far does it scale?',
     question: 'How far does it scale?',
     description:

@@ -22,3 +22,20 @@ export function tokenize(text: string): string[] {
     .filter((word) => word !== '')
     .map(normalizeSpelling);
 }
+
+/** Words that frame a question and say nothing about its subject. */
+const stopWords = new Set(
+  tokenize(`a about am an and any are as at be been but by can could did do does doesn don for from get had happen has
+    have how i if in into is isn it its just me much my of on or our really see should show so some t than that the
+    their them then there these they this to us use very vs versus want was we were what when where which while who why
+    will with would you your`),
+);
+
+export const isStopWord = (word: string): boolean => stopWords.has(word);
+
+/** Gives "scale", "scaled" and "scaling" one form. An ending that is still being typed, as in "learnin", counts too. */
+export const stem = (word: string): string =>
+  word
+    .replace(/(?<=...)(ied?|y)$/, 'i')
+    .replace(/(?<=...)(ing|ed|e)$|(?<=....)(in|ion?|ure|er|est)$/, '')
+    .replace(/(?<=..)([bgmnpt])\1$/, '$1');

@@ -4,7 +4,7 @@ import { type ApiEntry, entriesFor } from '../api.ts';
 const MAX_TYPOS = 2;
 
 /** The Levenshtein distance. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 0; i < a.length; i++) {
     const next = [i + 1];

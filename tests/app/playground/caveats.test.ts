@@ -9,7 +9,7 @@ it('the team model’s caveat stands only under the examples that rank designs',
   const ids = marked.map(({ id }) => id);
   expect(ids).toEqual(expect.arrayContaining(['team-designs', 'sequential-task']));
   for (const { id, listing, document } of marked)
-    expect([listing.topic, document.scenario.environment.id], id).toEqual(['LLM agent teams', 'tasks']);
+    expect([listing.chapter, document.scenario.environment.id], id).toEqual(['teams', 'tasks']);
   expect(ids).not.toContain('llm-relay');
   expect(listCaveats(catalog, { ...tweakNamed('team-designs'), pinned: [] })).toHaveLength(1);
   expect(listCaveats(catalog, { ...tweakNamed('trust'), example: undefined })).toHaveLength(1);

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { questionEntries } from '../../../src/content/questions/index.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { expectOnMostSeeds } from '../../helpers/seeds.ts';
 import { attemptEffects } from './attemptEffects.ts';
@@ -270,8 +269,8 @@ it('every effect belongs to an example', () => {
   expect(withEffects.map(({ id }) => id).sort()).toEqual(Object.keys(effects).sort());
 });
 
-it('examples have ids that no question has', () => {
-  const ids = [...examples, ...questionEntries].map(({ id }) => id);
+it('no two examples have the same id', () => {
+  const ids = examples.map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
 });
 

@@ -6,7 +6,7 @@ import { navigate } from '../../common/store/route.ts';
 import { Dialog } from '../../common/Dialog.tsx';
 import './search.css';
 
-const MAX_QUERY_LENGTH = 100;
+const MAX_QUERY_LENGTH = 200;
 
 function openItem({ target }: SearchItem): void {
   if (typeof target === 'object') return openHelp(target);
@@ -18,7 +18,7 @@ function openItem({ target }: SearchItem): void {
 function statusText(index: LoadedSearch | null, query: string, count: number): string {
   if (!index) return 'Loading…';
   if (!index.isComplete) return 'Some content could not be loaded, so results may be missing.';
-  if (query.trim() === '') return 'Try “Raft”, “learning rate”, “non-IID” or “circuit breaker”.';
+  if (query.trim() === '') return 'Try “Raft”, “learning rate” or “my database stops scaling”.';
   if (count === 0) return `No results for “${query}”.`;
   return '↑ ↓ to choose, Enter to open';
 }
@@ -60,7 +60,7 @@ export function SearchDialog(): ReactNode {
         aria-controls={listId}
         aria-expanded={results.length > 0}
         aria-activedescendant={results.length > 0 ? `${listId}-${active}` : undefined}
-        placeholder="Examples, questions, parameters, agents, help"
+        placeholder="A question, an example, a parameter or an agent"
         maxLength={MAX_QUERY_LENGTH}
         value={query}
         onChange={(event) => {

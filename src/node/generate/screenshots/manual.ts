@@ -42,7 +42,7 @@ const pictures: Record<string, Arrange> = {
   gallery: async (playground, page) => {
     await playground.open();
     await page.getByRole('link', { name: 'Examples', exact: true }).click();
-    await page.getByRole('button', { name: 'Gossip and communication' }).click();
+    await page.getByRole('button', { name: 'Communication' }).click();
     await page.waitForFunction(() =>
       [...document.images].every(
         (image) => image.complete || image.getBoundingClientRect().top > innerHeight,

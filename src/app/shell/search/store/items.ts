@@ -1,38 +1,17 @@
 /** Everything that Search can find, as items with a title, keywords and a target. */
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
-import { exampleLink } from '../../../../content/documents/exampleLink.ts';
 import type { FamilyDescription } from '../../../../engine/contract/description.ts';
 import { single as singleModuleFamilies } from '../../../../engine/contract/scenario.ts';
 import { examples } from '../../../../content/examples/index.ts';
-import { findTopic, listModuleNames } from '../../../../content/gallery/contents.ts';
+import type { Searchable } from '../../../../content/gallery/ranking.ts';
+import { searchableEntries } from '../../../../content/gallery/searchTerms.ts';
 import { builtInLessons } from '../../../../content/lessons/library/index.ts';
 import { lessonLink } from '../../../../content/lessons/links.ts';
-import { questionEntries } from '../../../../content/questions/index.ts';
 import { glossary } from '../../../help/store/glossary.ts';
 import { anchorOf, splitSections } from '../../../help/store/manual.ts';
 import { askForEvaluation, type HelpLocation } from '../../../common/store/dialogs.ts';
 
-export type SearchKind =
-  | 'Agent'
-  | 'Command'
-  | 'Section'
-  | 'Example'
-  | 'Question'
-  | 'Lesson'
-  | 'Module'
-  | 'Parameter'
-  | 'Glossary'
-  | 'Help';
-
-export interface SearchItem {
-  kind: SearchKind;
-  title: string;
-  /** Shown under the title. */
-  description: string;
-  /** Synonyms and abbreviations, separated by commas. */
-  keywords: string;
-  /** Searched but not shown. */
-  text?: string;
+export interface SearchItem extends Searchable {
   /** A URL fragment, a place in Help, or something to do in the page. */
   target: string | HelpLocation | (() => void);
 }
@@ -47,25 +26,7 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       keywords: 'when do agent systems work, when and why multi-agent systems scale, summary',
       target: 'overview',
     },
-    ...examples.map(
-      ({ id, title, question, summary, keywords }): SearchItem => ({
-        kind: 'Example',
-        title,
-        description: summary,
-        keywords: [keywords, question, ...listModuleNames(id, catalog)].join(),
-        text: findTopic('example', id)?.title,
-        target: exampleLink(id),
-      }),
-    ),
-    ...questionEntries.map(
-      ({ id, title, subtitle, keywords }): SearchItem => ({
-        kind: 'Question',
-        title,
-        description: subtitle,
-        keywords,
-        target: id,
-      }),
-    ),
+    ...searchableEntries(catalog).map((item) => ({ ...item, target: item.entry.hash })),
     ...builtInLessons.map(
       ({ id, keywords, lesson: { title, goal = '' } }): SearchItem => ({
         kind: 'Lesson',

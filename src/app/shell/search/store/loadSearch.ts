@@ -2,6 +2,7 @@
  * Builds the function behind the Search dialog. It combines a fixed index of the catalog and the manual with the
  * commands and agents of the page on screen.
  */
+import { createSearch } from '../../../../content/gallery/ranking.ts';
 import { degree } from '../../../../engine/contract/graph.ts';
 import { listCommands, type PageCommand } from '../../../common/commands.ts';
 import { fetchManualPage, manualPages } from '../../../help/store/manual.ts';
@@ -10,10 +11,9 @@ import { listAgentNames, searchAgents } from '../../../session/findAgents.ts';
 import { searchableRunStore } from '../../../session/searchableRun.ts';
 import { formatCount } from '../../../common/format.ts';
 import { builtInItems, catalogItems, manualItems, type SearchItem } from './items.ts';
-import { createSearch, type Search } from './ranking.ts';
 
 export interface LoadedSearch {
-  search: Search;
+  search(query: string): SearchItem[];
   /** False if the catalog or a manual page could not be loaded. */
   isComplete: boolean;
 }

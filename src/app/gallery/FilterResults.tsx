@@ -1,0 +1,32 @@
+import { type ReactNode, useMemo } from 'react';
+import { createSearch } from '../../content/gallery/ranking.ts';
+import { searchableEntries } from '../../content/gallery/searchTerms.ts';
+import type { FamilyDescription } from '../../engine/contract/description.ts';
+import { formatCount } from '../common/format.ts';
+import { useAsync } from '../common/useAsync.ts';
+import { describeCatalog } from '../session/client.ts';
+import { Cards } from './ChapterSection.tsx';
+
+const NO_CATALOG: readonly FamilyDescription[] = [];
+
+/** The entries that match a query, best first, as Search ranks them. */
+export function FilterResults({ query, current }: { query: string; current?: string }): ReactNode {
+  // The names of the examples' modules join the search terms once the engine has started.
+  const { value: catalog = NO_CATALOG } = useAsync('catalog', describeCatalog);
+  const search = useMemo(() => createSearch(searchableEntries(catalog)), [catalog]);
+  const found = search(query).map(({ entry }) => entry);
+  return (
+    <section className="gallery-results" aria-label="Matches">
+      <p className="muted" role="status">
+        {found.length > 0
+          ? formatCount(found.length, 'example')
+          : `Nothing matches “${query}”. Search, in the page’s header, also finds algorithms that have no example.`}
+      </p>
+      <Cards
+        entries={found}
+        current={current}
+        describe={({ title, question }) => (title === question ? undefined : title)}
+      />
+    </section>
+  );
+}

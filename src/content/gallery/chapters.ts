@@ -1,0 +1,113 @@
+/** The chapters of the Examples page. Each example declares its own place in `listing`. */
+import { exampleLink } from '../documents/exampleLink.ts';
+import { type ChapterId, chapterIds, type Example } from '../examples/example.ts';
+import { examples } from '../examples/index.ts';
+
+const headings: Record<ChapterId, { title: string; finding: string }> = {
+  teams: {
+    title: 'Teams of language models',
+    finding:
+      'Extra agents gain little where they share mistakes, and more where work divides or can be checked.',
+  },
+  architecture: {
+    title: 'Architecture',
+    finding:
+      'Whatever agents must share sets the limit. Separate parts cost time, but scale and fail separately.',
+  },
+  communication: {
+    title: 'Communication',
+    finding: 'All-to-all talk grows with the square of the group. Gossip and leaders avoid that, at a price.',
+  },
+  learning: {
+    title: 'Learning',
+    finding: 'Trial and error slows down in a larger world. Sharing what is learned speeds up each agent.',
+  },
+  heterogeneity: {
+    title: 'Heterogeneity',
+    finding: 'Differences pay when work follows skill, reward follows effect and trust is earned.',
+  },
+  robustness: {
+    title: 'Robustness',
+    finding: 'More agents mean more failures. Redundancy helps only if they fail in different ways.',
+  },
+  industries: {
+    title: 'Industries',
+    finding: 'More opinions help only if they are independent, relevant and in time.',
+  },
+};
+
+/** A page that the catalogue lists: an example, or one of `otherPages`. */
+export interface Entry extends Pick<Example, 'id' | 'listing' | 'title' | 'question' | 'summary'> {
+  /** The URL fragment, without "#". */
+  hash: string;
+}
+
+/** Their ids are those of questions, which supply their search terms. */
+const otherPages: readonly Entry[] = [
+  {
+    id: 'architecture',
+    listing: { chapter: 'teams', lesson: 'more-agents' },
+    title: 'Measured results',
+    question: 'Where did real LLM teams gain and lose?',
+    summary: 'Five architectures on four benchmarks, as one paper measured them.',
+    hash: 'architecture',
+  },
+  {
+    id: 'my-task',
+    listing: { chapter: 'teams', lesson: 'more-agents' },
+    title: 'Advisor',
+    question: 'What might a team cost on your own task?',
+    summary: 'One agent or an orchestrator with workers, by estimated success, time and cost.',
+    hash: 'my-task',
+  },
+];
+
+export const exampleEntries: readonly Entry[] = examples.map((example) => ({
+  ...example,
+  hash: exampleLink(example.id),
+}));
+export const entries: readonly Entry[] = [...exampleEntries, ...otherPages];
+
+export interface Chapter {
+  id: ChapterId;
+  title: string;
+  /** One sentence that its examples bear out. */
+  finding: string;
+  cards: readonly Entry[];
+  more: readonly Entry[];
+}
+
+export const chapters: readonly Chapter[] = chapterIds.map((id) => {
+  const own = entries.filter(({ listing }) => listing.chapter === id);
+  return {
+    id,
+    ...headings[id],
+    cards: own.filter(({ listing }) => listing.card),
+    more: own.filter(({ listing }) => !listing.card),
+  };
+});
+
+export const chapterOf = ({ listing }: Pick<Entry, 'listing'>): Chapter | undefined =>
+  chapters.find(({ id }) => id === listing.chapter);
+
+/** The examples that a built-in lesson teaches. */
+export const listLessonExamples = (lesson: string): Entry[] =>
+  exampleEntries.filter(({ listing }) => listing.lesson === lesson);
+
+/** For lessons whose first example does not stand for them, or that have none. */
+const lessonPictures: Readonly<Record<string, string>> = {
+  scaling: 'how-far',
+  programming: 'scale-free-gossip',
+  tour: 'hidden-picture',
+};
+
+/** The id of the example that illustrates a built-in lesson, and the title of that example's chapter. */
+export function describeLesson(lesson: string): { picture: string; chapter?: string } {
+  const own = listLessonExamples(lesson);
+  const pictured =
+    entries.find(({ id }) => id === lessonPictures[lesson]) ??
+    own.find(({ listing }) => listing.card) ??
+    own.at(0) ??
+    entries[0];
+  return { picture: pictured.id, chapter: chapterOf(pictured)?.title };
+}

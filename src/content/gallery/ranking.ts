@@ -1,0 +1,124 @@
+/** Ranks items for a query, in Search and in the filter of the Examples page. An item's id is its index. */
+import MiniSearch, { type SearchResult } from 'minisearch';
+import { isStopWord, stem, tokenize } from './words.ts';
+
+const MAX_RESULTS = 20;
+/** A full-text match is left out if its score is below this share of the best. */
+const MIN_RELATIVE_SCORE = 0.15;
+
+/** One wrong letter in a word of five or more, and two from ten. More would turn it into another word. */
+const allowedEdits = (word: string): number => Math.min(2, Math.floor(word.length / 5));
+
+/** Things that can be run come before things that can be read. */
+const kindWeights = {
+  Agent: 2,
+  Command: 2,
+  Section: 1.5,
+  Example: 1.5,
+  Module: 1.3,
+  Lesson: 1,
+  Parameter: 1,
+  Glossary: 0.6,
+  Help: 0.4,
+};
+
+export interface Searchable {
+  kind: keyof typeof kindWeights;
+  title: string;
+  /** A second name, which counts as much as the title. */
+  otherTitle?: string;
+  /** Shown under the title. */
+  description: string;
+  /** Synonyms and abbreviations, separated by commas. */
+  keywords: string;
+  /** Searched but not shown. */
+  text?: string;
+}
+
+/** Makes "fan-out", "fan out" and "fanout" equal. */
+const phraseOf = (text: string): string => tokenize(text).join('');
+
+interface Names {
+  titleWords: string[];
+  /** The whole title and its short form. These and the keywords have been through `phraseOf`. */
+  titles: string[];
+  keywords: string[];
+}
+
+/** Drops a trailing remark in parentheses or Greek symbol: "Learning rate α" becomes "Learning rate". */
+const shortTitle = (title: string): string => title.split(/ [(α-ω]/)[0];
+
+const namesOf = ({ title, otherTitle, keywords }: Searchable): Names => ({
+  titleWords: tokenize(otherTitle ?? title),
+  titles: [title, otherTitle ?? shortTitle(title)].map(phraseOf),
+  keywords: keywords.split(',').map(phraseOf),
+});
+
+/** 2 if the words are the title, 1.2 if they are in it, 1 if they are a synonym, otherwise 0. */
+function nameMatch({ titleWords, titles, keywords }: Names, words: readonly string[]): number {
+  const phrase = words.join('');
+  if (titles.includes(phrase)) return 2;
+  if (words.every((word) => titleWords.includes(word))) return 1.2;
+  return keywords.includes(phrase) ? 1 : 0;
+}
+
+/**
+ * Ranks exact names and synonyms first, and then the items that have the most and the rarest of the query's words.
+ * A word that no item has is taken for a typing error in a name.
+ */
+export function createSearch<Item extends Searchable>(items: readonly Item[]): (query: string) => Item[] {
+  const names = items.map(namesOf);
+  const index = new MiniSearch({
+    fields: ['title', 'otherTitle', 'keywords', 'description', 'text'],
+    tokenize,
+    processTerm: (word) => (isStopWord(word) ? null : stem(word)),
+    searchOptions: {
+      boost: { title: 4, otherTitle: 4, keywords: 4, description: 1.5, text: 0.7 },
+      boostDocument: (id: number) => kindWeights[items[id].kind],
+    },
+  });
+  index.addAll(items.map((item, id) => ({ ...item, id })));
+
+  /** The ids of the items that the words name, best first. */
+  function matchNames(words: readonly string[]): number[] {
+    const scores = items.map(({ kind }, id) => kindWeights[kind] * nameMatch(names[id], words));
+    return [...items.keys()].filter((id) => scores[id] > 0).sort((a, b) => scores[b] - scores[a]);
+  }
+
+  /** Each item's score for one word. Only the last word can still be incomplete. */
+  function scoreWord(word: string, isLast: boolean): SearchResult[] {
+    const found = index.search(word, { prefix: isLast });
+    if (found.length > 0) return found;
+    return index.search(word, {
+      fields: ['title', 'otherTitle', 'keywords'],
+      fuzzy: allowedEdits,
+      // A misspelt word must still have the right first letter.
+      filter: ({ terms }) => terms.every((term) => term.startsWith(word[0])),
+    });
+  }
+
+  /** An item's score is the sum over the words, times the number of words that it has. */
+  function matchText(words: readonly string[]): number[] {
+    const totals = items.map(() => ({ sum: 0, count: 0 }));
+    for (const word of new Set(words))
+      for (const { id, score } of scoreWord(word, word === words.at(-1))) {
+        totals[id].sum += score;
+        totals[id].count++;
+      }
+    const scores = totals.map(({ sum, count }) => sum * count);
+    const threshold = MIN_RELATIVE_SCORE * Math.max(...scores);
+    return [...items.keys()].filter((id) => scores[id] > threshold).sort((a, b) => scores[b] - scores[a]);
+  }
+
+  return (query) => {
+    const words = tokenize(query);
+    if (words.length === 0) return [];
+    const byName = matchNames(words);
+    // The best of each kind go first, so that many examples with one keyword do not hide its module.
+    const bestOfEachKind = byName.filter(
+      (id) => id === byName.find((other) => items[other].kind === items[id].kind),
+    );
+    const ids = new Set([...bestOfEachKind, ...byName, ...matchText(words)]);
+    return [...ids].slice(0, MAX_RESULTS).map((id) => items[id]);
+  };
+}
