@@ -76,7 +76,8 @@ describe.each(SEEDS)('on seed %i', (seed) => {
         ...turn('off', 40.5, obstacle),
         newPicture(40.5),
       ]);
-      const [before, hurt, helped, hurtAgain, after] = [10, 20, 30, 40, 50].map((time) => at(time)[MATCH]);
+      // The first gradients after 40.5 s are ready for the round at 42 s, so ten steps are done at 51 s.
+      const [before, hurt, helped, hurtAgain, after] = [10, 20, 30, 40, 51].map((time) => at(time)[MATCH]);
       expect(Math.max(hurt, hurtAgain)).toBeLessThan(Math.min(before, helped) - 5);
       expect(after).toBeCloseTo(before, 6);
     },
@@ -143,7 +144,7 @@ it.each([turn('on', 2.5, pairs.stragglers.remedy), turn('off', 2.5, pairs.stragg
   'ends a long round as soon as $path changes',
   (command) => {
     const at = start(pairs.stragglers.obstacle, [command]);
-    expect([2, 3, 4].map((seconds) => at(seconds)['learner.rounds'])).toEqual([1, 2, 3]);
+    expect([2, 3, 4].map((seconds) => at(seconds)['learner.rounds'])).toEqual([0, 1, 2]);
   },
 );
 

@@ -23,7 +23,6 @@ import {
   type ModelState,
   runLocalSgd,
   agentVector,
-  rescaleBusyTime,
 } from './shared/models.ts';
 import { claimedModel, computeSeconds, reportedModel, sampleDropout } from './shared/unreliableAgents.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
@@ -33,6 +32,9 @@ import type { TraceNames } from './shared/trace.ts';
 
 const params = { ...trainingParams, ...stragglerParams, ...compressionParams, ...localPrivacyParams };
 type Values = ValuesOf<typeof params>;
+
+/** The timer that fires when an agent finishes local training. */
+const TRAINED = 0;
 
 const RULES = {
   collect: { when: 'A model arrives', action: 'Keep it until the next round.' },
@@ -63,7 +65,11 @@ interface ReceivedModel extends SharedModel {
 interface State extends ModelState, Journeys {
   /** Models that have reached each agent since its last step. */
   inbox: ReceivedModel[][];
+  /** The models that went into each agent's training in progress, or null if it is not training. */
+  trainingInputs: (ReceivedModel[] | null)[];
   sendWindow: SendWindow;
+  /** When an agent last found the window full. */
+  windowFullAt: number;
   /** The round in which each agent was last reset, or -1. */
   resetRound: Int32Array;
 }
@@ -130,33 +136,34 @@ export const gossipLearning = defineLearner<typeof params, State>({
     ...createModelState(host),
     roundAt: 0,
     journeys: [],
+    trainingInputs: Array.from({ length: host.n }, () => null),
     sendWindow: createSendWindow(host),
+    windowFullAt: -Infinity,
     resetRound: new Int32Array(host.n).fill(-1),
     inbox: Array.from({ length: host.n }, () => []),
   }),
   roundSeconds: ({ periodSeconds }) => periodSeconds,
+  timers: ['trained'],
+  physicalTimers: ['trained'],
+  timerSeconds: ({ localSteps, stepSeconds }) => ({ trained: localSteps * stepSeconds }),
 
   *round(state, host, values) {
     if (!host.training) return;
     state.rounds += 1;
     state.roundAt = host.now;
-    // The window limits how many models the protocol spreads at once. Once it is full, agents only train.
-    const { sendWindow } = state;
-    const { firstSender } = sendWindow;
-    let isWindowFull = false;
+    const { firstSender } = state.sendWindow;
     for (let i = 0; i < host.n; i++) {
       const agent = (firstSender + i) % host.n;
-      // An agent whose last training is still taking simulated time skips the round.
-      if (!host.alive[agent] || host.now < state.busyUntil[agent]) continue;
-      yield* mergeAndTrain(state, host, values, agent);
-      checkModelDivergence(host, 'Gossip learning', state, agent);
-      if (isWindowFull || sampleDropout(host, values, agent)) continue;
-      isWindowFull = !canSend(sendWindow, host);
-      // The first agent that cannot send goes first in the next round.
-      if (isWindowFull) sendWindow.firstSender = agent;
-      else shareModel(state, host, values, agent);
+      // An agent that is still training skips the round.
+      if (!host.alive[agent] || state.trainingInputs[agent] !== null) continue;
+      state.trainingInputs[agent] = state.inbox[agent];
+      state.inbox[agent] = [];
+      const seconds = computeSeconds(host, values, agent, values.localSteps);
+      if (seconds > 0) host.after(agent, TRAINED, seconds);
+      else yield* finishTraining(state, host, values, agent);
     }
   },
+  wake: finishTraining,
 
   // The protocol has delivered a shared model, which is stored in `slot` of `host.items`.
   learned(state, host, { periodSeconds }, agent, slot, from) {
@@ -177,10 +184,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
       round,
     });
   },
-  changed: rescaleBusyTime,
-  crash(state, _host, _values, agent) {
-    state.inbox[agent] = [];
-  },
+  crash: (state, host, _values, agent) => abandonTraining(state, host, agent),
   restart(state, host, _values, agent, wiped) {
     if (wiped) forget(state, host, agent);
   },
@@ -191,16 +195,34 @@ export const gossipLearning = defineLearner<typeof params, State>({
   warnings: (host) => missingDataWarnings(host, 'Gossip learning'),
 });
 
+function abandonTraining(state: State, host: Host, agent: number): void {
+  state.inbox[agent] = [];
+  state.trainingInputs[agent] = null;
+  host.cancel(agent, TRAINED);
+}
+
 function forget(state: State, host: Host, agent: number): void {
   applyCommand(state, host, 'forget', agent, true);
-  state.inbox[agent] = [];
+  abandonTraining(state, host, agent);
   state.resetRound[agent] = state.rounds;
+}
+
+/** An agent's model changes, and is shared, only when the time for its training has passed. */
+function* finishTraining(state: State, host: Host, values: Values, agent: number): Resumable {
+  yield* mergeAndTrain(state, host, values, agent);
+  checkModelDivergence(host, 'Gossip learning', state, agent);
+  // The window limits how many models the protocol spreads at once. While it is full, agents only train.
+  if (state.windowFullAt === host.now || sampleDropout(host, values, agent)) return;
+  if (canSend(state.sendWindow, host)) return shareModel(state, host, values, agent);
+  state.windowFullAt = host.now;
+  // The first agent that cannot send goes first in the next round.
+  state.sendWindow.firstSender = agent;
 }
 
 function* mergeAndTrain(state: State, host: Host, values: Values, agent: number): Resumable {
   const own = agentModel(state, agent);
-  const received = state.inbox[agent];
-  state.inbox[agent] = [];
+  const received = state.trainingInputs[agent] ?? [];
+  state.trainingInputs[agent] = null;
   if (state.frozen[agent]) return;
   const observer = observeGossip(state, host, agent);
   const models = received.map((body) => decodeModel(body, own));
@@ -219,7 +241,6 @@ function* train(state: State, host: Host, values: Values, agent: number): Resuma
   host.log?.followed(agent, RULES.train);
   const before = own.slice();
   yield* runLocalSgd(state, host, agent, own, values.localSteps, values.rate);
-  state.busyUntil[agent] = host.now + computeSeconds(host, values, agent, values.localSteps);
   if (values.privacy === 'none') return;
   const delta = own.map((weight, d) => weight - before[d]);
   clipAndAddNoise(host, values, agent, delta);

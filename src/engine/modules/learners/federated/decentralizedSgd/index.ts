@@ -24,6 +24,7 @@ import {
   retimeSteps,
   RULES,
   runRound,
+  startStep,
   type State,
 } from './rounds.ts';
 
@@ -107,6 +108,8 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
     ...createModelState(host),
     inbox: Array.from({ length: host.n }, () => new Map<number, Float64Array>()),
     stepStartedAt: new Float64Array(host.n),
+    busyUntil: new Float64Array(host.n),
+    staleModels: Array.from({ length: host.n }, () => null),
     resetAt: new Float64Array(host.n).fill(-Infinity),
     senders: Array.from({ length: host.n }, () => ({ averaged: 0, dropped: [] })),
     ...createChocoState(host.n),
@@ -114,14 +117,14 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   roundSeconds: ({ periodSeconds }) => periodSeconds,
   round: runRound,
   receive,
-  restart(state, host, _values, agent, wiped) {
-    if (!wiped) return;
+  restart(state, host, values, agent, wiped) {
+    if (!wiped) return startStep(state, host, values, agent);
     applyCommand(state, host, 'forget', agent, true);
-    abandonRound(state, host, agent);
+    abandonRound(state, host, values, agent);
   },
-  hand(state, host, _values, command, agent, on) {
+  hand(state, host, values, command, agent, on) {
     applyCommand(state, host, command, agent, on);
-    if (command === 'forget') abandonRound(state, host, agent);
+    if (command === 'forget') abandonRound(state, host, values, agent);
   },
   changed(state, host, values, key) {
     if (key === 'stepSeconds') retimeSteps(state, host, values);

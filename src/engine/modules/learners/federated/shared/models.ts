@@ -1,7 +1,6 @@
 /** The agents' models in distributed training, and the operations on them. */
 import type { LearnerCommand } from '../../../../contract/command.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { Value } from '../../../../contract/params.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { aggregationRules } from '../aggregation/index.ts';
 import type { TrainingValues } from './params.ts';
@@ -24,8 +23,6 @@ export interface ModelState {
   releases: Int32Array;
   /** 1 for agents that must not train. */
   frozen: Uint8Array;
-  /** The time in seconds at which each agent finishes its current computation. */
-  busyUntil: Float64Array;
   /** For scenes: the latest changes of the first agents' models. */
   trace: Move[];
 }
@@ -41,7 +38,6 @@ export function createModelState(host: Host): ModelState {
     residuals: new Float64Array(0),
     releases: new Int32Array(n),
     frozen: new Uint8Array(n),
-    busyUntil: new Float64Array(n),
     trace: [],
   };
   // `begin` writes the initial weights.
@@ -84,19 +80,6 @@ export function applyCommand(
     host.training?.begin(agentModel(state, agent));
     if (state.residuals.length > 0) agentVector(state.residuals, state.dimension, agent).fill(0);
   }
-}
-
-/** The `changed` hook of a learner that keeps `busyUntil`: running computations follow their new duration. */
-export function rescaleBusyTime(
-  { busyUntil }: ModelState,
-  { now }: Host,
-  values: { localSteps: number; stepSeconds: number },
-  key: string,
-  previous?: Value,
-): void {
-  if (key !== 'localSteps' && key !== 'stepSeconds') return;
-  for (const [agent, until] of busyUntil.entries())
-    if (until > now) busyUntil[agent] = now + ((until - now) * values[key]) / Number(previous);
 }
 
 /**
