@@ -112,7 +112,7 @@ export default defineConfig({
     // The largest chunk is the price table, a single data module that only Traces loads.
     chunkSizeWarningLimit: 650,
     modulePreload: { polyfill: false },
-    rollupOptions: {
+    rolldownOptions: {
       // It would report the workers' builds as slow plugins.
       checks: { bundlerTimings: false },
       input: {

@@ -42,10 +42,10 @@ const MIN_CURVATURE = 0.1;
 function* measureLargestBurst(world: World): Resumable<number> {
   let largest = 0;
   for (let event = 0; event < PROBE_EVENTS && world.handled < PROBE_WORK; event++) {
-    const before = world.wire.inFlight;
+    const before = world.transport.inFlight;
     // A work limit of 1 handles a single event.
     const isDone = yield* advanceResumable(world, PROBE_SECONDS, 1, () => false);
-    largest = Math.max(largest, world.wire.inFlight - before);
+    largest = Math.max(largest, world.transport.inFlight - before);
     if (isDone || world.verdict !== null) break;
     yield;
   }

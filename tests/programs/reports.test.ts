@@ -52,5 +52,5 @@ it.each([
   const scenario = withProtocol(source, { network: { id: 'constant', meanSeconds: 1 } });
   const world = runFor(scenario, 10, [{ time: 0.5, do: name, from: 0, to: 1, value: 1, until: 5 }]);
   expect(logOf(world, 'protocol').map(({ time }) => time)).toEqual(arrivals);
-  expect(world.wire.inFlight).toBe(0);
+  expect(world.transport.inFlight).toBe(0);
 });

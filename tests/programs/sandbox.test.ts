@@ -180,7 +180,7 @@ describe('a run of a program', () => {
   it('has live parameters', () => {
     const sent = (fanout: number): number =>
       runFor(withProtocol(pushGossip), 20, [{ time: 10, do: 'set', path: 'protocol.fanout', value: fanout }])
-        .wire.sent;
+        .transport.sent;
     expect(sent(3) - sent(1)).toBe(2 * 5 * 10);
     expect(() =>
       openWorld({ ...withProtocol(''), protocol: { id: 'custom', source: pushGossip, fanout: 9 } }),

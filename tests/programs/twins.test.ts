@@ -89,7 +89,7 @@ describe('a starter behaves like its built-in twin', () => {
     const network = { id: 'constant', meanSeconds: 0.001 };
     const world = runFor(withProtocol(paxos, { network }), 10);
     const [{ module }] = world.layers;
-    const counts = module.messages?.map(({ id }, kind) => [id, world.wire.countByKind(0, kind)]);
+    const counts = module.messages?.map(({ id }, kind) => [id, world.transport.countByKind(0, kind)]);
     expect(Object.fromEntries(counts ?? [])).toEqual({
       prepare: 5,
       promise: 5,

@@ -55,7 +55,7 @@ function learnerContext(id: string): Context {
 }
 
 function environmentContext(environment: Entry): Context {
-  if ('perform' in environment) return learning(environment.id);
+  if ('step' in environment) return learning(environment.id);
   if ('gradient' in environment) return learning(environment.id, 'fedavg');
   if ('committed' in environment) return { ...replicas, protocol: { id: 'raft' } };
   if (environment.id === 'requests') return services;

@@ -107,7 +107,12 @@ it.each([
   ['one agent’s messages in a round', rounds, sends, 39],
   ['part of one agent’s heartbeats', heartbeats, sends, 16],
   ['one witness’s initial broadcast', witnesses, broadcasts, 2],
-  ['the messages of part of a team', team, () => vi.spyOn(LayerHost.prototype, 'hears'), 32 * 399],
+  [
+    'the messages of part of a team',
+    team,
+    () => vi.spyOn(LayerHost.prototype, 'reportDirectMessage'),
+    32 * 399,
+  ],
   ['one round of a long task', longTask, () => vi.spyOn(LayerHost.prototype, 'execute'), 20],
   ['a part of a feed', feed, () => vi.spyOn(Chance.prototype, 'uniform'), 1100],
   ['one task of a burst', bursts, () => vi.spyOn(LayerHost.prototype, 'offer'), 1],

@@ -153,7 +153,7 @@ export const runChecks: readonly ConformanceCheck[] = [
 
   runCheck('accounts for every message', (scenario, until) => {
     const world = runUntil(scenario, until);
-    const { sent, duplicated, delivered, dropped } = world.wire;
+    const { sent, duplicated, delivered, dropped } = world.transport;
     expectSame(
       delivered + dropped + countInFlight(world),
       sent + duplicated,

@@ -76,7 +76,7 @@ function watchSettling(world: World, { measure, seconds }: { measure: string; se
     check(): void {
       const reading = atOnce(readMetrics(world, [measure]))[measure];
       // A metric of 0 may not have begun to change. The number of messages sent must then settle in its place.
-      readings.push(reading === 0 ? world.wire.sent : reading);
+      readings.push(reading === 0 ? world.transport.sent : reading);
       const latest = readings.slice(-WINDOW);
       monitor.isReached = latest.length === WINDOW && latest.every((value) => value === latest[0]);
       monitor.next = ((readings.length + 1) * seconds) / (WINDOW - 1);

@@ -19,12 +19,12 @@ export interface MessageCount {
  * The messages that were delivered and carried new information. The network can duplicate messages, so more may
  * be delivered than were sent.
  */
-function useful({ wire, redundant }: World): number {
-  return Math.max(0, Math.min(wire.sent, wire.delivered - redundant));
+function useful({ transport, redundant }: World): number {
+  return Math.max(0, Math.min(transport.sent, transport.delivered - redundant));
 }
 
 function undelivered(world: World): number {
-  const { sent, dropped, inFlight } = world.wire;
+  const { sent, dropped, inFlight } = world.transport;
   // Messages still in flight when a run has reached its verdict were not needed, so they count as redundant.
   const stillAwaited = hasVerdict(world) ? 0 : inFlight;
   return Math.min(sent - useful(world), dropped + stillAwaited);
@@ -35,7 +35,7 @@ export const countsByOutcome: readonly MessageCount[] = [
   {
     metric: 'world.sent:redundant',
     label: 'Redundant',
-    read: (world) => world.wire.sent - useful(world) - undelivered(world),
+    read: (world) => world.transport.sent - useful(world) - undelivered(world),
   },
   { metric: 'world.sent:undelivered', label: 'Lost or in flight', read: undelivered },
 ];
@@ -59,13 +59,13 @@ export function countsByType(scenario: Scenario): MessageCount[] {
       ({ id, label }, kind): MessageCount => ({
         metric: `${path}.sent:${id}`,
         label,
-        read: (world) => world.wire.countByKind(world.layer(path)?.index ?? 0, kind),
+        read: (world) => world.transport.countByKind(world.layer(path)?.index ?? 0, kind),
       }),
     ),
   );
   // Teams also exchange messages that bypass the network, which has no count of their types.
   const direct = (world: World): number =>
-    typed.reduce((rest, { read }) => rest - read(world), world.wire.sent);
+    typed.reduce((rest, { read }) => rest - read(world), world.transport.sent);
   return [...typed, { metric: 'world.sent:direct', label: 'Team messages', read: direct }];
 }
 

@@ -7,6 +7,7 @@ import type { Answer } from './task.ts';
 import type { Resumable } from './resumable.ts';
 import type { Scene } from './scene.ts';
 import type { TrainedModels } from './training.ts';
+import type { FormerPlayHooks, FormerTrainingHooks } from './formerNames.ts';
 
 /**
  * Defines the work and how it is scored. There are four kinds of environment:
@@ -31,7 +32,7 @@ export interface Environment<P extends Params = Params, S = unknown>
   answered?(state: S, host: Host, values: ValuesOf<P>, answer: Answer): void;
   /** The expected load of a stream of requests. It may be read before `init`. */
   demand?(values: ValuesOf<P>, n: number): Demand;
-  /** The current grid. Must not change state. Report moves with `host.log.stands`. */
+  /** The current grid. Must not change state. Report moves with `host.log.recordMove`. */
   board?(state: S, host: Host, values: ValuesOf<P>): Board;
   /** Handles the `place` command. `kind` is one of `Board.placeable`. */
   place?(state: S, host: Host, values: ValuesOf<P>, cell: number, kind: string): void;
@@ -42,12 +43,12 @@ export const defineEnvironment = <P extends Params, S>(environment: Environment<
   environment;
 
 /**
- * Hooks of a reinforcement learning environment: see `Play`. `actionCount`, `stateCount`, `sense` and
- * `perform` go together; the rest are optional.
+ * Hooks of a reinforcement learning environment: see `Play`. `actionCount`, `stateCount`, `observe` and
+ * `step` go together; the rest are optional.
  *
  * As in every hook, `state` is the module's own data. The number of a state that an agent is in is called `at`.
  */
-export interface PlayHooks<S, V> {
+export interface PlayHooks<S, V> extends FormerPlayHooks<PlayHooks<S, V>> {
   actionCount?(state: S, host: Host, values: V): number;
   /** Names of the actions, for the inspector and learners' scenes. */
   actionNames?(state: S, host: Host, values: V): readonly string[];
@@ -55,16 +56,9 @@ export interface PlayHooks<S, V> {
   /** A short name for the agent state `at`, for learners' scenes. */
   stateName?(state: S, host: Host, values: V, at: number): string;
   /** The number of the agent's current state, or -1 if it takes no action now. */
-  sense?(state: S, host: Host, values: V, agent: number): number;
+  observe?(state: S, host: Host, values: V, agent: number): number;
   /** Takes one step for all agents, and fills `rewards` and `done` by agent. An action of -1 does nothing. */
-  perform?(
-    state: S,
-    host: Host,
-    values: V,
-    actions: Int32Array,
-    rewards: Float64Array,
-    done: Uint8Array,
-  ): void;
+  step?(state: S, host: Host, values: V, actions: Int32Array, rewards: Float64Array, done: Uint8Array): void;
   /** The agent's last state if a time limit ended its episode, or else -1. Needed only with such a limit. */
   truncatedState?(state: S, host: Host, values: V, agent: number): number;
   /** For games of two: the other player or -1, and the reward for the action `own` against `other`. */
@@ -76,12 +70,12 @@ export interface PlayHooks<S, V> {
   senseWith?(state: S, host: Host, values: V, agent: number, sighting: number): number;
   /** State features (`Features` in play.ts). Implement all three hooks or none. */
   featureCount?(state: S, host: Host, values: V): number;
-  featuresAtMost?(state: S, host: Host, values: V): number;
+  maxActiveFeatures?(state: S, host: Host, values: V): number;
   features?(state: S, host: Host, values: V, at: number, into: Int32Array): number;
 }
 
 /** Hooks of an environment with training data: see `Training` in training.ts. A model is a vector of numbers. */
-export interface TrainingHooks<S, V> {
+export interface TrainingHooks<S, V> extends FormerTrainingHooks<S, Host, V> {
   /** The length of a model. */
   dimension?(state: S, host: Host, values: V): number;
   /** Writes the initial model. */
@@ -107,9 +101,7 @@ export interface TrainingHooks<S, V> {
   countPredictions?(state: S, host: Host, values: V, model: Float64Array): ArrayLike<number>;
   /** Pictures of a learner's models on the data. It must not change state. */
   modelScenes?(state: S, host: Host, values: V, models: TrainedModels): Scene[];
-  /** True for regression, false for classification (the default). */
-  foretellsNumbers?(state: S, host: Host, values: V): boolean;
-  /** The same as `foretellsNumbers`, but known before a run. It chooses the labels of learners' metrics. */
+  /** True for regression, false for classification (the default). It chooses the labels of learners' metrics. */
   isRegression?(values: V): boolean;
   /** The model with the least mean loss over samples, or over agents if `evenly`. Null without a closed form. */
   optimum?(

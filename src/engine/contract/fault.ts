@@ -14,7 +14,7 @@ import type { Params, ValuesOf } from './params.ts';
  *       id: 'blackout', label: 'Blackout', summary: 'Everyone crashes after a minute.', source: '…', params: {}, timers: ['out'],
  *       init: () => null,
  *       begin: (_state, host) => host.after(-1, 0, 60),
- *       wake(_state, host) {
+ *       onTimer(_state, host) {
  *         for (let agent = 0; agent < host.n; agent++) host.crash(agent);
  *       },
  *     });

@@ -11,12 +11,13 @@ import type { Items } from './items.ts';
 import type { JointValues, Play, PolicyView } from './play.ts';
 import type { Training } from './training.ts';
 import type { WorkLog } from './work.ts';
+import type { FormerHost } from './formerNames.ts';
 
 /**
  * A module's only interface to the simulation. Hooks receive the host and the module's state, and must keep
  * no other state.
  */
-export interface Host {
+export interface Host extends FormerHost<Host> {
   readonly n: number;
   readonly graph: Graph;
   /** The run's seed, for values that must not depend on other layers' random draws. */
@@ -30,7 +31,7 @@ export interface Host {
   /** This module's random generator, with one stream per agent: `host.chance.at(agent).below(6)`. */
   readonly chance: Chance;
   /** A separate single stream for draws that belong to no agent, such as arrival times. */
-  readonly dice: Chance;
+  readonly moduleRandom: Chance;
   /** The updates being spread. */
   readonly items: Items;
   /** Whether the protocol models an epidemic, so that notes call an item an infection. */
@@ -75,13 +76,13 @@ export interface Host {
   addedLinks(): number[];
 
   /**
-   * Calls `wake` after a delay. `timer` is an index into the module's `timers`. Setting an agent's timer
+   * Calls `onTimer` after a delay. `timer` is an index into the module's `timers`. Setting an agent's timer
    * again replaces it, and a crash cancels it. Agent -1 is the module itself, whose timers survive crashes.
    */
   after(agent: number, timer: number, delaySeconds: number, value?: number): void;
   cancel(agent: number, timer: number): void;
   /**
-   * Within `wake` of one of the module's own timers: if nothing else happens in the next `delaySeconds`, moves
+   * Within `onTimer` of one of the module's own timers: if nothing else happens in the next `delaySeconds`, moves
    * the clock there and returns true. The hook must then act as if that timer had fired again. Otherwise it
    * calls `after`. Results are the same either way, but a frequent timer avoids the event queue.
    */
@@ -119,21 +120,21 @@ export interface Host {
   answer(answer: Answer): void;
   /**
    * For architectures: executes a step through the mitigations and returns the accepted result. `once` makes
-   * one attempt and returns RIGHT or a number that identifies the error. It may be called up to `timesAtMost`
+   * one attempt and returns RIGHT or a number that identifies the error. It may be called up to `maxAttempts`
    * times, and the architecture pays for each.
    */
   execute(agent: number, once: () => number): number;
-  readonly timesAtMost: number;
+  readonly maxAttempts: number;
   /**
    * For architectures: the duration, with mitigations, of a step that starts at `since` and would take
    * `seconds` without them.
    */
-  lasts(agent: number, serial: number, step: number, since: number, seconds: number): number;
+  stepDuration(agent: number, serial: number, step: number, since: number, seconds: number): number;
   /**
    * The timeout that `agent` (-1: an external client) should use for `other`. Mitigations may adapt the
    * default `seconds`.
    */
-  patience(agent: number, other: number, seconds: number): number;
+  timeout(agent: number, other: number, seconds: number): number;
   /** Reports to mitigations how long an agent waited, and whether it got a reply. */
   waited(agent: number, other: number, seconds: number, hasHeard: boolean): void;
   /**
@@ -143,7 +144,7 @@ export interface Host {
   beginCall(call: number, service: number, name: string): boolean;
   endCall(call: number, ok: boolean): void;
   /** For architectures: tells faults about a message that bypasses the network. */
-  hears(agent: number, from: number): void;
+  reportDirectMessage(agent: number, from: number): void;
   /** For architectures: counts a message that bypasses the network as sent and delivered. */
   countDirectMessage(from: number): void;
   /** For learners: the reinforcement learning environment, or null if there is none. */

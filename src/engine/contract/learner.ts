@@ -18,7 +18,7 @@ import type { GridAnnotation } from './scene.ts';
  *       round(_state, { play, chance, n }) {
  *         if (!play) return;
  *         const actions = Int32Array.from({ length: n }, (_, agent) => chance.at(agent).below(play.actionCount()));
- *         play.perform(actions, new Float64Array(n), new Uint8Array(n));
+ *         play.step(actions, new Float64Array(n), new Uint8Array(n));
  *       },
  *     });
  *

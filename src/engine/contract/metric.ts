@@ -60,7 +60,7 @@ export interface Counts {
   /** Messages that carried no new information. */
   readonly redundant: number;
   /** Message totals since time 0, and the number in flight now. */
-  readonly wire: {
+  readonly transport: {
     readonly sent: number;
     readonly delivered: number;
     readonly dropped: number;
@@ -74,7 +74,7 @@ export interface Counts {
 /**
  * A metric that every simulation has. Register a new one in `metrics/index.ts`.
  *
- *     export const sent: WorldMetric = { id: 'sent', label: 'Messages sent', unit: '', help: '…', read: ({ wire }) => wire.sent };
+ *     export const sent: WorldMetric = { id: 'sent', label: 'Messages sent', unit: '', help: '…', read: ({ transport }) => transport.sent };
  */
 export interface WorldMetric extends MetricInfo {
   read(counts: Counts): number;

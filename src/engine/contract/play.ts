@@ -4,24 +4,25 @@
  *
  * A state is what one agent bases its action on. States and actions are numbered from 0.
  */
+import type { FormerPlay } from './formerNames.ts';
 
 /**
  * The environment, as `host.play`. The kernel builds it from the environment's `PlayHooks` (environment.ts). In each
- * step, a learner calls `sense` for every agent, chooses their actions and calls `perform` once.
+ * step, a learner calls `observe` for every agent, chooses their actions and calls `step` once.
  */
-export interface Play {
+export interface Play extends FormerPlay<Play> {
   actionCount(): number;
   stateCount(): number;
   /** Names for display, or undefined if the environment gives none. */
   actionNames?(): readonly string[] | undefined;
   stateName?(state: number): string | undefined;
   /** The agent's current state, or -1 if it takes no action now, like a prey that the environment moves. */
-  sense(agent: number): number;
+  observe(agent: number): number;
   /**
    * Takes one step for all agents. The arrays are indexed by agent, and an action of -1 does nothing. It fills
    * `rewards`, and sets `done` to 1 for agents whose episode ended; their next episode has then started.
    */
-  perform(actions: Int32Array, rewards: Float64Array, done: Uint8Array): void;
+  step(actions: Int32Array, rewards: Float64Array, done: Uint8Array): void;
   /**
    * Call it for an agent that is `done`. If a time limit cut its episode short, this returns the state that the
    * agent had reached, from which a learner should bootstrap. Returns -1 if the episode really terminated.
@@ -54,7 +55,7 @@ export interface Sights {
   count(): number;
   /** What the agent has to report now, or -1 for nothing. */
   sighting(agent: number): number;
-  /** Like `Play.sense`, for an agent that has received this sighting (-1: none) from another. */
+  /** Like `Play.observe`, for an agent that has received this sighting (-1: none) from another. */
   senseWith(agent: number, sighting: number): number;
 }
 

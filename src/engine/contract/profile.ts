@@ -62,7 +62,7 @@ export interface Profile {
   maxAgentsWhenChosen?: number;
   /** Whether its messages carry values that a Byzantine agent can falsify. */
   isFalsifiable?: boolean;
-  /** Whether it takes its timeouts from `host.patience`. */
+  /** Whether it takes its timeouts from `host.timeout`. */
   hasTimeouts?: boolean;
   /** Set if its main job is a problem of its own, and not spreading the environment's updates. */
   purpose?: 'aggregation' | 'opinions' | 'epidemic' | 'failureDetection';

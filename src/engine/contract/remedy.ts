@@ -4,6 +4,7 @@ import type { Envelope } from './envelope.ts';
 import type { Module } from './module.ts';
 import type { Params, ValuesOf } from './params.ts';
 import type { Answer, Task } from './task.ts';
+import type { FormerRemedyHooks } from './formerNames.ts';
 
 /**
  * A mitigation. It intercepts what passes between other modules, which are unaware of it. Its messages, time
@@ -13,9 +14,9 @@ import type { Answer, Task } from './task.ts';
  *   `host.deliver` hands the envelope to its receiver (`remedies/repeat`, `remedies/correct`).
  * - Tasks: implement both `offered` and `answered`, and forward with `host.offer` and `host.answer`
  *   (`remedies/hedge.ts`, `remedies/quarantine.ts`).
- * - Task steps: `execute` and `lasts` (`remedies/copies.ts`, `remedies/checkpoints.ts`).
+ * - Task steps: `execute` and `stepDuration` (`remedies/copies.ts`, `remedies/checkpoints.ts`).
  * - Service calls: `beginCall` and `endCall` (`remedies/breaker`).
- * - Timeouts: `patience` and `waited` (`remedies/patience.ts`).
+ * - Timeouts: `timeout` and `waited` (`remedies/patience.ts`).
  *
  * The first mitigation in a scenario is the farthest from the network and the workers. This one sends every
  * message twice:
@@ -33,7 +34,9 @@ import type { Answer, Task } from './task.ts';
  * Host calls can re-enter its hooks, so update the state first. Register a new one in `remedies/index.ts`,
  * and state what it needs in `profile.needs`.
  */
-export interface Remedy<P extends Params = Params, S = unknown> extends Module<P, S> {
+export interface Remedy<P extends Params = Params, S = unknown>
+  extends Module<P, S>,
+    FormerRemedyHooks<Remedy<P, S>> {
   /** Called when a module above sends a message. */
   carry?(state: S, host: Host, values: ValuesOf<P>, envelope: Envelope): void;
   /** While this returns false, new messages bypass `carry`, as if the mitigation were absent. */
@@ -42,7 +45,7 @@ export interface Remedy<P extends Params = Params, S = unknown> extends Module<P
    * Called when one of this mitigation's messages arrives with bit errors at the unordered positions
    * `flipped`. The payload is passed unchanged. Without this hook, such messages are dropped.
    */
-  garbled?(
+  corrupted?(
     state: S,
     host: Host,
     values: ValuesOf<P>,
@@ -64,12 +67,12 @@ export interface Remedy<P extends Params = Params, S = unknown> extends Module<P
    */
   execute?(state: S, host: Host, values: ValuesOf<P>, agent: number, once: () => number): number;
   /** The maximum number of calls of `once`, which is paid for in advance. The default is 1. */
-  timesAtMost?(values: ValuesOf<P>): number;
+  maxAttempts?(values: ValuesOf<P>): number;
   /**
    * Returns the remaining duration, including this mitigation's overhead, of a step that starts at `since`
    * and would take `seconds`. `execute` follows unless the agent crashes.
    */
-  lasts?(
+  stepDuration?(
     state: S,
     host: Host,
     values: ValuesOf<P>,
@@ -84,7 +87,7 @@ export interface Remedy<P extends Params = Params, S = unknown> extends Module<P
   /** Called with the outcome of a call. A call whose message is lost or whose caller crashes may never end. */
   endCall?(state: S, host: Host, values: ValuesOf<P>, call: number, ok: boolean): void;
   /** Returns the timeout that an agent should use for another. `seconds` is its default. */
-  patience?(state: S, host: Host, values: ValuesOf<P>, agent: number, other: number, seconds: number): number;
+  timeout?(state: S, host: Host, values: ValuesOf<P>, agent: number, other: number, seconds: number): number;
   /** Called when an agent gets a reply or times out after `seconds`. */
   waited?(
     state: S,

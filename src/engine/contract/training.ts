@@ -1,5 +1,6 @@
 import type { Resumable } from './resumable.ts';
 import type { Scene } from './scene.ts';
+import type { FormerTraining } from './formerNames.ts';
 
 /** The models that a learner holds now. */
 export interface TrainedModels {
@@ -15,7 +16,7 @@ export interface TrainedModels {
 }
 
 /** Training data as learners see it, through `host.training`. A model is a vector of `dimension` numbers. */
-export interface Training {
+export interface Training extends FormerTraining {
   dimension(): number;
   /** Writes the initial model. */
   begin(into: Float64Array): void;
@@ -30,7 +31,7 @@ export interface Training {
   /** Test accuracy for classification, or R² for regression. NaN without a test set. */
   accuracy(model: Float64Array): number;
   /** True for regression, false for classification (the default). */
-  foretellsNumbers(): boolean;
+  isRegression(): boolean;
   /**
    * The model that minimizes the mean loss over samples, or over agents if `evenly`. Null without a closed
    * form. Agents before `firstAgent`, such as a server, are left out.

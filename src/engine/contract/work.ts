@@ -1,6 +1,7 @@
 import type { Cause } from './causes.ts';
 import type { AlgorithmRule, MessageKind } from './frame.ts';
 import type { TaskReplay } from './replay.ts';
+import type { FormerWorkLog } from './formerNames.ts';
 
 /**
  * The activity log that task views are drawn from. In its names, a "piece" is a task step and an "account" is
@@ -23,7 +24,7 @@ export const RIGHT = 2;
 export const LATE = 3;
 
 /** The interface of `host.log`. Times are simulated seconds. */
-export interface WorkLog {
+export interface WorkLog extends FormerWorkLog<WorkLog> {
   /**
    * Registers task steps and returns the number of the first. `needs` lists each step's dependencies by index
    * within this call, and `kinds` its required skill. Give `task`, a serial number, if they form one task.
@@ -33,7 +34,7 @@ export interface WorkLog {
    * Records an activity of type `account` on a task step (-1: none). `result` is the agent's result for the
    * step, or `OPEN` if the activity produced none.
    */
-  did(
+  recordActivity(
     agent: number,
     account: number,
     piece: number,
@@ -43,8 +44,8 @@ export interface WorkLog {
     result: number,
   ): void;
   /**
-   * An agent starts an activity, now or at `from`, and expects to finish at `until`. Call this if `did` is only called at
-   * the end, so that a live view can show it. The agent's next `did`, `started` or crash removes it.
+   * An agent starts an activity, now or at `from`, and expects to finish at `until`. Call this if `recordActivity` is only called at
+   * the end, so that a live view can show it. The agent's next `recordActivity`, `started` or crash removes it.
    */
   started(agent: number, account: number, piece: number, until: number, from?: number): void;
   /**
@@ -52,7 +53,7 @@ export interface WorkLog {
    * objects in the module's `messages`, and `text` is shown in the inspector. `wrong` marks a message that
    * carries an error or a lie.
    */
-  told(
+  recordMessage(
     from: number,
     to: number,
     sentAt: number,
@@ -64,13 +65,13 @@ export interface WorkLog {
   /** Reports that an agent (-1: the system as a whole) follows one of the objects in the module's `rules`. */
   followed(agent: number, rule: AlgorithmRule): void;
   /** Records the submitted result of a task step. */
-  handedIn(piece: number, result: number): void;
+  recordResult(piece: number, result: number): void;
   /** Records why a task failed, root cause first. `firstPiece` is the number of the task's first step. */
-  failed(firstPiece: number, causes: readonly Cause[]): void;
+  recordFailure(firstPiece: number, causes: readonly Cause[]): void;
   /** Records all that a team did on a task, for the stage. Only a live run keeps it. */
   finished(replay: TaskReplay): void;
   /** Records a new leader, or -1 for none. */
   leads(agent: number): void;
   /** Records an agent's move to a grid cell. A cell that is not adjacent means a reset. */
-  stands(agent: number, cell: number): void;
+  recordMove(agent: number, cell: number): void;
 }

@@ -29,7 +29,7 @@ export function* advanceResumable(
     const hasStarted = yield* runAndFlush(world, world.startup.advanceResumable(maxWork));
     if (!hasStarted) return false;
   }
-  const { queue, wire } = world;
+  const { queue, transport } = world;
   const slicer = new TimeSlicer(world, stop, isLate, check);
   for (;;) {
     // Slow work on the queue is done here, where it can yield. `world.advance` would do it all at once.
@@ -37,10 +37,10 @@ export function* advanceResumable(
     if (queue.needsNextBucket) yield* queue.nextBucket();
     const result = slicer.runSlice(until, workLimit);
     const { restOfHook, isYieldDue } = slicer;
-    const isEventUnfinished = restOfHook !== null || wire.outbox.held.length > 0;
+    const isEventUnfinished = restOfHook !== null || transport.outbox.held.length > 0;
     if (!isEventUnfinished && !isYieldDue) return result;
     if (isEventUnfinished) {
-      yield* restOfHook ? runAndFlush(world, restOfHook) : wire.flush();
+      yield* restOfHook ? runAndFlush(world, restOfHook) : transport.flush();
       if (stop()) return true;
     }
     yield;
@@ -99,7 +99,7 @@ class TimeSlicer {
     const isCheckDue = world.handled >= this.nextCheckAt || world.isIdle || world.queue.needsNextBucket;
     // A stop condition of the kind 'chunk' is tested only at the checks, and the others after every event.
     if (!isCheckDue) return this.check !== 'chunk' && this.stop();
-    return world.wire.outbox.held.length > 0 || this.stop() || this.checkForYield();
+    return world.transport.outbox.held.length > 0 || this.stop() || this.checkForYield();
   };
 
   private checkForYield(): boolean {
@@ -114,21 +114,21 @@ class TimeSlicer {
 
 /** After `HOPS_PER_YIELD` more units of work, costly messages wait in the outbox, whose flush can yield. */
 function limitSending(world: World): void {
-  world.wire.outbox.deferFrom = world.handled + HOPS_PER_YIELD;
+  world.transport.outbox.deferFrom = world.handled + HOPS_PER_YIELD;
 }
 
 function liftSendingLimit(world: World): void {
-  world.wire.outbox.deferFrom = Infinity;
+  world.transport.outbox.deferFrom = Infinity;
 }
 
 /** Runs a resumable hook, flushing the outbox after each of its steps. */
 function* runAndFlush<T>(world: World, work: Resumable<T>): Resumable<T> {
-  const { outbox } = world.wire;
+  const { outbox } = world.transport;
   for (;;) {
     limitSending(world);
     const step = work.next();
     liftSendingLimit(world);
-    if (outbox.held.length > 0) yield* world.wire.flush();
+    if (outbox.held.length > 0) yield* world.transport.flush();
     if (world.queue.isNearlyFull) yield* world.queue.expand();
     if (step.done) return step.value;
     yield;

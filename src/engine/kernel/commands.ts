@@ -56,7 +56,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
     case 'duplicate': {
       if (!resendMessage(world.queue, command))
         return world.note('no effect', `The message to ${command.do} was not in flight.`);
-      if (command.do === 'duplicate') world.wire.duplicated += 1;
+      if (command.do === 'duplicate') world.transport.duplicated += 1;
       const effect = command.do === 'delay' ? 'is delayed until' : 'will arrive again at';
       return mark(
         `A message from agent ${from} to agent ${to} ${effect} ${command.until?.toFixed(3)} s.`,

@@ -28,7 +28,7 @@ export interface Snapshot {
   acted: number;
   digest: [number, number];
   queue: SavedMessageQueue;
-  wire: SavedTransport;
+  transport: SavedTransport;
   noise: SavedNoise;
   links: SavedLinks;
   items: SavedItems;
@@ -50,7 +50,7 @@ export function save(world: World): Snapshot {
     acted: world.acted,
     digest: world.digest.save(),
     queue: world.queue.save(),
-    wire: world.wire.save(),
+    transport: world.transport.save(),
     noise: world.noise.save(),
     links: world.links.save(),
     items: world.items.save(),
@@ -85,7 +85,7 @@ export function load(
   world.layers.forEach((layer, i) => {
     layer.load(snapshot.layers[i]);
   });
-  world.wire.load(snapshot.wire);
+  world.transport.load(snapshot.transport);
   world.noise.load(snapshot.noise);
   world.setCommands(commands, snapshot.acted);
   world.notes = [];

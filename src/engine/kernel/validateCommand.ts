@@ -131,7 +131,7 @@ function validateSet(world: WorldContext, { path, value }: Command): string | nu
     return `command.path: ${show(path)}; expected a parameter such as "protocol.fanout"`;
   const owner = path.slice(0, dot);
   const key = path.slice(dot + 1);
-  const entry = owner === 'network' ? world.wire.network : world.layer(owner)?.module;
+  const entry = owner === 'network' ? world.transport.network : world.layer(owner)?.module;
   if (!entry) return `command.path: ${path}; this scenario has no ${owner}`;
   const param = Object.hasOwn(entry.params, key) ? entry.params[key] : undefined;
   if (!param) return `command.path: ${path}; ${entry.id} has no parameter "${key}"`;

@@ -51,7 +51,7 @@ export class World implements WorldContext {
   readonly graph: Graph;
   readonly queue = new MessageQueue();
   readonly links: Links;
-  readonly wire: Transport;
+  readonly transport: Transport;
   /** Bit errors in messages. */
   readonly noise: Noise;
   /** The updates that are being spread. */
@@ -122,7 +122,7 @@ export class World implements WorldContext {
     this.byzantine = new Uint8Array(this.n);
     this.links = new Links(this.graph, this.alive);
     this.noise = new Noise(this.seed, this.n);
-    this.wire = new Transport(this, network, scenario.network, log !== null);
+    this.transport = new Transport(this, network, scenario.network, log !== null);
     for (const spec of layers)
       this.layers.push(new Layer(this, this.layers.length, spec, (layer) => createHost(this, parts, layer)));
     this.layersByHook = indexLayersByHook(this.layers);
@@ -199,15 +199,15 @@ export class World implements WorldContext {
     this.eventWorkLimit = workLimit + this.options.maxWorkPerEvent;
     if (!this.startup.advance(maxWork)) return false;
     // The messages that one event sends are collected, and queued together when it ends.
-    this.wire.buffer.isHolding = true;
+    this.transport.buffer.isHolding = true;
     // Only a check by 'chunk' may stop late. The others must see every event, so they allow no `skipAhead`.
     this.skipLimit.time = check === 'chunk' ? until : -Infinity;
     this.skipLimit.work = workLimit;
     try {
       return this.handleEvents(until, workLimit, stop, check);
     } finally {
-      this.wire.buffer.isHolding = false;
-      this.wire.buffer.flush();
+      this.transport.buffer.isHolding = false;
+      this.transport.buffer.flush();
     }
   }
 
@@ -219,7 +219,7 @@ export class World implements WorldContext {
     check: StopCheck,
   ): boolean {
     const { queue, event } = this;
-    const { buffer } = this.wire;
+    const { buffer } = this.transport;
     while (this.verdict === null) {
       // Running out of work still counts as reaching `until` if no event is due by then.
       if (this.handled >= workLimit) return !queue.hasDue(until) && this.idleUntil(until);
@@ -257,12 +257,12 @@ export class World implements WorldContext {
     this.handled += 1;
     // Only for speed: loads the agent's data into the CPU cache before its hook needs it.
     if (to >= 0 && exceedsCache(this.graph))
-      prefetchSender(this.wire, this.graph, to, layer.agentStreams.touch(to));
+      prefetchSender(this.transport, this.graph, to, layer.agentStreams.touch(to));
     // A timer that was cancelled or set again stays in the queue, and is ignored here.
     if (!layer.fires(kindOf(meta), to, event.order)) return;
     this.count(event);
     const { hooks, state, host, values } = layer;
-    finishHook(this, layer, hooks.wake?.(state, host, values, to, kindOf(meta), event.value));
+    finishHook(this, layer, hooks.onTimer?.(state, host, values, to, kindOf(meta), event.value));
   }
 
   /**
@@ -288,7 +288,7 @@ export class World implements WorldContext {
     this.now = event.time;
     this.handled += type === COMMAND ? 1 : this.n;
     if (type === SAMPLE) {
-      const seconds = sampleSeconds(this.layers, this.wire.meanSeconds);
+      const seconds = sampleSeconds(this.layers, this.transport.meanSeconds);
       queue.schedule(SAMPLE, this.now + seconds);
       if (this.onSample) this.onPause(this.onSample(this.now, seconds));
       return;
@@ -351,7 +351,7 @@ export class World implements WorldContext {
   set(path: string, value: Value): void {
     const dot = path.lastIndexOf('.');
     const [owner, key] = [path.slice(0, dot), path.slice(dot + 1)];
-    const sampleInterval = sampleSeconds(this.layers, this.wire.meanSeconds);
+    const sampleInterval = sampleSeconds(this.layers, this.transport.meanSeconds);
     if (owner === 'network') this.setNetwork(key, value);
     else this.layer(owner)?.set(key, value);
     this.hastenSample(sampleInterval);
@@ -359,13 +359,13 @@ export class World implements WorldContext {
 
   private setNetwork(key: string, value: Value): void {
     const durations = this.layers.map((layer) => layer.durations());
-    this.wire.set(key, value);
+    this.transport.set(key, value);
     for (const layer of this.layers) layer.rescalePending(durations[layer.index]);
   }
 
   /** Brings the next metric sample forward if the interval has shrunk. Otherwise the charts would stand still. */
   private hastenSample(previousInterval: number): void {
-    const interval = sampleSeconds(this.layers, this.wire.meanSeconds);
+    const interval = sampleSeconds(this.layers, this.transport.meanSeconds);
     if (interval >= previousInterval) return;
     for (const { time } of this.queue.cancelAll(SAMPLE))
       this.queue.schedule(SAMPLE, Math.min(time, this.now + interval));

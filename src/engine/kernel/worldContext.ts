@@ -44,7 +44,7 @@ export interface WorldContext extends CoreState {
   readonly layers: readonly Layer[];
   readonly layersByHook: HookIndex;
   /** Sends messages and counts them. */
-  readonly wire: Transport;
+  readonly transport: Transport;
   readonly digest: Digest;
   /** Bit errors in messages. */
   readonly noise: Noise;

@@ -63,7 +63,7 @@ function* advanceWithinLimits(world: World, until: number, timer: Timer): Resuma
       timer.isLate,
       'chunk',
     );
-    if (world.wire.inFlight > MAX_MESSAGES_IN_FLIGHT)
+    if (world.transport.inFlight > MAX_MESSAGES_IN_FLIGHT)
       throw new RangeError(
         `agents: ${world.n} agents have more than ${MAX_MESSAGES_IN_FLIGHT / 1e6} million messages in flight; use fewer agents or a sparser topology`,
       );

@@ -39,22 +39,22 @@ function nameValue(
   return actionName ?? categories[value] ?? value;
 }
 
-function statusOf({ alive, byzantine, graph, links, wire }: World, agent: number): Detail[] {
+function statusOf({ alive, byzantine, graph, links, transport }: World, agent: number): Detail[] {
   const details: Detail[] = [statusDetail(Boolean(alive[agent]))];
   const factor = links.agentFactors.get(agent);
   if (links.isolated.has(agent)) details.push({ label: 'Links', value: 'Isolated' });
   if (factor) details.push({ label: 'Slowdown', value: factor, unit: '×' });
   if (byzantine[agent]) details.push({ label: 'Byzantine behaviour', value: BEHAVIOURS[byzantine[agent]] });
   details.push({ label: 'Neighbours', value: degree(graph, agent) });
-  if (wire.sent > 0) details.push({ label: 'Messages sent', value: wire.sentBy[agent] });
+  if (transport.sent > 0) details.push({ label: 'Messages sent', value: transport.sentBy[agent] });
   return details;
 }
 
 /** The learner's values and action probabilities in the agent's current state. */
 function actionValues({ module, state, host, values }: Layer, agent: number): Detail[] {
   if (!module.policy) return [];
-  // `sense` gives the agent's observation, which is the number of a state.
-  const observation = host.play?.sense(agent) ?? -1;
+  // `observe` gives the agent's observation, which is the number of a state.
+  const observation = host.play?.observe(agent) ?? -1;
   if (observation < 0) return [];
   const view = module.policy(state, host, values, agent, Int32Array.of(observation));
   if (!view) return [];

@@ -74,7 +74,7 @@ function runToCompletion(scenario: JsonObject): World {
 
 function runOneRequest(n: number, seed: number): { messages: number; scenario: JsonObject } {
   const scenario = isolatedRequests(n, seed, { id: 'pbft', statusDelays: NEVER }, 1);
-  return { messages: runToCompletion(scenario).wire.sent, scenario };
+  return { messages: runToCompletion(scenario).transport.sent, scenario };
 }
 
 function pbftMessages(n: number, seed: number): Outcome {

@@ -45,9 +45,9 @@ function floodingCase({ scenario: fields, metric }: Case, { seed }: Effort): Out
     environment: singleUpdate,
   };
   const world = openWorld(scenario);
-  world.advance(1e6, 1e8, () => world.wire.inFlight === 0);
+  world.advance(1e6, 1e8, () => world.transport.inFlight === 0);
   const { lastCompletionSeconds } = layerState<FactsState>(world, 'environment');
-  return { value: [world.wire.sent, lastCompletionSeconds], reps: 1, scenario };
+  return { value: [world.transport.sent, lastCompletionSeconds], reps: 1, scenario };
 }
 
 /** Messages per operation, and the median and maximum time to full coverage, of the default spanning tree. */
@@ -70,7 +70,7 @@ function challengeCase({ scenario: fields }: Case, { seed }: Effort): Outcome | 
   const world = openWorld(scenario, [], { checks: false });
   world.advance(WARM_UP_SECONDS);
   const facts = layerState<FactsState>(world, 'environment');
-  const sentBefore = world.wire.sent;
+  const sentBefore = world.transport.sent;
   const createdBefore = facts.created;
   const latenciesMs: number[] = [];
   let completed = facts.completed;
@@ -80,7 +80,7 @@ function challengeCase({ scenario: fields }: Case, { seed }: Effort): Outcome | 
     completed = facts.completed;
     return false;
   });
-  const messagesPerOperation = (world.wire.sent - sentBefore) / (facts.created - createdBefore);
+  const messagesPerOperation = (world.transport.sent - sentBefore) / (facts.created - createdBefore);
   return {
     value: [messagesPerOperation, quantileOf(latenciesMs, 0.5), quantileOf(latenciesMs, 1)],
     reps: latenciesMs.length,

@@ -73,7 +73,7 @@ function createWellMixedScenario(
 
 const runToExtinction = (scenario: SizedScenario, seed: number): World => {
   const world = openWorld({ ...scenario, seed }, [], { checks: false });
-  const isExtinct = () => layerState<EpidemicState>(world).infective === 0 && world.wire.inFlight === 0;
+  const isExtinct = () => layerState<EpidemicState>(world).infective === 0 && world.transport.inFlight === 0;
   world.advance(MAX_SECONDS, MAX_WORK, isExtinct);
   return world;
 };

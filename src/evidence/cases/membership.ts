@@ -109,7 +109,7 @@ function measureLoad(scenario: JsonObject, { seed, periods }: { seed: number; pe
   const seeded = { ...scenario, seed };
   const world = openWorld(seeded, [], { checks: false });
   world.advance(periods * PERIOD_SECONDS - INSTANT_SECONDS);
-  return { value: world.wire.sent / (world.n * periods), reps: 1, scenario: seeded };
+  return { value: world.transport.sent / (world.n * periods), reps: 1, scenario: seeded };
 }
 
 function heartbeatCase({ scenario: fields, metric }: Case, { seed }: Effort): Outcome | null {

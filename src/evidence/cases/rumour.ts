@@ -111,7 +111,7 @@ function simulate(scenario: JsonObject, k: number): RunResult {
   const state = layerState<RumourState>(world);
   // Blind senders lose interest as they send, so the run also waits for their last messages to arrive.
   // Index 0 is the only update.
-  const hasEnded = () => state.infective[0] === 0 && world.wire.inFlight === 0;
+  const hasEnded = () => state.infective[0] === 0 && world.transport.inFlight === 0;
   world.advance(MAX_CYCLES * PERIOD_SECONDS, Infinity, hasEnded);
   const cycles = readArrivalTimes(world)
     .filter((time) => time < Infinity)

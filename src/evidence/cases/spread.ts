@@ -106,7 +106,7 @@ function gossipCase(testCase: Case, effort: Effort): Outcome | null {
 
 function countMessagesPerAgent(world: World): number {
   runUntilFullCoverage(world);
-  return world.wire.sent / world.n;
+  return world.transport.sent / world.n;
 }
 
 function runUntilFullCoverage(world: World): void {
@@ -129,7 +129,7 @@ function infectAndDieCase(testCase: Case, effort: Effort): Outcome | null {
   };
   const values = replicateWithin(testCase, effort, (seed) => {
     const world = openWorld({ ...scenario, seed }, [], { checks: false });
-    world.advance(1e6, 1e9, () => world.wire.inFlight === 0);
+    world.advance(1e6, 1e9, () => world.transport.inFlight === 0);
     return world.items.reached[0] / world.n;
   });
   return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };

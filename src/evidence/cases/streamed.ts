@@ -82,7 +82,7 @@ const dataLoss = (loss: number) =>
     init: () => null,
     // `carry` intercepts every outgoing message. Its copy is sent with a flag that says whether to drop it.
     carry(_state, host, _values, envelope) {
-      const isLost = envelope.kind !== ACK && host.dice.uniform() < loss;
+      const isLost = envelope.kind !== ACK && host.moduleRandom.uniform() < loss;
       host.send(envelope.from, envelope.to, MESSAGE, isLost ? 1 : 0, envelope, envelope.bytes);
     },
     receive(_state, host, _values, _to, _from, _kind, isLost, envelope) {

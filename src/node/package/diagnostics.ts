@@ -2,7 +2,7 @@
 import { adjacent } from '../../engine/contract/graph.ts';
 import type { Host } from '../../engine/contract/host.ts';
 import type { Module } from '../../engine/contract/module.ts';
-import { isHook } from './hookNames.ts';
+import { hookNames } from './hookNames.ts';
 
 /** A mistake shows early in a run. After this many calls the host is left alone, so that long runs keep their speed. */
 const CHECKED_CALLS = 10_000;
@@ -47,7 +47,7 @@ function watchHost(host: Host, module: Module, mistakes: Map<string, string>): v
           'timer',
           `sets timer ${timer}; expected an index into its list of timers, whose length is ${module.timers?.length ?? 0}.`,
         );
-      if (!module.wake) report('wake', 'sets a timer, but has no wake hook.');
+      if (!module.onTimer) report('onTimer', 'sets a timer, but has no onTimer hook.');
     },
   };
   const methods = host as unknown as Record<string, (...values: unknown[]) => void>;
@@ -66,7 +66,7 @@ export function addDiagnostics(module: Module): void {
   const original = { ...module };
   if (typeof original.init !== 'function' || !Object.isExtensible(module)) return;
   const unknown = Object.entries(module)
-    .filter(([name, value]) => typeof value === 'function' && !isHook(name))
+    .filter(([name, value]) => typeof value === 'function' && !hookNames.includes(name))
     .map(([name]) => `has the function ${name}, which is not a hook, so the simulation never calls it.`);
   const mistakesByHost = new WeakMap<object, Map<string, string>>();
   module.init = (host, values) => {

@@ -1,5 +1,6 @@
 /** The names of all module hooks, with which `diagnostics.ts` warns of a misspelled one in a custom module. */
 import type { AnyModule } from '../../engine/kernel/parts.ts';
+import { FORMER_HOOK_NAMES, type FormerTraining } from '../../engine/contract/formerNames.ts';
 
 /** The keys of a module whose values are functions. */
 type HookName = {
@@ -7,14 +8,14 @@ type HookName = {
 }[keyof AnyModule];
 
 /** A record, so that the compiler notices when the contract gains a hook. */
-const HOOKS: Record<HookName, true> = {
+const HOOKS: Record<Exclude<HookName, keyof typeof FORMER_HOOK_NAMES | keyof FormerTraining>, true> = {
   init: true,
   start: true,
   begin: true,
   receive: true,
   receiveMany: true,
   maxReplies: true,
-  wake: true,
+  onTimer: true,
   round: true,
   roundSeconds: true,
   crash: true,
@@ -57,8 +58,8 @@ const HOOKS: Record<HookName, true> = {
   actionNames: true,
   stateCount: true,
   stateName: true,
-  sense: true,
-  perform: true,
+  observe: true,
+  step: true,
   truncatedState: true,
   partner: true,
   payoff: true,
@@ -66,7 +67,7 @@ const HOOKS: Record<HookName, true> = {
   sighting: true,
   senseWith: true,
   featureCount: true,
-  featuresAtMost: true,
+  maxActiveFeatures: true,
   features: true,
   dimension: true,
   beginModel: true,
@@ -79,7 +80,6 @@ const HOOKS: Record<HookName, true> = {
   countClasses: true,
   countPredictions: true,
   modelScenes: true,
-  foretellsNumbers: true,
   isRegression: true,
   optimum: true,
   offered: true,
@@ -89,15 +89,19 @@ const HOOKS: Record<HookName, true> = {
   heard: true,
   carry: true,
   isCarrying: true,
-  garbled: true,
+  corrupted: true,
   addedLinks: true,
   execute: true,
-  timesAtMost: true,
-  lasts: true,
+  maxAttempts: true,
+  stepDuration: true,
   beginCall: true,
   endCall: true,
-  patience: true,
+  timeout: true,
   waited: true,
 };
 
-export const isHook = (name: string): boolean => Object.hasOwn(HOOKS, name);
+export const hookNames: readonly string[] = [
+  ...Object.keys(HOOKS),
+  ...Object.keys(FORMER_HOOK_NAMES),
+  'foretellsNumbers',
+];

@@ -12,6 +12,7 @@ export type {
   PlayHooks,
   TrainingHooks,
 } from '../../engine/contract/environment.ts';
+export type { GlyphKind } from '../../engine/contract/explanation.ts';
 export type { Fault } from '../../engine/contract/fault.ts';
 export type { ChannelInfo, MessageKind, MetricInfo, Note, Verdict } from '../../engine/contract/frame.ts';
 export type { Graph } from '../../engine/contract/graph.ts';
@@ -26,9 +27,11 @@ export type {
 export type {
   BarsScene,
   CellField,
+  GraphScene,
   GridArrow,
   GridScene,
   MatrixScene,
+  PlotScene,
   QueuesScene,
   RowScene,
   Scene,
@@ -36,12 +39,13 @@ export type {
   ScheduleScene,
   ServicesScene,
   TableScene,
+  WorkflowScene,
 } from '../../engine/contract/scene.ts';
 export type { Items } from '../../engine/contract/items.ts';
 export type { Learner, PolicyView } from '../../engine/contract/learner.ts';
 export type { Envelope } from '../../engine/contract/envelope.ts';
 export type { Links } from '../../engine/contract/links.ts';
-export type { Metric, FullName, Counts, WorldMetric } from '../../engine/contract/metric.ts';
+export type { Metric, FullName } from '../../engine/contract/metric.ts';
 export type { Hooks, Module } from '../../engine/contract/module.ts';
 export type { Network, Common } from '../../engine/contract/network.ts';
 export type {

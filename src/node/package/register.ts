@@ -8,6 +8,7 @@ import type { Module } from '../../engine/contract/module.ts';
 import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
 import { familyOf } from './define.ts';
 import { addDiagnostics } from './diagnostics.ts';
+import { withCurrentHookNames } from './formerHooks.ts';
 
 /** A file with custom modules, as recorded in results tables. */
 export interface RegisteredFile {
@@ -58,8 +59,9 @@ export async function register(module: string | URL): Promise<void> {
       throw new RangeError(
         `register: ${family} "${entry.id}": no params; expected an object, which may be empty`,
       );
-    add(family, entry);
-    addDiagnostics(entry as Module);
+    const adapted = withCurrentHookNames(family, entry);
+    add(family, adapted);
+    addDiagnostics(adapted as Module);
     modules.add(`${family}.${entry.id}`);
   }
   files.set(address, { address, digest: createHash('sha256').update(text).digest('hex').slice(0, 12) });

@@ -5,6 +5,7 @@ import { rangeChecks } from '../../analysis/conformance/ranges.ts';
 import { runChecks } from '../../analysis/conformance/runs.ts';
 import { descriptionChecks } from '../../analysis/conformance/descriptions.ts';
 import { familyOf } from './define.ts';
+import { withCurrentHookNames } from './formerHooks.ts';
 
 /** One conformance check. */
 export interface Check {
@@ -33,10 +34,11 @@ export function contract(module: Entry): Check[] {
     throw new RangeError(
       'contract: not a module; expected the result of a define function such as define.protocol()',
     );
-  if (catalog[family].get(module.id) !== module) add(family, module);
+  const adapted = withCurrentHookNames(family, module);
+  if (catalog[family].get(module.id) !== adapted) add(family, adapted);
   return [...descriptionChecks, ...runChecks, ...rangeChecks, ...actionChecks].map(({ says, check }) => ({
     name: says,
     says,
-    check: () => check(family, module),
+    check: () => check(family, adapted),
   }));
 }

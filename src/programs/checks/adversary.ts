@@ -80,7 +80,7 @@ export class Adversary {
     this.world = world;
     this.strategy = strategy;
     this.end = end;
-    this.latency = world.wire.meanSeconds;
+    this.latency = world.transport.meanSeconds;
     this.chance = new Chance(world.seed, 'adversary');
     this.messageFaults = new MessageFaults(strategy, world.n, this.chance, () => this.drawTimeout());
     if (strategy.kinds.includes('delay')) this.slowDown();
@@ -100,14 +100,14 @@ export class Adversary {
     const { world, seen } = this;
     const isActive =
       world.now < this.end && this.steps.length < MAX_STEPS && world.queue.size < MAX_QUEUED_EVENTS;
-    if (isActive && world.wire.sent > seen.sent)
+    if (isActive && world.transport.sent > seen.sent)
       for (const messages of this.groupNewMessages()) this.onSend(messages);
     const { latestMilestone } = this.state;
     if (isActive && latestMilestone && latestMilestone !== seen.milestone) {
       this.release('milestone', latestMilestone.agent, world.now);
       this.react(latestMilestone.kind, latestMilestone.agent);
     }
-    seen.sent = world.wire.sent;
+    seen.sent = world.transport.sent;
     seen.sequence = world.queue.sequence;
     seen.milestone = latestMilestone;
   }
@@ -169,7 +169,7 @@ export class Adversary {
   /** Raises the latency of all links to what the strategy asks for, until the faults end. */
   private slowDown(): void {
     const path = 'network.meanSeconds';
-    const usual = this.world.wire.values.meanSeconds;
+    const usual = this.world.transport.values.meanSeconds;
     const wanted = this.strategy.slowness * this.drawTimeout();
     const slow = Math.min(meanSeconds.max, Number(wanted.toPrecision(2)));
     if (typeof usual === 'number' && slow > usual)

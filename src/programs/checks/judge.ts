@@ -65,7 +65,7 @@ class TrialRun {
   *advance(until: number): Resumable<boolean> {
     const { world, plan } = this;
     const observe = (): boolean => {
-      const { sent, delivered, dropped } = world.wire;
+      const { sent, delivered, dropped } = world.transport;
       if (sent + delivered + dropped > this.messageEvents) this.lastMessageAt = world.now;
       this.messageEvents = sent + delivered + dropped;
       if (sent > (plan.settings.maxMessages ?? Infinity)) this.overBudgetAt ??= world.now;
@@ -174,7 +174,7 @@ function* settle(
   const isRunning = yield* endsEarly ? run.awaitGoals(lastFaultAt, end) : run.advance(end);
   if (!isRunning) return 'stopped';
   // A run without further events has been stuck since its last message.
-  const idleSince = world.wire.sent > 0 ? run.lastMessageAt : end;
+  const idleSince = world.transport.sent > 0 ? run.lastMessageAt : end;
   const time = world.isIdle ? idleSince : world.now;
   const ending = world.isIdle
     ? 'No message or timer is left to change that.'
@@ -221,7 +221,7 @@ export function* judgeTrial(plan: CheckPlan, { strategy, ...given }: Trial): Res
   const duplicate = world.notes.find(({ kind, tone }) => kind === 'duplicate' && tone === 'bad');
   if (duplicate) failures.set('duplicates', duplicate);
   if (maxMessages !== undefined && run.overBudgetAt !== null) {
-    const text = `The agents send ${world.wire.sent} messages; expected at most ${maxMessages}.`;
+    const text = `The agents send ${world.transport.sent} messages; expected at most ${maxMessages}.`;
     failures.set('messages', { time: run.overBudgetAt, text });
   }
   if (unmet === 'stopped') {

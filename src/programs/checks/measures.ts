@@ -28,19 +28,19 @@ export function tallyOf(
     requests: workload === 'requests' ? state.requests.length : 0,
     crashes: count('crash'),
     partitions: count('partition'),
-    lost: trial.rates.loss ? world.wire.dropped : count('drop'),
+    lost: trial.rates.loss ? world.transport.dropped : count('drop'),
     delayed: count('delay'),
-    duplicated: trial.rates.duplication ? world.wire.duplicated : count('duplicate'),
+    duplicated: trial.rates.duplication ? world.transport.duplicated : count('duplicate'),
   };
 }
 
 /** How hard a trial is to follow, in faults. Of two counterexamples, the one with the lower value is simpler. */
-export function complexityOf({ world: { wire }, trial }: TrialResult): number {
+export function complexityOf({ world: { transport }, trial }: TrialResult): number {
   const { loss, duplication } = trial.rates;
-  const steadyFaults = (loss ? wire.dropped : 0) + (duplication ? wire.duplicated : 0);
-  return trial.steps.length + steadyFaults + wire.sent / MESSAGES_PER_STEP;
+  const steadyFaults = (loss ? transport.dropped : 0) + (duplication ? transport.duplicated : 0);
+  return trial.steps.length + steadyFaults + transport.sent / MESSAGES_PER_STEP;
 }
 
 /** The computing that a trial took, in events. Unlike elapsed time, it is the same on every machine. */
 export const workOf = ({ world }: TrialResult): number =>
-  START_WORK + world.handled + world.wire.bytes / BYTES_PER_EVENT;
+  START_WORK + world.handled + world.transport.bytes / BYTES_PER_EVENT;

@@ -48,7 +48,7 @@ export function* runPilot(scenario: Scenario, isLate?: () => boolean): Resumable
   yield* advanceResumable(world, PILOT_SECONDS, MAX_WORK_PER_AGENT * world.n, haveAllDecided, isLate);
 
   return {
-    timeoutSeconds: Math.max(...listTimeouts(state, world.wire.meanSeconds)),
+    timeoutSeconds: Math.max(...listTimeouts(state, world.transport.meanSeconds)),
     decisionType: haveAllDecided() ? lastArrivedType : null,
   };
 }

@@ -153,7 +153,7 @@ function enableSharing(draft: Scenario, learner: Choice): void {
 
 /** Adds a fault or mitigation. A recurring fault is timed to occur several times within `duration`. */
 function appendModule(draft: Scenario, family: SeveralFamily, id: string, duration: number): void {
-  const { params, garbled: handlesBitErrors } = moduleOf(family, id);
+  const { params, corrupted: handlesBitErrors } = moduleOf(family, id);
   const choice: Choice = { id };
   for (const [key, share] of Object.entries(FAULT_TIMING_SHARES)) {
     const seconds = Number((duration * share).toPrecision(1));

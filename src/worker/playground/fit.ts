@@ -18,12 +18,12 @@ const hasHook = (module: Profiled | undefined, name: string): boolean =>
   !module || (module.hooks?.includes(name) ?? Reflect.get(module, name) !== undefined);
 
 /**
- * Each workload has a hook of its own: `perform` is a reinforcement learning step, `gradient` serves training,
+ * Each workload has a hook of its own: `step` is a reinforcement learning step, `gradient` serves training,
  * `answered` takes a task's result, and `committed` an agreed command.
  */
 export function findWorkload(find: FindModule, id: string): Workload {
   const environment = find('environment', id);
-  if (hasHook(environment, 'perform')) return 'actions';
+  if (hasHook(environment, 'step')) return 'actions';
   if (hasHook(environment, 'gradient')) return 'training';
   if (hasHook(environment, 'answered')) return 'tasks';
   return hasHook(environment, 'committed') ? 'commands' : 'updates';
@@ -37,7 +37,7 @@ function learnerFits(learner: Profiled | undefined, environment: Profiled | unde
   // Learners that train on data, unlike reinforcement learners, report a loss.
   if (learner?.metrics?.some(({ id }) => id === 'loss')) return hasHook(environment, 'gradient');
   const problem = learner?.profile?.problem;
-  if (problem === undefined) return hasHook(environment, 'perform');
+  if (problem === undefined) return hasHook(environment, 'step');
   if (problem === environment?.profile?.problem) return true;
   // A learner made for another problem still works if the environment has the hook that it relies on: `payoff`
   // (the reward for a pair of actions) or, for two-player and team games, `partner` (the other player).

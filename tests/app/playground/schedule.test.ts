@@ -139,7 +139,7 @@ describe('an edit', () => {
     const countSent = ({ scenario, commands }: PlaygroundDocument): number => {
       const live = drive(scenario, commands);
       live.seek(4);
-      return live.session.world.wire.sent;
+      return live.session.world.transport.sent;
     };
     const { out } = await murmuration(
       'run',

@@ -11,7 +11,7 @@ const SECONDS = 100;
 function engine(parts: Parts): Trial {
   const world = new World(parts);
   world.advance(SECONDS);
-  return { operations: world.wire.sent, kept: world };
+  return { operations: world.transport.sent, kept: world };
 }
 
 function rival(create: SchedulerFactory, { n, offsets, targets }: Graph, loss: number): Trial {

@@ -87,7 +87,7 @@ export function recordingCost(): Result {
   const [plain, recorded] = bestTimes(3, unrecorded, () => {
     const run = openLiveRun(threeRumours);
     run.seek(seconds);
-    return { operations: run.session.world.wire.sent, kept: run };
+    return { operations: run.session.world.transport.sent, kept: run };
   });
   return costRatio(
     'Push-pull gossip, 100,000 agents, with the Playground’s recording',

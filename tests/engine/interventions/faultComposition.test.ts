@@ -29,7 +29,7 @@ const open = (list: Choice[], commands: Command[] = [], seed = 1): World =>
   );
 
 /** Everything that a fault can do, as numbers that are 0 in a healthy system. */
-function readHarm({ alive, traits, links, noise, wire }: World): number[] {
+function readHarm({ alive, traits, links, noise, transport }: World): number[] {
   const { errorRates } = noise.save();
   const perAgent = AGENTS.flatMap((agent) => [
     !alive[agent],
@@ -37,7 +37,7 @@ function readHarm({ alive, traits, links, noise, wire }: World): number[] {
     errorRates.has(agent),
     ...AGENTS.map((other) => links.blocked(agent, other)),
   ]);
-  return [...perAgent.map(Number), ...NETWORK_KEYS.map((key) => wire.values[key])];
+  return [...perAgent.map(Number), ...NETWORK_KEYS.map((key) => transport.values[key])];
 }
 
 function drawCase(ids: string[], seed: number): { list: Choice[]; commands: Command[] } {

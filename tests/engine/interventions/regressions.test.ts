@@ -94,7 +94,7 @@ describe('a fault', () => {
   ])('on each link follows %s', (key, value) => {
     const lossy = { ...heartbeats, faults: [{ id: 'loss', ...permanent, eachLink: true }] };
     const [early, late] = [2, 4].map(
-      (seconds) => run(lossy, seconds, set(2, `faults.0.${key}`, value)).wire.dropped,
+      (seconds) => run(lossy, seconds, set(2, `faults.0.${key}`, value)).transport.dropped,
     );
     expect(early).toBeGreaterThan(0);
     expect(late).toBe(early);

@@ -55,7 +55,7 @@ export function measureHorizon({ scenario }: Subject): number {
   const world = openWorld(scenario);
   const isProtocolRun = ['facts', 'records'].includes(scenario.environment.id);
   world.advance(
-    isProtocolRun ? 40 * Math.max(0.05, world.wire.meanSeconds) : 20_000,
+    isProtocolRun ? 40 * Math.max(0.05, world.transport.meanSeconds) : 20_000,
     scenario.learner ? 300 : 1000,
   );
   return world.now;

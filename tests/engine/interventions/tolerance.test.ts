@@ -150,11 +150,11 @@ describe('crashed agents', () => {
       const sentAtCrash = Array.from({ length: world.n }, (_, agent) => {
         world.advance((seconds * (agent + 1)) / world.n / 2);
         world.crash(agent);
-        return world.wire.sentBy[agent];
+        return world.transport.sentBy[agent];
       });
       const done = countDone(world);
       world.advance(2 * seconds, 5000);
-      expect([...world.wire.sentBy]).toEqual(sentAtCrash);
+      expect([...world.transport.sentBy]).toEqual(sentAtCrash);
       // The analysts' open decision is scored from the forecasts that they made before the crash.
       expect(subject.id === 'analysts' ? [done, done + 1] : [done]).toContainEqual(countDone(world));
       expect(findImpossibleMetrics(world).join()).toBe('');
@@ -169,7 +169,7 @@ describe('crashed agents', () => {
       if (!lost && from !== 0 && from !== to) relayed.push(world.now);
     };
     // Messages that left before the crash may still arrive.
-    const grace = 10 * world.wire.meanSeconds;
+    const grace = 10 * world.transport.meanSeconds;
     world.advance(grace + measureHorizon(subject));
     expect(relayed.filter((time) => time > grace)).toEqual([]);
   });
@@ -219,7 +219,7 @@ describe('after a step in latency, timeouts settle as if started there', () => {
 
   it.each(sampleSubjects(hasTimeouts))('%s', (_name, subject) => {
     const seconds = measureHorizon(subject);
-    const latency = openWorld(subject.scenario).wire.meanSeconds;
+    const latency = openWorld(subject.scenario).transport.meanSeconds;
     const settled = countLateTimeouts(subject.scenario, seconds, latency, latency);
     for (const factor of [0.25, 4]) {
       const stepped = countLateTimeouts(subject.scenario, seconds, factor * latency, latency);

@@ -20,8 +20,8 @@ it('checks invariants and the stop condition once, at the end of a paused round'
     openWorld(ringScenario('linear-consensus'), [], { digest: true }),
   );
   const checks = vi.spyOn(paused.layers[0], 'check');
-  unpaused.advance(10, Infinity, () => unpaused.wire.sent > 0);
-  atOnce(advanceResumable(paused, 10, Infinity, () => paused.wire.sent > 0));
+  unpaused.advance(10, Infinity, () => unpaused.transport.sent > 0);
+  atOnce(advanceResumable(paused, 10, Infinity, () => paused.transport.sent > 0));
   expect(paused.digest.toString()).toBe(unpaused.digest.toString());
   expect(checks).toHaveBeenCalledTimes(1);
 });
@@ -57,7 +57,7 @@ it('only hooks that may pause are generators (the types allow others, but their 
     Object.entries(entry).filter(([, hook]) => hook instanceof advanceResumable.constructor),
   );
   expect(new Set(generatorHooks.map(([name]) => name))).toEqual(
-    new Set(['build', 'init', 'begin', 'wake', 'round']),
+    new Set(['build', 'init', 'begin', 'onTimer', 'round']),
   );
 });
 

@@ -61,5 +61,5 @@ it('testing only where the verdict may change stops at the same message', () => 
 it('lossy gossip reaches its verdict with few tests', () => {
   const { world, tests } = runToVerdict({ ...lossyPush, agents: 5000 }, 'verdict');
   expect(hasVerdict(world)).toBe(true);
-  expect(tests).toBeLessThan(world.wire.sent / 20);
+  expect(tests).toBeLessThan(world.transport.sent / 20);
 });

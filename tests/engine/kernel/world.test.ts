@@ -44,7 +44,7 @@ test('every message is delivered, dropped or in flight', () => {
   const world = openCheckedWorld(scenario, commands);
   for (let t = 1; t <= 30; t++) {
     world.advance(t);
-    expect(world.wire.inFlight).toBe(countInFlight(world));
+    expect(world.transport.inFlight).toBe(countInFlight(world));
   }
 });
 

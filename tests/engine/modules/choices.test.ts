@@ -54,7 +54,7 @@ describe('averaging starts', () => {
 });
 
 describe('the steps of a task', () => {
-  const { dice } = openLayer('protocol', {}).host;
+  const { moduleRandom } = openLayer('protocol', {}).host;
   const values = { steps: 6, width: 2, parallelShare: 0.4, density: 1 };
 
   it.each([
@@ -62,11 +62,11 @@ describe('the steps of a task', () => {
     ['fork-join', [[], [0], [0], [1, 2], [3], [3]]],
     ['random', range(6).map((step) => range(step))],
   ] as const)('have the inputs of the shape %s', (shape, needs) => {
-    expect(shapes[shape](values, dice)).toEqual(needs);
+    expect(shapes[shape](values, moduleRandom)).toEqual(needs);
   });
 
   it('take one to three inputs from the layer before', () => {
-    const needs = shapes.layered({ ...values, steps: 204, width: 4 }, dice);
+    const needs = shapes.layered({ ...values, steps: 204, width: 4 }, moduleRandom);
     expect(
       needs.every((inputs, step) =>
         inputs.every((input) => Math.floor(input / 4) === Math.floor(step / 4) - 1),
@@ -87,7 +87,7 @@ it.each([
     remedies: [{ id: 'correct', code }],
   });
   world.advance(5);
-  expect(world.wire.bytes).toBe(bytes);
+  expect(world.transport.bytes).toBe(bytes);
 });
 
 it.each([

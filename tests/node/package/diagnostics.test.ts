@@ -32,7 +32,7 @@ it('slips are reported once each, and the module still runs as before', () => {
     'The module "mine" sends message kind 3; expected an index into its list of messages, whose length is 1.',
     'The module "mine" sends from agent 0 to 12, which are not linked; expected a neighbour, or host.route.',
     'The module "mine" sets timer 0; expected an index into its list of timers, whose length is 0.',
-    'The module "mine" sets a timer, but has no wake hook.',
+    'The module "mine" sets a timer, but has no onTimer hook.',
   ]);
   expect(measures).toEqual(runWith(changes, false).measures);
 });

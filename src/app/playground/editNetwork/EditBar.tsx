@@ -1,5 +1,5 @@
 import { Eraser, Lasso, Move, Pencil, Undo2 } from 'lucide-react';
-import { type FormEvent, type ReactNode, useEffect, useId, useReducer, useRef, useState } from 'react';
+import { type SubmitEvent, type ReactNode, useEffect, useId, useReducer, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { findAgentByName } from '../../session/findAgents.ts';
@@ -50,7 +50,7 @@ function GraphFields({ editor, selection }: FieldsProps): ReactNode {
   const agent = selection?.kind === 'agent' && selection.agent < count ? selection.agent : undefined;
   const name = agent === undefined ? '' : (names?.[agent] ?? data.agentName(agent));
 
-  function link(event: FormEvent<HTMLFormElement>): void {
+  function link(event: SubmitEvent<HTMLFormElement>): void {
     event.preventDefault();
     const typed = String(new FormData(event.currentTarget).get('name'));
     const to = findAgentByName(

@@ -1,4 +1,4 @@
-import type { FormEvent, ReactNode } from 'react';
+import type { SubmitEvent, ReactNode } from 'react';
 import { showError } from '../../common/store/errors.ts';
 import { findAgentByName, listAgentNames } from '../../session/findAgents.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
@@ -11,7 +11,7 @@ export function AgentPicker(): ReactNode {
   const { select } = useController();
   const { data } = useSession();
   const selection = usePlayground('selection');
-  function search(event: FormEvent<HTMLFormElement>): void {
+  function search(event: SubmitEvent<HTMLFormElement>): void {
     event.preventDefault();
     const text = String(new FormData(event.currentTarget).get('agent')).trim();
     const agent = findAgentByName(listAgentNames(data), text);

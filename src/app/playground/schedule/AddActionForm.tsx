@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useMemo, useState } from 'react';
+import { type SubmitEvent, type ReactNode, useMemo, useState } from 'react';
 import type { Value } from '../../../engine/contract/params.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { roundNoise } from '../../common/store/quantity.ts';
@@ -69,7 +69,7 @@ export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNod
   // Whether the action's effect lasts, and so can have a duration. The agent and the times make no difference.
   const canEnd = closingCommand({ ...choice.create(0), time: 0 }, 0) !== undefined;
 
-  async function submit(event: FormEvent<HTMLFormElement>): Promise<void> {
+  async function submit(event: SubmitEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
     const read = (name: string): string => String(fields.get(name) ?? '').trim();

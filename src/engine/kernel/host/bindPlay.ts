@@ -1,23 +1,24 @@
 import type { Layer } from './layer.ts';
 import type { Play } from '../../contract/play.ts';
+import { type FormerPlay, withFormerPlayNames } from '../../contract/formerNames.ts';
 
 /**
  * Builds `host.play`, through which learners use the reinforcement learning environment. Each member calls the
- * environment's hook with its state, host and values. Null if no layer has `perform`, the hook for a step.
+ * environment's hook with its state, host and values. Null if no layer has a `step` hook.
  */
 export function bindPlay(layers: readonly Layer[]): Play | null {
-  const layer = layers.find(({ module }) => module.perform !== undefined);
+  const layer = layers.find(({ module }) => module.step !== undefined);
   if (!layer) return null;
   const { module, host, values } = layer;
   const { partner, payoff } = module;
   // `layer.state` is read on each call, because loading a snapshot replaces it.
-  return {
+  return withFormerPlayNames<Omit<Play, keyof FormerPlay<Play>>>({
     actionCount: () => module.actionCount?.(layer.state, host, values) ?? 1,
     stateCount: () => module.stateCount?.(layer.state, host, values) ?? 1,
     actionNames: () => module.actionNames?.(layer.state, host, values),
     stateName: (at) => module.stateName?.(layer.state, host, values, at),
-    sense: (agent) => module.sense?.(layer.state, host, values, agent) ?? 0,
-    perform: (actions, rewards, done) => module.perform?.(layer.state, host, values, actions, rewards, done),
+    observe: (agent) => module.observe?.(layer.state, host, values, agent) ?? 0,
+    step: (actions, rewards, done) => module.step?.(layer.state, host, values, actions, rewards, done),
     truncatedState: (agent) => module.truncatedState?.(layer.state, host, values, agent) ?? -1,
     partner: partner ? (agent) => partner.call(module, layer.state, host, values, agent) : null,
     payoff: payoff
@@ -25,7 +26,7 @@ export function bindPlay(layers: readonly Layer[]): Play | null {
       : null,
     features: bindFeatures(layer),
     sights: bindSights(layer),
-  };
+  });
 }
 
 /** The feature vectors of states, for function approximation. Null if the environment has none. */
@@ -35,7 +36,7 @@ function bindFeatures(layer: Layer): Play['features'] {
   if (!features) return null;
   return {
     count: () => module.featureCount?.(layer.state, host, values) ?? 0,
-    most: () => module.featuresAtMost?.(layer.state, host, values) ?? 1,
+    most: () => module.maxActiveFeatures?.(layer.state, host, values) ?? 1,
     of: (at, into) => features.call(module, layer.state, host, values, at, into),
   };
 }
@@ -50,7 +51,7 @@ function bindSights(layer: Layer): Play['sights'] {
     sighting: (agent) => sighting.call(module, layer.state, host, values, agent),
     senseWith(agent, seen) {
       const combined = module.senseWith?.(layer.state, host, values, agent, seen);
-      return combined ?? module.sense?.(layer.state, host, values, agent) ?? 0;
+      return combined ?? module.observe?.(layer.state, host, values, agent) ?? 0;
     },
   };
 }

@@ -1,6 +1,7 @@
 import type { Training } from '../../contract/training.ts';
 import type { Layer } from './layer.ts';
 import { atOnce, resultOf } from '../../contract/resumable.ts';
+import { type FormerTraining, withFormerTrainingNames } from '../../contract/formerNames.ts';
 
 /**
  * Builds `host.training`, through which learners use the training data. Each member calls the environment's
@@ -15,7 +16,7 @@ export function bindTraining(layers: readonly Layer[]): Training | null {
   // The resumable form of `gradient`. `layer.state` is read on each call, because loading a snapshot replaces it.
   const findingGradient: Training['findingGradient'] = (agent, model, into) =>
     module.gradient?.(layer.state, host, values, agent, model, into);
-  return {
+  const training: Omit<Training, keyof FormerTraining> = {
     dimension: () => module.dimension?.(layer.state, host, values) ?? 1,
     begin: (into) => module.beginModel?.(layer.state, host, values, into),
     findingGradient,
@@ -23,7 +24,7 @@ export function bindTraining(layers: readonly Layer[]): Training | null {
     loss: (agent, model) => module.loss?.(layer.state, host, values, agent, model) ?? Number.NaN,
     weight: (agent) => module.weight?.(layer.state, host, values, agent) ?? 1,
     accuracy: (model) => module.accuracy?.(layer.state, host, values, model) ?? Number.NaN,
-    foretellsNumbers: () => module.foretellsNumbers?.(layer.state, host, values) ?? false,
+    isRegression: () => module.isRegression?.(values) ?? false,
     optimum: (evenly, firstAgent) =>
       resultOf(module.optimum?.(layer.state, host, values, evenly, firstAgent) ?? null),
     falseModel: () => module.falseModel?.(layer.state, host, values) ?? null,
@@ -38,4 +39,5 @@ export function bindTraining(layers: readonly Layer[]): Training | null {
     countPredictions: (model) => module.countPredictions?.(layer.state, host, values, model) ?? [],
     scenes: (models) => module.modelScenes?.(layer.state, host, values, models) ?? [],
   };
+  return withFormerTrainingNames(training, layer);
 }

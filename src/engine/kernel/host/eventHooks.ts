@@ -1,6 +1,6 @@
 import type { AnyModule } from '../parts.ts';
 
-const HOOK_NAMES = ['receive', 'receiveMany', 'wake', 'check', 'verdict'] as const;
+const HOOK_NAMES = ['receive', 'receiveMany', 'onTimer', 'check', 'verdict'] as const;
 
 /**
  * The hooks that run for every event, copied out of a module. Modules have different sets of fields, which makes V8
@@ -21,7 +21,7 @@ export function eventHooksOf(module: AnyModule): EventHooks {
   const hooks: EventHooks = {
     receive: module.receive?.bind(module),
     receiveMany: module.receiveMany?.bind(module),
-    wake: module.wake?.bind(module),
+    onTimer: module.onTimer?.bind(module),
     check: module.check?.bind(module),
     verdict: module.verdict?.bind(module),
   };

@@ -11,8 +11,8 @@ export const indexLayersByHook = (layers: readonly Layer[]) => ({
   /** Whether every layer with a `learned` hook can also take many agents in one call. */
   canLearnInBulk: layers.every(({ module }) => !module.learned || module.learnedMany),
   execute: layers.filter(({ module }) => module.execute),
-  lasts: layers.filter(({ module }) => module.lasts),
-  patience: layers.filter(({ module }) => module.patience),
+  stepDuration: layers.filter(({ module }) => module.stepDuration),
+  timeout: layers.filter(({ module }) => module.timeout),
   beginCall: layers.filter(({ module }) => module.beginCall),
   /** In reverse, because a later layer's verdict overrides an earlier one's. */
   verdict: layers.filter(({ module }) => module.verdict).reverse(),

@@ -51,7 +51,7 @@ export class Layer {
   private armed: Float64Array;
   /** One random stream per agent, read as `chance`. */
   readonly agentStreams: RandomStreams;
-  /** One random stream for the module as a whole, read as `dice`. */
+  /** One random stream for the module as a whole, read as `moduleRandom`. */
   private readonly moduleStream: RandomStreams;
 
   constructor(
@@ -146,7 +146,7 @@ export class Layer {
     return this.agentStreams.chance;
   }
 
-  get dice(): Chance {
+  get moduleRandom(): Chance {
     return this.moduleStream.chance;
   }
 

@@ -22,6 +22,7 @@ import { bindTraining } from './bindTraining.ts';
 import type { WorkLog } from '../../contract/work.ts';
 import { atOnce, type Resumable } from '../../contract/resumable.ts';
 import type { WorldContext } from '../worldContext.ts';
+import { classWithFormerNames, FORMER_HOST_NAMES, type FormerHost } from '../../contract/formerNames.ts';
 
 /** The protocol is always the first layer. */
 const PROTOCOL_LAYER = 0;
@@ -31,7 +32,7 @@ const ONE_HOP = 1;
  * Implements `Host`, through which a module reaches the simulation, for one layer (one module instance). Most
  * members forward to the world, or call a hook of the other layers. contract/host.ts documents each of them.
  */
-export class LayerHost implements Host {
+export class LayerHost extends classWithFormerNames<FormerHost<Host>>(FORMER_HOST_NAMES) implements Host {
   readonly n: number;
   readonly graph: Graph;
   protected readonly layer: Layer;
@@ -46,6 +47,7 @@ export class LayerHost implements Host {
   private boundTraining: Training | null | undefined = undefined;
 
   constructor(world: WorldContext, layer: Layer) {
+    super();
     this.layer = layer;
     this.world = world;
     this.n = world.n;
@@ -62,7 +64,7 @@ export class LayerHost implements Host {
     return this.world.sentAt;
   }
   get messagesInFlight(): number {
-    return this.world.wire.inFlight;
+    return this.world.transport.inFlight;
   }
   get alive(): Uint8Array {
     return this.world.alive;
@@ -88,24 +90,24 @@ export class LayerHost implements Host {
   get chance(): Chance {
     return this.layer.chance;
   }
-  get dice(): Chance {
-    return this.layer.dice;
+  get moduleRandom(): Chance {
+    return this.layer.moduleRandom;
   }
   get expectedLatencySeconds(): number {
-    return this.world.wire.meanSeconds;
+    return this.world.transport.meanSeconds;
   }
   get longestLatencySeconds(): number {
-    return this.world.wire.longestSeconds;
+    return this.world.transport.longestSeconds;
   }
 
   send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
-    this.world.wire.send(this.layer.index, from, to, kind, value, payload, bytes, ONE_HOP);
+    this.world.transport.send(this.layer.index, from, to, kind, value, payload, bytes, ONE_HOP);
   }
   sendAround(from: number, except: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     const { graph, world, layer } = this;
     // The bulk path is for networks that draw a random latency for each message.
-    if (this.isDirect && !world.wire.isConstant)
-      return sendAround(world.wire, graph, layer.index, from, except, kind, value, payload, bytes);
+    if (this.isDirect && !world.transport.isConstant)
+      return sendAround(world.transport, graph, layer.index, from, except, kind, value, payload, bytes);
     for (let k = 0, count = degree(graph, from); k < count; k++) {
       const to = neighbour(graph, from, k);
       if (to !== except) this.send(from, to, kind, value, payload, bytes);
@@ -113,23 +115,23 @@ export class LayerHost implements Host {
   }
   sendMany(from: Int32Array, to: Int32Array, count: number, kind: number, value: number, bytes = 0): void {
     if (this.isDirect)
-      this.world.wire.sendMany(this.layer.index, from, to, count, kind, value, undefined, bytes);
+      this.world.transport.sendMany(this.layer.index, from, to, count, kind, value, undefined, bytes);
     else for (let i = 0; i < count; i++) this.send(from[i], to[i], kind, value, undefined, bytes);
   }
   route(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
-    const { wire, links } = this.world;
-    wire.send(this.layer.index, from, to, kind, value, payload, bytes, links.distance(from, to));
+    const { transport, links } = this.world;
+    transport.send(this.layer.index, from, to, kind, value, payload, bytes, links.distance(from, to));
   }
   sendParts({ from, to, routed }: Envelope, count: number, payload: unknown, bytes: number): void {
-    const { wire, links } = this.world;
+    const { transport, links } = this.world;
     const hops = routed ? links.distance(from, to) : ONE_HOP;
-    wire.sendGeneral(metaOf(this.layer.index, 0, payload), from, to, 0, payload, bytes, hops, count);
+    transport.sendGeneral(metaOf(this.layer.index, 0, payload), from, to, 0, payload, bytes, hops, count);
   }
   deliver(envelope: Envelope): void | Resumable {
     return deliverEnvelope(this.world, envelope);
   }
   backlogSeconds(agent: number): number {
-    return this.world.wire.backlogSeconds(agent);
+    return this.world.transport.backlogSeconds(agent);
   }
   after(agent: number, timer: number, delaySeconds: number, value = 0): void {
     this.layer.arm(agent, timer, delaySeconds, value);
@@ -203,17 +205,17 @@ export class LayerHost implements Host {
     }
     return run();
   }
-  get timesAtMost(): number {
+  get maxAttempts(): number {
     let times = 1;
     for (const { module, values } of this.world.layersByHook.execute)
-      times *= module.timesAtMost?.(values) ?? 1;
+      times *= module.maxAttempts?.(values) ?? 1;
     return times;
   }
   /** A step's duration, after each mitigation has adjusted it. */
-  lasts(agent: number, serial: number, step: number, since: number, seconds: number): number {
+  stepDuration(agent: number, serial: number, step: number, since: number, seconds: number): number {
     let length = seconds;
-    for (const { module, state, host, values } of this.world.layersByHook.lasts)
-      length = module.lasts?.(state, host, values, agent, serial, step, since, length) ?? length;
+    for (const { module, state, host, values } of this.world.layersByHook.stepDuration)
+      length = module.stepDuration?.(state, host, values, agent, serial, step, since, length) ?? length;
     return length;
   }
   addedLinks(): number[] {
@@ -222,14 +224,14 @@ export class LayerHost implements Host {
     );
   }
   /** A timeout, after each mitigation has adjusted it. `waited` tells the same mitigations how it ended. */
-  patience(agent: number, other: number, seconds: number): number {
-    let patience = seconds;
-    for (const { module, state, host, values } of this.world.layersByHook.patience)
-      patience = module.patience?.(state, host, values, agent, other, patience) ?? patience;
-    return patience;
+  timeout(agent: number, other: number, seconds: number): number {
+    let timeout = seconds;
+    for (const { module, state, host, values } of this.world.layersByHook.timeout)
+      timeout = module.timeout?.(state, host, values, agent, other, timeout) ?? timeout;
+    return timeout;
   }
   waited(agent: number, other: number, seconds: number, hasHeard: boolean): void {
-    for (const { module, state, host, values } of this.world.layersByHook.patience)
+    for (const { module, state, host, values } of this.world.layersByHook.timeout)
       module.waited?.(state, host, values, agent, other, seconds, hasHeard);
   }
   /** False if a mitigation refuses the call. `endCall` tells the same mitigations how a call ended. */
@@ -249,12 +251,12 @@ export class LayerHost implements Host {
     for (const { module, state, host, values } of this.world.layersByHook.beginCall)
       module.endCall?.(state, host, values, call, ok);
   }
-  hears(agent: number, from: number): void {
+  reportDirectMessage(agent: number, from: number): void {
     for (const { module, state, host, values } of this.world.layersByHook.messageObservers)
       module.heard?.(state, host, values, agent, from);
   }
   countDirectMessage(from: number): void {
-    this.world.wire.countDirect(from);
+    this.world.transport.countDirect(from);
   }
   get training(): Training | null {
     if (this.boundTraining === undefined) this.boundTraining = bindTraining(this.world.layers);
@@ -320,19 +322,19 @@ export class LayerHost implements Host {
     this.world.links.partition(sides, oneWay, this.layer.index);
   }
   misbehave(agent: number, behaviour: number): void {
-    this.world.wire.setBehaviour(agent, behaviour);
+    this.world.transport.setBehaviour(agent, behaviour);
     this.world.options.log?.byzantineChanged(agent, behaviour);
   }
   garble(agent: number, chance: number): void {
     this.world.noise.set(agent, chance, this.layer.index);
   }
   setNetwork(key: string, value: number): void {
-    this.world.wire.set(key, value);
+    this.world.transport.set(key, value);
   }
   raiseNetwork(key: string, floor: number): void {
-    this.world.wire.raise(key, floor, this.layer.index);
+    this.world.transport.raise(key, floor, this.layer.index);
   }
   network(key: string): number {
-    return Number(this.world.wire.values[key]);
+    return Number(this.world.transport.values[key]);
   }
 }

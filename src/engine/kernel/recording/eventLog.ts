@@ -9,6 +9,7 @@ import type { MessageLog } from './messageLog.ts';
 import type { RuleLog } from './ruleLog.ts';
 import type { KernelLog } from '../worldContext.ts';
 import type { World } from '../world.ts';
+import { classWithFormerNames, FORMER_LOG_NAMES, type FormerWorkLog } from '../../contract/formerNames.ts';
 
 /** Later task steps are numbered, but their dependencies are not kept. */
 const MAX_STEPS = 250_000;
@@ -56,7 +57,10 @@ export interface SavedEventLog {
  * Writes what modules and the kernel report during a recorded run into tables. The methods are documented in
  * `WorkLog` and `KernelLog`. A piece is the number of a task step, and an account is a type of activity.
  */
-export class EventLog implements WorkLog, KernelLog {
+export class EventLog
+  extends classWithFormerNames<FormerWorkLog<WorkLog>>(FORMER_LOG_NAMES)
+  implements WorkLog, KernelLog
+{
   readonly tables = {
     activities: activityTable(),
     submissions: new Table('piece', 'result', 'at'),
@@ -82,6 +86,7 @@ export class EventLog implements WorkLog, KernelLog {
   private commandCount = 0;
 
   constructor(owner: Owner) {
+    super();
     this.owner = owner;
   }
 
@@ -107,7 +112,7 @@ export class EventLog implements WorkLog, KernelLog {
     this.openActivities.set(agent, { account, piece, from, to: until });
   }
 
-  did(
+  recordActivity(
     agent: number,
     account: number,
     piece: number,
@@ -120,7 +125,7 @@ export class EventLog implements WorkLog, KernelLog {
     this.tables.activities.add(agent, account, piece, from, to, tokens, result);
   }
 
-  told(
+  recordMessage(
     from: number,
     to: number,
     sentAt: number,
@@ -136,11 +141,11 @@ export class EventLog implements WorkLog, KernelLog {
     this.owner.rules.add(agent, rule);
   }
 
-  handedIn(piece: number, result: number): void {
+  recordResult(piece: number, result: number): void {
     this.tables.submissions.add(piece, result, this.now);
   }
 
-  failed(first: number, causes: readonly Cause[]): void {
+  recordFailure(first: number, causes: readonly Cause[]): void {
     for (const { kind, agent, source, step, from, to } of causes)
       this.tables.causes.add(first, causeKinds.indexOf(kind), agent, source, step, from, to, this.now);
   }
@@ -149,7 +154,7 @@ export class EventLog implements WorkLog, KernelLog {
     this.onFinished?.(replay);
   }
 
-  stands(agent: number, cell: number): void {
+  recordMove(agent: number, cell: number): void {
     this.tables.places.add(agent, cell, this.now);
   }
 

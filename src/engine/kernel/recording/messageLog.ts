@@ -89,13 +89,13 @@ export class MessageLog {
 
   /** Called at metric samples only, so that a replay records the same messages. */
   adjustSampling(): void {
-    this.peak = Math.max(this.world.wire.inFlight, this.peak * PEAK_DECAY);
+    this.peak = Math.max(this.world.transport.inFlight, this.peak * PEAK_DECAY);
     this.world.arrivalSampling = this.samplingFor(this.peak);
   }
 
   /** The sampling of `inFlight`, which also covers a burst since the last metric sample. */
   get currentSampling(): number {
-    return Math.max(this.world.arrivalSampling, this.samplingFor(this.world.wire.inFlight));
+    return Math.max(this.world.arrivalSampling, this.samplingFor(this.world.transport.inFlight));
   }
 
   inFlight(): Recording['messages'] {
@@ -109,14 +109,14 @@ export class MessageLog {
 
   save(): SavedMessageLog {
     const { peak, directCount, world } = this;
-    return { peak, directCount, departures: new Map(world.wire.departures) };
+    return { peak, directCount, departures: new Map(world.transport.departures) };
   }
 
   load(saved: SavedMessageLog): void {
     this.peak = saved.peak;
     this.world.arrivalSampling = this.samplingFor(saved.peak);
     this.directCount = saved.directCount;
-    this.world.wire.departures = new Map(saved.departures);
+    this.world.transport.departures = new Map(saved.departures);
   }
 
   /** A sample has at most half as many messages as a complete record, since views thin it further anyway. */
@@ -128,21 +128,21 @@ export class MessageLog {
   }
 
   private addRow(table: MessageLog['table'], message: Message, lost: boolean): void {
-    const { wire, layers } = this.world;
+    const { transport, layers } = this.world;
     // A layer is one module of the run. It may have a message drawn as another of its kinds.
     const { meta, from, to, sentAt, time, serial } = message;
     const layer = layerOf(meta);
     const kindInLayer = layers[layer].module.drawnKind?.(toSentMessage(message)) ?? kindOf(meta);
     const kind = this.offsets[layer] + kindInLayer;
     // A message that waited for bandwidth is drawn from the time at which it left its sender.
-    const delayedDeparture = wire.departures?.size ? wire.departures.get(serial) : undefined;
+    const delayedDeparture = transport.departures?.size ? transport.departures.get(serial) : undefined;
     const departure = delayedDeparture ?? sentAt;
     table.add(from, to, departure, time, kind, lost ? 1 : 0, this.isWrong(message) ? 1 : 0, serial);
   }
 
   /** Whether a message carries false content: as its module says, or else because its sender is dishonest. */
   private isWrong(message: Message): boolean {
-    const { wire, byzantine, layers } = this.world;
+    const { transport, byzantine, layers } = this.world;
     const sender = layers[layerOf(message.meta)];
     const original = sender.module.carry && unwrap(message.payload);
     const { module, state, host, values } = original ? layers[original.layer] : sender;
@@ -150,6 +150,6 @@ export class MessageLog {
     if (module.isWrongMessage)
       return module.isWrongMessage(state, host, values, original ?? toSentMessage(message));
     // The flag spares a cache miss for every recorded message.
-    return wire.hasByzantine && (byzantine[from] === LYING || byzantine[from] === EQUIVOCATING);
+    return transport.hasByzantine && (byzantine[from] === LYING || byzantine[from] === EQUIVOCATING);
   }
 }

@@ -115,7 +115,7 @@ export class Recorder {
       ...(names ? { names } : {}),
       scenario: world.scenario,
       graph: world.graph,
-      pace: paceSeconds(world.layers, world.wire.meanSeconds),
+      pace: paceSeconds(world.layers, world.transport.meanSeconds),
       messageKinds: world.layers.flatMap(({ module }, layer) =>
         (module.messages ?? []).map((kind) => ({ ...kind, layer })),
       ),

@@ -1,5 +1,5 @@
-// Delivers one message to the module that sent it. A layer is one module of the run with its state, and `wire` is the
-// transport, which counts messages and knows which links work.
+// Delivers one message to the module that sent it. A layer is one module of the run with its state. The transport
+// counts messages and knows which links work.
 
 import type { Envelope } from '../../contract/envelope.ts';
 import { followedBy, isResumable, type Resumable } from '../../contract/resumable.ts';
@@ -13,10 +13,10 @@ type Fate = boolean | Int32Array;
 
 /**
  * Handles a message's arrival. It is dropped if it was lost or blocked, or if it has bit errors and its
- * module has no `garbled` hook.
+ * module has no `corrupted` hook.
  */
 export function deliverMessage(world: WorldContext, message: Message): void {
-  const { wire } = world;
+  const { transport } = world;
   const { meta, to, from } = message;
   const layer = world.layers[layerOf(meta)];
   // Some faults look at every message, to drop it or to follow who hears from whom.
@@ -24,27 +24,27 @@ export function deliverMessage(world: WorldContext, message: Message): void {
   world.now = message.time;
   world.handled += 1;
   // A message that the network has lost is still queued, with the type LOST.
-  let fate: Fate = (meta & TYPE_MASK) === MESSAGE && wire.arrives(from, to, meta);
+  let fate: Fate = (meta & TYPE_MASK) === MESSAGE && transport.arrives(from, to, meta);
   if (fate && (isObserved || world.noise.isActive)) fate = applyFaults(world, message, layer);
   if (world.onArrival !== null) reportArrival(world, message, fate === false);
   world.count(message);
   world.sentAt = message.sentAt;
   if (fate === false) {
-    wire.dropped += 1;
+    transport.dropped += 1;
     return;
   }
-  wire.delivered += 1;
+  transport.delivered += 1;
   const { module, hooks, state, host, values } = layer;
-  if (isObserved) host.hears(to, from);
+  if (isObserved) host.reportDirectMessage(to, from);
   const restOfHook =
     fate === true
       ? hooks.receive?.(state, host, values, to, from, kindOf(meta), message.value, message.payload)
-      : module.garbled?.(state, host, values, to, from, kindOf(meta), message.payload, fate);
+      : module.corrupted?.(state, host, values, to, from, kindOf(meta), message.payload, fate);
   finishHook(world, layer, restOfHook);
 }
 
 function reportArrival(world: WorldContext, message: Message, isLost: boolean): void {
-  const { departures } = world.wire;
+  const { departures } = world.transport;
   // The listener gets a sample of the messages, chosen by the low bits of their serial numbers.
   if (isSampled(message.lowOrder, world.arrivalSampling)) world.onArrival?.(message, isLost);
   if (departures?.size) departures.delete(message.serial);
@@ -94,7 +94,7 @@ function applyFaults(world: WorldContext, { from, to, bytes }: Message, layer: L
   const flippedBits = noise.drawFlipCount(from, bytes);
   if (flippedBits === 0) return true;
   world.handled += flippedBits;
-  if (!layer.module.garbled) return false;
+  if (!layer.module.corrupted) return false;
   // There are no positions if the errors are too many to correct.
   return noise.drawFlipPositions(from, bytes, flippedBits) ?? false;
 }

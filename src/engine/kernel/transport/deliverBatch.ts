@@ -64,7 +64,7 @@ function countBeforeVerdict(world: WorldContext, { to, head }: Batch, count: num
 
 /** Delivers `count` messages of the batch, with the same result as one by one. */
 function deliverInBulk(world: WorldContext, slot: number, count: number): void {
-  const { queue, wire } = world;
+  const { queue, transport } = world;
   // A batch's event has the batch's id in place of a receiver.
   const batchId = queue.to(slot);
   const meta = queue.meta(slot);
@@ -80,11 +80,12 @@ function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   const isEmpty = queue.consume(slot, count);
 
   if (world.links.touched)
-    for (let i = start; i < end; i++) if (!wire.arrives(batch.from[i], batch.to[i], meta)) markLost(batch, i);
+    for (let i = start; i < end; i++)
+      if (!transport.arrives(batch.from[i], batch.to[i], meta)) markLost(batch, i);
   const alive = world.outages.down > 0 ? world.alive : null;
   const arrived = batch.hasLosses || alive !== null ? removeDropped(batch, alive, start, end) : count;
-  wire.delivered += arrived;
-  wire.dropped += count - arrived;
+  transport.delivered += arrived;
+  transport.dropped += count - arrived;
 
   const { module, state, host, values } = world.layers[layerOf(meta)];
   const to = batch.to.subarray(start, end);
@@ -100,13 +101,13 @@ function deliverInBulk(world: WorldContext, slot: number, count: number): void {
 
 /** Passes messages to the digest and the arrival listener. */
 function report(world: WorldContext, slot: number, start: number, end: number): void {
-  const { queue, wire, onArrival, arrivalSampling, options } = world;
+  const { queue, transport, onArrival, arrivalSampling, options } = world;
   const { serial } = queue.batchAt(slot);
   for (let i = start; i < end; i++) {
     const isWanted = onArrival !== null && isSampled(serial + i, arrivalSampling);
     if (!isWanted && !options.digest) continue;
     const { meta, to, from, value } = queue.readBatched(slot, i, message);
-    if (isWanted) onArrival(message, (meta & LOST) !== 0 || !wire.arrives(from, to, meta));
+    if (isWanted) onArrival(message, (meta & LOST) !== 0 || !transport.arrives(from, to, meta));
     if (options.digest) world.digest.event(world.now, meta, to, from, value);
   }
 }

@@ -46,28 +46,28 @@ interface TransportState {
 }
 
 /** Draws latency, loss and duplication for the next message, and queues it. */
-export function dispatch(core: CoreState, wire: TransportState, pending: PendingSend): void {
-  const { network, values } = wire;
+export function dispatch(core: CoreState, transport: TransportState, pending: PendingSend): void {
+  const { network, values } = transport;
   const { queue, now } = core;
   if (values.bandwidth > 0) pending.departure += pending.bytes / values.bandwidth;
   const { meta, from, to, value, payload, bytes, hops, isCut, departure } = pending;
   pending.value += 1;
   pending.count -= 1;
-  const chance = wire.chance.at(from);
+  const chance = transport.chance.at(from);
   const isLostInNetwork = isCut || (values.loss > 0 && isLost(values.loss, chance, hops));
   const lost = isLostInNetwork || core.byzantine[from] === SILENT;
   // A lost message is queued too, with the LOST flag, and is dropped at its arrival time.
-  const message = wire.compose(lost ? meta | LOST : meta, from, to, value, payload, bytes);
+  const message = transport.compose(lost ? meta | LOST : meta, from, to, value, payload, bytes);
   message.time = departure + drawLatency(core, network, values, chance, from, to, hops);
   if (lost) message.time = lossTime(now, message.time);
   // `departure` is when the last byte has left. Views draw a message that had to wait from its first byte.
-  if (departure > now) wire.departures?.set(queue.sequence, departure - bytes / values.bandwidth);
-  enqueue(core, wire, message);
+  if (departure > now) transport.departures?.set(queue.sequence, departure - bytes / values.bandwidth);
+  enqueue(core, transport, message);
   const isDuplicated = values.duplication > 0 && !lost && chance.uniform() < values.duplication;
   if (isDuplicated) {
-    wire.duplicated += 1;
+    transport.duplicated += 1;
     message.time = departure + drawLatency(core, network, values, chance, from, to, hops);
-    enqueue(core, wire, message);
+    enqueue(core, transport, message);
   }
 }
 
@@ -75,9 +75,9 @@ export function dispatch(core: CoreState, wire: TransportState, pending: Pending
 export const lossTime = (now: number, arrival: number): number => now + (arrival - now);
 
 /** Messages with the constant latency arrive in the order of sending, so the queue need not sort them. */
-function enqueue({ queue, now }: CoreState, wire: TransportState, message: Message): void {
+function enqueue({ queue, now }: CoreState, transport: TransportState, message: Message): void {
   const isFaultFree = false;
-  const isInTimeOrder = message.time === now + wire.constantLatency;
+  const isInTimeOrder = message.time === now + transport.constantLatency;
   if (isInTimeOrder) queue.pushConstant(message, isFaultFree);
   else queue.pushMessage(message, isInTimeOrder);
 }

@@ -18,7 +18,7 @@ export const exceedsCache = ({ targets }: Graph): boolean => targets.length > MA
  * position of the neighbour list is guessed from the mean degree, so that it need not wait for `offsets`.
  */
 export function prefetchSender(
-  wire: Transport,
+  transport: Transport,
   { n, offsets, targets }: Graph,
   agent: number,
   alsoRead = 0,
@@ -31,7 +31,7 @@ export function prefetchSender(
     targets[first] ^
     targets[last] ^
     offsets[agent] ^
-    wire.sentBy[agent] ^
-    wire.senderStreams.touch(agent) ^
+    transport.sentBy[agent] ^
+    transport.senderStreams.touch(agent) ^
     alsoRead;
 }

@@ -10,7 +10,7 @@ const receivers = new Int32Array(CHUNK);
 
 /** `host.sendAround` for random latency: sends to every neighbour but `except` (-1: none), up to `CHUNK` at a time. */
 export function sendAround(
-  wire: Transport,
+  transport: Transport,
   graph: Graph,
   layer: number,
   from: number,
@@ -20,7 +20,7 @@ export function sendAround(
   payload: unknown,
   bytes: number,
 ): void {
-  if (exceedsCache(graph)) prefetchSender(wire, graph, from);
+  if (exceedsCache(graph)) prefetchSender(transport, graph, from);
   for (let first = 0, total = degree(graph, from); first < total; first += CHUNK) {
     let count = 0;
     for (let k = first, end = Math.min(total, first + CHUNK); k < end; k++) {
@@ -30,6 +30,6 @@ export function sendAround(
       // Leaves out `except` by not counting its entry. An `if` here would often be mispredicted.
       count += +(to !== except);
     }
-    wire.sendMany(layer, senders, receivers, count, kind, value, payload, bytes);
+    transport.sendMany(layer, senders, receivers, count, kind, value, payload, bytes);
   }
 }

@@ -45,11 +45,11 @@ export class SendBuffer {
   /** The number of waiting messages. */
   count = 0;
   private readonly core: CoreState;
-  private readonly wire: TransportState;
+  private readonly transport: TransportState;
 
-  constructor(core: CoreState, wire: TransportState) {
+  constructor(core: CoreState, transport: TransportState) {
     this.core = core;
-    this.wire = wire;
+    this.transport = transport;
   }
 
   /** `meta` packs the message's module and kind: see queue/events.ts. */
@@ -94,7 +94,7 @@ export class SendBuffer {
     const { count } = this;
     if (count === 0) return;
     this.count = 0;
-    if (this.wire.network.quantiles) this.drawInBulk(count);
+    if (this.transport.network.quantiles) this.drawInBulk(count);
     else this.drawEach(count);
     this.enqueue(count);
   }
@@ -104,7 +104,7 @@ export class SendBuffer {
    * the sender's random stream in `words`.
    */
   private drawInBulk(count: number): void {
-    const { network, values, loss, sentBy, chance } = this.wire;
+    const { network, values, loss, sentBy, chance } = this.transport;
     const { words } = chance;
     for (let i = 0; i < count; i++) {
       const from = senders[i];
@@ -119,7 +119,7 @@ export class SendBuffer {
 
   /** Makes the same draws, one message at a time. */
   private drawEach(count: number): void {
-    const { network, values, loss, sentBy, chance } = this.wire;
+    const { network, values, loss, sentBy, chance } = this.transport;
     for (let i = 0; i < count; i++) {
       const from = senders[i];
       sentBy[from] += 1;

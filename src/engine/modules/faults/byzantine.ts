@@ -90,10 +90,14 @@ export const byzantine = defineFault<typeof params, State>({
 
   heedsMessages: ({ turning: compromiseProbability }) => compromiseProbability > 0,
   heard(state, host, values, agent, from) {
-    const { byzantine, dice } = host;
+    const { byzantine, moduleRandom } = host;
     const { enabled, turning: compromiseProbability } = values;
     if (!enabled) return;
-    if (byzantine[from] === HONEST || byzantine[agent] !== HONEST || !dice.flip(compromiseProbability))
+    if (
+      byzantine[from] === HONEST ||
+      byzantine[agent] !== HONEST ||
+      !moduleRandom.flip(compromiseProbability)
+    )
       return;
     turnAgent(state, host, values, agent, byzantine[from]);
     host.note('turned', `Agent ${agent} is compromised by a message from agent ${from}.`, agent, 'bad');

@@ -51,7 +51,7 @@ export const cascade = defineFault<typeof params, { initialLoads: Float64Array }
   crash: ({ initialLoads }, host, { shiftSeconds }) => {
     if (initialLoads.length > 0) host.after(NO_AGENT, REDISTRIBUTE_TIMER, shiftSeconds);
   },
-  *wake({ initialLoads }, host, { spare: tolerance }) {
+  *onTimer({ initialLoads }, host, { spare: tolerance }) {
     const loads = yield* shortestPathLoads(host.graph, host.alive);
     // The last factor allows for rounding errors in the sums of path fractions.
     const isOverloaded = (agent: number): boolean =>

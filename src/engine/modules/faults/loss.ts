@@ -55,21 +55,21 @@ export const loss = defineFault<typeof params, LossState>({
   params,
   init: (host, values) => ({
     networkWide: networkWide.init(host, values),
-    seed: values.eachLink ? host.dice.uint32() : 0,
+    seed: values.eachLink ? host.moduleRandom.uint32() : 0,
     links: new Map(),
   }),
   begin(state, host, values) {
     if (!values.eachLink) networkWide.begin?.(state.networkWide, host, values);
   },
-  wake: (state, host, values, agent, timer, value) =>
-    networkWide.wake?.(state.networkWide, host, values, agent, timer, value),
+  onTimer: (state, host, values, agent, timer, value) =>
+    networkWide.onTimer?.(state.networkWide, host, values, agent, timer, value),
   changed(state, host, values, key, previous) {
     if (!values.eachLink) return networkWide.changed?.(state.networkWide, host, values, key, previous);
     const lossValues = values as unknown as Values;
     const previousValues = { ...lossValues, [key]: previous };
     for (const link of state.links.values()) {
       advanceLink(link, previousValues, host.now);
-      const clock = { dice: resumeGenerator(link.generatorState), now: host.now };
+      const clock = { moduleRandom: resumeGenerator(link.generatorState), now: host.now };
       const seconds = retimeCycle(link.cycle, clock, lossValues, key);
       if (seconds !== null) link.nextChangeAt = host.now + seconds;
     }
@@ -82,7 +82,7 @@ export const loss = defineFault<typeof params, LossState>({
     const link = linkState(state, lossValues, from * host.n + to);
     if (link.nextChangeAt <= host.now) advanceLink(link, lossValues, host.now);
     const isDropped =
-      lossValues.enabled && link.cycle.occurrence !== null && host.dice.flip(lossValues.share);
+      lossValues.enabled && link.cycle.occurrence !== null && host.moduleRandom.flip(lossValues.share);
     return !isDropped;
   },
 }) as unknown as Fault;
@@ -95,7 +95,7 @@ function linkState({ links, seed }: LossState, values: Values, key: number): Lin
   const known = links.get(key);
   if (known) return known;
   const generator = new Chance(seed, String(key));
-  const nextChangeAt = sampleFirstDelay({ dice: generator, now: 0 }, values);
+  const nextChangeAt = sampleFirstDelay({ moduleRandom: generator, now: 0 }, values);
   const link = { cycle: createCycle(), nextChangeAt, generatorState: generator.words };
   links.set(key, link);
   return link;
@@ -106,7 +106,7 @@ function advanceLink(link: LinkState, values: Values, now: number): void {
   const generator = resumeGenerator(link.generatorState);
   while (link.nextChangeAt <= now) {
     // The schedule's functions read a time and a generator, which are usually the host's.
-    const atChange = { dice: generator, now: link.nextChangeAt };
+    const atChange = { moduleRandom: generator, now: link.nextChangeAt };
     link.nextChangeAt += advanceCycle(link.cycle, atChange, values);
   }
 }

@@ -69,23 +69,23 @@ export const partition = defineNetworkFault({
   },
 });
 
-const drawBlockedPairs = ({ dice }: Host, oneWay: boolean): Set<number> | null =>
-  oneWay ? new Set([dice.flip(0.5) ? BLOCK_0_TO_1 : BLOCK_1_TO_0]) : null;
+const drawBlockedPairs = ({ moduleRandom }: Host, oneWay: boolean): Set<number> | null =>
+  oneWay ? new Set([moduleRandom.flip(0.5) ? BLOCK_0_TO_1 : BLOCK_1_TO_0]) : null;
 
 /** Each agent's side of the partition. */
 function assignSides(host: Host, partitionType: string, named: string): Int32Array {
-  const { n, dice, graph } = host;
+  const { n, moduleRandom, graph } = host;
   const side = new Int32Array(n);
   const isolate = (agents: ArrayLike<number>): Int32Array => {
     for (let i = 0; i < agents.length; i++) side[agents[i]] = 1;
     return side;
   };
   if (partitionType === 'groups' && graph.groups) return graph.groups.slice();
-  if (partitionType === 'one') return isolate([dice.below(n)]);
+  if (partitionType === 'one') return isolate([moduleRandom.below(n)]);
   if (partitionType === 'named') return isolate(findNamedAgents(host, named));
   if (partitionType === 'minority') {
     const largestMinority = Math.max(1, Math.floor((n - 1) / 2));
-    return isolate(dice.sample(n, 1 + dice.below(largestMinority)));
+    return isolate(moduleRandom.sample(n, 1 + moduleRandom.below(largestMinority)));
   }
-  return side.map(() => dice.below(2));
+  return side.map(() => moduleRandom.below(2));
 }

@@ -26,7 +26,7 @@ export const skew = defineFault<typeof params, null>({
   params,
   init(host, values) {
     for (let agent = 0; agent < host.n; agent++)
-      host.skew[agent] = 1 + values.spread * (2 * host.dice.uniform() - 1);
+      host.skew[agent] = 1 + values.spread * (2 * host.moduleRandom.uniform() - 1);
     return null;
   },
 });

@@ -1,7 +1,7 @@
 import type { WorldMetric } from '../../contract/metric.ts';
 import { percent, ratio } from '../../math/ratio.ts';
 
-/** The metrics that every simulation has, in display order. `wire` is the transport that carries messages. */
+/** The metrics that every simulation has, in display order. */
 export const metrics: readonly WorldMetric[] = [
   {
     id: 'in-flight',
@@ -10,7 +10,7 @@ export const metrics: readonly WorldMetric[] = [
     help: 'Messages sent but not yet delivered or dropped.',
     better: 'less',
     primary: true,
-    read: ({ wire }) => wire.inFlight,
+    read: ({ transport }) => transport.inFlight,
   },
   {
     id: 'sent',
@@ -20,7 +20,7 @@ export const metrics: readonly WorldMetric[] = [
     better: 'less',
     primary: true,
     cumulative: true,
-    read: ({ wire }) => wire.sent,
+    read: ({ transport }) => transport.sent,
   },
   {
     id: 'alive',
@@ -37,7 +37,7 @@ export const metrics: readonly WorldMetric[] = [
     unit: '',
     help: 'Messages that reached a running agent.',
     cumulative: true,
-    read: ({ wire }) => wire.delivered,
+    read: ({ transport }) => transport.delivered,
   },
   {
     id: 'dropped',
@@ -46,7 +46,7 @@ export const metrics: readonly WorldMetric[] = [
     help: 'Messages dropped by packet loss, a cut link or a crashed receiver.',
     better: 'less',
     cumulative: true,
-    read: ({ wire }) => wire.dropped,
+    read: ({ transport }) => transport.dropped,
   },
   {
     id: 'redundant',
@@ -55,7 +55,7 @@ export const metrics: readonly WorldMetric[] = [
     help: 'Percentage of delivered messages that carried no new information.',
     sinceStartOnly: true,
     better: 'less',
-    read: ({ wire, redundant }) => percent(redundant, wire.delivered),
+    read: ({ transport, redundant }) => percent(redundant, transport.delivered),
   },
   {
     id: 'bytes',
@@ -64,7 +64,7 @@ export const metrics: readonly WorldMetric[] = [
     help: 'Total bytes sent over the network.',
     better: 'less',
     cumulative: true,
-    read: ({ wire }) => wire.bytes,
+    read: ({ transport }) => transport.bytes,
   },
   {
     id: 'busiest',
@@ -72,7 +72,7 @@ export const metrics: readonly WorldMetric[] = [
     unit: '',
     help: 'Total messages sent by the busiest agent.',
     better: 'less',
-    read({ wire: { sentBy } }) {
+    read({ transport: { sentBy } }) {
       let max = 0;
       for (let agent = 0; agent < sentBy.length; agent++) if (sentBy[agent] > max) max = sentBy[agent];
       return max;

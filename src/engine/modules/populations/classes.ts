@@ -79,11 +79,11 @@ export const classes = definePopulation<typeof params, Uint8Array>({
     },
   ],
   init(host, values) {
-    const { n, dice } = host;
+    const { n, moduleRandom } = host;
     const { kinds } = values;
     const traits = createTraits(host, values, kinds);
     const isExpert = new Uint8Array(n);
-    for (const agent of dice.sample(n, Math.min(n, values.experts))) isExpert[agent] = 1;
+    for (const agent of moduleRandom.sample(n, Math.min(n, values.experts))) isExpert[agent] = 1;
     for (let agent = 0; agent < n; agent++) {
       const mean = isExpert[agent] ? values.expertSkill : values.noviceSkill;
       for (let kind = 0; kind < kinds; kind++)

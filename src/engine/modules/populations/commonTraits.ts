@@ -91,7 +91,7 @@ export const commonTraitParams = {
  * noisy agents are exact shares of the population, chosen at random.
  */
 export function createTraits(host: Host, values: ValuesOf<typeof commonTraitParams>, skills: number): Traits {
-  const { n, dice } = host;
+  const { n, moduleRandom } = host;
   const traits: Traits = {
     skills,
     skill: new Float64Array(n * skills),
@@ -104,9 +104,9 @@ export function createTraits(host: Host, values: ValuesOf<typeof commonTraitPara
     stepSize: new Float64Array(n).fill(1),
     horizon: new Float64Array(n).fill(1),
   };
-  for (const agent of dice.sample(n, Math.round(values.selfish * n)))
+  for (const agent of moduleRandom.sample(n, Math.round(values.selfish * n)))
     traits.selfishness[agent] = values.ownWeight;
-  for (const agent of dice.sample(n, Math.round(values.dishonest * n))) {
+  for (const agent of moduleRandom.sample(n, Math.round(values.dishonest * n))) {
     traits.honesty[agent] = 0;
     traits.collusion[agent] = values.colluding ? 1 : 0;
   }
@@ -114,13 +114,13 @@ export function createTraits(host: Host, values: ValuesOf<typeof commonTraitPara
     const honest = Array.from({ length: n }, (_, agent) => agent).filter(
       (agent) => traits.honesty[agent] === 1,
     );
-    for (const i of dice.sample(honest.length, Math.min(honest.length, Math.round(values.noisy * n))))
+    for (const i of moduleRandom.sample(honest.length, Math.min(honest.length, Math.round(values.noisy * n))))
       traits.honesty[honest[i]] = 0.5;
   }
   // A spread of 0 draws nothing, and so leaves later draws unchanged.
   for (let agent = 0; agent < n; agent++) {
-    if (values.stepSizeSpread > 0) traits.stepSize[agent] = dice.logNormal(0, values.stepSizeSpread);
-    if (values.horizonSpread > 0) traits.horizon[agent] = dice.logNormal(0, values.horizonSpread);
+    if (values.stepSizeSpread > 0) traits.stepSize[agent] = moduleRandom.logNormal(0, values.stepSizeSpread);
+    if (values.horizonSpread > 0) traits.horizon[agent] = moduleRandom.logNormal(0, values.horizonSpread);
   }
   return traits;
 }

@@ -96,7 +96,7 @@ export const specialists = definePopulation<typeof params, null>({
   init(host, values) {
     const { kinds, own, foreign } = values;
     const traits = createTraits(host, values, kinds);
-    const generalists = new Set(host.dice.sample(host.n, Math.round(values.generalists * host.n)));
+    const generalists = new Set(host.moduleRandom.sample(host.n, Math.round(values.generalists * host.n)));
     const generalistSkill = (own + (kinds - 1) * foreign) / kinds;
     for (let agent = 0; agent < host.n; agent++)
       for (let kind = 0; kind < kinds; kind++) {

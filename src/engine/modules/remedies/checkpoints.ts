@@ -174,7 +174,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
     detectCrashes(state, host, values);
     for (const serial of [...state.awaitingFailover]) resumeTask(state, host, serial);
   },
-  wake: (state, host) => resumeTask(state, host, popDueTimer(state.timers, host, FAILOVER_TIMER)),
+  onTimer: (state, host) => resumeTask(state, host, popDueTimer(state.timers, host, FAILOVER_TIMER)),
   changed({ timers }, host, { spareSeconds }, key, previous) {
     if (key === 'spareSeconds')
       moveDeadlines(timers, host, FAILOVER_TIMER, (time) => time - Number(previous) + spareSeconds);
@@ -214,7 +214,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
   },
 
   /** The duration of a step: the work that is not saved yet, plus the time for its checkpoints. */
-  lasts(state, host, values, agent, serial, step, since, seconds) {
+  stepDuration(state, host, values, agent, serial, step, since, seconds) {
     detectCrashes(state, host, values);
     const progress = state.tasks.get(serial);
     if (progress === undefined) return seconds;

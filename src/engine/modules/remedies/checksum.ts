@@ -94,7 +94,7 @@ export const checksum = defineRemedy<typeof params, State>({
     return host.deliver(envelope);
   },
   // Called instead of `receive` for a message with bit errors, at the positions in `flipped`.
-  garbled(state, host, values, _to, _from, _kind, payload, flipped) {
+  corrupted(state, host, values, _to, _from, _kind, payload, flipped) {
     const { envelope, headerBytes } = payload as Packet;
     if (flipped.some((bit) => bit < 8 * headerBytes)) {
       state.corruptedHeaders += 1;

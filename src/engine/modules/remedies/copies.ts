@@ -94,7 +94,7 @@ export const copies = defineRemedy<typeof params, State>({
   ],
 
   init: () => ({ steps: 0, samples: 0, corrected: 0, madeWrong: 0 }),
-  timesAtMost: ({ copies: maxSamples }) => maxSamples,
+  maxAttempts: ({ copies: maxSamples }) => maxSamples,
   execute(state, _host, { copies: maxSamples, rule, lead }, _agent, sample) {
     const votes = createVotes(1);
     const first = sample();

@@ -113,7 +113,7 @@ export const hedge = defineRemedy<typeof params, State>({
     state.open.set(request.id, request);
     sendCopy(state, host, values, request);
   },
-  wake(state, host, values) {
+  onTimer(state, host, values) {
     const copy = state.copies.get(popDueTimer(state.timers, host, HEDGE_TIMER));
     const request = copy && state.open.get(copy.requestId);
     if (request) sendHedge(state, host, values, request);

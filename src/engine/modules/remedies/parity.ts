@@ -194,7 +194,7 @@ export const parity = defineRemedy<typeof params, State>({
   }),
   // Every message of the other modules passes through `carry`, wrapped in an envelope.
   carry: encodeAndSend,
-  wake: sendNextSpacedFragment,
+  onTimer: sendNextSpacedFragment,
   changed({ timers, spacedSends }, host, { gapSeconds }, key) {
     if (key !== 'gapSeconds') return;
     moveDeadlines(timers, host, FRAGMENT_TIMER, (time, sendKey) => {

@@ -63,7 +63,7 @@ export const patience = defineRemedy<typeof params, State>({
 
   init: () => ({ estimates: new Map(), waits: 0, timeoutSum: 0, timeouts: 0 }),
   // A module asks how long `agent` should wait for `other`. `seconds` is the fixed timeout that it would use.
-  patience({ estimates }, { n }, { atLeastSeconds: minSeconds }, agent, other, seconds) {
+  timeout({ estimates }, { n }, { atLeastSeconds: minSeconds }, agent, other, seconds) {
     const rtt = estimates.get(pairKey(n, agent, other));
     if (rtt === undefined) return seconds;
     const doublings = Math.min(MAX_DOUBLINGS, rtt.consecutiveTimeouts);

@@ -67,7 +67,7 @@ export const shed = defineRemedy<typeof params, State>({
     state.pendingRejections.push(task.serial);
     host.after(NO_AGENT, REJECT_TIMER, 0);
   },
-  wake({ pendingRejections }, host) {
+  onTimer({ pendingRejections }, host) {
     for (const serial of pendingRejections.splice(0))
       host.answer({ serial, right: false, partial: 0, turns: 0, tokens: 0, cut: 'error' });
   },

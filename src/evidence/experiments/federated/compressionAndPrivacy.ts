@@ -168,7 +168,7 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
       // By then each of the 9 clients has received 36 weights of 8 bytes, and has sent its first update.
       world.advance(0.15);
       const downloadBytes = 9 * 36 * 8;
-      return { value: world.wire.bytes - downloadBytes, reps: 1, scenario };
+      return { value: world.transport.bytes - downloadBytes, reps: 1, scenario };
     },
   },
   // The expected values come from minimizing T α / 2σ² + ln(1/δ) / (α − 1) over α numerically, outside this

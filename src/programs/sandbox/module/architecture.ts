@@ -91,8 +91,8 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
       }
       return team.offered?.(state, host, withRule(state, host, values), task);
     },
-    wake: (state, host, values, ...timer) =>
-      team.wake?.(state, host, withRule(state, host, values), ...timer),
+    onTimer: (state, host, values, ...timer) =>
+      team.onTimer?.(state, host, withRule(state, host, values), ...timer),
     crash: (state, host, values, agent) => team.crash?.(state, host, withRule(state, host, values), agent),
     restart: (state, host, values, ...rest) =>
       team.restart?.(state, host, withRule(state, host, values), ...rest),

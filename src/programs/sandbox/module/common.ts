@@ -76,7 +76,7 @@ export function createCommonModule<S extends ProgramState>(
       dispatcher.dispatch(state, host, { event: EVENT.message, agent, index, from, text: String(body) });
     },
     /** A timer has expired. */
-    wake(state, host, _values, agent, index) {
+    onTimer(state, host, _values, agent, index) {
       dispatcher.countUndelayedEvent(state, host, agent);
       dispatcher.dispatch(state, host, { event: EVENT.timer, agent, index });
     },

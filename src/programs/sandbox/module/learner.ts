@@ -81,7 +81,7 @@ function* takeStep(
   const { n, alive } = host;
   const { actions } = state;
   // Each agent's observation. It is negative for an agent that does not act, such as a crashed one.
-  const seen = Int32Array.from(alive, (isRunning, agent) => (isRunning ? play.sense(agent) : -1));
+  const seen = Int32Array.from(alive, (isRunning, agent) => (isRunning ? play.observe(agent) : -1));
   const rewards = new Float64Array(n);
   const ended = new Uint8Array(n);
   actions.fill(-1);
@@ -91,12 +91,12 @@ function* takeStep(
     yield;
   }
   if (state.hasFailed) return;
-  play.perform(actions, rewards, ended);
+  play.step(actions, rewards, ended);
   state.steps += 1;
   for (let agent = 0; agent < n; agent++) {
     if (actions[agent] < 0) continue;
     // `next` is -1 after a true end. If a time limit cut the episode short, it is the state that had been reached.
-    const next = ended[agent] ? (play.truncatedState?.(agent) ?? -1) : play.sense(agent);
+    const next = ended[agent] ? (play.truncatedState?.(agent) ?? -1) : play.observe(agent);
     const step = { seen: seen[agent], action: actions[agent], reward: rewards[agent], next, done: next < 0 };
     state.actionCount += 1;
     state.totalReward += rewards[agent];

@@ -38,13 +38,13 @@ const commands: Command[] = [
 /** The reference run: every message takes the general path and is sorted in a slot of its own. */
 function runUnbatched(scenario: Scenario): World {
   const world = openCheckedWorld(scenario, commands);
-  const { queue, wire } = world;
+  const { queue, transport } = world;
   queue.pushConstant = (message) => void queue.pushMessage(message, false);
-  wire.sendMany = (layer, from, to, count, kind, value, payload, bytes) => {
-    for (let i = 0; i < count; i++) wire.send(layer, from[i], to[i], kind, value, payload, bytes, 1);
+  transport.sendMany = (layer, from, to, count, kind, value, payload, bytes) => {
+    for (let i = 0; i < count; i++) transport.send(layer, from[i], to[i], kind, value, payload, bytes, 1);
   };
-  wire.send = (layer, from, to, kind, value, payload, bytes, hops) =>
-    wire.sendGeneral(metaOf(layer, kind, payload), from, to, value, payload, bytes, hops, 1);
+  transport.send = (layer, from, to, kind, value, payload, bytes, hops) =>
+    transport.sendGeneral(metaOf(layer, kind, payload), from, to, value, payload, bytes, hops, 1);
   world.advance(UNTIL);
   return world;
 }
@@ -85,9 +85,11 @@ describe.each([
   it('are all counted', () => {
     const world = openCheckedWorld(scenario, commands);
     world.advance(3.1);
-    const { wire } = world;
-    expect(wire.inFlight).toBeGreaterThan(0);
-    expect(wire.sent + wire.duplicated).toBe(wire.delivered + wire.dropped + countInFlight(world));
+    const { transport } = world;
+    expect(transport.inFlight).toBeGreaterThan(0);
+    expect(transport.sent + transport.duplicated).toBe(
+      transport.delivered + transport.dropped + countInFlight(world),
+    );
   });
 });
 
@@ -97,7 +99,7 @@ it('a message in a batch can be dropped by a command', () => {
   expect(world.queue.batches.size).toBeGreaterThan(0);
   world.addCommand({ time: 0.1, do: 'drop', message: 1200 });
   world.advance(0.9);
-  expect(world.wire.dropped).toBe(1);
+  expect(world.transport.dropped).toBe(1);
 });
 
 it('a batched draw from many random streams equals separate draws', () => {
@@ -128,8 +130,8 @@ it('batches form while slower messages are still in flight', () => {
 it('a stop condition is tested after every message of a lossy batch', () => {
   const network = { id: 'constant', meanSeconds: 0.4, loss: 0.1 };
   const world = openCheckedWorld({ ...largeScenario({ id: 'gossip', mode: 'pull' }), network });
-  world.advance(UNTIL, Infinity, () => world.wire.delivered >= 777);
-  expect(world.wire.delivered).toBe(777);
+  world.advance(UNTIL, Infinity, () => world.transport.delivered >= 777);
+  expect(world.transport.delivered).toBe(777);
 });
 
 it('messages arrive in time order after the latency is lowered', () => {

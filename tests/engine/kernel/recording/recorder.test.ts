@@ -26,7 +26,7 @@ describe('a recording', () => {
     const run = record(gossip, [], 10);
     const unrecorded = openWorld(gossip);
     unrecorded.advance(10, Infinity, () => verdictOf(unrecorded).state !== 'running');
-    expect(run.messages.count).toBe(unrecorded.wire.delivered + unrecorded.wire.dropped);
+    expect(run.messages.count).toBe(unrecorded.transport.delivered + unrecorded.transport.dropped);
   });
 });
 
@@ -87,7 +87,7 @@ describe('a recorded run can be interrupted', () => {
       work.next();
       maxWorkPerSlice = Math.max(maxWorkPerSlice, recorder.world.handled - before);
     }
-    expect(recorder.world.wire.sent).toBe(999_000);
+    expect(recorder.world.transport.sent).toBe(999_000);
     expect(maxWorkPerSlice).toBeLessThan(2500);
   });
 

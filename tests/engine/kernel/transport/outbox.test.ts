@@ -15,7 +15,7 @@ function createWorld(network: object, halfway: (host: Host) => void) {
     ...{ id: 'router', label: 'Router', summary: '', source: '', params: {}, timers: ['send', 'idle'] },
     init: () => ({}),
     begin: (_state, host) => host.after(0, 0, 1),
-    wake(_state, host, _values, _agent, timer) {
+    onTimer(_state, host, _values, _agent, timer) {
       for (let to = 1; timer === 0 && to < AGENTS; to++) {
         host.route(0, to, 0, to, undefined, 100);
         if (to === AGENTS / 2) halfway(host);
@@ -32,7 +32,7 @@ function createWorld(network: object, halfway: (host: Host) => void) {
   world.onArrival = ({ serial }) => serials.push(serial);
   return {
     world,
-    outcome: () => [world.digest.toString(), serials, world.queue.sequence, world.wire.save()],
+    outcome: () => [world.digest.toString(), serials, world.queue.sequence, world.transport.save()],
   };
 }
 

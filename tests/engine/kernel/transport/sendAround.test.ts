@@ -33,8 +33,8 @@ function withSeparateSends(world: World): World {
 
 function runAndSummarize(world: World) {
   world.advance(8);
-  expect(world.wire.delivered).toBeGreaterThan(100);
-  return [fingerprint(world), world.wire.save(), world.handled, world.queue.sequence];
+  expect(world.transport.delivered).toBeGreaterThan(100);
+  return [fingerprint(world), world.transport.save(), world.handled, world.queue.sequence];
 }
 
 it.each<[string, Partial<Scenario>]>([

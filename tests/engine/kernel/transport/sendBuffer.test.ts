@@ -22,12 +22,12 @@ const commands: Command[] = [
 
 /** The reference run: every message is drawn and queued as it is sent. */
 function unbuffered(world: World): World {
-  const { wire } = world;
-  wire.sendMany = (layer, from, to, count, kind, value, payload, bytes) => {
-    for (let i = 0; i < count; i++) wire.send(layer, from[i], to[i], kind, value, payload, bytes, 1);
+  const { transport } = world;
+  transport.sendMany = (layer, from, to, count, kind, value, payload, bytes) => {
+    for (let i = 0; i < count; i++) transport.send(layer, from[i], to[i], kind, value, payload, bytes, 1);
   };
-  wire.send = (layer, from, to, kind, value, payload, bytes, hops) =>
-    wire.sendGeneral(metaOf(layer, kind, payload), from, to, value, payload, bytes, hops, 1);
+  transport.send = (layer, from, to, kind, value, payload, bytes, hops) =>
+    transport.sendGeneral(metaOf(layer, kind, payload), from, to, value, payload, bytes, hops, 1);
   return world;
 }
 
@@ -37,8 +37,8 @@ function expectSameAsUnbuffered(scenario: Scenario, act = (world: World): unknow
     unbuffered(openCheckedWorld(scenario, commands)),
   ].map((world) => {
     act(world);
-    expect(world.wire.delivered).toBeGreaterThan(100);
-    return [fingerprint(world), world.wire.save(), world.handled, world.queue.sequence];
+    expect(world.transport.delivered).toBeGreaterThan(100);
+    return [fingerprint(world), world.transport.save(), world.handled, world.queue.sequence];
   });
   expect(buffered).toEqual(reference);
 }
@@ -80,8 +80,8 @@ it('an event that throws leaves no message in the buffer', () => {
   const world = openCheckedWorld(gossip);
   world.options.maxWorkPerEvent = 200;
   expect(() => world.advance(6, 1)).toThrow('send more than 200 messages');
-  expect(world.wire.inFlight).toBeGreaterThan(0);
-  expect(countInFlight(world)).toBe(world.wire.inFlight);
+  expect(world.transport.inFlight).toBeGreaterThan(0);
+  expect(countInFlight(world)).toBe(world.transport.inFlight);
 });
 
 it('fractional sizes sent together add up as they do one by one', () => {

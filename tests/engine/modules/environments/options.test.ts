@@ -17,7 +17,7 @@ const openGame = <S>(agents: number, environment: object): OpenLayer<S> =>
 function perform(host: Host, actions: number[]): { rewards: number[]; done: number[] } {
   const rewards = new Float64Array(host.n);
   const done = new Uint8Array(host.n);
-  host.play?.perform(Int32Array.from(actions), rewards, done);
+  host.play?.step(Int32Array.from(actions), rewards, done);
   return { rewards: [...rewards], done: [...done] };
 }
 

@@ -41,7 +41,7 @@ test('a partition stops messages between its sides and heals', () => {
   world.advance(60);
   expect(noteKinds(world)).toContain('partition');
   expect(noteKinds(world)).toContain('heal');
-  expect(world.wire.dropped).toBeGreaterThan(0);
+  expect(world.transport.dropped).toBeGreaterThan(0);
 });
 
 test('a one-way partition blocks one direction only', () => {
@@ -61,10 +61,10 @@ test.each(['loss', 'duplication', 'reordering'])(
     const seen = new Set<number>();
     for (let t = 0; t < 80; t += 0.5) {
       world.advance(t);
-      seen.add(world.wire.values[id as 'loss']);
+      seen.add(world.transport.values[id as 'loss']);
     }
     expect(seen).toEqual(new Set([0, 0.5]));
-    expect(world.wire.values[id as 'loss']).toBe(0);
+    expect(world.transport.values[id as 'loss']).toBe(0);
   },
 );
 

@@ -165,7 +165,7 @@ test.each(temporaryFaults)('a %s fault leaves no effect after its end time', (id
   const fault = { id, betweenSeconds: 0.5, lastsSeconds: 2, untilSeconds: 30 };
   const world = openServices({ id: 'microservices' }, fault);
   const state = () =>
-    [world.alive, world.traits.speed, world.wire.values, world.links.touched, world.noise.isActive].map(
+    [world.alive, world.traits.speed, world.transport.values, world.links.touched, world.noise.isActive].map(
       (value) => JSON.stringify(value),
     );
   const before = state();

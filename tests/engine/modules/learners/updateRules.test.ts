@@ -26,8 +26,8 @@ function learn(learner: object, moves: (typeof ENTER)[], agents = 2) {
     features: null,
     stateCount: () => 2,
     actionCount: () => 2,
-    sense: () => observed,
-    perform(actions: Int32Array, rewards: Float64Array, done: Uint8Array) {
+    observe: () => observed,
+    step(actions: Int32Array, rewards: Float64Array, done: Uint8Array) {
       actions.fill(move.action);
       rewards.fill(move.reward);
       done.fill(Number(move.next < 0));

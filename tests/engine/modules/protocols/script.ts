@@ -91,7 +91,7 @@ export class Script<S> {
     const timer = module.timers?.indexOf(name) ?? -1;
     if (timer < 0) throw new Error(`There is no timer "${name}".`);
     const value = this.timerValues.get(`${agent} ${name}`) ?? 0;
-    return this.step(() => module.wake?.(state, host, values, agent, timer, value));
+    return this.step(() => module.onTimer?.(state, host, values, agent, timer, value));
   }
 
   /** Submits a command of 100 bytes. */

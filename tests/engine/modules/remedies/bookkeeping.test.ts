@@ -105,7 +105,7 @@ it('a step of 40 s resumes on a spare from the last of its checkpoints, which ta
     saveSeconds: 2,
     spareSeconds: 3,
   });
-  const start = (agent: number) => module.lasts?.(state, host, values, agent, 0, 0, host.now, 40);
+  const start = (agent: number) => module.stepDuration?.(state, host, values, agent, 0, 0, host.now, 40);
   world.advance(5);
   offer();
   expect(start(0)).toBe(46);

@@ -49,7 +49,7 @@ describe('the circuit breaker state machine', () => {
 
 describe('exponential backoff', () => {
   it('is uniform up to a bound that doubles at most ten times', () => {
-    const dice = new Chance(1, 'backoff');
+    const random = new Chance(1, 'backoff');
     for (const [failures, bound] of [
       [1, 2],
       [2, 4],
@@ -57,7 +57,7 @@ describe('exponential backoff', () => {
       [11, 2048],
       [60, 2048],
     ]) {
-      const waits = Array.from({ length: 4000 }, () => sampleBackoff(dice, 1, failures) / bound);
+      const waits = Array.from({ length: 4000 }, () => sampleBackoff(random, 1, failures) / bound);
       const mean = waits.reduce((sum, wait) => sum + wait, 0) / waits.length;
       // Four standard errors of the mean of uniform numbers.
       expect(Math.abs(mean - 0.5)).toBeLessThan(4 / Math.sqrt(12 * waits.length));
@@ -77,7 +77,7 @@ const ticking = defineProtocol<Record<string, never>, number[]>({
   timers: ['tick'],
   init: () => [],
   begin: (_arrivals, host: Host) => host.after(0, 0, 0.1),
-  wake(_arrivals, host) {
+  onTimer(_arrivals, host) {
     host.send(0, 1, 0, 0);
     host.after(0, 0, 0.1);
   },

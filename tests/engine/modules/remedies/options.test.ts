@@ -56,7 +56,7 @@ it.each([
 ])('an adaptive timeout is at least $atLeastSeconds s', ({ atLeastSeconds, timeout }) => {
   const { host } = openLayer('protocol', { remedies: [{ id: 'patience', atLeastSeconds }] });
   host.waited(0, 1, 0.2, true);
-  expect(host.patience(0, 1, 10)).toBeCloseTo(timeout, 9);
+  expect(host.timeout(0, 1, 10)).toBeCloseTo(timeout, 9);
 });
 
 it.each([

@@ -257,7 +257,12 @@ function retryOrFail(deployment: Deployment, call: Call, result: CallResult | nu
   spendRetryToken(deployment, call);
   if (values.backoffSeconds === 0) sendAttempt(deployment, call);
   else
-    setCallTimer(deployment, call, sampleBackoff(host.dice, values.backoffSeconds, call.attempt), 'backoff');
+    setCallTimer(
+      deployment,
+      call,
+      sampleBackoff(host.moduleRandom, values.backoffSeconds, call.attempt),
+      'backoff',
+    );
 }
 
 /**
@@ -312,7 +317,7 @@ function setCallTimer(
 function startTimeout(deployment: Deployment, call: Call): void {
   const { host, values } = deployment;
   if (values.timeoutSeconds === 0 || !usesRetries(deployment, call)) return;
-  const seconds = host.patience(call.caller, call.callee, values.timeoutSeconds);
+  const seconds = host.timeout(call.caller, call.callee, values.timeoutSeconds);
   setCallTimer(deployment, call, Math.max(0, seconds - (host.now - call.sentAt)), 'timeout');
 }
 

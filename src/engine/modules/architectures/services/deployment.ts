@@ -78,7 +78,7 @@ export function defineDeployment<P extends Params>(
       if (values.deployEverySeconds > 0) host.after(NO_AGENT, DEPLOY_TIMER, values.deployEverySeconds);
     },
     offered: (state, host, values, task) => openRequest(toDeployment(state, host, values), task),
-    wake: (state, host, values, agent, timer) => onTimer(toDeployment(state, host, values), agent, timer),
+    onTimer: (state, host, values, agent, timer) => onTimer(toDeployment(state, host, values), agent, timer),
     receive(state, host, values, to, from, kind, value, payload) {
       const deployment = toDeployment(state, host, values);
       if (kind === REQUEST) onRequest(deployment, to, from, value, payload as RequestPayload);

@@ -52,8 +52,8 @@ function withoutExcluded(
 function randomLiveReplica({ host }: Deployment, replicas: readonly number[]): number {
   const count = replicas.length;
   if (count === 1) return host.alive[replicas[0]] ? replicas[0] : -1;
-  const drawn = replicas[host.dice.below(count)];
+  const drawn = replicas[host.moduleRandom.below(count)];
   if (host.alive[drawn]) return drawn;
   const live = replicas.filter((agent) => host.alive[agent]);
-  return live.length === 0 ? -1 : live[host.dice.below(live.length)];
+  return live.length === 0 ? -1 : live[host.moduleRandom.below(live.length)];
 }

@@ -65,7 +65,7 @@ function logOutcome(deployment: Deployment, request: OpenRequest): void {
   if (!host.log) return;
   const timeliness = host.now <= request.task.deadline ? RIGHT : LATE;
   const outcome = request.failed ? WRONG : timeliness;
-  host.log.handedIn(request.logId, outcome);
+  host.log.recordResult(request.logId, outcome);
   countFlow(deployment, outcome === RIGHT ? 'inTime' : 'missed', Math.min(host.now, request.task.deadline));
   traceEnd(state, request, host.now, outcome);
 }

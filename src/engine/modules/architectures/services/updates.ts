@@ -31,7 +31,8 @@ export function sendUpdates(
   let carried = 0;
   for (const peer of peers) carried += deliverBundle(state.copies, host, sender, peer);
   const seconds = secondsEach * ((1 - values.entryShare) * peers.length + values.entryShare * carried);
-  if (!isPooled) for (const peer of peers) host.log?.told(sender, peer, from, from + seconds, UPDATE);
+  if (!isPooled)
+    for (const peer of peers) host.log?.recordMessage(sender, peer, from, from + seconds, UPDATE);
   return seconds;
 }
 
@@ -45,13 +46,14 @@ function updateAll(
   state.copies.deliveries += countOthers(host);
   if (host.log && !isPooled)
     for (let agent = 0; agent < host.n; agent++)
-      if (agent !== holder && host.alive[agent]) host.log.told(holder, agent, from, from + seconds, UPDATE);
+      if (agent !== holder && host.alive[agent])
+        host.log.recordMessage(holder, agent, from, from + seconds, UPDATE);
   return seconds;
 }
 
 function drawLiveAgent(host: Host, excluded: readonly number[]): number {
   for (;;) {
-    const agent = host.dice.below(host.n);
+    const agent = host.moduleRandom.below(host.n);
     if (host.alive[agent] && !excluded.includes(agent)) return agent;
   }
 }

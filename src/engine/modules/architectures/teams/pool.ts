@@ -148,7 +148,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
     state.sharedQueue.push(task);
     dispatchTasks(state, host, values);
   },
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === APPROVAL_TIMER) {
       host.log?.followed(APPROVER, RULES.approve);
       host.answer(state.approvalQueue.shift() as Answer);
@@ -194,13 +194,13 @@ const isWorker = ({ n, alive }: Host, { signOffSeconds }: Values, agent: number)
 function sampleShortestQueue(state: PoolState, host: Host, values: Values, task: Task): number {
   let shortest = -1;
   for (let i = 0; i < values.choices; i++) {
-    let candidate = host.dice.below(host.n);
+    let candidate = host.moduleRandom.below(host.n);
     // Listing the workers is slow, so it is done only if the first draw is not one, or is an agent that the task
     // must avoid (`without`).
     if (!isWorker(host, values, candidate) || task.without?.includes(candidate)) {
       const workers = eligibleAgents(host, task).filter((agent) => isWorker(host, values, agent));
       if (workers.length === 0) return -1;
-      candidate = workers[host.dice.below(workers.length)];
+      candidate = workers[host.moduleRandom.below(workers.length)];
     }
     if (shortest < 0 || agentLoad(state, candidate) < agentLoad(state, shortest)) shortest = candidate;
   }
@@ -283,5 +283,6 @@ function submitIfFinished(state: PoolState, team: Team<Values>, agent: number): 
 }
 
 function scheduleApproval({ approvalQueue }: PoolState, host: Host, { signOffSeconds }: Values): void {
-  if (approvalQueue.length > 0) host.after(APPROVER, APPROVAL_TIMER, host.dice.exponential(signOffSeconds));
+  if (approvalQueue.length > 0)
+    host.after(APPROVER, APPROVAL_TIMER, host.moduleRandom.exponential(signOffSeconds));
 }

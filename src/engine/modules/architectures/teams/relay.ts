@@ -65,7 +65,7 @@ export function drawHandoffLoss({ host, run }: Team, { loss, variation }: RelayL
   if (run.pass > 0 || variation === 0 || loss === 0 || loss === 1) return;
   // Beta(a, b) has the mean `loss`, and `variation` is 1 / (a + b + 1). This is a + b.
   const sum = 1 / variation - 1;
-  run.handoffLoss = host.dice.beta(sum * loss, sum * (1 - loss));
+  run.handoffLoss = host.moduleRandom.beta(sum * loss, sum * (1 - loss));
 }
 
 export const contentIntact: Metric<{ totals: Totals }> = {

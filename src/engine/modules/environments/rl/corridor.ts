@@ -89,8 +89,8 @@ export const corridor = defineEnvironment<typeof params, State>({
   actionCount: () => 2,
   actionNames: () => ['Left', 'Right'],
   stateCount: () => 1,
-  sense: () => 0,
-  perform(state, host, values, actions, rewards, done) {
+  observe: () => 0,
+  step(state, host, values, actions, rewards, done) {
     for (let agent = 0; agent < host.n; agent++) {
       if (actions[agent] < 0) continue;
       // In the switched state, Left moves right and Right moves left.

@@ -105,9 +105,9 @@ export const randomWalk = defineEnvironment<typeof params, State>({
   actionCount: () => 1,
   actionNames: () => ['Step'],
   stateCount: (_state, _host, values) => values.states,
-  sense: ({ position }, _host, _values, agent) => position[agent],
+  observe: ({ position }, _host, _values, agent) => position[agent],
 
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     for (let agent = 0; agent < host.n; agent++) {
       if (actions[agent] < 0) continue;
       const next = state.position[agent] + (host.chance.at(agent).flip(0.5) ? 1 : -1);

@@ -76,7 +76,7 @@ export function defineAgentFault<P extends Params>(spec: AgentFaultSpec<P>): Fau
     begin: (_state, host, values) =>
       host.after(NO_AGENT, INJECT_TIMER, sampleFirstDelay(host, values, rateMultiplier(host, values))),
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       if (timer === RECOVER_TIMER) return endFault(state, host, values, agent);
       state.isStopped = hasScheduleEnded(host, values);
       if (state.isStopped) return;

@@ -44,7 +44,7 @@ export function defineNetworkFault<P extends Params, E>(spec: NetworkFaultSpec<P
     timers: ['strike', 'pass'],
     init: () => ({ ...createCycle(), active: null }),
     begin: (_state, host, values) => host.after(NO_AGENT, INJECT_TIMER, sampleFirstDelay(host, values)),
-    wake(state, host, values, _agent, timer) {
+    onTimer(state, host, values, _agent, timer) {
       setActive(
         state,
         host,

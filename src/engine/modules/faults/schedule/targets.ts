@@ -54,10 +54,10 @@ export function selectTargets(
   { who: strategy, named, domains }: Targeting,
   count: number,
 ): ArrayLike<number> {
-  const { n, dice, graph } = host;
+  const { n, moduleRandom, graph } = host;
   switch (strategy) {
     case 'random':
-      return dice.sample(n, count);
+      return moduleRandom.sample(n, count);
     case 'first':
       return Array.from({ length: count }, (_, agent) => agent);
     case 'last':
@@ -65,7 +65,7 @@ export function selectTargets(
     case 'connected':
       return rankByDegree(graph).slice(0, count);
     case 'region':
-      return nearestAgents(host, dice.below(n), count);
+      return nearestAgents(host, moduleRandom.below(n), count);
     case 'domain':
       return sampleFailureDomain(host, domains);
     case 'named':
@@ -74,10 +74,10 @@ export function selectTargets(
 }
 
 /** The agents of a random domain. Domains are equal ranges of indices, or the graph's groups if `domains` is 0. */
-function sampleFailureDomain({ n, dice, graph }: Host, domains: number): number[] {
+function sampleFailureDomain({ n, moduleRandom, graph }: Host, domains: number): number[] {
   const groups = domains === 0 ? graph.groups : undefined;
   const domainCount = groups ? groups.reduce((max, group) => Math.max(max, group + 1), 1) : domains || 1;
-  const failedDomain = dice.below(domainCount);
+  const failedDomain = moduleRandom.below(domainCount);
   const domainOf = (agent: number): number => groups?.[agent] ?? Math.floor((agent * domainCount) / n);
   return Array.from({ length: n }, (_, agent) => agent).filter((agent) => domainOf(agent) === failedDomain);
 }

@@ -78,14 +78,14 @@ export const timingParams = (betweenSeconds: number, lastsSeconds: number, inter
 export type Timing = ValuesOf<ReturnType<typeof timingParams>>;
 
 /** The random stream and current time of a schedule: a fault's own, or those of one link. */
-export type Clock = Pick<Host, 'dice' | 'now'>;
+export type Clock = Pick<Host, 'moduleRandom' | 'now'>;
 
 /** Seconds from the start of the run to the first fault. For `targets`, see `sampleInterval`. */
 export function sampleFirstDelay(host: Clock, values: Timing, targets = 1): number {
   const { law: schedule, atSeconds, withinSeconds } = values;
   if (schedule === 'random') return atSeconds + sampleInterval(host, values, targets);
   return schedule === 'once' && withinSeconds > 0
-    ? atSeconds + withinSeconds * host.dice.uniform()
+    ? atSeconds + withinSeconds * host.moduleRandom.uniform()
     : atSeconds;
 }
 
@@ -96,7 +96,7 @@ export function sampleFirstDelay(host: Clock, values: Timing, targets = 1): numb
 export function sampleInterval(host: Clock, { law: schedule, betweenSeconds }: Timing, targets = 1): number {
   if (schedule === 'once') return Infinity;
   const mean = betweenSeconds / targets;
-  return schedule === 'random' ? host.dice.exponential(mean) : mean;
+  return schedule === 'random' ? host.moduleRandom.exponential(mean) : mean;
 }
 
 /**
@@ -126,7 +126,7 @@ export interface Occurrence {
 export function sampleOccurrence(host: Clock, { law, lastsSeconds }: Timing, start = host.now): Occurrence {
   const isRandom = law === 'random' && lastsSeconds > 0;
   const seconds = isRandom
-    ? host.now - start + host.dice.exponential(lastsSeconds)
+    ? host.now - start + host.moduleRandom.exponential(lastsSeconds)
     : lastsSeconds || Infinity;
   return Object.freeze({ start, seconds });
 }

@@ -127,7 +127,7 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
       unit: '',
       help: 'What agent 0 expects in its present state against the opponent’s most harmful action: the minimax value V.',
       // Agent 0's values come first, so the index is its observed state.
-      read: ({ value }, { play }) => value[Math.max(0, play.sense(0))],
+      read: ({ value }, { play }) => value[Math.max(0, play.observe(0))],
     },
   ],
   *init(context) {

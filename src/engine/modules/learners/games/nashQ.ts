@@ -210,9 +210,9 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
       short: 'Equilibrium payoff',
       unit: '',
       help: 'What agent 0 expects from the equilibrium of the game that it has learned for its present state.',
-      // `sense` is -1 while the agent does not act, and state 0 is used then.
+      // `observe` is -1 while the agent does not act, and state 0 is used then.
       read: (memory, context) =>
-        stageEquilibrium(memory, context, 0, Math.max(0, context.play.sense(0))).rowPayoff,
+        stageEquilibrium(memory, context, 0, Math.max(0, context.play.observe(0))).rowPayoff,
     },
   ],
   *init(context) {

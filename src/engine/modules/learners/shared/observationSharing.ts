@@ -27,7 +27,7 @@ export const createPeerSightings = (n: number): PeerSightings => ({
 
 /** The agent's observation, combined with a recent peer sighting if the environment supports that. */
 export function observe(sightings: PeerSightings | null, play: Play, agent: number, time: number): number {
-  if (sightings === null || play.sights === null) return play.sense(agent);
+  if (sightings === null || play.sights === null) return play.observe(agent);
   const isFresh = time - sightings.step[agent] <= MAX_SIGHTING_AGE;
   return play.sights.senseWith(agent, isFresh ? sightings.sighting[agent] : NO_SIGHTING);
 }

@@ -28,7 +28,7 @@ export function* runStep<P extends RlParams & Params, M>(
     if (first > 0) yield;
     selectActions(learner, context, first);
   }
-  play.perform(state.actions, state.rewards, state.done);
+  play.step(state.actions, state.rewards, state.done);
   if (play.payoff && play.partner) cancelUnplayedGames(learner, context);
 
   // An agent that cares about others learns from a blend of their rewards and its own. The metrics use its own.

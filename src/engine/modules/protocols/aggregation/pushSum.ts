@@ -202,7 +202,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
     yield* forEachAlive(host, (agent) => pushHalf(state, host, values, agent));
   },
 
-  wake(state, host, values, agent) {
+  onTimer(state, host, values, agent) {
     state.mayDuplicate = host.network('duplication') > 0;
     pushHalf(state, host, values, agent);
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);

@@ -101,7 +101,7 @@ export const createExchangeHooks = <S extends ExchangeState, V extends TimingVal
     host.learned(agent, slot, NO_AGENT);
   },
 
-  wake(state: S, host: Host, values: V, agent: number) {
+  onTimer(state: S, host: Host, values: V, agent: number) {
     contact(state, host, values, agent);
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },

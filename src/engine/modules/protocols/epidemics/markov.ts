@@ -185,7 +185,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
       if (isInfected) startInfectiousPeriod(host, values, to);
     },
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       host.log?.followed(agent, timer === RECOVERY_TIMER ? rules.recover : rules.contact);
       if (timer === RECOVERY_TIMER) {
         endInfection(state, host, agent);

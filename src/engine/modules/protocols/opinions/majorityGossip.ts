@@ -169,7 +169,7 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
 
   init(host, values) {
     const x = new Float64Array(host.n).fill(STRONG_B);
-    const supporters = host.dice.sample(host.n, Math.round(values.share * host.n));
+    const supporters = host.moduleRandom.sample(host.n, Math.round(values.share * host.n));
     for (const agent of supporters) x[agent] = STRONG_A;
     return createPairwiseState(host, x, rule);
   },

@@ -70,13 +70,13 @@ export const voter = defineProtocol<typeof params, PollState>({
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },
 
-  wake(state, host, values, agent) {
+  onTimer(state, host, values, agent) {
     if (agent !== NO_AGENT) {
       pollOneNeighbour(state, host, agent);
       schedulePoissonTick(host, values, agent, CLOCK_TIMER);
       return;
     }
-    const chosen = host.dice.below(host.n);
+    const chosen = host.moduleRandom.below(host.n);
     if (host.alive[chosen]) pollOneNeighbour(state, host, chosen);
     scheduleGlobalTick(host, values);
   },

@@ -3,7 +3,7 @@ import type { AgentAction } from '../../../contract/action.ts';
 /** The id and words that every protocol's time-out action shares. */
 export const TIME_OUT = { id: 'time-out', label: 'Time out now', event: 'times out' };
 
-/** Expires one of the agent's timers, whether or not it is pending. `wake` gets 0 as the timer's value. */
+/** Expires one of the agent's timers, whether or not it is pending. `onTimer` gets 0 as the timer's value. */
 export const forcedTimeOutAction = (timer: number, help: string): AgentAction => ({
   ...TIME_OUT,
   help,

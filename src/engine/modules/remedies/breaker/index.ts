@@ -76,7 +76,7 @@ export const breaker = defineRemedy<typeof params, State>({
     acknowledge(host, values, payload as Envelope, serial);
     return host.deliver(payload as Envelope);
   },
-  wake(state, host, values, _agent, timer) {
+  onTimer(state, host, values, _agent, timer) {
     // Either timer means a failure: a call has become slow, or an Ack is overdue.
     const ok = false;
     if (timer === SLOW_CALL_TIMER)

@@ -68,7 +68,7 @@ export const repeat = defineRemedy<typeof params, State>({
     if (kind === ACK) onAck(state, host, values, to * host.n + from, payload as Ack);
     else return onPacket(state, host, values, kind, payload as Packet);
   },
-  wake: (state, host, values) => onRetransmitTimeout(state, host, values),
+  onTimer: (state, host, values) => onRetransmitTimeout(state, host, values),
 
   /** A crash discards the agent's send and receive state. Reception resumes at the sender's window base. */
   crash({ senders, receivers }, { n }, _values, agent) {

@@ -106,7 +106,7 @@ function retransmitTimeout(
 ): number {
   const seconds = currentTimeout(values, rtt, initialTimeout(host));
   const jitter =
-    values.backoffSeconds > 0 ? sampleBackoff(host.dice, values.backoffSeconds, timeouts + 1) : 0;
+    values.backoffSeconds > 0 ? sampleBackoff(host.moduleRandom, values.backoffSeconds, timeouts + 1) : 0;
   if (values.patience === 'fixed') return jitter + seconds;
   const doublings = Math.min(MAX_DOUBLINGS, timeouts);
   return jitter + seconds * (1 << doublings);

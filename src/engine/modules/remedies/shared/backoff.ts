@@ -8,5 +8,5 @@ const MAX_DOUBLINGS = 10;
  * failed together do not retry together. Brooker, Exponential backoff and jitter, AWS Architecture Blog,
  * 2015.
  */
-export const sampleBackoff = (dice: Chance, meanSeconds: number, failures: number): number =>
-  2 * meanSeconds * (1 << Math.min(MAX_DOUBLINGS, failures - 1)) * dice.uniform();
+export const sampleBackoff = (random: Chance, meanSeconds: number, failures: number): number =>
+  2 * meanSeconds * (1 << Math.min(MAX_DOUBLINGS, failures - 1)) * random.uniform();

@@ -88,7 +88,7 @@ describe('services', () => {
     );
     world.advance(100);
     expect(requestState(world).sojournSeconds / 4).toBeCloseTo(0.34, 9);
-    expect(world.wire.sent).toBe(16);
+    expect(world.transport.sent).toBe(16);
   });
 
   it('take as long as the slowest branch under fork-join', () => {

@@ -193,10 +193,10 @@ describe('accuracy', () => {
   it('is R² for regression: near 1 at the optimum, and negative when worse than the mean', () => {
     const training = getTraining(createWorld(line));
     const optimum = atOnce(training.optimum(false)) ?? new Float64Array();
-    expect(training.foretellsNumbers()).toBe(true);
+    expect(training.isRegression()).toBe(true);
     expect(training.accuracy(optimum)).toBeGreaterThan(0.9);
     expect(training.accuracy(optimum.map((weight) => -weight))).toBeLessThan(-1);
-    expect(getTraining(createWorld({})).foretellsNumbers()).toBe(false);
+    expect(getTraining(createWorld({})).isRegression()).toBe(false);
   });
 });
 

@@ -48,8 +48,8 @@ const createData = (classes: number): Dataset => ({
 
 /** Every normal draw is 2, and every uniform one ⅙. */
 function fixDraws(label = 0) {
-  const { dice } = openLayer('environment', {}).host;
-  return Object.assign(dice, { normal: (): number => 2, uniform: () => 1 / 6, below: () => label });
+  const { moduleRandom } = openLayer('environment', {}).host;
+  return Object.assign(moduleRandom, { normal: (): number => 2, uniform: () => 1 / 6, below: () => label });
 }
 
 const COS_30 = Math.sqrt(3) / 2;
@@ -176,12 +176,13 @@ it.each([
   [2, [0, 0, 1, 2]],
   [3, [0, 1, 2, 3]],
 ])('gives each agent one of %i rows, and the rest as 1 : 2 : 3 by largest remainder', (rows, offsets) => {
-  const dice = fixDraws();
+  const moduleRandom = fixDraws();
   let weight = 0;
-  dice.normal = () => Math.log(++weight) / 2;
+  moduleRandom.normal = () => Math.log(++weight) / 2;
   expectClose(
-    atOnce(partitionRows(new Int32Array(rows), 1, { agents: 3, alpha: Infinity, unevenness: 2 }, dice))
-      .offsets,
+    atOnce(
+      partitionRows(new Int32Array(rows), 1, { agents: 3, alpha: Infinity, unevenness: 2 }, moduleRandom),
+    ).offsets,
     offsets,
   );
 });

@@ -13,14 +13,14 @@ function open(environment: object, agents: number) {
   });
   function play(...actions: number[]) {
     const [rewards, done] = [new Float64Array(agents), new Uint8Array(agents)];
-    module.perform?.(state, host, values, Int32Array.from(actions), rewards, done);
+    module.step?.(state, host, values, Int32Array.from(actions), rewards, done);
     return { rewards: [...rewards], done: [...done] };
   }
   return {
     state,
     host,
     play,
-    sense: (agent: number) => module.sense?.(state, host, values, agent),
+    observe: (agent: number) => module.observe?.(state, host, values, agent),
     partner: (agent: number) => module.partner?.(state, host, values, agent),
     read: (...ids: string[]) => ids.map((id) => metricValues(world)[`environment.${id}`]),
   };
@@ -40,10 +40,10 @@ describe('a junction of 6 × 6 cells', () => {
       state: { cars },
       host,
       play,
-      sense,
+      observe,
       read,
     } = open({ id: 'traffic-junction', size: '6', time: -1, steps: 5 }, 2);
-    host.dice.flip = () => false;
+    host.moduleRandom.flip = () => false;
     // Both go straight, from the south and the west, and are next to cell 21.
     cars.path.set([1, 4]);
     cars.position.set([1, 2]);
@@ -51,14 +51,14 @@ describe('a junction of 6 × 6 cells', () => {
     expect(situations()).toEqual(['first', 'later']);
     cars.age.set([1, 2]);
     expect(situations()).toEqual(['later', 'first']);
-    expect([0, 1].map(sense)).toEqual([(7 + 1) * 8 + 2, (7 + 2) * 8 + 6]);
+    expect([0, 1].map(observe)).toEqual([(7 + 1) * 8 + 2, (7 + 2) * 8 + 6]);
     expect(play(1, 1)).toEqual({ rewards: [-12, -13], done: [0, 0] });
     expect(situations()).toEqual(['free', 'free']);
     for (let step = 0; step < 2; step++) play(0, 1);
     expect(play(0, 1)).toEqual({ rewards: [-5, -6], done: [0, 1] });
     expect(read('collisions', 'through')).toEqual([2 / 8, 6]);
     expect(play(0, -1)).toEqual({ rewards: [-6, 0], done: [1, 0] });
-    expect(sense(0)).toBe(-1);
+    expect(observe(0)).toBe(-1);
     for (let step = 0; step < 5; step++) play(-1, -1);
     expect(read('failed')).toEqual([50]);
   });
@@ -94,7 +94,7 @@ it.each([
 ])(
   'four players with $pairs partners change them and forget in odd and even rounds',
   ({ pairs, changes, done }) => {
-    const { play, partner, sense } = open(
+    const { play, partner, observe } = open(
       {
         id: 'matrix-game',
         game: 'own',
@@ -112,7 +112,7 @@ it.each([
     for (let round = 0; round < 200; round++) {
       const before = partner(0);
       expect(play(1, 0, 0, 0).done[0]).toBe(done[round % 2]);
-      expect(sense(0)).toBe(done[round % 2] ? 0 : 3);
+      expect(observe(0)).toBe(done[round % 2] ? 0 : 3);
       if (partner(0) !== before) changed[round % 2] += 1;
     }
     for (const parity of [0, 1]) expectBinomial(changed[parity], 100, changes[parity]);

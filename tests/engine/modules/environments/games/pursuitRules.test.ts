@@ -48,7 +48,7 @@ describe('a hunter’s observation of several prey', () => {
 });
 
 it('repositions only the capturing hunters, to unoccupied cells, as in the paper', () => {
-  const host = { dice: new Chance(4, 'dice') } as unknown as Host;
+  const host = { moduleRandom: new Chance(4, 'dice') } as unknown as Host;
   for (let i = 0; i < 200; i++) {
     // Two hunters and a prey occupy the top row of a 2 × 2 grid, so cells 2 and 3 are free.
     const cells = Int32Array.of(0, 1, 0);

@@ -24,15 +24,15 @@ describe('the two-step game', () => {
     const rewards = new Float64Array(4);
     const done = new Uint8Array(4);
     const step = (...actions: number[]): number[] => {
-      play.perform(Int32Array.from(actions), rewards, done);
+      play.step(Int32Array.from(actions), rewards, done);
       return [...rewards];
     };
     expect(step(0, 1, 1, 0)).toEqual([0, 0, 0, 0]);
     expect([...done]).toEqual([0, 0, 0, 0]);
-    expect([0, 1, 2, 3].map(play.sense)).toEqual([1, 1, 2, 2]);
+    expect([0, 1, 2, 3].map(play.observe)).toEqual([1, 1, 2, 2]);
     expect(step(1, 0, 1, 1)).toEqual([7, 7, 8, 8]);
     expect([...done]).toEqual([1, 1, 1, 1]);
-    expect([0, 1, 2, 3].map(play.sense)).toEqual([0, 0, 0, 0]);
+    expect([0, 1, 2, 3].map(play.observe)).toEqual([0, 0, 0, 0]);
     step(1, 0, 1, 0);
     expect(step(0, 0, 1, 0)).toEqual([0, 0, 1, 1]);
   });
@@ -40,11 +40,11 @@ describe('the two-step game', () => {
   it('skips an unpaired agent, and pauses a pair in which one player does not act', () => {
     const world = createWorld(3);
     const play = world.layer('learner')?.host.play as Play;
-    expect(play.sense(2)).toBe(-1);
+    expect(play.observe(2)).toBe(-1);
     expect(play.partner?.(2)).toBe(-1);
     const done = new Uint8Array(3);
-    play.perform(Int32Array.of(1, -1, -1), new Float64Array(3), done);
-    expect(play.sense(0)).toBe(0);
+    play.step(Int32Array.of(1, -1, -1), new Float64Array(3), done);
+    expect(play.observe(0)).toBe(0);
     expect([...done]).toEqual([0, 0, 0]);
   });
 

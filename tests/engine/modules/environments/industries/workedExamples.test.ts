@@ -35,7 +35,7 @@ function expectMetrics(
   { agents = 1, seconds = 20, commands, ...environment }: Setup,
   expected: Example[1],
 ): void {
-  const chance: Chance = Object.getPrototypeOf(openLayer('environment', {}).host.dice);
+  const chance: Chance = Object.getPrototypeOf(openLayer('environment', {}).host.moduleRandom);
   vi.spyOn(chance, 'exponential').mockImplementation((mean = 1) => mean);
   vi.spyOn(chance, 'flip').mockImplementation((probability) => probability >= 0.5);
   vi.spyOn(chance, 'normal').mockImplementation((mean = 0, deviation = 1) => mean + deviation);
@@ -43,8 +43,8 @@ function expectMetrics(
   world.advance(seconds);
   const metrics = metricValues(world);
   const totals: Partial<Record<string, number>> = {
-    sent: world.wire.sent,
-    bytes: world.wire.bytes,
+    sent: world.transport.sent,
+    bytes: world.transport.bytes,
     isDone: Number(verdictOf(world).state === 'done'),
   };
   for (const [id, value] of Object.entries(expected))

@@ -30,7 +30,7 @@ it.each([
     });
     for (const [step, arm] of [1, 1, 0, 2].entries()) {
       const paid = new Float64Array(2);
-      module.perform?.(state, host, values, Int32Array.of(arm, arm), paid, new Uint8Array(2));
+      module.step?.(state, host, values, Int32Array.of(arm, arm), paid, new Uint8Array(2));
       expectClose(paid, [rewards[step], rewards[step]]);
     }
     const found = metricValues(world);

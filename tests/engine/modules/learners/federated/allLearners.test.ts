@@ -147,8 +147,8 @@ test.each(federatedLearners.filter((id) => id !== 'gossip-learning'))(
     for (const compression of ['none', 'top-k', 'qsgd']) {
       const world = federatedWorld({ id, compression }, { agents: 6, environment: { id: 'dataset' } });
       world.advance(20);
-      expect(world.wire.bytes).toBeGreaterThan(0);
-      expect(modelState(world).bytes).toBe(world.wire.bytes);
+      expect(world.transport.bytes).toBeGreaterThan(0);
+      expect(modelState(world).bytes).toBe(world.transport.bytes);
     }
   },
 );

@@ -55,7 +55,7 @@ describe('compression', () => {
       2 * metricAt(reliable, 300, 'learner.consensus'),
     );
     expect(modelState(lossy).bytes).toBeGreaterThan(1.05 * modelState(reliable).bytes);
-    expect(modelState(lossy).bytes).toBe(lossy.wire.bytes);
+    expect(modelState(lossy).bytes).toBe(lossy.transport.bytes);
   });
 
   it('by top-k with all coordinates equals no compression', () => {

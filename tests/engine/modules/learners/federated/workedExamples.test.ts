@@ -164,7 +164,7 @@ it.each<[id: string, Setup, seconds: number, models: number[], metrics?: Record<
       },
     );
     const { host } = world.layer('learner') ?? expect.unreachable();
-    host.chance.normal = host.dice.normal = () => 1;
+    host.chance.normal = host.moduleRandom.normal = () => 1;
     for (const command of commands) world.addCommand(command);
     world.advance(seconds);
     expectClose(modelState(world).models, models);
@@ -172,6 +172,6 @@ it.each<[id: string, Setup, seconds: number, models: number[], metrics?: Record<
     for (const [name, value] of Object.entries(expected))
       expect(metrics[`learner.${name}`], name).toBeCloseTo(value, 6);
     // Gossip learning counts a model once, however far the protocol carries it.
-    if (id !== 'gossip-learning') expect(metrics['learner.bytes-sent']).toBe(world.wire.bytes);
+    if (id !== 'gossip-learning') expect(metrics['learner.bytes-sent']).toBe(world.transport.bytes);
   },
 );

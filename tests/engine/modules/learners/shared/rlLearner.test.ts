@@ -40,7 +40,7 @@ const rlLearners = [
   'coop-ucb',
 ];
 const rlEnvironments = [...environments.values()]
-  .filter(({ perform }) => perform !== undefined)
+  .filter(({ step }) => step !== undefined)
   .map(({ id }) => id);
 
 describe.each(rlLearners)('%s', (id) => {

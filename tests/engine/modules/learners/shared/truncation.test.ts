@@ -29,9 +29,9 @@ const timeLimited = (isTruncated: boolean) =>
     init: () => ({ steps: 0 }),
     actionCount: () => 1,
     stateCount: () => 1,
-    sense: () => 0,
+    observe: () => 0,
     partner: (_state, _host, _values, agent) => agent ^ 1,
-    perform(state, _host, _values, _actions, rewards, done) {
+    step(state, _host, _values, _actions, rewards, done) {
       state.steps += 1;
       rewards.fill(-1);
       done.fill(state.steps % STEP_LIMIT === 0 ? 1 : 0);
@@ -122,9 +122,9 @@ describe('environments tell truncation from termination', () => {
     const done = new Uint8Array(1);
     let observation = -1;
     while (done[0] === 0) {
-      observation = play.sense(0);
+      observation = play.observe(0);
       const action = observation < 0 ? -1 : selectAction(observation);
-      play.perform(Int32Array.of(action), new Float64Array(1), done);
+      play.step(Int32Array.of(action), new Float64Array(1), done);
     }
     return { observation, truncatedState: play.truncatedState?.(0) };
   }

@@ -160,7 +160,7 @@ describe('pairwise averaging', () => {
         if (to === 0) atHub += 1;
       };
       world.advance(300);
-      return atHub / (world.wire.delivered / 2);
+      return atHub / (world.transport.delivered / 2);
     };
     expect(hubArrivalsPerExchange('links')).toBeCloseTo(1, 1);
     expect(hubArrivalsPerExchange('agents')).toBeCloseTo(1, 1);

@@ -41,7 +41,7 @@ describe('reliable broadcast', () => {
   it('sends n − 1 initial messages and all-to-all echoes and readies', () => {
     const world = worldWith({ id: 'bracha' }, { agents: 10 });
     world.advance(20);
-    expect(world.wire.sent).toBe(9 + 2 * 10 * 9);
+    expect(world.transport.sent).toBe(9 + 2 * 10 * 9);
     expect(world.items.reached[0]).toBe(10);
   });
 

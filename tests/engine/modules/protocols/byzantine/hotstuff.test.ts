@@ -44,7 +44,7 @@ describe('HotStuff in the normal case', () => {
       const world = createWorld({ id }, 7);
       world.advance(60);
       expect(verdictOf(world).state).toBe('agreed');
-      expect(world.wire.inFlight).toBe(0);
+      expect(world.transport.inFlight).toBe(0);
     }
   });
 });

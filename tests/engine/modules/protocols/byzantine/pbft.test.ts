@@ -16,7 +16,7 @@ describe('PBFT in the normal case', () => {
   it.each([4, 7, 10, 13])('sends 2n² - n + 1 messages per request with n = %i', (n) => {
     const world = createWorld(pbft, n, constantLatency, oneRequest);
     world.advance(5);
-    expect(world.wire.sent).toBe(2 * n * n - n + 1);
+    expect(world.transport.sent).toBe(2 * n * n - n + 1);
     expect(metricValues(world)['protocol.committed']).toBe(1);
   });
 

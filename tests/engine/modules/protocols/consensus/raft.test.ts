@@ -19,7 +19,7 @@ describe('leader election (section 5.2)', () => {
       currentTerm: 1,
       votesGranted: new Set([getServers(world).indexOf(candidate as never)]),
     });
-    expect(world.wire.inFlight).toBe(4);
+    expect(world.transport.inFlight).toBe(4);
   });
 
   it('a candidate with a majority becomes leader, and its heartbeats prevent further elections', () => {

@@ -37,7 +37,7 @@ describe('two-phase commit', () => {
     world.layers[0].host.agree(0, 'x');
     world.advance(1);
     expect(appliedCounts(world)).toEqual([1, 1, 1, 1]);
-    expect(world.wire.sent).toBe(12);
+    expect(world.transport.sent).toBe(12);
   });
 
   it('a vote to abort aborts the transaction everywhere', () => {

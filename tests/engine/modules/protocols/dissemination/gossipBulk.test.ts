@@ -19,7 +19,7 @@ const unoptimized: Protocol = {
   round(state, host, values) {
     (state as GossipState).rounds += 1;
     for (let agent = 0; agent < host.n; agent++)
-      if (host.alive[agent]) optimized.wake?.(state, host, values, agent, 0, 0);
+      if (host.alive[agent]) optimized.onTimer?.(state, host, values, agent, 0, 0);
   },
 };
 
@@ -56,7 +56,7 @@ it.each<[string, Partial<Scenario>]>([
     world.advance(20);
     return [
       fingerprint(world),
-      world.wire.save(),
+      world.transport.save(),
       world.redundant,
       world.notes,
       layerState<FactsState>(world, 'environment'),

@@ -26,7 +26,7 @@ function runGossip(overrides: Partial<Scenario>, mode: string, memory: number) {
   );
   world.advance(6);
   expect(world.items.reached[0]).toBeGreaterThan(20);
-  return [metricValues(world), world.wire.save()];
+  return [metricValues(world), world.transport.save()];
 }
 
 describe.each(['push', 'pull', 'push-pull'])('%s rounds in bulk equal single contacts', (mode) => {

@@ -10,7 +10,7 @@ const runUntilQuiescent = (values: Record<string, string | number | boolean>, ag
   world.advance(
     1000,
     Infinity,
-    () => layerState<RumourState>(world).infective[0] === 0 && world.wire.inFlight === 0,
+    () => layerState<RumourState>(world).infective[0] === 0 && world.transport.inFlight === 0,
   );
   return world;
 };
@@ -82,7 +82,7 @@ describe('infect and die', () => {
   it('forwards an update once, to `fanout` neighbours', () => {
     const world = worldWith({ id: 'infect-and-die', fanout: 3 }, { agents: 100 });
     world.advance(50);
-    expect(world.wire.sent).toBe(3 * world.items.reached[0]);
+    expect(world.transport.sent).toBe(3 * world.items.reached[0]);
   });
 
   const onLongPath = () =>
@@ -91,7 +91,7 @@ describe('infect and die', () => {
   it('gives no verdict while the update still travels along a long path', () => {
     const world = onLongPath();
     world.advance(15);
-    expect(world.wire.inFlight).toBeGreaterThan(0);
+    expect(world.transport.inFlight).toBeGreaterThan(0);
     expect(protocolVerdict(world)).toBeNull();
     world.advance(50);
     expect(world.items.reached[0]).toBe(200);
@@ -102,7 +102,7 @@ describe('infect and die', () => {
     const world = onLongPath();
     world.crash(150);
     world.advance(16);
-    expect(world.wire.inFlight).toBe(0);
+    expect(world.transport.inFlight).toBe(0);
     expect(protocolVerdict(world)).toBeNull();
     world.advance(30);
     expect(protocolVerdict(world)).toEqual({

@@ -37,11 +37,11 @@ describe('the spanning tree', () => {
       { agents: 40, topology: { id: 'grid' } },
     );
     world.advance(30);
-    const before = world.wire.sent;
+    const before = world.transport.sent;
     world.addCommand({ time: 30, do: 'inject', agent: 17 });
     world.advance(60);
     expect(world.items.reached[1]).toBe(40);
-    expect(world.wire.sent - before).toBe(39);
+    expect(world.transport.sent - before).toBe(39);
   });
 
   it('repairs itself when the root or an inner agent crashes, and delivers missed updates', () => {

@@ -70,8 +70,10 @@ describe.each(allProtocols)('$id $mode with loss, duplication and reordering', (
           environment: { limit: 0, meanSeconds: 0.5, memory: 40 },
         });
         world.advance(until);
-        const { wire } = world;
-        expect(wire.sent + wire.duplicated).toBe(wire.delivered + wire.dropped + countInFlight(world));
+        const { transport } = world;
+        expect(transport.sent + transport.duplicated).toBe(
+          transport.delivered + transport.dropped + countInFlight(world),
+        );
         for (let slot = 0; slot < world.items.capacity; slot++)
           expect(world.items.reached[slot]).toBeLessThanOrEqual(world.n);
       }),
@@ -134,7 +136,7 @@ describe('flooding', () => {
       runUntilFullCoverage(world, 100);
       expect(world.now).toBe(hops);
       world.advance(200);
-      expect(world.wire.sent).toBe(messages);
+      expect(world.transport.sent).toBe(messages);
     },
   );
 });
@@ -166,7 +168,7 @@ describe('gossip', () => {
     const world = worldWith({ id: 'gossip', mode: 'push', contactLoss: 0.5 }, { agents: 200 });
     world.advance(60);
     const { contacts, failedContacts } = layerState<GossipState>(world);
-    expect(contacts).toBe(failedContacts + world.wire.sent);
+    expect(contacts).toBe(failedContacts + world.transport.sent);
     expect(failedContacts / contacts).toBeCloseTo(0.5, 1);
   });
 });

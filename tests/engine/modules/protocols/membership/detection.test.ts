@@ -118,7 +118,7 @@ describe('all-to-all heartbeats', () => {
   it('cost n − 1 messages per agent and interval', () => {
     const world = openWorld(createScenario(protocol));
     world.advance(10 - 1e-9);
-    expect(world.wire.sent).toBe(10 * 12 * 11);
+    expect(world.transport.sent).toBe(10 * 12 * 11);
   });
 
   it('detect a crash everywhere within the timeout plus latency, with no false suspicions', () => {

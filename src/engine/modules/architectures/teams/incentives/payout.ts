@@ -29,7 +29,7 @@ export function payRewards({ host, values, run, effort }: Team, submitted: reado
   const correctSteps = submitted.filter((result) => result === RIGHT).length;
   let totalTurns = 0;
   let totalEffort = 0;
-  const rewards = computeRewards(contributions, incentive, host.n, host.dice);
+  const rewards = computeRewards(contributions, incentive, host.n, host.moduleRandom);
   for (let i = 0; i < rewards.length; i++) {
     const agent = members[i];
     const ownEffort = effortAt(run.effortLevel[agent]) * run.turnsWorked[agent];

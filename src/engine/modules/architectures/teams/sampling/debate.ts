@@ -62,9 +62,9 @@ export function finishDebate(
   clearVotes(votes, step);
   for (const { agent, result: previous } of answers) {
     // The module's random stream is used instead of the agents' own, so their first answers match a plain vote's.
-    const adoptsCorrect = host.dice.uniform() * totalWeight < correctWeight;
+    const adoptsCorrect = host.moduleRandom.uniform() * totalWeight < correctWeight;
     const side = adoptsCorrect ? correct : wrong;
-    const source = side[host.dice.below(side.length)];
+    const source = side[host.moduleRandom.below(side.length)];
     // A dishonest agent may report something other than the answer that it adopts.
     const result = reportedResult(team, agent, step, source.result);
     run.results[resultIndex(run, agent, step)] = result;

@@ -68,7 +68,7 @@ function finishCheckedAttempt(team: Team<Values>, group: Group, agent: number, s
   const { host, run } = team;
   const { checkCost } = team.designValues;
   // The pending tokens cover every execution that a mitigation may make, but only one answer is checked.
-  const tokens = (checkCost * run.pendingTokens[agent]) / host.timesAtMost;
+  const tokens = (checkCost * run.pendingTokens[agent]) / host.maxAttempts;
   const hasPassed = finishAttempt(team, group, agent);
   if (checkCost === 0) return;
   group.spent += tokens;

@@ -109,7 +109,7 @@ function concatenateAnswers({ host, values, run }: Team, groups: readonly Group[
       const next = mostCommon(votes, step);
       const isWrong = next !== OPEN && next !== RIGHT;
       if (result === OPEN) result = next;
-      else if (result === RIGHT && isWrong && host.dice.uniform() < contamination) {
+      else if (result === RIGHT && isWrong && host.moduleRandom.uniform() < contamination) {
         result = next;
         run.causes[step] = CONTAMINATED;
       }

@@ -91,7 +91,7 @@ function assignStep<V extends OrchestratorValues>(
   collectBids(team, group);
   if (isPeerCheck) requestPeerCheck(team, group, worker, step, messageSeconds);
   const path = pathToOrchestrator(organization, team, worker).reverse();
-  for (let hop = 1; hop < path.length; hop++) host.hears(path[hop], path[hop - 1]);
+  for (let hop = 1; hop < path.length; hop++) host.reportDirectMessage(path[hop], path[hop - 1]);
   recordRelay(team, ASSIGNMENT, path, step, messageSeconds);
   const workSeconds = startAttempt(team, group, worker, step);
   host.log?.followed(run.orchestrator, RULES.assign);
@@ -135,6 +135,6 @@ function requestPeerCheck(team: Team, group: Group, peer: number, step: number, 
   group.spent += tokens;
   run.usage.inputTokens += values.summarySize * values.contextTokens;
   logActivity(team, peer, LISTENING, step, host.now, host.now, tokens, OPEN);
-  host.hears(peer, author);
+  host.reportDirectMessage(peer, author);
   recordMessage(team, { kind: REVIEW, from: author, to: peer, steps: [step], seconds });
 }

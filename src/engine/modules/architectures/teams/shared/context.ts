@@ -37,7 +37,7 @@ export const attemptTurns = ({ run }: Team, step: number): number =>
 
 /** The most that an attempt can cost, including any repeated executions by a mitigation. */
 export const attemptTokens = (team: Team, agent: number, step: number): number =>
-  attemptTurns(team, step) * turnTokens(team, contextSizeFor(team, agent, step)) * team.host.timesAtMost;
+  attemptTurns(team, step) * turnTokens(team, contextSizeFor(team, agent, step)) * team.host.maxAttempts;
 
 export const turnsToSeconds = ({ host, values }: Team, agent: number, turns: number): number =>
   (turns * values.turnSeconds) / host.traits.speed[agent];

@@ -8,8 +8,8 @@ import type { CommonDraws, Team } from './state.ts';
 export function commonDrawsFor({ host, values, run }: Team, step: number): CommonDraws | null {
   if (values.correlation === 0) return null;
   run.commonDraws ??= run.task.steps.map(() =>
-    host.dice.uniform() < values.correlation
-      ? { success: host.dice.uniform(), overlook: host.dice.uniform() }
+    host.moduleRandom.uniform() < values.correlation
+      ? { success: host.moduleRandom.uniform(), overlook: host.moduleRandom.uniform() }
       : null,
   );
   return run.commonDraws[step];
@@ -22,6 +22,6 @@ export function commonDrawsFor({ host, values, run }: Team, step: number): Commo
 export function jointDrawFor({ host, run }: Team, step: number, attempt: number): number {
   run.jointDraws ??= run.task.steps.map(() => []);
   const draws = run.jointDraws[step];
-  while (draws.length < attempt) draws.push(host.dice.uniform());
+  while (draws.length < attempt) draws.push(host.moduleRandom.uniform());
   return draws[attempt - 1];
 }

@@ -54,7 +54,7 @@ function drawIsOverlooked(
 ): boolean {
   const { host, values, run } = team;
   const commonDraws = commonDrawsFor(team, step);
-  const draw = commonDraws?.overlook ?? host.dice.uniform();
+  const draw = commonDraws?.overlook ?? host.moduleRandom.uniform();
   // A shortcut: no reader's probability exceeds `overlook`.
   if (draw >= values.overlook) return false;
   const { skill: skillType, tools } = run.task.steps[step];

@@ -111,7 +111,7 @@ export function defineTeam<P extends Params>(
       state.taskQueue.push(task);
       advance(design, state, host, values);
     },
-    wake: (state: TeamState, host: Host, values: V, agent: number, timer: number) =>
+    onTimer: (state: TeamState, host: Host, values: V, agent: number, timer: number) =>
       onTimer(design, state, host, values, agent, timer),
     crash: (state: TeamState, host: Host, values: V, agent: number) =>
       onCrash(design, state, host, values, agent),

@@ -45,7 +45,7 @@ export function takeOverStep({ host, values, run }: Team, agent: number, step: n
   if (isHandoff) run.usage.handoffs += 1;
   if (run.trail) run.trail.handoffSources[step] = previousOwner;
   // Voters and reviewers work from the same incomplete report, so the draw holds for all later attempts.
-  run.stateLost[step] = isHandoff && host.dice.uniform() < values.stateLoss;
+  run.stateLost[step] = isHandoff && host.moduleRandom.uniform() < values.stateLoss;
 }
 
 /** Another agent whose state a sequential step continues from, or -1 if there is none. */

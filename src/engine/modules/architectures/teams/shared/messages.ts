@@ -48,7 +48,7 @@ export function recordMessage(
   const alwaysLies = host.traits.honesty[sender] === 0 && !run.isSolo;
   const isLie = carriesResult && alwaysLies;
   const text = `Task ${run.task.serial + 1}${subject}`;
-  host.log.told(sender, recipient, sentAt, arrivesAt, kind, text, isLie);
+  host.log.recordMessage(sender, recipient, sentAt, arrivesAt, kind, text, isLie);
   if (run.trail)
     addMessage(run.trail, recipient, { kind: kind.id, sender, steps, from: sentAt, to: arrivesAt });
 }

@@ -34,7 +34,7 @@ export function expectedAccuracy(reputation: Reputation, skillType: number, agen
 /** A draw from the posterior, for Thompson sampling (Thompson 1933). */
 export function sampleAccuracy(reputation: Reputation, host: Host, skillType: number, agent: number): number {
   const index = countIndex(reputation, skillType, agent);
-  return host.dice.beta(1 + reputation.correct[index], 1 + reputation.wrong[index]);
+  return host.moduleRandom.beta(1 + reputation.correct[index], 1 + reputation.wrong[index]);
 }
 
 /** The log-odds of being correct, which is the optimal vote weight (Nitzan & Paroush 1982). */

@@ -94,7 +94,7 @@ export function startStageReview(
   startReview(team, group, reviewer, lastStep, tokens, seconds);
   host.log?.followed(reviewer, RULES.stageReview);
   if (reviewer !== author) {
-    host.hears(reviewer, author);
+    host.reportDirectMessage(reviewer, author);
     recordMessage(team, { kind: REVIEW, from: author, to: reviewer, steps, seconds });
   }
   scheduleTurnEnd(team, reviewer, seconds);

@@ -82,7 +82,7 @@ function collectResults(team: Team): Submission {
     const result = mostCommon(votes, step);
     results.push(result);
     codes.push(overlooked.includes(step) ? OVERLOOKED : resultCode(team, step, result));
-    host.log?.handedIn(run.logOffset + step, codes[step]);
+    host.log?.recordResult(run.logOffset + step, codes[step]);
     if (result === OPEN) continue;
     done += 1;
     if (result === RIGHT) correct += 1;
@@ -137,7 +137,7 @@ function logReplay<V extends TeamValues>(
   const failure = { step, result: results[step], code: codes[step], limit: findLimit(team) };
   const causes = cause ? traceFailure(team, run.trail, failure) : [];
   const steps = results.map((result, i) => ({ skill: run.task.steps[i].skill, result, code: codes[i] }));
-  host.log?.failed(run.logOffset, causes);
+  host.log?.recordFailure(run.logOffset, causes);
   host.log?.finished(
     createReplay(team, design, run.trail, { steps, causes, outcomes: listOutcomes(team, cause) }),
   );

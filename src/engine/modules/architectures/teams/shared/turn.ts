@@ -76,8 +76,8 @@ export function startAttempt(team: Team, group: Group, agent: number, step: numb
   run.turnsWorked[agent] += attemptTurns(team, step);
   run.startsAt[agent] = startsAt;
   const seconds = turnsToSeconds(team, agent, attemptTurns(team, step));
-  // `host.lasts` gives the duration after mitigations.
-  run.endsAt[agent] = startsAt + host.lasts(agent, run.task.serial, step, startsAt, seconds);
+  // `host.stepDuration` gives the duration after mitigations.
+  run.endsAt[agent] = startsAt + host.stepDuration(agent, run.task.serial, step, startsAt, seconds);
   run.pendingTokens[agent] = tokens;
   host.log?.started(agent, WORKING, run.logOffset + step, run.endsAt[agent], startsAt);
   host.log?.followed(agent, RULES.attempt);
@@ -135,7 +135,7 @@ export function finishAttempt(team: Team, group: Group, agent: number, isAssigne
  */
 function settleAttemptTokens(team: Team, group: Group, agent: number, executions: number): number {
   const { host, values, run } = team;
-  const unusedShare = 1 - executions / host.timesAtMost;
+  const unusedShare = 1 - executions / host.maxAttempts;
   const refund = run.pendingTokens[agent] * unusedShare;
   const tokens = run.pendingTokens[agent] - refund;
   const outputTokens = executions * attemptTurns(team, run.currentStep[agent]) * values.outputTokens;
@@ -146,7 +146,7 @@ function settleAttemptTokens(team: Team, group: Group, agent: number, executions
 }
 
 function passesTests({ host, values }: Team, agent: number, result: number): boolean {
-  const random = values.testsUseModuleStream ? host.dice : host.chance.at(agent);
+  const random = values.testsUseModuleStream ? host.moduleRandom : host.chance.at(agent);
   return !isRejected(random, result === RIGHT, values.testDetectionRate, values.testFalsePositiveRate);
 }
 
@@ -171,7 +171,7 @@ export function abortAttempt(team: Team, group: Group, agent: number): void {
   const to = Math.min(host.now, run.endsAt[agent]);
   const tokens = run.pendingTokens[agent];
   run.pendingTokens[agent] = 0;
-  const outputTokens = host.timesAtMost * attemptTurns(team, step) * team.values.outputTokens;
+  const outputTokens = host.maxAttempts * attemptTurns(team, step) * team.values.outputTokens;
   run.usage.inputTokens += tokens - outputTokens;
   logActivity(team, agent, WORKING, step, from, to, tokens, OPEN);
   run.trail?.aborted.push({ agent, step, from, to });
@@ -214,7 +214,7 @@ export function sendResults(
     }
     shareFacts(team, sender, recipient);
     // These messages bypass the network, so faults have to be told of them.
-    host.hears(recipient, sender);
+    host.reportDirectMessage(recipient, sender);
     if (seconds !== undefined)
       recordMessage(team, { kind: RESULT, from: sender, to: recipient, steps, seconds });
   }
@@ -247,7 +247,7 @@ export function logActivity(
   }
   // The recording numbers the steps of all tasks in one sequence.
   const loggedStep = step < 0 ? NO_STEP : run.logOffset + step;
-  host.log?.did(agent, activity, loggedStep, from, to, tokens, code);
+  host.log?.recordActivity(agent, activity, loggedStep, from, to, tokens, code);
 }
 
 /** Takes back the part of an activity that was logged in advance and is cut short now. */

@@ -59,7 +59,7 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
     const shape = getModelShape(data, values);
     const { predictor } = selectModel(values.model, data.classes);
     const initialWeights = new Float64Array(predictor.size(shape));
-    predictor.initialize(initialWeights, shape, host.dice);
+    predictor.initialize(initialWeights, shape, host.moduleRandom);
     return { data, initialWeights };
   },
   // The hooks through which a learner trains. `weight` is an agent's number of samples.
@@ -75,7 +75,6 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
   countPredictions: ({ data }, { now }, values, model) => countPredictions(data, now, values, model),
   modelScenes: ({ data }, { now }, values, models) => listModelScenes(data, now, values, models),
   // Whether the task is regression: from the loaded data, and from the parameters alone.
-  foretellsNumbers: ({ data }) => data.classes === 0,
   isRegression,
   optimum: ({ data }, host, values, weighAgentsEqually, firstAgent = 0) =>
     findOptimum(data, host.now, values, { weighAgentsEqually, firstAgent }),

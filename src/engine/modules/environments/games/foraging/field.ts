@@ -42,7 +42,8 @@ const foodAt = (field: Field, cell: number): number => field.food.indexOf(cell);
 /** Starts an episode with new levels and positions. */
 export function resetField(field: Field, host: Host, values: Values): void {
   const { level } = field;
-  for (let agent = 0; agent < level.length; agent++) level[agent] = 1 + host.dice.below(values.levels);
+  for (let agent = 0; agent < level.length; agent++)
+    level[agent] = 1 + host.moduleRandom.below(values.levels);
   placeFood(field, host, values);
   placeAgents(field, host, values.size);
 }
@@ -58,7 +59,7 @@ function placeFood(field: Field, host: Host, { size, together: forceCooperation 
     const position = findFoodCell(field, host, size);
     if (position < 0) continue;
     food[i] = position;
-    foodLevel[i] = forceCooperation ? maxFoodLevel : 1 + host.dice.below(maxFoodLevel);
+    foodLevel[i] = forceCooperation ? maxFoodLevel : 1 + host.moduleRandom.below(maxFoodLevel);
     field.totalFoodLevel += foodLevel[i];
   }
 }
@@ -69,16 +70,17 @@ function placeAgents(field: Field, host: Host, size: number): void {
   const free: number[] = [];
   for (let position = 0; position < size * size; position++)
     if (foodAt(field, position) < 0) free.push(position);
-  const distinctCells = cell.length <= free.length ? host.dice.sample(free.length, cell.length) : null;
+  const distinctCells =
+    cell.length <= free.length ? host.moduleRandom.sample(free.length, cell.length) : null;
   for (let agent = 0; agent < cell.length; agent++)
-    cell[agent] = free[distinctCells ? distinctCells[agent] : host.dice.below(free.length)];
+    cell[agent] = free[distinctCells ? distinctCells[agent] : host.moduleRandom.below(free.length)];
 }
 
 /** An interior cell with no adjacent food, or -1 if none was found. */
 function findFoodCell({ food }: Field, host: Host, size: number): number {
   for (let i = 0; i < MAX_PLACEMENT_ATTEMPTS; i++) {
-    const x = 1 + host.dice.below(size - 2);
-    const y = 1 + host.dice.below(size - 2);
+    const x = 1 + host.moduleRandom.below(size - 2);
+    const y = 1 + host.moduleRandom.below(size - 2);
     const near = food.some(
       (other) =>
         other >= 0 && Math.abs((other % size) - x) <= 1 && Math.abs(Math.floor(other / size) - y) <= 1,

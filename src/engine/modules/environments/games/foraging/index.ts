@@ -136,14 +136,14 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
   actionCount: () => LOAD + 1,
   actionNames: () => [...DIRECTION_NAMES, 'Stay', 'Load'],
   stateCount: (_state, _host, values) => countStates(values),
-  sense: ({ field }, host, values, agent) => observe(field, values, agent, host.alive),
+  observe: ({ field }, host, values, agent) => observe(field, values, agent, host.alive),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
   featureCount: (_state, _host, values) => countFeatures(values),
   // One active feature per part of the observation, which with 'fellow' includes the nearest other agent.
-  featuresAtMost: (_state, _host, values) => (values.senses === 'fellow' ? 3 : 2),
+  maxActiveFeatures: (_state, _host, values) => (values.senses === 'fellow' ? 3 : 2),
   features: (_state, _host, values, observation, out) => writeFeatures(values, observation, out),
 
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     const { field, activity } = state;
     // An agent that does not act in this step has a negative action.
     // Per agent: 1 if it tries to load, and its direction or -1 if it does not move.

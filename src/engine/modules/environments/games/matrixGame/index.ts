@@ -100,14 +100,14 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
   // With memory, there is one state for the first round and one for each previous joint action.
   stateCount: ({ actionCount }, _host, values) => (values.remembers ? 1 + actionCount * actionCount : 1),
   // An agent's observation, or -1 for an agent that never gets a partner and so does not act.
-  sense: (state, _host, values, agent) =>
+  observe: (state, _host, values, agent) =>
     values.pairs === 'fixed' && state.partner[agent] < 0 ? -1 : state.observation[agent],
   partner: (state, _host, _values, agent) => state.partner[agent],
   payoff: (state, _host, _values, agent, action, partnerAction) =>
     agentPayoff(state, agent, action, partnerAction),
 
   // One round: every pair plays the game once.
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     if (host.log) recordStrategies(state, host, values);
     const playsMatches = values.pairs === 'matches';
     const startsMatch = playsMatches && state.matchRound === 0;

@@ -73,7 +73,7 @@ export function pairAtRandom(state: MatrixGameState, host: Host, actions: Int32A
   state.partner.fill(-1);
   const players: number[] = [];
   for (let agent = 0; agent < host.n; agent++) if (actions[agent] >= 0) players.push(agent);
-  host.dice.shuffle(players);
+  host.moduleRandom.shuffle(players);
   for (let i = 0; i + 1 < players.length; i += 2) pairAgents(state, players[i], players[i + 1]);
 }
 

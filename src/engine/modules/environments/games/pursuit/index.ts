@@ -143,7 +143,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   actionNames: () => DIRECTION_NAMES,
   stateCount: (_state, _host, values) => countStates(values),
   // The observation of a hunter, as a state index. Prey have none.
-  sense: ({ cells, hunters }, host, values, agent) =>
+  observe: ({ cells, hunters }, host, values, agent) =>
     agent < hunters ? observe(values, cells, hunters, agent, host.alive) : -1,
   // The next three hooks let hunters share observations. A hunter reports the grid cell of the nearest prey that
   // it sees (`sighting`), so there is one possible report per cell (`sightCount`).
@@ -159,7 +159,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   },
 
   // One environment step: hunters move, then prey.
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     const { cells, hunters, captors } = state;
     const capturesBeforePreyMove = values.order === 'in turn';
     const repositionsAll = values.anew === 'all';

@@ -95,15 +95,15 @@ export function repositionCaptors(
   const cellCount = size * size;
   const occupied = new Set(cells);
   // Twice as many distinct cells as agents are certain to include a free one for every agent.
-  const candidates = host.dice.sample(cellCount, Math.min(cellCount, 2 * cells.length));
+  const candidates = host.moduleRandom.sample(cellCount, Math.min(cellCount, 2 * cells.length));
   const free = Array.from(candidates).filter((cell) => !occupied.has(cell));
   for (let agent = 0; agent < cells.length; agent++)
-    if (captors[agent] === 1) cells[agent] = free.pop() ?? host.dice.below(cellCount);
+    if (captors[agent] === 1) cells[agent] = free.pop() ?? host.moduleRandom.below(cellCount);
 }
 
 /** Moves every agent to a random cell. The cells are distinct if the grid is large enough. */
 export function repositionAll({ size }: PursuitRules, host: Host, cells: Int32Array): void {
   const cellCount = size * size;
-  if (cells.length <= cellCount) cells.set(host.dice.sample(cellCount, cells.length));
-  else for (let agent = 0; agent < cells.length; agent++) cells[agent] = host.dice.below(cellCount);
+  if (cells.length <= cellCount) cells.set(host.moduleRandom.sample(cellCount, cells.length));
+  else for (let agent = 0; agent < cells.length; agent++) cells[agent] = host.moduleRandom.below(cellCount);
 }

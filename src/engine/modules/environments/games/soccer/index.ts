@@ -66,7 +66,7 @@ const playerOf = (agent: number): Player => (agent % 2 === 0 ? 0 : 1);
 /** With an odd number of agents, the last has no opponent. */
 const isPaired = ({ n }: Host, agent: number): boolean => agent < 2 * countPairs(n);
 
-const randomPlayer = (host: Host): Player => (host.dice.below(2) === 0 ? 0 : 1);
+const randomPlayer = (host: Host): Player => (host.moduleRandom.below(2) === 0 ? 0 : 1);
 
 export const soccer = defineEnvironment<typeof params, SoccerState>({
   id: 'soccer',
@@ -201,21 +201,21 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   actionCount: () => MOVES.length,
   actionNames: () => MOVE_NAMES,
   stateCount: () => STATE_COUNT,
-  sense: ({ games }, host, _values, agent) =>
+  observe: ({ games }, host, _values, agent) =>
     isPaired(host, agent) ? encodeState(games[pairOf(agent)], playerOf(agent)) : -1,
   partner: (_state, host, _values, agent) => {
     if (!isPaired(host, agent)) return -1;
     return agent % 2 === 0 ? agent + 1 : agent - 1;
   },
 
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     state.games.forEach((game, pair) => {
       const agents = [2 * pair, 2 * pair + 1] as const;
       // A crashed agent has a negative action, and stands still.
       const moves = agents.map((agent) => (actions[agent] >= 0 ? actions[agent] : STAND));
       const scorer = playStep(game, [moves[0], moves[1]], randomPlayer(host));
       // `scorer` is -1 if there was no goal.
-      const isOver = scorer >= 0 || (values.draw > 0 && host.dice.flip(values.draw));
+      const isOver = scorer >= 0 || (values.draw > 0 && host.moduleRandom.flip(values.draw));
       if (isOver) finishGame(state, host, pair, scorer);
       agents.forEach((agent, player) => {
         if (actions[agent] < 0) return;

@@ -168,10 +168,10 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
   actionCount: () => 2,
   actionNames: () => ['Brake', 'Drive'],
   stateCount: ({ cars }, _host, values) => countStates(cars.size, values),
-  sense: ({ cars }, _host, values, agent) => observeCar(cars, values, agent),
+  observe: ({ cars }, _host, values, agent) => observeCar(cars, values, agent),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
 
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     const { cars } = state;
     if (host.log) recordDecisions(state.history, cars, actions, BRAKE);
     const hasExited = moveCars(state, host, actions);
@@ -234,11 +234,11 @@ function spawnCars(cars: Cars, host: Host, values: Values): void {
   for (let agent = 0; agent < host.n; agent++)
     if (cars.path[agent] < 0 && host.alive[agent]) waiting.push(agent);
   for (let arm = 0; arm < ARMS; arm++) {
-    if (!host.dice.flip(values.arrival) || waiting.length === 0) continue;
-    const route = values.routes === 'straight' ? STRAIGHT : host.dice.below(ROUTES);
+    if (!host.moduleRandom.flip(values.arrival) || waiting.length === 0) continue;
+    const route = values.routes === 'straight' ? STRAIGHT : host.moduleRandom.below(ROUTES);
     const entry = paths[arm * ROUTES][0];
     if (cars.path.some((_, agent) => cellOf(cars, paths, agent) === entry)) continue;
-    const [agent] = waiting.splice(host.dice.below(waiting.length), 1);
+    const [agent] = waiting.splice(host.moduleRandom.below(waiting.length), 1);
     cars.path[agent] = arm * ROUTES + route;
     cars.position[agent] = 0;
     cars.age[agent] = 0;

@@ -133,13 +133,13 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
   actionNames: () => ['1', '2'],
   stateCount: () => STAGES,
   stateName: (_state, _host, _values, stage) => STAGE_NAMES[stage],
-  sense({ stage }, { n, alive }, _values, agent) {
+  observe({ stage }, { n, alive }, _values, agent) {
     const partner = findPartner(agent, n);
     return partner >= 0 && alive[partner] ? stage[agent] : -1;
   },
   partner: (_state, host, _values, agent) => findPartner(agent, host.n),
 
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     for (let first = 0; first + 1 < host.n; first += 2) {
       const second = first + 1;
       if (actions[first] < 0 || actions[second] < 0) {

@@ -59,7 +59,7 @@ function posteriorMean({ weightedSum, totalWeight }: AnalystsState, { prior }: V
 /** The lead of the good reports over the bad ones. A tie is decided by a coin flip. */
 function voteMargin({ weightedSum }: AnalystsState, host: Host): number {
   if (weightedSum !== 0) return weightedSum;
-  return host.dice.flip(0.5) ? 1 : -1;
+  return host.moduleRandom.flip(0.5) ? 1 : -1;
 }
 
 /** The latest forecast of a sequence: 1 for good, −1 for bad, and 0 if there is none. */

@@ -177,7 +177,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
 
   init: (host) => createState(host.n),
   begin: (_state, host) => host.after(NO_AGENT, ROUND_TIMER, 0),
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === ANALYSIS_TIMER) onAnalysisDone(state, host, values, agent);
     else if (timer === TIMEOUT_TIMER) onTimeout(state, host, values);
     else if (timer === ROUND_TIMER && !state.isOpen) openRound(state, host, values);

@@ -42,7 +42,7 @@ export function startRound(state: AnalystsState, host: Host, values: Values): vo
   host.log?.followed(NO_AGENT, RULES.signal);
   clearForecasts(state);
   // The running analysts in random order.
-  state.sequence = Array.from(host.dice.sample(host.n, host.n)).filter((agent) => host.alive[agent]);
+  state.sequence = Array.from(host.moduleRandom.sample(host.n, host.n)).filter((agent) => host.alive[agent]);
   state.aggregator = host.alive.indexOf(1);
   const first = values.order === 'sequence' ? state.sequence.slice(0, 1) : state.sequence;
   for (const agent of first) startAnalysis(host, values, agent);

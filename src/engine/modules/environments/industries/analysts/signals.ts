@@ -20,17 +20,17 @@ export const noiseDeviation = ({ noise, unequal }: Values, agent: number, n: num
 export const signalLogOdds = ({ precision: accuracy }: Values): number =>
   accuracy >= 1 ? CERTAIN_LOG_ODDS : log(accuracy / (1 - accuracy));
 
-/** Samples the true value and every analyst's private signal. `dice` and `chance` are random streams. */
+/** Samples the true value and every analyst's private signal. `moduleRandom` and `chance` are random streams. */
 export function sampleSignals(state: AnalystsState, host: Host, values: Values): void {
   if (values.evidence === 'binary') sampleBinarySignals(state, host, values);
   else sampleGaussianSignals(state, host, values);
 }
 
 /** With probability `correlation`, an analyst gets the common signal instead of its own. */
-function sampleBinarySignals(state: AnalystsState, { dice, chance, n }: Host, values: Values): void {
+function sampleBinarySignals(state: AnalystsState, { moduleRandom, chance, n }: Host, values: Values): void {
   const { precision: accuracy, shared: correlation } = values;
-  state.truth = dice.flip(0.5) ? 1 : -1;
-  const commonSignal = dice.flip(accuracy) ? state.truth : -state.truth;
+  state.truth = moduleRandom.flip(0.5) ? 1 : -1;
+  const commonSignal = moduleRandom.flip(accuracy) ? state.truth : -state.truth;
   for (let agent = 0; agent < n; agent++) {
     const ownSignal = chance.at(agent).flip(accuracy) ? state.truth : -state.truth;
     const getsCommonSignal = correlation > 0 && chance.at(agent).flip(correlation);
@@ -39,10 +39,14 @@ function sampleBinarySignals(state: AnalystsState, { dice, chance, n }: Host, va
 }
 
 /** The share `correlation` of the noise's variance is common to all analysts. */
-function sampleGaussianSignals(state: AnalystsState, { dice, chance, n }: Host, values: Values): void {
+function sampleGaussianSignals(
+  state: AnalystsState,
+  { moduleRandom, chance, n }: Host,
+  values: Values,
+): void {
   const { prior, shared: correlation } = values;
-  state.truth = dice.normal(0, prior);
-  const commonNoise = dice.normal(0, 1);
+  state.truth = moduleRandom.normal(0, prior);
+  const commonNoise = moduleRandom.normal(0, 1);
   const ownWeight = Math.sqrt(1 - correlation);
   const commonWeight = Math.sqrt(correlation);
   for (let agent = 0; agent < n; agent++) {

@@ -34,12 +34,12 @@ const sigmoid = (logOdds: number): number => 1 / (1 + exp(-logOdds));
  * foundations of cost-sensitive learning, IJCAI 2001). Returns null if the payment goes through.
  */
 export function screenPayment(state: FraudReviewState, host: Host, values: Values): Alert | null {
-  const { dice } = host;
-  const isFraud = dice.flip(values.fraudShare);
+  const { moduleRandom } = host;
+  const isFraud = moduleRandom.flip(values.fraudShare);
   const { median: medianAmount, alertFrom: minExpectedLoss } = values;
-  const amount = medianAmount * dice.logNormal(0, values.sigma);
+  const amount = medianAmount * moduleRandom.logNormal(0, values.sigma);
   const priorLogOdds = log(values.fraudShare / (1 - values.fraudShare));
-  const logOdds = priorLogOdds + drawEvidence(dice, isFraud, values.separation);
+  const logOdds = priorLogOdds + drawEvidence(moduleRandom, isFraud, values.separation);
   const id = state.payments++;
   if (isFraud) {
     state.frauds += 1;

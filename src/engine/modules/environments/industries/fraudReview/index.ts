@@ -171,7 +171,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
 
   init: (host) => createState(host.n),
   begin: (_state, host, values) => scheduleNextPayment(host, values),
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === REVIEW_TIMER) finishReview(state, host, values, agent);
     else if (timer === PAYMENT_TIMER) {
       if (values.limit > 0 && state.payments >= values.limit) return;
@@ -222,7 +222,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
 });
 
 function scheduleNextPayment(host: Host, { rate }: Values): void {
-  host.after(NO_AGENT, PAYMENT_TIMER, host.dice.exponential(1 / rate));
+  host.after(NO_AGENT, PAYMENT_TIMER, host.moduleRandom.exponential(1 / rate));
 }
 
 function onPayment(state: FraudReviewState, host: Host, values: Values): void {

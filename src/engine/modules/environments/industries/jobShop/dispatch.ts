@@ -145,7 +145,7 @@ function releaseMachine(state: JobShopState, host: Host, machine: number): void 
   state.endsAt[machine] = Infinity;
   state.busySeconds[machine] += host.now - from;
   state.pastOperations.push(Object.freeze({ machine, job, from, to: host.now }));
-  host.log?.did(machineAgent(host, machine), WORKING, job, from, host.now, 0, OPEN);
+  host.log?.recordActivity(machineAgent(host, machine), WORKING, job, from, host.now, 0, OPEN);
 }
 
 function finishOperation(state: JobShopState, host: Host, values: Values, machine: number): void {
@@ -174,7 +174,7 @@ function finishOperation(state: JobShopState, host: Host, values: Values, machin
 }
 
 function finishJob(state: JobShopState, host: Host, job: number): void {
-  host.log?.handedIn(job, RIGHT);
+  host.log?.recordResult(job, RIGHT);
   state.jobsDone += 1;
   // Every job is released at time 0, so its flow time is the time at which it finishes.
   state.flowSeconds += host.now;

@@ -107,14 +107,14 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
     // architecture nothing else writes to the log, so a job keeps its index there.
     host.log?.pieces(jobs.map(() => []));
     if (values.rule !== 'plan') return;
-    const { orders, makespan } = yield* planByAnnealing(state.shop, host.dice, values.moves);
+    const { orders, makespan } = yield* planByAnnealing(state.shop, host.moduleRandom, values.moves);
     state.plannedOrders = orders;
     host.note('plan', `Planned makespan: ${makespan} units.`, SCHEDULER);
     for (let machine = 0; machine < state.shop.machines; machine++)
       sendSchedule(state, host, values, machine);
   },
 
-  wake: (state, host, values) => handleDueEvents(state, host, values),
+  onTimer: (state, host, values) => handleDueEvents(state, host, values),
 
   receive(state, host, values, to, _from, kind, value, payload) {
     if (kind === QUEUE_STATUS) onQueueStatus(state, host, to, value, payload as number);

@@ -48,10 +48,11 @@ export function* rankFeed(state: ModerationState, host: Host, values: Values): R
   host.log?.followed(NO_AGENT, RULES.rank);
 }
 
-function* sampleRandomScores({ status }: ModerationState, { dice }: Host): Resumable<Float64Array> {
+function* sampleRandomScores({ status }: ModerationState, { moduleRandom }: Host): Resumable<Float64Array> {
   const scores = new Float64Array(status.length);
   yield* inChunks(status.length, ITEMS_PER_CHUNK, (from, to) => {
-    for (let item = from; item < to; item++) if (status[item] !== REMOVED) scores[item] = dice.uniform();
+    for (let item = from; item < to; item++)
+      if (status[item] !== REMOVED) scores[item] = moduleRandom.uniform();
   });
   return scores;
 }
@@ -116,7 +117,7 @@ function insertSorted({ items, scores }: Selection, slots: number, item: number,
  * experimental comparison of click position-bias models, WSDM 2008, equation 6.
  */
 export function simulateVisit(state: ModerationState, host: Host, values: Values): readonly number[] {
-  const { dice } = host;
+  const { moduleRandom } = host;
   const { feed, status, isHarmful, itemViews, cachedHarm, attraction } = state;
   const { reportsBad: reportChanceIfHarmful, reportsGood: reportChanceIfBenign } = values;
   state.visits += 1;
@@ -130,11 +131,11 @@ export function simulateVisit(state: ModerationState, host: Host, values: Values
     itemViews[item] += 1;
     // A view is evidence about harm, so the cached estimate is out of date.
     cachedHarm[item] = Number.NaN;
-    if (dice.flip(isHarmful[item] ? reportChanceIfHarmful : reportChanceIfBenign)) {
+    if (moduleRandom.flip(isHarmful[item] ? reportChanceIfHarmful : reportChanceIfBenign)) {
       state.itemReports[item] += 1;
       reportedItems.push(item);
     }
-    if (!dice.flip(attraction[item])) continue;
+    if (!moduleRandom.flip(attraction[item])) continue;
     state.clicks += 1;
     state.itemClicks[item] += 1;
     state.clicksBySlot[slot] += 1;

@@ -181,7 +181,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
     scheduleNextUpload(host, values);
     host.after(NO_AGENT, REFRESH_TIMER, REFRESH_SECONDS);
   },
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === VISIT_TIMER) onVisit(state, host, values);
     else if (timer === UPLOAD_TIMER) {
       scheduleNextUpload(host, values);
@@ -243,7 +243,8 @@ function activityOf(state: ModerationState, agent: number): number {
   return state.isHarmful[item] ? HARMFUL : BENIGN;
 }
 
-const sampleVisitGap = (host: Host, values: Values): number => host.dice.exponential(1 / values.visits);
+const sampleVisitGap = (host: Host, values: Values): number =>
+  host.moduleRandom.exponential(1 / values.visits);
 
 function scheduleNextVisit(host: Host, values: Values): void {
   host.after(NO_AGENT, VISIT_TIMER, sampleVisitGap(host, values));
@@ -267,7 +268,8 @@ function onVisit(state: ModerationState, host: Host, values: Values): void {
 }
 
 function scheduleNextUpload(host: Host, values: Values): void {
-  if (values.uploads > 0) host.after(NO_AGENT, UPLOAD_TIMER, host.dice.exponential(1 / values.uploads));
+  if (values.uploads > 0)
+    host.after(NO_AGENT, UPLOAD_TIMER, host.moduleRandom.exponential(1 / values.uploads));
 }
 
 function onUpload(state: ModerationState, host: Host, values: Values): void {

@@ -116,18 +116,18 @@ export function findItem(state: ModerationState, serial: number): number | undef
 
 /** Replaces the oldest item with a new upload, and returns its index. */
 export function uploadItem(state: ModerationState, host: Host, values: Values): number {
-  const { dice } = host;
+  const { moduleRandom } = host;
   const item = state.uploaded % state.serial.length;
   if (state.status[item] === QUEUED) state.waiting -= 1;
-  const isHarmful = dice.flip(values.badShare);
+  const isHarmful = moduleRandom.flip(values.badShare);
   const { top: topAttraction, lure: harmfulFactor } = values;
-  const popularityRank = 1 + dice.below(POPULARITY_RANKS);
+  const popularityRank = 1 + moduleRandom.below(POPULARITY_RANKS);
   const attraction = topAttraction * pow(popularityRank, -values.skew) * (isHarmful ? harmfulFactor : 1);
   state.serial[item] = state.uploaded++;
   state.uploadedAt[item] = host.now;
   state.attraction[item] = Math.min(MAX_ATTRACTION, attraction);
   state.isHarmful[item] = isHarmful ? 1 : 0;
-  state.score[item] = drawEvidence(dice, isHarmful, values.separation);
+  state.score[item] = drawEvidence(moduleRandom, isHarmful, values.separation);
   state.cachedHarm[item] = Number.NaN;
   state.itemViews[item] = 0;
   state.itemClicks[item] = 0;

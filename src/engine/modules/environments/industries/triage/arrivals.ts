@@ -20,7 +20,7 @@ export function meanTreatmentMinutes({ shares, minutes }: Values): number {
 }
 
 export function scheduleNextArrival(host: Host, values: Values): void {
-  host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(3600 / values.perHour));
+  host.after(NO_AGENT, ARRIVAL_TIMER, host.moduleRandom.exponential(3600 / values.perHour));
 }
 
 /** Samples a patient, who joins the queue or becomes a task for the architecture. */
@@ -42,7 +42,7 @@ function samplePatient(host: Host, values: Values, id: number): Patient {
   const level = sampleLevel(host, values);
   const data = values.cases.trim() === '' ? null : loadPatientData(values);
   // With a table of real patients, this one is a random row of it.
-  const row = data === null ? -1 : host.dice.below(data.sick.length);
+  const row = data === null ? -1 : host.moduleRandom.below(data.sick.length);
   return {
     id,
     level,
@@ -50,8 +50,8 @@ function samplePatient(host: Host, values: Values, id: number): Patient {
     arrivedAt: host.now,
     rank: 0,
     deterioratesAt: Infinity,
-    sick: data === null ? host.dice.flip(values.prevalence) : data.sick[row] === 1,
-    specialty: host.dice.below(host.traits.skills),
+    sick: data === null ? host.moduleRandom.flip(values.prevalence) : data.sick[row] === 1,
+    specialty: host.moduleRandom.below(host.traits.skills),
     row,
     agent: -1,
     seenAt: 0,
@@ -69,7 +69,7 @@ function samplePatient(host: Host, values: Values, id: number): Patient {
 function sampleLevel(host: Host, { shares }: Values): number {
   const row = shares[0] ?? [];
   const totalShare = row.reduce((sum, share) => sum + share, 0);
-  let remaining = host.dice.uniform() * totalShare;
+  let remaining = host.moduleRandom.uniform() * totalShare;
   for (let level = 0; level < Math.min(LEVELS, row.length); level++) {
     remaining -= row[level];
     if (remaining < 0) return level;

@@ -43,7 +43,8 @@ export function enqueuePatient(state: TriageState, host: Host, values: Values, p
   // If a team architecture treats the patients, the clinicians' queue is not used.
   if (!state.usesArchitecture) enqueueJob(state.servers, patient.rank, patient.id);
   const minutes = valueAtLevel(values.worseMinutes, patient.level);
-  patient.deterioratesAt = minutes > 0 ? host.now + host.dice.exponential(minutes * MINUTE) : Infinity;
+  patient.deterioratesAt =
+    minutes > 0 ? host.now + host.moduleRandom.exponential(minutes * MINUTE) : Infinity;
   if (patient.deterioratesAt < Infinity)
     addDeadline(state.deadlines, host, DEADLINE_TIMER, patient.deterioratesAt, patient.id);
 }
@@ -69,7 +70,7 @@ function deteriorate(state: TriageState, host: Host, values: Values, patient: Pa
     state.patients.delete(patient.id);
     state.waiting -= 1;
     state.deaths += 1;
-    if (patient.logId >= 0) host.log?.handedIn(patient.logId, LATE);
+    if (patient.logId >= 0) host.log?.recordResult(patient.logId, LATE);
     host.note(
       'lost',
       `Patient ${patient.id + 1} dies after waiting ${formatFixed(secondsWaited(patient, host.now) / MINUTE, 0)} min.`,
@@ -185,7 +186,7 @@ function startActivity(
 ): void {
   host.after(agent, ACTIVITY_TIMER, seconds);
   if (patient && patient.logId >= 0)
-    host.log?.did(agent, activityType, patient.logId, host.now, host.now + seconds, 0, OPEN);
+    host.log?.recordActivity(agent, activityType, patient.logId, host.now, host.now + seconds, 0, OPEN);
 }
 
 /** After the treatment, the clinician asks colleagues for second opinions and adds its own. */
@@ -229,7 +230,7 @@ export function discharge(state: TriageState, host: Host, patient: Patient, diag
   const isCorrect = patient.sick === diagnosedSick;
   if (isCorrect && patient.metTarget) state.timelyAndCorrect += 1;
   const timeliness = patient.metTarget ? RIGHT : LATE;
-  if (patient.logId >= 0) host.log?.handedIn(patient.logId, isCorrect ? timeliness : WRONG);
+  if (patient.logId >= 0) host.log?.recordResult(patient.logId, isCorrect ? timeliness : WRONG);
   if (patient.sick) state[diagnosedSick ? 'truePositives' : 'falseNegatives'] += 1;
   else state[diagnosedSick ? 'falsePositives' : 'trueNegatives'] += 1;
 }

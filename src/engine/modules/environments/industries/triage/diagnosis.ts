@@ -60,7 +60,9 @@ export function chooseConsultants(
   const candidateCount =
     refer === 'anyone' ? count : Math.min(host.n - 1, Math.max(count, REFERRAL_CANDIDATES));
   // Samples among the other agents, so ids from this one on are shifted up by one.
-  const colleagues = Array.from(host.dice.sample(host.n - 1, candidateCount), (k) => (k < agent ? k : k + 1));
+  const colleagues = Array.from(host.moduleRandom.sample(host.n - 1, candidateCount), (k) =>
+    k < agent ? k : k + 1,
+  );
   if (refer === 'anyone') return colleagues;
   const skillOf = (colleague: number): number => agentSkill(host.traits, colleague, specialty);
   return colleagues.sort((a, b) => skillOf(b) - skillOf(a) || a - b).slice(0, count);

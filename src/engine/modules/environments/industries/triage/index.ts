@@ -89,7 +89,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
   },
   begin: (_state, host, values) => scheduleNextArrival(host, values),
 
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === ARRIVAL_TIMER) {
       if (values.limit > 0 && state.arrivals >= values.limit) return;
       admitPatient(state, host, values);

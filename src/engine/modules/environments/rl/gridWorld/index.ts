@@ -163,13 +163,13 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   stateCount: ({ map }) => map.cells.length,
   stateName: ({ map: { width } }, _host, _values, cell) =>
     `Row ${Math.floor(cell / width) + 1}, column ${(cell % width) + 1}`,
-  sense: ({ cell }, _host, _values, agent) => cell[agent],
+  observe: ({ cell }, _host, _values, agent) => cell[agent],
   featureCount: ({ map }) => countTiles({ ...map, tilings: TILINGS }),
-  featuresAtMost: () => TILINGS,
+  maxActiveFeatures: () => TILINGS,
   features: ({ map }, _host, _values, index, out) =>
     writeActiveTiles({ ...map, tilings: TILINGS }, index, out),
 
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     const { map } = state;
     // A preset board has its own rewards. The user's map takes them from the parameters.
     const rewardTable = values.board === 'own' ? values : boards[values.board];
@@ -186,9 +186,9 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
         state.falls += 1;
         state.recentFalls.current[agent] = result.cliff;
       }
-      // In a recorded run, `log.stands` notes each cell that the agent visits.
-      if (log && state.steps[agent] === 0) log.stands(agent, map.start);
-      log?.stands(agent, result.next);
+      // In a recorded run, `log.recordMove` notes each cell that the agent visits.
+      if (log && state.steps[agent] === 0) log.recordMove(agent, map.start);
+      log?.recordMove(agent, result.next);
       if (log && n === 1) recordFirstTrip(state, result.next);
       state.cell[agent] = result.done ? map.start : result.next;
       rewards[agent] = result.reward;

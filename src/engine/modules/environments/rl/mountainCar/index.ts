@@ -100,13 +100,13 @@ export const mountainCar = defineEnvironment<typeof params, State>({
   actionCount: () => 3,
   actionNames: () => THROTTLES.map(({ label }) => label),
   stateCount: () => BINS * BINS,
-  sense: ({ position, velocity }, _host, _values, agent) => discretize(position[agent], velocity[agent]),
+  observe: ({ position, velocity }, _host, _values, agent) => discretize(position[agent], velocity[agent]),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
   featureCount: () => countTiles(tiling),
-  featuresAtMost: () => tiling.tilings,
+  maxActiveFeatures: () => tiling.tilings,
   features: (_state, _host, _values, observation, out) => writeActiveTiles(tiling, observation, out),
 
-  perform(state, host, values, actions, rewards, done) {
+  step(state, host, values, actions, rewards, done) {
     const { position, velocity, steps } = state;
     for (let agent = 0; agent < host.n; agent++) {
       if (actions[agent] < 0) continue;

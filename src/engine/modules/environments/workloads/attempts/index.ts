@@ -33,7 +33,8 @@ function drawStep(state: AttemptsState, host: Host, values: Values): Step {
   state.rank = (state.rank + GOLDEN_RATIO) % 1;
   // A Gaussian copula: the strong model's rank is correlated with the cheap model's.
   const strongScore =
-    correlation * normalQuantile(state.rank) + host.dice.normal(0, sqrt(1 - correlation * correlation));
+    correlation * normalQuantile(state.rank) +
+    host.moduleRandom.normal(0, sqrt(1 - correlation * correlation));
   state.strongRank = normalCdf(strongScore);
   const oddsOf = (model: AttemptModel, table: Float64Array, rank: number, price: number): AttemptOdds => ({
     success: successAt(model, table, rank),
@@ -85,14 +86,14 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
       seconds: 0,
       cheapTable: tabulateDifficulty(cheap),
       strongTable: tabulateDifficulty(strong),
-      rank: host.dice.uniform(),
+      rank: host.moduleRandom.uniform(),
       strongRank: 0,
       arrivedAt: 0,
       recent: [],
     };
   },
   begin: offerTask,
-  wake: offerTask,
+  onTimer: offerTask,
   answered(state, host, values, answer) {
     const { right, attempts: made } = answer;
     state.answered += 1;

@@ -113,7 +113,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     // Either a share of the agents each start with an update and no more follow, or updates appear one by one.
     if (sourceFraction > 0) {
       const count = Math.max(1, Math.round(sourceFraction * host.n));
-      for (const agent of host.dice.sample(host.n, count)) {
+      for (const agent of host.moduleRandom.sample(host.n, count)) {
         yield* createUpdate(state, host, values, agent);
         yield 1;
       }
@@ -123,9 +123,10 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     if (values.limit !== 1) scheduleUpdate(host, values);
   },
 
-  *wake(state, host, values) {
+  *onTimer(state, host, values) {
     if (values.limit > 0 && state.created >= values.limit) return;
-    const agent = values.skew > 0 ? host.dice.zipf(host.n, values.skew) - 1 : host.dice.below(host.n);
+    const agent =
+      values.skew > 0 ? host.moduleRandom.zipf(host.n, values.skew) - 1 : host.moduleRandom.below(host.n);
     if (host.alive[agent]) yield* createUpdate(state, host, values, agent);
     scheduleUpdate(host, values);
   },
@@ -181,7 +182,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
 });
 
 const scheduleUpdate = (host: Host, { regular, meanSeconds }: Values): void =>
-  host.after(NO_AGENT, NEXT_UPDATE_TIMER, regular ? meanSeconds : host.dice.exponential(meanSeconds));
+  host.after(NO_AGENT, NEXT_UPDATE_TIMER, regular ? meanSeconds : host.moduleRandom.exponential(meanSeconds));
 
 /** Whether every update of the run exists: all were created at the start, or the limit has been reached. */
 function isCreationFinished({ created }: FactsState, { own: sourceFraction, limit }: Values): boolean {
@@ -224,7 +225,7 @@ function* createUpdate(state: FactsState, host: Host, values: Values, agent: num
   host.share(agent, slot);
   if (others < 1) return;
   // Samples among the other agents, so ids from the source on are shifted up by one.
-  for (const k of host.dice.sample(host.n - 1, others)) {
+  for (const k of host.moduleRandom.sample(host.n - 1, others)) {
     host.share(k < agent ? k : k + 1, slot);
     yield;
   }

@@ -22,7 +22,7 @@ export const isPending = ({ pending }: State, { client, sequence }: RecordComman
   pending.has(commandId(client, sequence));
 
 export const scheduleArrival = (host: Host, { rate }: Values): void =>
-  host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(1 / rate));
+  host.after(NO_AGENT, ARRIVAL_TIMER, host.moduleRandom.exponential(1 / rate));
 
 /** A client arrives at an agent and submits a random command. */
 export function submit(state: State, host: Host, values: Values, agent: number): void {
@@ -51,10 +51,11 @@ export function submit(state: State, host: Host, values: Values, agent: number):
 }
 
 /** A read or a write of a random register. The number of arrivals is its value, so that every write is unique. */
-function drawCommand(state: State, { dice }: Host, values: Values, client: number): RecordCommand {
+function drawCommand(state: State, { moduleRandom }: Host, values: Values, client: number): RecordCommand {
   // Zipf ranks start at 1.
-  const key = values.keySkew > 0 ? dice.zipf(values.keys, values.keySkew) - 1 : dice.below(values.keys);
-  const write = dice.uniform() < values.writeShare;
+  const key =
+    values.keySkew > 0 ? moduleRandom.zipf(values.keys, values.keySkew) - 1 : moduleRandom.below(values.keys);
+  const write = moduleRandom.uniform() < values.writeShare;
   const sequence = state.nextSequence[client]++;
   const value = state.arrived;
   const text = write ? `write register ${key}: ${value}` : `read register ${key}`;
@@ -82,8 +83,8 @@ function sendAttempt(state: State, host: Host, values: Values, operation: Operat
 }
 
 /** A random agent other than `agent`, unless it is the only one. */
-function drawOtherAgent({ n, dice }: Host, agent: number): number {
-  const other = dice.below(Math.max(1, n - 1));
+function drawOtherAgent({ n, moduleRandom }: Host, agent: number): number {
+  const other = moduleRandom.below(Math.max(1, n - 1));
   return n === 1 || other < agent ? other : other + 1;
 }
 

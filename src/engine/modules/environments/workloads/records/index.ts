@@ -138,14 +138,16 @@ export const records = defineEnvironment<typeof params, State>({
 
   begin: (_state, host, values) => scheduleArrival(host, values),
 
-  wake(state, host, values, _agent, timer) {
+  onTimer(state, host, values, _agent, timer) {
     if (timer === TIMEOUT_TIMER) {
       retryTimedOut(state, host, values);
       return;
     }
     if (values.limit > 0 && state.arrived >= values.limit) return;
     const agent =
-      values.originSkew > 0 ? host.dice.zipf(host.n, values.originSkew) - 1 : host.dice.below(host.n);
+      values.originSkew > 0
+        ? host.moduleRandom.zipf(host.n, values.originSkew) - 1
+        : host.moduleRandom.below(host.n);
     submit(state, host, values, agent);
     scheduleArrival(host, values);
   },

@@ -71,7 +71,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
     if (values.spikeFactor !== 1) host.after(NO_AGENT, SPIKE_TIMER, values.spikeStartSeconds);
   },
 
-  wake(state, host, values, _agent, timer, value) {
+  onTimer(state, host, values, _agent, timer, value) {
     if (timer === SPIKE_TIMER) return handleSpikeTimer(state, host, values, value);
     // `limit` is the total number of requests in the run, or 0 for no limit.
     if (values.limit > 0 && state.offered >= values.limit) return;
@@ -228,13 +228,13 @@ const currentSpikeFactor = (
 
 function sampleInterarrivalTime(host: Host, values: Values): number {
   const mean = 1 / (totalArrivalRate(values, host.n) * currentSpikeFactor(host, values));
-  return values.arrivals === 'regular' ? mean : host.dice.exponential(mean);
+  return values.arrivals === 'regular' ? mean : host.moduleRandom.exponential(mean);
 }
 
 function startThinking(state: RequestState, host: Host, values: Values): void {
   // The start of a spike at time 0 is still to come, and will scale the first think times.
   const speedUp = host.now > 0 ? currentSpikeFactor(host, values) : 1;
-  const seconds = host.dice.exponential(values.thinkSeconds / speedUp);
+  const seconds = host.moduleRandom.exponential(values.thinkSeconds / speedUp);
   // Users are alike, so they all have the key 0.
   const isEarliest = enqueue(state.thinking, host.now + seconds, 0);
   if (isEarliest) host.after(NO_AGENT, THINK_TIMER, seconds);
@@ -283,17 +283,17 @@ function sampleSteps(host: Host, values: Values): readonly Step[] {
 /** A service time in seconds. The hyperexponential distribution first picks a request class by its weight. */
 function sampleServiceTime(host: Host, { distribution, phases }: Values, mean: number): number {
   if (mean === 0 || distribution === 'deterministic') return mean;
-  if (distribution === 'exponential') return host.dice.exponential(mean);
+  if (distribution === 'exponential') return host.moduleRandom.exponential(mean);
   // A row of `phases` is a class's weight and its multiple of the mean.
   let totalWeight = 0;
   for (const row of phases) totalWeight += row[0] ?? 0;
   if (totalWeight <= 0) return mean;
-  let remaining = host.dice.uniform() * totalWeight;
+  let remaining = host.moduleRandom.uniform() * totalWeight;
   let multiple = 1;
   for (const row of phases) {
     multiple = row[1] ?? 1;
     remaining -= row[0] ?? 0;
     if (remaining < 0) break;
   }
-  return multiple === 0 ? 0 : host.dice.exponential(mean * multiple);
+  return multiple === 0 ? 0 : host.moduleRandom.exponential(mean * multiple);
 }

@@ -80,7 +80,7 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     }
     scheduleNextArrival(state, host, values);
   },
-  wake(state, host, values) {
+  onTimer(state, host, values) {
     const count = isClosedLoop(values) ? state.pendingArrivals : values.burst;
     state.pendingArrivals = 0;
     // A single arrival is the common case, and avoids the cost of a generator.
@@ -181,7 +181,7 @@ function scheduleNextArrival(state: TasksState, host: Host, values: Values): voi
   const { arrivals, meanSeconds, burst, limit } = values;
   if (isClosedLoop(values) || (limit > 0 && state.offered >= limit)) return;
   const mean = meanSeconds * burst;
-  host.after(NO_AGENT, ARRIVAL_TIMER, arrivals === 'regular' ? mean : host.dice.exponential(mean));
+  host.after(NO_AGENT, ARRIVAL_TIMER, arrivals === 'regular' ? mean : host.moduleRandom.exponential(mean));
 }
 
 function offerTask(state: TasksState, host: Host, values: Values): void {

@@ -153,7 +153,7 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
     };
   },
   begin: ({ run }, host) => host.after(NO_AGENT, END_TIMER, run.seconds),
-  wake(state, host, values, _agent, timer, serial) {
+  onTimer(state, host, values, _agent, timer, serial) {
     if (timer === END_TIMER) return endRun(state, host, values);
     state.run = drawRun(state.plan, host, values, serial);
     state.serial = serial;

@@ -76,7 +76,7 @@ function* createMemory(context: Context<ValuesOf<typeof params>>): Resumable<Qmi
     );
   const mixers: Mixer[] = [];
   while (mixers.length < teams)
-    mixers.push(yield* createMixer(size, values.width, size * table.states, host.dice));
+    mixers.push(yield* createMixer(size, values.width, size * table.states, host.moduleRandom));
   return {
     ...table,
     mixers,

@@ -77,7 +77,7 @@ function sampleClients(host: Host, values: ClientValues): number[] {
   const sampled =
     count === clientCount
       ? Array.from({ length: clientCount }, (_, i) => first + i)
-      : Array.from(host.dice.sample(clientCount, count), (i) => first + i).sort((a, b) => a - b);
+      : Array.from(host.moduleRandom.sample(clientCount, count), (i) => first + i).sort((a, b) => a - b);
   return sampled.filter((client) => host.training?.weight(client) !== 0);
 }
 
@@ -205,7 +205,7 @@ function aggregate(
  */
 function addServerNoise(host: Host, values: ClientValues, largestShare: number, model: Float64Array): void {
   if (noiseSource(values) === 'server')
-    addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * largestShare, host.dice);
+    addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * largestShare, host.moduleRandom);
 }
 
 /** Discards the updates that the server has collected. Those still on their way will count as late. */
@@ -271,7 +271,7 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
         );
       onUpdate(state, host, from, round, payload as ClientReply);
     },
-    *wake(state: S, host: Host, values: V, agent: number) {
+    *onTimer(state: S, host: Host, values: V, agent: number) {
       const request = state.activeRequests[agent];
       if (request) yield* trainAndReply(state, host, createAlgorithm(state, host, values), agent, request);
     },

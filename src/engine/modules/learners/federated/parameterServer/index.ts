@@ -180,7 +180,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     else if (kind === PUSH) onPush(state, host, values, from, payload as Push);
     else if (kind === PULL) onPull(state, host, from);
   },
-  *wake(state, host, values, agent, timer) {
+  *onTimer(state, host, values, agent, timer) {
     if (timer === COMPUTE_TIMER) yield* trainAndPush(state, host, values, agent);
     else if (timer === PULL_TIMER) sendPull(state, host, values, agent);
     else onBarrierTimeout(state, host, values);

@@ -161,7 +161,7 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
   rules: RULES,
   init({ host, values }) {
     const strategy = assignStrategies(values, host.n);
-    host.dice.shuffle(strategy);
+    host.moduleRandom.shuffle(strategy);
     return {
       strategy,
       initialStrategy: [...strategy],

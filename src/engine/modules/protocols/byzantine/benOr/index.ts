@@ -98,7 +98,7 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
       else handleVote(benOr, to, from, kind, value);
     },
 
-    wake(state, host, values, agent) {
+    onTimer(state, host, values, agent) {
       if (state.agents[agent].finished) return;
       if (isResendDue(host, values, state.decisions.lastProgressAt))
         requestResend(context(state, host, values), agent);

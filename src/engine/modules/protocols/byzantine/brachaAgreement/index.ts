@@ -100,7 +100,7 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
     else handleMessage(bracha, to, from, kind, value);
   },
 
-  wake(state, host, values, agent) {
+  onTimer(state, host, values, agent) {
     const { round, finished } = state.agents[agent];
     if (finished) return;
     if (isResendDue(host, values, state.decisions.lastProgressAt))

@@ -104,7 +104,7 @@ export function createHotStuff(
     receive: (state, host, values, to, from, kind, _value, payload) =>
       receive(context(state, host, values), to, from, kind, payload),
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       const hotstuff = context(state, host, values);
       if (timer === CLIENT_TIMER) retransmitRequests(hotstuff, agent);
       else if (timer === RESEND_TIMER) onResendTimeout(hotstuff, agent);

@@ -90,7 +90,7 @@ export function createPbft(overrides: Partial<Rules> = {}): Protocol<typeof para
     receive: (state, host, values, to, from, kind, _value, payload) =>
       receive(context(state, host, values), to, from, kind, payload),
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       const pbft = context(state, host, values);
       if (timer === CLIENT_TIMER) retransmitRequests(pbft, agent);
       else if (timer === VIEW_CHANGE_TIMER) {

@@ -99,13 +99,13 @@ export const hasDecided = ({ decided }: Decisions, agent: number): boolean => de
 /** Gives input 1 to a random fraction `ones` of the agents. */
 export function createDecisions(host: Host, ones: number): Decisions {
   const inputs = new Uint8Array(host.n);
-  for (const agent of host.dice.sample(host.n, Math.round(ones * host.n))) inputs[agent] = 1;
+  for (const agent of host.moduleRandom.sample(host.n, Math.round(ones * host.n))) inputs[agent] = 1;
   return {
     inputs,
     decided: new Int8Array(host.n).fill(-1),
     decidedInRound: new Float64Array(host.n),
     roundEnds: Array.from({ length: host.n }, () => []),
-    coinSeed: host.dice.uint32(),
+    coinSeed: host.moduleRandom.uint32(),
     lastProgressAt: 0,
     flips: 0,
     violation: null,

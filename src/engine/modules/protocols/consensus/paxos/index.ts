@@ -123,7 +123,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
       recordTimeline(state, host);
     },
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       const paxos = context(state, host, values);
       if (timer === ELECTION_TIMER) startPhase1(paxos, agent);
       else if (timer === HEARTBEAT_TIMER) sendHeartbeats(paxos, agent);

@@ -136,7 +136,7 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
       receive(context(state, host, values), to, from, kind, term, payload);
     },
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       markForCheck(state, agent);
       const raft = context(state, host, values);
       if (timer === ELECTION_TIMER) onElectionTimeout(raft, agent);

@@ -130,7 +130,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       recordTimeline(state, host);
     },
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       const twoPhase = context(state, host, values);
       if (timer === COORDINATOR_TIMER) onCoordinatorTimeout(twoPhase);
       else if (timer === IN_DOUBT_TIMER) requestDecisions(twoPhase, agent);

@@ -118,7 +118,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
     if (key === 'graftDelays') rescaleGrafts(state, host, values.graftDelays / Number(previous));
   },
 
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === ANNOUNCE_TIMER) sendIHave(state, host, agent);
     else sendDueGrafts(state, host, values, agent);
   },

@@ -33,7 +33,7 @@ const listNeighbours = ({ n, graph }: Host): number[][] =>
   );
 
 /** Each ring links all agents in a random order. Returns each agent's peers, without duplicates. */
-function drawRandomRings({ n, dice: random }: Host, rings: number): number[][] {
+function drawRandomRings({ n, moduleRandom: random }: Host, rings: number): number[][] {
   const peerLists: number[][] = Array.from({ length: n }, () => []);
   for (let ring = 0; ring < rings; ring++) {
     const order = random.permutation(n);

@@ -88,7 +88,7 @@ export const rumour = defineProtocol<typeof params, RumourState>({
     yield* forEachAlive(host, (agent) => contactPeers(state, host, values, agent));
   },
 
-  wake(state, host, values, agent) {
+  onTimer(state, host, values, agent) {
     contactPeers(state, host, values, agent);
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },

@@ -145,7 +145,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
     deliver(state, host, agent, slot, NO_AGENT);
   },
 
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === HELLO_TIMER) onHelloTimer(state, host, values, agent);
     else {
       host.log?.followed(agent, RULES.timeout);

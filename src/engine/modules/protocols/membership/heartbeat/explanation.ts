@@ -88,8 +88,8 @@ function measureNextTimeout(
     const index = linkIndex(host, agent, peer);
     if (peer === agent || suspects[index]) continue;
     const silence = host.now - lastHeartbeatAt[index];
-    // `host.patience` returns the timeout, which a mitigation may have adapted.
-    longest = Math.max(longest, silence / host.patience(agent, peer, timeoutSeconds));
+    // `host.timeout` returns the timeout, which a mitigation may have adapted.
+    longest = Math.max(longest, silence / host.timeout(agent, peer, timeoutSeconds));
   }
   return longest / host.skew[agent];
 }

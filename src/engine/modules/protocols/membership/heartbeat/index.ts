@@ -153,7 +153,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
 
   ...piggybackHooks,
 
-  *wake(state, host, values, agent, timer) {
+  *onTimer(state, host, values, agent, timer) {
     if (timer === TIMEOUT_TIMER) checkTimeouts(state, host, values.timeoutSeconds, agent);
     else yield* sendHeartbeats(state, host, values.periodSeconds, agent);
   },
@@ -220,8 +220,8 @@ function checkTimeouts(state: HeartbeatState, host: Host, timeoutSeconds: number
   for (let peer = 0; peer < host.n; peer++) {
     const index = linkIndex(host, agent, peer);
     if (peer === agent || state.suspects[index]) continue;
-    // `host.patience` returns the timeout, which a mitigation may have adapted.
-    const deadline = state.lastHeartbeatAt[index] + host.patience(agent, peer, timeoutSeconds) * skew;
+    // `host.timeout` returns the timeout, which a mitigation may have adapted.
+    const deadline = state.lastHeartbeatAt[index] + host.timeout(agent, peer, timeoutSeconds) * skew;
     if (deadline <= host.now + ROUNDING_SECONDS) {
       host.log?.followed(agent, RULES.suspect);
       state.suspects[index] = 1;

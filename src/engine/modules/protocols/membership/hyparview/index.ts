@@ -98,7 +98,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
   share: (state, host, _values, agent, slot) => flood(state, host, agent, slot, NO_AGENT),
   retired: ({ seen }, _host, _values, slot) => clearSlot(seen, slot),
 
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === SHUFFLE_TIMER) shuffle(state, host, values, agent);
     else if (timer === REPLY_TIMER) handleReplyTimeout(state, host, values, agent);
     else if (state.joined[agent]) sendKeepAlives(state, host, values, agent);

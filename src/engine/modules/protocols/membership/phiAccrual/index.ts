@@ -125,7 +125,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
 
   ...piggybackHooks,
 
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === THRESHOLD_TIMER) {
       checkThresholds(state, host, agent);
       return;

@@ -106,7 +106,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
     receiveProbe(state, host, values, to, from, kind, { origin, sequence, target });
   },
 
-  wake(state, host, values, agent, timer) {
+  onTimer(state, host, values, agent, timer) {
     if (timer === PERIOD_TIMER) {
       recordMissedProbe(state, agent);
       beginPeriod(state, host, values, agent);

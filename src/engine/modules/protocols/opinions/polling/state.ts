@@ -47,7 +47,7 @@ export interface PollState {
 /** A random subset of the agents starts with opinion A, and the rest with B. */
 export function createPollState(host: Host, fractionA: number, maxSampleSize: number): PollState {
   const opinion = new Uint8Array(host.n);
-  for (const agent of host.dice.sample(host.n, Math.round(fractionA * host.n))) opinion[agent] = A;
+  for (const agent of host.moduleRandom.sample(host.n, Math.round(fractionA * host.n))) opinion[agent] = A;
   const countA = opinion.reduce((sum, value) => sum + value, 0);
   return {
     opinion,

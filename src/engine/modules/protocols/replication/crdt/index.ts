@@ -115,7 +115,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
     yield* forEachAlive(host, (agent) => contactPeer(state, host, values, agent));
   },
 
-  wake(state, host, values, agent) {
+  onTimer(state, host, values, agent) {
     // Without rounds, agent 0's clock decides when the picture looks for a partition.
     if (agent === 0) notePartitionForScene(state, host);
     contactPeer(state, host, values, agent);

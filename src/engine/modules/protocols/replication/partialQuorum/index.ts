@@ -77,7 +77,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   begin: (_state, host, values) => host.after(NO_AGENT, CLIENT_TIMER, values.periodSeconds),
 
   // The client abandons an unfinished operation, and starts the next.
-  wake(state, host, values) {
+  onTimer(state, host, values) {
     host.after(NO_AGENT, CLIENT_TIMER, values.periodSeconds);
     if (state.missingReplies > 0) state.timeouts += 1;
     state.missingReplies = 0;
@@ -125,9 +125,9 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
 });
 
 /** A crashed replica refuses the connection, so the client tries another. At least one must be running. */
-function chooseCoordinator({ n, alive, dice }: Host): number {
-  let coordinator = dice.below(n);
-  while (!alive[coordinator]) coordinator = dice.below(n);
+function chooseCoordinator({ n, alive, moduleRandom }: Host): number {
+  let coordinator = moduleRandom.below(n);
+  while (!alive[coordinator]) coordinator = moduleRandom.below(n);
   return coordinator;
 }
 
@@ -137,7 +137,9 @@ function sendToQuorum(state: QuorumState, host: Host, values: Values): void {
   const kind = isReading ? READ : WRITE;
   const asksAll = values.ask === 'all';
   state.missingReplies = Math.min(isReading ? values.read : values.write, host.n);
-  const asked = asksAll ? host.dice.permutation(host.n) : host.dice.sample(host.n, state.missingReplies);
+  const asked = asksAll
+    ? host.moduleRandom.permutation(host.n)
+    : host.moduleRandom.sample(host.n, state.missingReplies);
   host.log?.followed(coordinator, isReading ? RULES.read : RULES.write);
   recordQuorum(state, asksAll ? [] : asked);
   state.pending = Array.from(asked);

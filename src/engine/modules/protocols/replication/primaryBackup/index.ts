@@ -149,7 +149,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     else host.route(agent, primary, REQUEST, 0, request, request.bytes);
   },
 
-  *wake(state, host, values, agent, timer) {
+  *onTimer(state, host, values, agent, timer) {
     const replica = state.replicas[agent];
     if (timer === FAILOVER_TIMER) {
       host.log?.followed(agent, RULES.takeOver);

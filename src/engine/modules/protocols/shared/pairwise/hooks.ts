@@ -32,7 +32,7 @@ type PairwiseHooks = Required<
     | 'timerSeconds'
     | 'start'
     | 'begin'
-    | 'wake'
+    | 'onTimer'
     | 'receive'
     | 'crash'
     | 'restart'
@@ -61,7 +61,7 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
       if (values.clocks === 'ticks') scheduleGlobalClock(host, values);
     },
 
-    wake(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer) {
       if (timer === REPLY_TIMER) {
         state.waitingFor[agent] = NOT_WAITING;
         state.timeouts += 1;
@@ -133,7 +133,7 @@ function meanDegree(graph: Graph): number {
 }
 
 /** A random agent, or an end of a random edge. Returns -1 if an edge is wanted and the graph has none. */
-function chooseInitiator({ graph, n, dice: random }: Host, values: PairwiseValues): number {
+function chooseInitiator({ graph, n, moduleRandom: random }: Host, values: PairwiseValues): number {
   if (values.choose === 'agents' || graph.complete) return random.below(n);
   if (graph.targets.length === 0) return -1;
   // An agent appears in `targets` once for each of its edges.
