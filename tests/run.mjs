@@ -1,17 +1,16 @@
 /**
  * `npm test`: runs the types, format, lint, unit, build, browser and firefox steps, even if one fails, and prints the totals.
- * `npm test -- unit browser` selects steps; `--all` adds the webkit step, the tests that quick.mjs leaves out,
- * and every case of the sampled suites.
+ * `npm test -- unit browser` selects steps. `--all` adds the webkit step, the unit tests named `*.slow.test.ts`,
+ * the browser tests that are not tagged `@quick`, and every case of the sampled suites.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromiumOrInstall } from '../src/node/tools/chromium.mjs';
 import { browsers } from './crossBrowser/browsers.mjs';
 import { runSmokeTest } from './crossBrowser/smoke.mjs';
 import { compareDigests, prepareDigests } from './digest/compare.mjs';
-import { browserPass, slowUnitTests } from './quick.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = join(root, 'tests', 'output');
@@ -46,7 +45,7 @@ function unit() {
     '--reporter=default',
     '--reporter=json',
     `--outputFile.json=${file}`,
-    ...(runsAll ? [] : slowUnitTests.map((path) => `--exclude=${path}`)),
+    ...(runsAll ? [] : ['--exclude=**/*.slow.test.ts']),
   ]);
   if (!existsSync(file)) return check(false);
   const report = JSON.parse(readFileSync(file, 'utf8'));
@@ -65,6 +64,16 @@ function unit() {
   );
 }
 
+/** The files that have a quick test. Naming them spares loading all the others. */
+function listQuickSpecs() {
+  const folder = join(root, 'tests', 'browser');
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter(
+      (path) => path.endsWith('.spec.ts') && readFileSync(join(folder, path), 'utf8').includes('@quick'),
+    )
+    .map((path) => `browser/${path.replaceAll('\\', '/')}`);
+}
+
 /** @returns {Tally} */
 function browser() {
   if (!existsSync(join(root, 'dist', 'index.html'))) {
@@ -80,14 +89,7 @@ function browser() {
   }
   const file = join(output, 'playwright.json');
   rmSync(file, { force: true });
-  // Naming the files spares loading all the others.
-  const selection = runsAll
-    ? []
-    : [
-        ...browserPass.map(([path]) => `browser/${path}`),
-        '--grep',
-        browserPass.map(([, title]) => title).join('|'),
-      ];
+  const selection = runsAll ? [] : [...listQuickSpecs(), '--grep', '@quick'];
   const options = ['test', '-c', 'tests/browser/playwright.config.ts', ...selection];
   const succeeded = runTool('@playwright/test/cli.js', options, {
     MURMURATION_CHROMIUM: chromium,

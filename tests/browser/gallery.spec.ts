@@ -4,7 +4,7 @@ import { expect, test } from './playground/fixture.ts';
 
 const RAFT_QUESTION = 'How do agents agree on a leader?';
 
-test('the Examples page keeps the run, and opens an example, which leads to its lesson and back', async ({
+test('the Examples page keeps the run, and opens an example, which leads to its lesson and back @quick', async ({
   playground,
   page,
 }) => {

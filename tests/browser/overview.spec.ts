@@ -3,7 +3,7 @@ import { expect, test } from './lab.ts';
 
 const systemsWith = (agents: number): string => `.overview-system[data-agents="${agents}"]`;
 
-test('the Overview follows its slider, fits a slide, and opens a system at that size', async ({
+test('the Overview follows its slider, fits a slide, and opens a system at that size @quick', async ({
   lab,
   page,
 }) => {

@@ -70,7 +70,7 @@ test('two tabs lose no draft, and Save includes edits that were never run', asyn
   await expect(page.getByText('does not contain your edits')).toBeVisible();
 });
 
-test('a dropped program opens in the Code tab, even with a syntax error', async ({ lab, page }) => {
+test('a dropped program opens in the Code tab, even with a syntax error @quick', async ({ lab, page }) => {
   await lab.open('playground');
   await dropFile(page, 'broken.js', 'agent({ init( });');
   await expect(statusIn(page)).toContainText('Line 1: Syntax error');

@@ -28,7 +28,7 @@ async function downloaded(page: Page, button: string): Promise<string> {
   return readFile(await download.path(), 'utf8');
 }
 
-test('a guess is compared with the answer, and the list remembers both guess and work', async ({
+test('a guess is compared with the answer, and the list remembers both guess and work @quick', async ({
   lab,
   page,
 }) => {

@@ -109,7 +109,7 @@ test('a section that cannot be downloaded says so and leaves the others working'
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Examples');
 });
 
-test('the start page runs at most 250 kB of gzipped script before its first picture', async ({
+test('the start page runs at most 250 kB of gzipped script before its first picture @quick', async ({
   lab,
   page,
 }) => {

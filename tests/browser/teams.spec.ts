@@ -1,7 +1,7 @@
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
 
-test('Evidence starts with the chart and lists mismatches first', async ({ lab, page }) => {
+test('Evidence starts with the chart and lists mismatches first @quick', async ({ lab, page }) => {
   await lab.open('evidence');
   await expect(page.getByRole('figure', { name: /measured and simulated/ })).toBeInViewport();
   await expect(page.getByRole('rowheader', { name: 'No change' })).toBeVisible();

@@ -16,7 +16,7 @@ const inspector = (page: Page) => page.getByRole('region', { name: 'Inspector' }
 const upload = (page: Page, text: string) =>
   page.getByLabel('Trace files').setInputFiles({ name: 'run.json', mimeType: '', buffer: Buffer.from(text) });
 
-test('a trace dropped on the Playground can be inspected and priced', async ({ lab, page }) => {
+test('a trace dropped on the Playground can be inspected and priced @quick', async ({ lab, page }) => {
   await lab.open();
   await expect(page.getByRole('img', { name: /^Network of/ }).first()).toBeVisible();
   await page.evaluate(

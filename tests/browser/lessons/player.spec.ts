@@ -3,7 +3,7 @@ import { lessonLink, packLesson } from '../../../src/content/lessons/links.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-test('a prediction hides the result, crashes solve a challenge, and progress survives a reload', async ({
+test('a prediction hides the result, crashes solve a challenge, and progress survives a reload @quick', async ({
   app,
   lab,
   page,

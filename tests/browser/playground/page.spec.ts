@@ -1,7 +1,10 @@
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-test('the start page plays by itself, obeys the keyboard and passes axe', async ({ playground, page }) => {
+test('the start page plays by itself, obeys the keyboard and passes axe @quick', async ({
+  playground,
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await playground.open();
   await expect(page.getByText('Murmuration simulates multi-agent systems live')).toBeInViewport();

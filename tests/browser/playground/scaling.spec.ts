@@ -2,7 +2,10 @@ import { loadLink } from '../../../src/content/documents/load.ts';
 import { openViewMenu } from '../../../src/node/generate/screenshots/controls.ts';
 import { expect, test } from './fixture.ts';
 
-test('messages and time grow by different laws for flooding and gossip', async ({ playground, page }) => {
+test('messages and time grow by different laws for flooding and gossip @quick', async ({
+  playground,
+  page,
+}) => {
   const answer = playground.view.locator('.scaling-answer');
   await playground.open();
   await playground.click('New scenario');

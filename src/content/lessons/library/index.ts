@@ -12,7 +12,7 @@ import { teams } from './teams.ts';
 import { trust } from './trust.ts';
 import { wholeSystem } from './wholeSystem.ts';
 
-/** In teaching order. `tests/content/lessons/results.test.ts` checks every result that they state. */
+/** In teaching order. `tests/content/lessons/results.slow.test.ts` checks every result that they state. */
 export const builtInLessons: readonly BuiltInLesson[] = [
   teams,
   attempts,
