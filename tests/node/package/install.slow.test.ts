@@ -144,6 +144,7 @@ export const quiet = define.protocol({
   );
   file('tarball/released.mts', read('tests/content/documents/corpus/release-0.4/typed.txt'));
   file('tarball/pictured.mts', read('tests/content/documents/corpus/release-0.5/pictured.txt'));
+  file('tarball/alarm.mts', read('tests/content/documents/corpus/release-0.6/alarm.txt'));
   const flags = ['--strict', '--declaration', '--module', 'nodenext', '--target', 'es2023', '--types', ''];
   run(process.execPath, [
     join(root, 'node_modules/typescript/bin/tsc'),
@@ -151,6 +152,7 @@ export const quiet = define.protocol({
     'own.ts',
     'released.mts',
     'pictured.mts',
+    'alarm.mts',
   ]);
   expect(readFileSync(file('tarball/own.d.ts'), 'utf8')).toContain('import("murmuration").Protocol');
   const types = file(
