@@ -35,9 +35,9 @@ function slide({ min, max, scale, integer }: NumberParam, position: number): num
   return Math.min(max, Math.max(min, integer ? Math.round(value) : Number(value.toPrecision(2))));
 }
 
-function valueAt({ path, param }: Parameter, { sliderRanges }: Example, position: number): Value | undefined {
+function valueAt({ path, param }: Parameter, { document }: Example, position: number): Value | undefined {
   if (param.kind === 'number') {
-    const [min, max] = sliderRanges?.[path] ?? [param.min, param.max];
+    const [min, max] = document.display?.sliderRanges?.[path] ?? [param.min, param.max];
     const end = path === 'agents' ? Math.max(min, Math.min(max, MAX_AGENTS)) : max;
     return slide({ ...param, min, max: end }, position);
   }

@@ -14,6 +14,7 @@ import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { type ChartGoals, ChartGoalsContext } from '../playground/chartGoals.ts';
 import { type ChartOverrides, ChartOverridesContext, FixedScenarioContext } from '../playground/context.ts';
+import { TargetPicture } from '../playground/drawing/TargetPicture.tsx';
 import { Playground } from '../playground/Playground.tsx';
 import { formatQuantity } from '../common/format.ts';
 import { useAsync } from '../common/useAsync.ts';
@@ -151,7 +152,12 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
         <FixedScenarioContext value={step.challenge !== undefined && step.controls !== undefined}>
           <Playground
             controller={controller}
-            sidebar={panel}
+            sidebar={
+              <>
+                {panel}
+                <TargetPicture controls={isLocked ? [] : controls} />
+              </>
+            }
             views={offeredViews(props)}
             controls={isLocked ? [] : controls}
             actions={!isLocked && step.actions !== false}

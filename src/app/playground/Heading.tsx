@@ -1,6 +1,7 @@
 import { Check, Play, Redo2, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { originalOf } from '../../content/documents/exampleLink.ts';
 import { useCommand } from '../common/commands.ts';
 import { capitalize } from '../common/format.ts';
 import { showError } from '../common/store/errors.ts';
@@ -13,7 +14,7 @@ import { useController, usePlayground } from './context.ts';
 import { SwitchSuggestion } from './controls/Switches.tsx';
 import { TargetPicture } from './drawing/TargetPicture.tsx';
 import { changesBeyondControls, scenarioDifferences } from './store/differences.ts';
-import { exampleOf, headingOf } from './store/presentation.ts';
+import { headingOf } from './store/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from './store/tryAction.ts';
 
 /** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
@@ -23,7 +24,7 @@ function History(): ReactNode {
   const isEnabled = { undo: usePlayground('canUndo'), redo: usePlayground('canRedo') };
   useCommand(isEnabled.undo ? { label: 'Undo', run: () => controller.moveInHistory('undo') } : null);
   useCommand(isEnabled.redo ? { label: 'Redo', run: () => controller.moveInHistory('redo') } : null);
-  const original = exampleOf(document)?.document;
+  const original = originalOf(document);
   const isEdited = (['scenario', 'commands', 'pinned'] as const).some(
     (key) => document[key] !== original?.[key],
   );
@@ -57,11 +58,11 @@ export function Heading(): ReactNode {
 
   const isPresenting = useStore(presentingStore);
   const { title, question = title, description } = headingOf(catalog, document);
-  const example = exampleOf(document);
+  const original = originalOf(document) ?? document;
   // An example with switches is there to be changed by them.
-  const differences = example?.obstacles
-    ? changesBeyondControls(catalog, example, document.scenario)
-    : scenarioDifferences(catalog, document.scenario, (example?.document ?? document).scenario);
+  const differences = document.display?.obstacles
+    ? changesBeyondControls(catalog, original, document.scenario)
+    : scenarioDifferences(catalog, document.scenario, original.scenario);
   const changes = differences.map(({ text }) => text);
   // Splits "Question · setting" at its first separator.
   const [subject, setting] = question.split(/ · (.*)/);
@@ -88,7 +89,7 @@ export function Heading(): ReactNode {
             </Tooltip>
           )}
         </p>
-        {example?.drawing && <TargetPicture path={example.drawing} />}
+        <TargetPicture />
       </div>
     </div>
   );
@@ -103,8 +104,8 @@ export function Suggestion(): ReactNode {
     controller.store,
     (state) => suggestion && action && wordSuggestion(state, suggestion, action),
   );
-  const example = exampleOf(usePlayground('document'));
-  if (example?.obstacles) return <SwitchSuggestion example={example} />;
+  const obstacles = usePlayground('document').display?.obstacles;
+  if (obstacles) return <SwitchSuggestion obstacles={obstacles} action={action} />;
   if (!suggestion) return null;
   if (!action) return <p className="playground-try muted">Try: {suggestion}</p>;
   // It stays a button, so that it keeps the focus.

@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { chartMetric, countedNoun } from './store/curves.ts';
 import { hasAssumedKinds } from './store/customWorkflow.ts';
-import { exampleOf, mainFigureOf } from './store/presentation.ts';
+import { mainFigureOf } from './store/presentation.ts';
 import type { Span } from '../session/trailingWindow.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { formatQuantity, formatReading } from '../common/format.ts';
@@ -80,7 +80,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
 export function LiveFigures({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
-  const { figures = [], runNotes = {} } = exampleOf(usePlayground('document')) ?? {};
+  const { figures = [], runNotes = {} } = usePlayground('document').display ?? {};
   const runLabel = useRunLabels()[run];
   const { notes } = use(ChartOverridesContext);
   const note = Object.hasOwn(runNotes, runLabel) ? runNotes[runLabel] : notes?.[run];

@@ -8,7 +8,6 @@ import { useOptionalSession, usePlayground } from './context.ts';
 import { FrameCharts } from './FrameCharts.tsx';
 import { Tally } from './result/Tally.tsx';
 import { RunView } from './RunView.tsx';
-import { exampleOf } from './store/presentation.ts';
 import { isPicture, tabOf } from './store/views.ts';
 import type { Panels } from './usePanels.ts';
 import type { Views } from './useViews.ts';
@@ -101,7 +100,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
   const isExplainingFailure = useFailure(data) !== undefined;
   const hasRoom = !isNarrow && !panels.enlarged.isOn;
   // The rules come with the run, and would push aside a curve that was there before.
-  const awaitsRules = exampleOf(usePlayground('opened'))?.opensRules && !data;
+  const awaitsRules = usePlayground('opened').display?.panels?.includes('rules') && !data;
   if (main === 'code')
     return (
       hasRoom && (

@@ -1,5 +1,6 @@
 import { type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
+import { originalOf } from '../../content/documents/exampleLink.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import {
   areComparable,
@@ -11,15 +12,13 @@ import {
   timeAxis,
 } from './store/curves.ts';
 import { isSameValue } from './store/parameters.ts';
-import { readHubShares } from './store/hubLine.ts';
 import { describePrevious } from './store/runLabels.ts';
-import { exampleOf } from './store/presentation.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { sharedExtent } from '../views/charts/draw/axis.ts';
 import { settledLimit } from '../views/charts/draw/range.ts';
 import type { TimeSeries } from '../session/series.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../views/charts/draw/types.ts';
-import { BLUE, runColour } from '../views/drawing/draw/palette.ts';
+import { runColour } from '../views/drawing/draw/palette.ts';
 import { capitalize, formatReading } from '../common/format.ts';
 import { Chart } from '../views/charts/Chart.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
@@ -82,24 +81,6 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   } else if (isMeanOfSingleRun)
     series.push({ ...live, label: `Seed ${document.scenario.seed} alone`, colour: 'muted', live: true });
   return series;
-}
-
-/** Sets the hubs beside all agents, if the example asks for it and the chart compares nothing else. */
-function useHubLine({ id }: MetricInfo, series: ChartSeries[], time: number): ChartSeries[] {
-  const { data } = useSession();
-  const document = usePlayground('document');
-  const hubLine = exampleOf(document)?.hubLine;
-  if (hubLine?.chart !== id || series.length !== 1 || document.view.xAxis) return series;
-  const [all] = series;
-  // One hub is a large step, so the line ends at the playhead and not at the last sample.
-  const x = [...Array.from(all.x).filter((at) => at < time), time];
-  const y = readHubShares(data, hubLine.channel, x);
-  return y
-    ? [
-        { ...all, label: 'All agents' },
-        { ...all, x, y, label: 'Hubs', colour: BLUE, dashed: false },
-      ]
-    : series;
 }
 
 /** A labelled dot on the highest point of each run's line, once the line has left it. */
@@ -179,7 +160,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const [range, setRange] = useChartRange(metric.id);
   const group = useRunCurves(useChartGroup(metric));
   const [own] = group;
-  const series = useHubLine(metric, useSeries(own), time);
+  const series = useSeries(own);
   const peakDots = usePeakDots(metric, own);
   // The whole curves, also beyond the playhead, so that the axes hold still.
   const known = group.flatMap((curves) => curves.known);
@@ -189,7 +170,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
 
   // The x-axis is time, or else a counter such as episodes.
   const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
-  const recent = exampleOf(document)?.isEndless ? recentTimes(time, view.duration) : undefined;
+  const recent = document.display?.replayAt === 'endless' ? recentTimes(time, view.duration) : undefined;
   const x = counter ? counterAxis(counter, lines, range.x) : timeAxis(time, horizon, range.x ?? recent);
   const markers = useMarkers(time, counter && data.series(counter.id));
   const wantsLog = range.log ?? view.logScale;
@@ -218,7 +199,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     series.length === 2 && series.every(({ colour, low }) => colour !== 'muted' && !low);
   const isZoomed = Boolean(range.x ?? range.y);
   // A zoom that came with the example or lesson is not the user's, so its reset button shows only on hover.
-  const { presetRanges = exampleOf(document)?.document.view.ranges } = use(ChartOverridesContext);
+  const { presetRanges = originalOf(document)?.view.ranges } = use(ChartOverridesContext);
   const isPreset = !range.x && isSameValue(range.y, presetRanges?.[metric.id]?.y);
   return (
     <Chart

@@ -15,7 +15,7 @@ import {
 import { isStaged } from './store/frame.ts';
 import { modulesOf, ownerOf, withValue } from './store/parameters.ts';
 import { sendToRun } from './store/pinning.ts';
-import { exampleOf, subjectOf } from './store/presentation.ts';
+import { subjectOf } from './store/presentation.ts';
 import type { PlaygroundState } from './store/state.ts';
 
 /** The state, last rule and actions of the selected agent, link or message. */
@@ -35,7 +35,7 @@ export function SelectionCard({
   const document = usePlayground('document');
   const { scenario } = document.pinned[run - 1] ?? document;
   // Where an example counts agents, the card first shows why this one counts or not.
-  const tally = exampleOf(document)?.tally;
+  const tally = document.display?.tally;
   const subjectPath = tally ? ownerOf(tally.count) : subjectOf(scenario);
   const subject = modulesOf(catalog, scenario).find(({ path }) => path === subjectPath);
   const send = (command: LiveCommand): Promise<void> => sendToRun(controller, run, command).catch(showError);

@@ -18,7 +18,7 @@ import { FindingRow } from './result/FindingRow.tsx';
 import { ResultSentence } from './result/ResultSentence.tsx';
 import { Tally } from './result/Tally.tsx';
 import { EditReport, RunStatus, StartingStatus } from './RunStatus.tsx';
-import { comparedPicture, exampleOf } from './store/presentation.ts';
+import { comparedPicture } from './store/presentation.ts';
 import { firstRunView, isPicture, keepRun, tabOf } from './store/views.ts';
 import { type Panels, usePanels } from './usePanels.ts';
 import { useViews, type Views } from './useViews.ts';
@@ -128,10 +128,10 @@ function useLayout(
   const hasControls = controls === undefined || controls.some((path) => path !== 'seed');
   const wantsChart = offered.includes('charts') && (isPicture(picture) || isStage);
   const isSpaceBelowTaken = isSheetOpen || selection !== null || showsRules;
-  const hasTally = exampleOf(document)?.tally !== undefined && main === 'network' && wantsChart;
+  const hasTally = document.display?.tally !== undefined && main === 'network' && wantsChart;
   return {
     hasTally,
-    hasSummary: exampleOf(document)?.summaryView !== undefined && tabOf(main) === 'run',
+    hasSummary: document.display?.pictures !== undefined && tabOf(main) === 'run',
     hasColumn: isNarrow || sidebar !== undefined || hasControls,
     hasResult: heading !== undefined && tabOf(main) === 'run',
     hasPicture: isPicture(picture),

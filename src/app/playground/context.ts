@@ -6,7 +6,7 @@ import { countAgents } from './store/differences.ts';
 import { runLabels } from './store/runLabels.ts';
 import { followedChanges } from './store/followedChanges.ts';
 import { eventMarkers, type Marker, markersOf, timelineNotes } from './store/markers.ts';
-import { chartsOf, exampleOf, headingOf } from './store/presentation.ts';
+import { chartsOf, headingOf } from './store/presentation.ts';
 import type { PlaygroundState } from './store/state.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
@@ -104,13 +104,7 @@ export function useMarkers(): Marker[] {
   const { data } = useSession();
   return useMemo(
     () =>
-      markersOf(
-        catalog,
-        document,
-        horizon * MARKER_GAP,
-        (agent) => data.agentName(agent),
-        exampleOf(document),
-      ),
+      markersOf(catalog, document, horizon * MARKER_GAP, (agent) => data.agentName(agent), document.display),
     [catalog, document, horizon, data],
   );
 }

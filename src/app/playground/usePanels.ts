@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useController, useOptionalSession, usePlayground } from './context.ts';
-import { exampleOf, findDemo, subjectOf } from './store/presentation.ts';
+import { findDemo, subjectOf } from './store/presentation.ts';
 
 /** The small view of what agents store has no room for a row per agent beyond this. */
 const MAX_STATE_TILE_AGENTS = 9;
@@ -42,24 +42,25 @@ export function usePanels(hasRoom: boolean): Panels {
   const data = useOptionalSession()?.data;
   const catalog = usePlayground('catalog');
   const opened = usePlayground('opened');
-  const example = exampleOf(opened);
+  const { panels = [] } = opened.display ?? {};
+  const showsState = panels.includes('state');
   // The opened document is an example, the demo of a module, or neither. The first two say which panels start open.
   const demoFamily = opened.view.subject;
   const demo = demoFamily && findDemo(catalog, demoFamily, opened.scenario[demoFamily]?.id);
   const subject = subjectOf(usePlayground('document').scenario);
-  const rules = useDocumentSwitch(hasRoom && (demo ?? example)?.opensRules === true);
+  const rules = useDocumentSwitch(hasRoom && (demo ? demo.opensRules === true : panels.includes('rules')));
   const enlarged = useDocumentSwitch(false);
   const scenes = data?.scenesAt(data.end).filter(({ main }) => main) ?? [];
   const isStateInNetwork = scenes.some((scene) => scene.kind === 'matrix' && scene.strips);
-  const state = useDocumentSwitch(!isStateInNetwork && (!example || example.showsState === true));
+  const state = useDocumentSwitch(!isStateInNetwork && (opened.example === undefined || showsState));
   const fitsTile =
-    (data?.n ?? 0) <= (example?.showsState ? MAX_STRIPED_AGENTS : MAX_STATE_TILE_AGENTS) ||
+    (data?.n ?? 0) <= (showsState ? MAX_STRIPED_AGENTS : MAX_STATE_TILE_AGENTS) ||
     scenes.every(({ kind }) => kind === 'bars');
   const hasRules = Boolean(data?.recording.rules?.length);
   return {
     rules: hasRules ? rules : null,
     state: subject === 'protocol' && scenes.length > 0 && fitsTile ? state : null,
-    isStateBelow: (hasRules && rules.isOn) || (hasRoom && example?.showsState === true),
+    isStateBelow: (hasRules && rules.isOn) || (hasRoom && showsState),
     isStateInNetwork,
     enlarged,
   };

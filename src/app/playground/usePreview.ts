@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { originalOf } from '../../content/documents/exampleLink.ts';
 import { useAsync } from '../common/useAsync.ts';
 import { reportPictureDrawn } from '../views/drawing/firstPicture.ts';
 import { PlaygroundController } from './store/controller.ts';
@@ -15,7 +16,7 @@ export function usePreview(
   isEnabled: boolean,
 ): PlaygroundController | undefined {
   const example = useStore(store, ({ draft, session }) =>
-    isEnabled && !session && draft && exampleOf(draft)?.document === draft ? exampleOf(draft) : undefined,
+    isEnabled && !session && draft && originalOf(draft) === draft ? exampleOf(draft) : undefined,
   );
   const { value } = useAsync(example?.id ?? '', async () => {
     if (!example) return undefined;

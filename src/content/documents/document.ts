@@ -3,6 +3,7 @@ import type { DemoFamily } from '../../engine/contract/demo.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { CheckSettings } from '../../programs/check.ts';
 import type { MeasurementTable, Reading } from '../../input/measurements/table.ts';
+import type { DisplaySettings } from './display.ts';
 
 export const MAX_PINNED_RUNS = 6;
 
@@ -161,7 +162,8 @@ export interface ViewSettings {
 export interface PlaygroundDocument extends RunSpec {
   pinned: readonly PinnedRun[];
   view: ViewSettings;
-  /** Id of the example it started from. */
+  display?: DisplaySettings;
+  /** Id of the example it started from, which supplies its heading and headline. */
   example?: string;
   /** Name of the current run among the pinned ones. */
   label?: string;

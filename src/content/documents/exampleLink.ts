@@ -1,5 +1,6 @@
 import type { Example } from '../examples/example.ts';
 import { defaultExample, examples } from '../examples/index.ts';
+import type { PlaygroundDocument } from './document.ts';
 import { splitFragment } from './fragment.ts';
 
 /** The URL fragment of an unchanged example, without the "#". */
@@ -11,4 +12,20 @@ export function findExample(link: string): Example | undefined {
   if (name !== '' && name !== 'playground') return undefined;
   const wanted = query?.get('example') ?? defaultExample.id;
   return examples.find(({ id }) => id === wanted);
+}
+
+/** The document, as it ships, of the example that a document started from. */
+export const originalOf = ({ example }: PlaygroundDocument): PlaygroundDocument | undefined =>
+  examples.find(({ id }) => id === example)?.document;
+
+/** A document that names an example and has no display settings gets the example's. */
+export function resolveDisplay(document: PlaygroundDocument): PlaygroundDocument {
+  const display = document.display ?? originalOf(document)?.display;
+  return display ? { ...document, display } : document;
+}
+
+/** Leaves out what `resolveDisplay` restores, which keeps a link short enough for a QR code. */
+export function omitDefaultDisplay(document: PlaygroundDocument): PlaygroundDocument {
+  const isDefault = JSON.stringify(document.display) === JSON.stringify(originalOf(document)?.display);
+  return isDefault ? { ...document, display: undefined } : document;
 }

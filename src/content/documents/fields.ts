@@ -45,6 +45,25 @@ export const listOf = (item: FieldRule, expected: string): FieldRule => ({
   expected,
 });
 
+export const recordOf = (item: FieldRule, expected: string): FieldRule => ({
+  accepts: (value) => isObject(value) && Object.values(value).every((element) => item.accepts(element)),
+  expected,
+});
+
+export const optional = (rule: FieldRule): FieldRule => ({
+  ...rule,
+  accepts: (value) => value === undefined || rule.accepts(value),
+});
+
+/** An object with these fields and no others. */
+export const objectOf = (fields: Readonly<Record<string, FieldRule>>): FieldRule => ({
+  accepts: (value) =>
+    isObject(value) &&
+    Object.keys(value).every((key) => Object.hasOwn(fields, key)) &&
+    Object.entries(fields).every(([key, rule]) => rule.accepts(value[key])),
+  expected: `an object with valid values for ${Object.keys(fields).join(', ')}`,
+});
+
 export function requireObject(value: unknown, path: string): JsonObject {
   if (!isObject(value)) throw invalidField(path, value, 'an object');
   return value;

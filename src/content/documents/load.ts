@@ -10,7 +10,7 @@ import { examples } from '../examples/index.ts';
 import { readArchitectureLink } from './architectureLink.ts';
 import { describeChangedDefaults } from './changedDefaults.ts';
 import type { LoadedDocument, RunSpec } from './document.ts';
-import { exampleLink, findExample } from './exampleLink.ts';
+import { exampleLink, findExample, resolveDisplay } from './exampleLink.ts';
 import { checkNesting, invalidField, requireObject, wholeNumber } from './fields.ts';
 import { fragmentOf, splitFragment } from './fragment.ts';
 import { findNearest } from './nearestId.ts';
@@ -125,7 +125,7 @@ function prepare({ revision, ...loaded }: ReadDocument, options: LoadOptions): L
       notices.push(...describeChangedDefaults(scenario, options.revision ?? revision));
     return { ...run, scenario, commands: upgradeCommands(scenario, run.commands, notices) };
   };
-  const main = prepareRun(loaded.document, '');
+  const main = prepareRun(resolveDisplay(loaded.document), '');
   const pinned = main.pinned.map((run, i) => prepareRun(run, `Pinned run ${i + 1}: `));
   return { ...loaded, document: { ...main, pinned }, notices: [...new Set(notices)] };
 }

@@ -4,6 +4,7 @@ import type { Scenario } from '../../engine/contract/scenario.ts';
 import { isObject, type JsonObject, show } from '../../engine/contract/values.ts';
 import { checkSettingsRule } from './checkSettings.ts';
 import { readCommands } from './commands.ts';
+import { displayRules } from './displayRules.ts';
 import {
   type LoadedDocument,
   comparedPictures,
@@ -32,7 +33,7 @@ export const MAX_STORED_RUNS = Math.max(MAX_PINNED_RUNS, 7);
 const MAX_SEEDS = 1000;
 
 const runKeys = ['label', 'scenario', 'commands'];
-const documentKeys = ['format', 'version', 'models', 'example', ...runKeys, 'pinned', 'view'];
+const documentKeys = ['format', 'version', 'models', 'example', ...runKeys, 'pinned', 'view', 'display'];
 
 const finite: FieldRule = { accepts: Number.isFinite, expected: 'a number' };
 const between = (min: number, max: number): FieldRule => ({
@@ -132,17 +133,25 @@ function reportUnknownKeys(json: JsonObject, known: string[], prefix: string, no
   }
 }
 
-/** View settings do not affect results, so an invalid one is a notice rather than an error. */
-export function readView(json: JsonObject, notices: string[]): ViewSettings {
-  reportUnknownKeys(json, Object.keys(viewRules), 'view.', notices);
-  const view: JsonObject = {};
-  for (const [key, rule] of Object.entries(viewRules)) {
+/** These settings do not affect results, so an invalid one is a notice rather than an error. */
+function readSettings(
+  name: string,
+  rules: Record<string, FieldRule>,
+  json: JsonObject,
+  notices: string[],
+): JsonObject {
+  reportUnknownKeys(json, Object.keys(rules), `${name}.`, notices);
+  const settings: JsonObject = {};
+  for (const [key, rule] of Object.entries(rules)) {
     if (json[key] === undefined) continue;
-    if (rule.accepts(json[key])) view[key] = json[key];
-    else notices.push(`Ignored view.${key}: ${show(json[key])}; expected ${rule.expected}.`);
+    if (rule.accepts(json[key])) settings[key] = json[key];
+    else notices.push(`Ignored ${name}.${key}: ${show(json[key])}; expected ${rule.expected}.`);
   }
-  return view;
+  return settings;
 }
+
+export const readView = (json: JsonObject, notices: string[]): ViewSettings =>
+  readSettings('view', viewRules, json, notices);
 
 /** The scenario is only known to be an object until the loader has validated it. */
 function readRun(json: JsonObject, prefix: string): PinnedRun {
@@ -166,5 +175,16 @@ export function readDocument(json: JsonObject): LoadedDocument {
   });
   const view = readView(requireObject(json.view ?? {}, 'view'), notices);
   const example = optionalText(json.example, 'example');
-  return { document: { ...run, pinned, view, ...(example !== undefined && { example }) }, notices };
+  const display = json.display !== undefined && {
+    display: readSettings(
+      'display',
+      displayRules(run.scenario),
+      requireObject(json.display, 'display'),
+      notices,
+    ),
+  };
+  return {
+    document: { ...run, pinned, view, ...display, ...(example !== undefined && { example }) },
+    notices,
+  };
 }

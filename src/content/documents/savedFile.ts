@@ -10,7 +10,7 @@ export const MAX_FILE_BYTES = 100e6;
 
 /** The stored fields of a document. Empty ones are undefined, so that JSON omits them. */
 export function documentToJson(document: PlaygroundDocument): Record<string, unknown> {
-  const { example, label, scenario, commands, pinned, view } = document;
+  const { example, label, scenario, commands, pinned, view, display } = document;
   const runs = pinned.map((run) => ({
     label: run.label,
     linked: run.linked,
@@ -25,6 +25,7 @@ export function documentToJson(document: PlaygroundDocument): Record<string, unk
     commands: commands.length > 0 ? commands : undefined,
     pinned: runs.length > 0 ? runs : undefined,
     view: Object.keys(view).length > 0 ? view : undefined,
+    display,
   };
 }
 

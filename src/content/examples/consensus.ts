@@ -63,8 +63,7 @@ export const consensusExamples: Example[] = defineExamples([
     suggestion: 'crash the leader.',
     action: { crash: { latest: 'elected' }, from: 0.5, pauseAt: 'elected' },
     menu: 'protocol',
-    opensRules: true,
-    showsState: true,
+    panels: ['rules', 'state'],
     sliderRanges: {
       agents: [3, 25],
       'protocol.electionTimeoutMax': [0.15, 1],

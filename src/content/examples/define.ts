@@ -1,10 +1,11 @@
+import type { DisplaySettings, NamedPicture } from '../documents/display.ts';
 import type { ViewSettings } from '../documents/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Example } from './example.ts';
 
-interface ExampleSpec extends Omit<Example, 'document'> {
+interface ExampleSpec extends Omit<Example, 'document'>, Omit<DisplaySettings, 'pictures'> {
   /** What differs from `plainScenario`. */
   scenario: Partial<Scenario> & Pick<Scenario, 'agents' | 'environment'>;
   /** Scripted actions, which appear on the timeline. */
@@ -17,6 +18,8 @@ interface ExampleSpec extends Omit<Example, 'document'> {
   view: ViewSettings;
   /** Shows the first run alone, where the pinned ones are only there for Scaling. */
   opensAlone?: boolean;
+  /** Offers the opening picture as Live, and the Environment view as Summary. If both are its panels, name the summary's. */
+  summaryView?: { panel?: string };
 }
 
 /** Opens the Compare view with the main picture once per run. Other views stay as they are. */
@@ -26,8 +29,24 @@ function sideBySide(view: ViewSettings): ViewSettings {
   return { ...view, main: 'compare', compared: main };
 }
 
+const liveAndSummary = ({ compared, main, panel }: ViewSettings, summaryPanel = panel): NamedPicture[] => [
+  { label: 'Live', picture: (compared ?? main) === 'environment' ? 'environment' : 'network', panel },
+  { label: 'Summary', picture: 'environment', panel: summaryPanel },
+];
+
 function defineExample(spec: ExampleSpec): Example {
-  const { scenario: overrides, commands = [], label, pinned = {}, view, opensAlone, ...details } = spec;
+  const { id, listing, title, question, description, summary, keywords, ...behaviour } = spec;
+  const { answer, suggestion, action, nameRun, hidesLiveChart, ...content } = behaviour;
+  const {
+    scenario: overrides,
+    commands = [],
+    label,
+    pinned = {},
+    view,
+    opensAlone,
+    summaryView,
+    ...display
+  } = content;
   const scenario: Scenario = { ...plainScenario, ...overrides };
   const pinnedRuns = Object.entries(pinned).map(([runLabel, { commands: runCommands, ...changes }]) => ({
     label: runLabel,
@@ -38,13 +57,15 @@ function defineExample(spec: ExampleSpec): Example {
   }));
   const viewWithCurve = { ...view, scaling: { tile: true, ...view.scaling } };
   return {
-    ...details,
+    ...{ id, listing, title, question, description, summary, keywords },
+    ...{ answer, suggestion, action, nameRun, hidesLiveChart },
     document: {
-      example: spec.id,
+      example: id,
       scenario,
       commands,
       pinned: pinnedRuns,
       view: pinnedRuns.length > 0 && !opensAlone ? sideBySide(viewWithCurve) : viewWithCurve,
+      display: { ...display, ...(summaryView && { pictures: liveAndSummary(view, summaryView.panel) }) },
       ...(label && { label }),
     },
   };

@@ -50,7 +50,6 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
-    hubLine: { chart: 'environment.spread', channel: 'news' },
     sliderRanges: { agents: [50, 600], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
     stillAt: 8,
     slidersReplayFrom: 18,

@@ -1,6 +1,6 @@
 import type { LiveCommand } from '../../engine/contract/session.ts';
+import type { Obstacle } from '../documents/display.ts';
 import { defineExamples } from './define.ts';
-import type { Obstacle } from './example.ts';
 import { answerHiddenPicture } from './hiddenPictureResult.ts';
 import { hiddenPictureScenario } from './hiddenPictureScenario.ts';
 
@@ -84,7 +84,7 @@ export const [hiddenPicture] = defineExamples([
       options: { none: 'Nobody', neighbours: 'Neighbours', all: 'Everyone' },
     },
     obstacles,
-    isEndless: true,
+    replayAt: 'endless',
     stillAt: 19,
     scenario: hiddenPictureScenario,
     view: {

@@ -1,7 +1,7 @@
 /** The start page's answer: how much of the picture the agents find, and what its switches do to them. */
 import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
 import type { Answer, Reading } from './answer.ts';
-import type { ExampleSwitch, Obstacle } from './example.ts';
+import type { NamedSwitch, Obstacle } from '../documents/display.ts';
 import { asSentence, listOf } from './resultPhrases.ts';
 
 /** From this size on, sharing with everyone learns more slowly than sharing with neighbours. */
@@ -14,10 +14,10 @@ const FEW_SPARE_CLUES = 0.75;
 const RECOGNIZABLE_MATCH = 80;
 
 function describeObstacles(run: Reading, obstacles: readonly Obstacle[]): string | undefined {
-  const isOn = ({ path, on = true }: ExampleSwitch): boolean => run.setting(path) === on;
+  const isOn = ({ path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
   const present = obstacles.filter(isOn);
   const unchecked = present.filter(({ remedy }) => !isOn(remedy));
-  const names = (some: readonly ExampleSwitch[]): string =>
+  const names = (some: readonly NamedSwitch[]): string =>
     listOf(some.map(({ label }) => label.toLowerCase()));
   if (unchecked.length === 1) return unchecked[0].effect;
   if (unchecked.length > 1) return `there is no remedy for ${names(unchecked)}`;

@@ -178,7 +178,7 @@ describe('several values and an action', () => {
 
 it('keeps on Reset a switch that came in a link', async () => {
   const controller = await openRaft();
-  const [one] = switchesOf(defaultExample);
+  const [one] = switchesOf(defaultExample.document.display);
   const commands = [{ time: 0.1, do: 'set', path: one.path, value: switchValue(one, true) } as const];
   await openLink(controller, encodeLink({ ...defaultExample.document, commands }));
   await controller.clock.seek(0.2);
@@ -408,8 +408,8 @@ describe('the playback of an example', () => {
 
   /** Plays across the end of the example, calls `interrupt`, and waits for as long as an ending is held. */
   async function playPastEnding({ clock, state }: PlaygroundController, interrupt?: () => void) {
-    const { replayAt } = examples.find(({ id }) => id === state.document.example) ?? {};
-    await clock.seek((replayAt ?? state.horizon) - 0.001);
+    const { replayAt } = state.document.display ?? {};
+    await clock.seek((typeof replayAt === 'number' ? replayAt : state.horizon) - 0.001);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     clock.play();
     clock.tick(0.1);

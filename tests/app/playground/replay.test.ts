@@ -5,9 +5,9 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { partial } from '../../helpers/partial.ts';
 import { fakeController } from './fakeController.ts';
 
-const [withEnding] = examples.filter(({ replayAt }) => replayAt);
-const [endless] = examples.filter(({ isEndless }) => isEndless);
-const { replayAt = 0 } = withEnding;
+const [withEnding] = examples.filter(({ document }) => typeof document.display?.replayAt === 'number');
+const [endless] = examples.filter(({ document }) => document.display?.replayAt === 'endless');
+const replayAt = Number(withEnding.document.display?.replayAt);
 
 function watch({ document } = withEnding) {
   const fake = fakeController({

@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { statePlayhead } from '../../../src/app/playground/result/store/sentence.ts';
 import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
-import { readHubShares } from '../../../src/app/playground/store/hubLine.ts';
 import { blankDocument } from '../../../src/app/playground/store/presentation.ts';
 import { switchPaths } from '../../../src/app/playground/store/switches.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { drive } from '../session/helpers.ts';
 import { catalog, findExample, simulate, snapshotAt } from './tweaks.ts';
 
 const stateAt = (document: PlaygroundDocument, time: number, ready?: number): string =>
@@ -20,22 +18,11 @@ describe.each(examples)('example $id', (example) => {
     expect(question).toMatch(/\?$/);
     expect(description.length).toBeLessThanOrEqual(120);
     // The table of switches counts as one control.
-    expect([3, 4, 5]).toContain(controls.length + (example.obstacles ? 1 : 0));
-    expect([...controls, ...switchPaths(example)]).toEqual(
+    expect([3, 4, 5]).toContain(controls.length + (document.display?.obstacles ? 1 : 0));
+    expect([...controls, ...switchPaths(document.display)]).toEqual(
       expect.arrayContaining(Object.keys(action?.set ?? {})),
     );
   });
-});
-
-it('the line of the hubs agrees with their bar, in a graph that has hubs', () => {
-  const [scaleFree, smallWorld] = ['scale-free-gossip', 'small-world-gossip'].map((id) => {
-    const { data, seek } = drive(findExample(id).document.scenario, []);
-    seek(8);
-    return data;
-  });
-  const [hubs] = scaleFree.scenesAt(8).flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
-  expect(readHubShares(scaleFree, 'news', [-1, 8])).toEqual([0, hubs.value]);
-  expect(readHubShares(smallWorld, 'news', [8])).toBeUndefined();
 });
 
 describe('the sentence of a paused run', () => {

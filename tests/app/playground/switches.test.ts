@@ -23,7 +23,10 @@ it.each<[Record<string, Value>, string]>([
   [{ 'faults.0.enabled': true, 'learner.waits': false }, 'Liars'],
 ])('with %o, Try suggests %s', (settings, label) => {
   const scenario = scenarioWith(settings);
-  expect(nextSwitch(catalog, scenario, hiddenPicture)?.label).toBe(label);
+  expect(
+    nextSwitch(catalog, scenario, hiddenPicture.document.display?.obstacles ?? [], hiddenPicture.action?.set)
+      ?.label,
+  ).toBe(label);
 });
 
 it('tells the commands of a switch from manual actions', () => {
@@ -33,7 +36,7 @@ it('tells the commands of a switch from manual actions', () => {
     { time: 2, do: 'act', action: 'new-picture', agent: 0 },
     { time: 3, do: 'crash', agent: 4 },
   ];
-  expect(switchCommands(hiddenPicture, commands)).toEqual(commands.slice(0, 2));
+  expect(switchCommands(hiddenPicture.document.display, commands)).toEqual(commands.slice(0, 2));
 });
 
 it.each<[Record<string, Value>, string]>([

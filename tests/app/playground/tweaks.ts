@@ -29,7 +29,7 @@ export const tweak = (document: PlaygroundDocument, path: string, value: Value):
   reviseDocument(catalog, document, withValue(document.scenario, path, value), document.commands);
 
 /** A control's other options, or its slider's values at both ends and after a quarter of the way. */
-export function otherValues({ document, sliderRanges }: Example, path: string): Value[] {
+export function otherValues({ document }: Example, path: string): Value[] {
   const parameter = findParameter(catalog, document.scenario, path);
   if (!parameter) throw new Error(`There is no parameter "${path}"`);
   const { param, value } = parameter;
@@ -37,7 +37,7 @@ export function otherValues({ document, sliderRanges }: Example, path: string): 
   if (param.kind === 'choice')
     return param.options.map((option) => option.value).filter((other) => other !== value);
   if (param.kind !== 'number') throw new Error(`"${path}" is no slider, menu or switch`);
-  const scale = createSliderScale(narrowRange(param, sliderRanges?.[path], Number(value)));
+  const scale = createSliderScale(narrowRange(param, document.display?.sliderRanges?.[path], Number(value)));
   const values = [0, 0.25, 1].map((share) => scale.valueAt(share * SLIDER_POSITIONS));
   return [...new Set(values)].filter((other) => other !== value);
 }

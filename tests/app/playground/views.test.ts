@@ -66,7 +66,7 @@ describe('a choice in the View menu', () => {
 
 it('the two controls of a phone include one that Try changes', () => {
   // A phone shows all of an example's switches.
-  const tried = examples.filter(({ action, obstacles }) => action?.set && !obstacles);
+  const tried = examples.filter(({ action, document }) => action?.set && !document.display?.obstacles);
   expect(tried.length).toBeGreaterThan(0);
   for (const { id, document, action } of tried) {
     const paths = fewControls(document, document.view.controls ?? [], 2);
@@ -84,7 +84,7 @@ it.each(['network', 'environment'] as const)('a comparison keeps its panel on ch
 });
 
 it('an example with a summary opens on Live, and switches both ways', () => {
-  const summarized = examples.filter(({ summaryView }) => summaryView);
+  const summarized = examples.filter(({ document }) => document.display?.pictures);
   expect(summarized.length).toBeGreaterThan(0);
   for (const { id, document } of summarized) {
     let { view } = document;

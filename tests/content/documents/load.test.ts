@@ -8,6 +8,7 @@ import { encodeFile } from '../../../src/content/documents/savedFile.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
+import { questionIds } from '../../../src/content/documents/questionLookup.ts';
 import { defaultExample, examples } from '../../../src/content/examples/index.ts';
 import { run } from '../../../src/node/package/run.ts';
 import { gossip } from './fixtures.ts';
@@ -65,7 +66,9 @@ describe('the current format', () => {
 describe('examples', () => {
   it.each(examples)('$id opens by id, by link and after sharing', (example) => {
     const expected = { document: { ...example.document, example: example.id }, notices: [] };
-    for (const text of [example.id, `#playground?example=${example.id}`, encodeLink(expected.document)]) {
+    // A bare id that a question shares opens the question.
+    const bare = questionIds.includes(example.id) ? [] : [example.id];
+    for (const text of [...bare, `#playground?example=${example.id}`, encodeLink(expected.document)]) {
       expect(loadLink(text)).toEqual(expected);
     }
   });
@@ -80,7 +83,8 @@ describe('invalid input', () => {
     ['damaged or truncated', link.slice(0, -20)],
     ['damaged or truncated', 'v2.'],
     ['link version: 3; expected 1 or 2', 'v3.abc'],
-    ['example: "nope"; expected one of', 'playground?example=nope'],
+    ['example: "nope"; expected the id of an example, such as', 'playground?example=nope'],
+    ['the nearest is "retry-storm"', 'playground?example=retry-strom'],
     ['link: "nope"; expected', '#nope'],
   ])('a link fails with: %s', (message, text) => {
     expect(() => loadLink(text)).toThrow(message);

@@ -48,14 +48,15 @@ const originals = new Map<string, { seen: unknown[]; rest: Generator }>();
 afterEach(() => originals.clear());
 
 function changesPicture(example: Example, run: RunSpec, path: string): boolean {
-  const { document, sliderRanges, slidersReplayFrom = Infinity } = example;
+  const { document } = example;
+  const { sliderRanges, slidersReplayFrom = Infinity, slidersResumeAt } = document.display ?? {};
   const { view } = document;
   const { scenario, commands } = run;
   const parameter = findParameter(catalog, scenario, path);
   if (!parameter) return false;
   const late = timeAfter(view, LATE_SECONDS);
   const isLive = parameter.param.live && late < slidersReplayFrom;
-  const from = isLive ? late : (example.slidersResumeAt ?? view.start ?? 0);
+  const from = isLive ? late : (slidersResumeAt ?? view.start ?? 0);
   const key = JSON.stringify([scenario, commands, from]);
   const original = originals.get(key) ?? { seen: [], rest: watch(run, view, from) };
   originals.set(key, original);
@@ -84,8 +85,9 @@ describe.each(examples)('example $id', (example) => {
   });
 
   it('has something to show with reduced motion, and plays for ten seconds before it replays', () => {
-    const end = example.replayAt ?? view.duration ?? 0;
-    expect(example.stillAt ?? view.start).toBeGreaterThan(0);
+    const { replayAt, stillAt } = example.document.display ?? {};
+    const end = typeof replayAt === 'number' ? replayAt : (view.duration ?? 0);
+    expect(stillAt ?? view.start).toBeGreaterThan(0);
     expect(end).toBeGreaterThan(timeAfter(view, 10));
     expect(end).toBeLessThanOrEqual(view.duration ?? 0);
   });

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { findParameter } from '../../../src/app/playground/store/parameters.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { findQuestion } from '../../../src/content/documents/questionLookup.ts';
-import { examples } from '../../../src/content/examples/index.ts';
 import type { Step } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { questionControls } from '../../../src/content/lessons/questionControls.ts';
@@ -15,7 +14,7 @@ function playgroundLabels(document: PlaygroundDocument, controls: readonly strin
   const params = controls.flatMap((path) => findParameter(catalog, document.scenario, path)?.param ?? []);
   const options = params.flatMap((param) => (param.kind === 'choice' ? param.options : []));
   const runs = document.pinned.length > 0 ? [document, ...document.pinned] : [];
-  const { obstacles = [] } = examples.find(({ id }) => id === document.example) ?? {};
+  const { obstacles = [] } = document.display ?? {};
   const switches = obstacles
     .flatMap((one) => [one, one.remedy])
     .filter(({ path }) => controls.includes(path));

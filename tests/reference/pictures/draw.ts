@@ -90,7 +90,8 @@ function runUntil({ scenario, commands }: RunSpec, time: number) {
   return { session, data };
 }
 
-export function runExample({ document, stillAt, hidesLiveChart = false }: Example): Still {
+export function runExample({ document, hidesLiveChart = false }: Example): Still {
+  const { stillAt } = document.display ?? {};
   const { view, scenario, pinned } = document;
   const isCompared = view.main === 'compare';
   const clock = new PlaybackClock();

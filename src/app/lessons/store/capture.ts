@@ -1,6 +1,6 @@
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
-import { examples } from '../../../content/examples/index.ts';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { commandsWithout } from '../../playground/store/differences.ts';
 import { withLiveValues } from '../../playground/store/parameters.ts';
 
@@ -20,7 +20,7 @@ function settle<Run extends RunSpec>(run: Run, scripted: readonly Command[]): Ru
  * Actions and the example's own changes to other parameters keep their times.
  */
 export function withSettledSliders(document: PlaygroundDocument): PlaygroundDocument | null {
-  const original = examples.find(({ id }) => id === document.example)?.document;
+  const original = originalOf(document);
   const scripted = original ? [original, ...original.pinned].flatMap(({ commands }) => commands) : [];
   const settled = settle(document, scripted);
   if (settled.commands.length === document.commands.length) return null;

@@ -37,12 +37,18 @@ export function hashText(text: string): string {
 /** The revision of the models that stored keys were hashed with, whatever the present one. */
 const KEY_REVISION = 2;
 
+/** Steps gain their example's display settings when an older lesson is opened, which must not change its key. */
+const withoutDisplay = (lesson: object): object =>
+  JSON.parse(
+    JSON.stringify(lesson, (key, value) => (key === 'display' && isObject(value) ? undefined : value)),
+  );
+
 /** A shared lesson is known by a hash of its content, so an edited one starts afresh. `id` must be valid. */
 export function progressKey(id: string): string {
   if (!id.startsWith(PACKED_PREFIX)) return originalId(id);
   const json = unpackJson(id.slice(PACKED_PREFIX.length));
   const isLater = isObject(json) && Number(json.models) > KEY_REVISION;
-  return hashText(isLater ? PACKED_PREFIX + packJson({ ...json, models: KEY_REVISION }) : id);
+  return hashText(isLater ? PACKED_PREFIX + packJson({ ...withoutDisplay(json), models: KEY_REVISION }) : id);
 }
 
 export function withSolution({ solved, solutions }: Progress, step: number, run: RunSpec): Partial<Progress> {

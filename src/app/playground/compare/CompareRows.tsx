@@ -1,6 +1,6 @@
 import { type ReactNode, use, useCallback, useRef, useState } from 'react';
 import { editPin } from '../store/pinning.ts';
-import { chartsOf, exampleOf } from '../store/presentation.ts';
+import { chartsOf } from '../store/presentation.ts';
 import { measureColumn } from './draw/measures.ts';
 import { type Comparison, describeRows, drawRows, rowsTable } from './draw/rows.ts';
 import { CanvasSurface } from '../../views/drawing/draw/canvasSurface.ts';
@@ -46,7 +46,7 @@ function useComparison(results: Record<number, PinnedResult | undefined>): () =>
   const labels = useRunLabels();
   // By pinned run: the user's changes that were applied to it too.
   const followed = useFollowedChanges();
-  const { runNotes = {} } = exampleOf(document) ?? {};
+  const { runNotes = {} } = document.display ?? {};
   return () => {
     const { time } = clock;
     // `pace` converts seconds of playback to simulated ones.

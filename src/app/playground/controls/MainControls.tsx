@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { customWorkflowOf } from '../store/customWorkflow.ts';
@@ -13,7 +14,7 @@ import {
   parametersOf,
   type ScenarioModule,
 } from '../store/parameters.ts';
-import { controlsOf, exampleOf, fewControls, shownFamily, triedPath } from '../store/presentation.ts';
+import { controlsOf, fewControls, shownFamily, triedPath } from '../store/presentation.ts';
 import { currentSettings, type PlaygroundState } from '../store/state.ts';
 import { switchPaths } from '../store/switches.ts';
 import { ParameterField } from './ParameterField.tsx';
@@ -47,7 +48,7 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   const section = state.catalog.find(({ family }) => family === path);
   if (!section) {
     const parameter = findParameter(state.catalog, scenario, path);
-    const { sliderRanges, alternatives } = exampleOf(state.draft ?? state.document) ?? {};
+    const { sliderRanges, alternatives } = (state.draft ?? state.document).display ?? {};
     if (parameter && alternatives?.path === path)
       return <AlternativePicker {...alternatives} value={parameter.value} />;
     return parameter && <ParameterField {...parameter} range={sliderRanges?.[path]} />;
@@ -77,8 +78,8 @@ interface NamedControlsProps {
 }
 
 export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactNode {
-  const example = useStore(useController().store, ({ document }) => exampleOf(document));
-  const fields = paths.filter((path) => !switchPaths(example).includes(path));
+  const display = useStore(useController().store, ({ document }) => document.display);
+  const fields = paths.filter((path) => ![...switchPaths(display), display?.drawing].includes(path));
   // The control that the example's suggested experiment changes, if it is among these.
   const tried = useStore(useController().store, ({ document }) => triedPath(document, fields));
   return (
@@ -89,7 +90,7 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
           {path === tried && suggestion}
         </Fragment>
       ))}
-      {example?.obstacles && <ObstacleTable obstacles={example.obstacles} paths={paths} />}
+      {display?.obstacles && <ObstacleTable obstacles={display.obstacles} paths={paths} />}
       {tried === undefined && suggestion}
     </div>
   );
@@ -99,7 +100,7 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
 function addedModules(state: PlaygroundState): ScenarioModule[] {
   const { catalog, opened, chosen } = state;
   // A demo has `chosen` set, and its original is the document as it was opened.
-  const preset = exampleOf(opened)?.document ?? (chosen && opened);
+  const preset = originalOf(opened) ?? (opened.display || chosen ? opened : undefined);
   const original = preset ? modulesOf(catalog, preset.scenario) : [];
   const isOriginal = ({ path, description }: ScenarioModule): boolean =>
     original.some((module) => module.path === path && module.description === description);
@@ -110,7 +111,7 @@ function addedModules(state: PlaygroundState): ScenarioModule[] {
 
 /** The sliders that the example offers only while their parameter applies, and that apply at present. */
 function conditionalPaths(state: PlaygroundState): string[] {
-  const offered = exampleOf(state.opened)?.conditionalControls ?? [];
+  const offered = state.opened.display?.conditionalControls ?? [];
   return modulesOf(state.catalog, currentSettings(state))
     .flatMap(parametersOf)
     .map(({ path }) => path)
@@ -131,7 +132,7 @@ export function MainControls({
   const document = state.draft ?? state.document;
   const paths = controlsOf(catalog, document);
   const scenario = currentSettings(state);
-  const switches = switchPaths(exampleOf(document));
+  const switches = switchPaths(document.display);
   const source = customWorkflowOf(state.document.scenario);
   const nodeKinds = source && <Lazy load={loadNodeKinds} props={{ source, isBrief }} />;
   if (isBrief) {
@@ -144,9 +145,9 @@ export function MainControls({
       </>
     );
   }
-  const example = exampleOf(state.opened);
+  const { display } = state.opened;
   // The family whose module picker comes first, if any.
-  const menu = example?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
+  const menu = display?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
   const conditional = conditionalPaths(state).filter((path) => !paths.includes(path));
   // The sliders of added modules are grouped under their names, below the others.
   const added = addedModules(state);
@@ -157,7 +158,7 @@ export function MainControls({
     <>
       {nodeKinds}
       <NamedControls paths={menu ? [menu, ...own] : own} suggestion={suggestion} />
-      {example?.offersEvaluation && (
+      {display?.offersEvaluation && (
         <button type="button" className="link" onClick={askForEvaluation}>
           Import your own evaluation
         </button>

@@ -1,8 +1,9 @@
-/** The controls that an example declares as data: its alternatives, and its obstacles with their remedies. */
+/** The controls that a document declares: its alternatives, and its obstacles with their remedies. */
 import { Check, Play } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { useStore } from 'zustand';
-import type { Alternatives, Example, ExampleSwitch, Obstacle } from '../../../content/examples/example.ts';
+import type { Alternatives, NamedSwitch, Obstacle } from '../../../content/documents/display.ts';
+import type { TryAction } from '../../../content/examples/example.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { showError } from '../../common/store/errors.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
@@ -12,12 +13,12 @@ import { currentSettings } from '../store/state.ts';
 import { isSwitchedOn, nextSwitch, switchValue } from '../store/switches.ts';
 import './switches.css';
 
-function flip(controller: PlaygroundController, one: ExampleSwitch, isOn: boolean): void {
+function flip(controller: PlaygroundController, one: NamedSwitch, isOn: boolean): void {
   const actions = isOn && one.action ? [one.action] : [];
   controller.apply({ set: { [one.path]: switchValue(one, isOn) }, actions }).catch(showError);
 }
 
-function Switch({ one, kind }: { one: ExampleSwitch; kind: 'obstacle' | 'remedy' }): ReactNode {
+function Switch({ one, kind }: { one: NamedSwitch; kind: 'obstacle' | 'remedy' }): ReactNode {
   const controller = useController();
   const helpId = useId();
   const isOn = useStore(controller.store, (state) =>
@@ -50,7 +51,7 @@ interface ObstacleTableProps {
 }
 
 export function ObstacleTable({ obstacles, paths }: ObstacleTableProps): ReactNode {
-  const isOffered = ({ path }: ExampleSwitch): boolean => paths.includes(path);
+  const isOffered = ({ path }: NamedSwitch): boolean => paths.includes(path);
   const rows = obstacles.filter((obstacle) => isOffered(obstacle) || isOffered(obstacle.remedy));
   if (rows.length === 0) return null;
   return (
@@ -97,10 +98,16 @@ export function AlternativePicker({
 }
 
 /** A Try button that leads through the obstacles and their remedies. */
-export function SwitchSuggestion({ example }: { example: Example }): ReactNode {
+export function SwitchSuggestion({
+  obstacles,
+  action,
+}: {
+  obstacles: readonly Obstacle[];
+  action?: TryAction;
+}): ReactNode {
   const controller = useController();
   const next = useStore(controller.store, (state) =>
-    nextSwitch(state.catalog, currentSettings(state), example),
+    nextSwitch(state.catalog, currentSettings(state), obstacles, action?.set),
   );
   return (
     <button

@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { PIXEL_SIDE } from '../../../engine/contract/pixels.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { useOptionalSession } from '../context.ts';
+import { useOptionalSession, usePlayground } from '../context.ts';
 import './drawing.css';
 
 const loadEditor = async () => (await import('./PixelEditor.tsx')).PixelEditor;
@@ -14,8 +14,9 @@ const outline = (pixels: ArrayLike<number> = []): string =>
     value > 0 ? `M${i % PIXEL_SIDE} ${Math.floor(i / PIXEL_SIDE)}h1v1h-1z` : '',
   ).join('');
 
-/** The picture that the agents are to learn. It opens an editor for the drawing, the parameter at `path`. */
-export function TargetPicture({ path }: { path: string }): ReactNode {
+/** The picture that the agents are to learn. It opens an editor, unless `controls` leave out the drawing. */
+export function TargetPicture({ controls }: { controls?: readonly string[] }): ReactNode {
+  const path = usePlayground('document').display?.drawing;
   const session = useOptionalSession();
   const subscribe = useCallback(
     (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
@@ -24,11 +25,17 @@ export function TargetPicture({ path }: { path: string }): ReactNode {
   const shape = useSyncExternalStore(subscribe, () =>
     outline(session?.data.glyphs.find(({ target }) => target)?.target),
   );
+  if (path === undefined) return null;
+  const picture = (
+    <svg className="target-pixels" viewBox={`0 0 ${PIXEL_SIDE} ${PIXEL_SIDE}`} aria-hidden>
+      <path d={shape} />
+    </svg>
+  );
+  if (controls && !controls.includes(path))
+    return <div className="target-picture">{picture} The hidden picture</div>;
   const label = (
     <>
-      <svg className="target-pixels" viewBox={`0 0 ${PIXEL_SIDE} ${PIXEL_SIDE}`} aria-hidden>
-        <path d={shape} />
-      </svg>
+      {picture}
       <span>
         <Pencil /> Draw
       </span>

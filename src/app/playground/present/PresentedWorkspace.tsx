@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import type { ViewName } from '../../../content/documents/document.ts';
-import { comparedPicture, controlsOf, exampleOf, fewControls } from '../store/presentation.ts';
+import { comparedPicture, controlsOf, fewControls } from '../store/presentation.ts';
 import { switchPaths } from '../store/switches.ts';
 import { capitalize } from '../../common/format.ts';
 import { ChartList } from '../ChartList.tsx';
@@ -98,7 +98,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   const show = (name: ViewName): void => controller.setView({ main: name });
   const controls = props.controls ?? [
     ...fewControls(document, controlsOf(catalog, document), MAX_DEFAULT_CONTROLS),
-    ...switchPaths(exampleOf(document)),
+    ...switchPaths(document.display),
   ];
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
   const isChart = picture === 'charts' || picture === 'scaling' || picture === 'rows';

@@ -1,11 +1,10 @@
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { useOptionalSession, usePlayground } from '../context.ts';
-import { exampleOf } from '../store/presentation.ts';
 
 /** The large figure of an example that counts agents, read from the same update as the picture. */
 export function Tally(): ReactNode {
   const session = useOptionalSession();
-  const tally = exampleOf(usePlayground('document'))?.tally;
+  const tally = usePlayground('document').display?.tally;
   const subscribe = useCallback(
     (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
     [session],

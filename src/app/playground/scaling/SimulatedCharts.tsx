@@ -8,7 +8,6 @@ import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { usePlayground, useSession } from '../context.ts';
-import { exampleOf } from '../store/presentation.ts';
 import { findPartLooks } from './draw/partColours.ts';
 import type { ColouredCurve, Peak } from './draw/series.ts';
 import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
@@ -156,7 +155,7 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
       unit={measure.unit}
       caption={`${method} Dashes in a curve’s colour are predicted.`}
       hidesParameters={isPresenting || isBrief}
-      notes={isBrief ? exampleOf(document)?.runNotes : undefined}
+      notes={isBrief ? document.display?.runNotes : undefined}
       peak={peak}
       reference={referenceOf(chosen)}
       recorded={drawn.map(({ variant }) => variant.along.recorded)}

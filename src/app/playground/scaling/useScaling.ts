@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
 import { sessionPlanner } from '../../session/client.ts';
@@ -7,7 +8,6 @@ import { scalingService } from '../../views/sweep/store/workers.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { usePlayground } from '../context.ts';
 import { type Catalog, isSameValue } from '../store/parameters.ts';
-import { exampleOf } from '../store/presentation.ts';
 import { loadedPreviews } from '../store/previews.ts';
 import { withoutSwitches } from '../store/switches.ts';
 import {
@@ -39,7 +39,7 @@ export async function prepare(
   const path = `../../../content/examples/curves/${document.example}.json`;
   const loading = path in shippedFiles ? shippedFiles[path]().catch(() => undefined) : undefined;
   // An unchanged example is planned in the session's worker. With its precomputed curves, it then needs no other.
-  const original = exampleOf(document)?.document;
+  const original = originalOf(document);
   const isUnchanged =
     document.pinned === original?.pinned && isSameValue(document.scenario, original.scenario);
   const planner = isUnchanged ? sessionPlanner : scalingService;
@@ -63,7 +63,7 @@ export async function prepare(
 export function useScaling({ ignoresSwitches = false } = {}): { scaling?: Scaling; error?: string } {
   const catalog = usePlayground('catalog');
   const running = usePlayground('document');
-  const document = ignoresSwitches ? withoutSwitches(exampleOf(running), running) : running;
+  const document = ignoresSwitches ? withoutSwitches(running) : running;
   // The timeline grows during playback, which must not restart the studies.
   const [horizon] = useState(usePlayground('horizon'));
   const { view, ...runs } = document;

@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import { readSchedule, type Schedule } from './store/items.ts';
 import { usePlayground, useSession } from '../context.ts';
-import { exampleOf } from '../store/presentation.ts';
 
 /** Includes the edits in the queue, so that a moved marker does not jump back meanwhile. */
 export function useSchedule(): Schedule {
@@ -15,9 +14,9 @@ export function useSchedule(): Schedule {
   );
   const horizon = usePlayground('horizon');
   const { data } = useSession();
-  const example = exampleOf(document);
+  const { display } = document;
   return useMemo(
-    () => readSchedule(catalog, { scenario, commands }, horizon, (agent) => data.agentName(agent), example),
-    [catalog, scenario, commands, horizon, data, example],
+    () => readSchedule(catalog, { scenario, commands }, horizon, (agent) => data.agentName(agent), display),
+    [catalog, scenario, commands, horizon, data, display],
   );
 }

@@ -15,7 +15,7 @@ import {
   useSession,
 } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
-import { exampleOf, hasStage } from '../store/presentation.ts';
+import { hasStage } from '../store/presentation.ts';
 import type { PinnedResult } from '../usePinnedSession.ts';
 import { describeSample, readFigure } from './figures.ts';
 import './stage.css';
@@ -47,7 +47,7 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
   const findModule = finderOf(usePlayground('catalog'));
   const worksAlone = design && findModule('architecture', design.id)?.profile?.worksAlone;
   const namesDesign = design && comparesDesigns && !worksAlone && !name.includes(design.label);
-  const { runNotes = {} } = exampleOf(usePlayground('document')) ?? {};
+  const { runNotes = {} } = usePlayground('document').display ?? {};
   const { notes } = use(ChartOverridesContext);
   const note = Object.hasOwn(runNotes, name) ? runNotes[name] : notes?.[run];
   const isSingleAgent = worksAlone && agents === 1;

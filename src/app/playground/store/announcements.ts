@@ -8,7 +8,7 @@ import { announce, announceIfQuiet } from '../../common/store/announce.ts';
 import type { PlaygroundController } from './controller.ts';
 import { commandsWithout, scenarioDifferences } from './differences.ts';
 import { describeCommand, timelineNotes } from './markers.ts';
-import { exampleOf, headingOf } from './presentation.ts';
+import { headingOf } from './presentation.ts';
 import { describeSwitching, followsSwitch } from './switches.ts';
 import type { PlaygroundState } from './state.ts';
 
@@ -28,12 +28,12 @@ function describeNewCommand(
 ): string | undefined {
   const { commands, scenario } = document;
   if (commands === previous.document.commands) return undefined;
-  const example = exampleOf(document);
-  const byUser = commands.filter((command, i) => !followsSwitch(example, command, commands[i - 1]));
+  const { display } = document;
+  const byUser = commands.filter((command, i) => !followsSwitch(display, command, commands[i - 1]));
   const added = commandsWithout(byUser, previous.document.commands).at(-1);
   if (!added) return undefined;
   const nameAgent = (agent: number): string => data.agentName(agent);
-  return describeSwitching(example, added) ?? describeCommand(catalog, scenario, added, nameAgent);
+  return describeSwitching(display, added) ?? describeCommand(catalog, scenario, added, nameAgent);
 }
 
 /** A sentence about the largest change between two states. Empty if none is worth reading. */

@@ -1,15 +1,15 @@
 /** Which of the architectures' caveats and assumptions bear on what a document shows. */
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { finderOf } from '../../../engine/contract/description.ts';
 import { profileOf } from '../../../engine/contract/profile.ts';
 import { settingsOf } from './givenLabels.ts';
 import type { Catalog } from './parameters.ts';
-import { exampleOf } from './presentation.ts';
 
 /** A caveat is about how designs rank, so an example that compares two variants of one design has none. */
 export function listCaveats(catalog: Catalog, document: PlaygroundDocument): string[] {
   const runs = [document, ...document.pinned];
-  const compared = exampleOf(document)?.document.pinned ?? [];
+  const compared = originalOf(document)?.pinned ?? [];
   const designs = new Set([...runs, ...compared].map(({ scenario }) => scenario.architecture?.id));
   if (compared.length > 0 && designs.size === 1) return [];
   return [

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
 import { fastSpeed } from '../../../content/documents/pacing.ts';
 import type { Command } from '../../../engine/contract/command.ts';
@@ -20,7 +21,7 @@ import { UndoHistory } from './history.ts';
 import { KeyEvents } from './keyEvents.ts';
 import { followCommands } from './linkedRuns.ts';
 import { findParameter, isSameValue, withLiveValues } from './parameters.ts';
-import { exampleOf, initialHorizon, learningPace } from './presentation.ts';
+import { initialHorizon, learningPace } from './presentation.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { completeCatalog } from './programCatalog.ts';
 import { reviseDocument } from './revise.ts';
@@ -264,7 +265,7 @@ export class PlaygroundController {
       this.lastReplay = { control, at: gesture.at };
       // A run that stays paused shows the same moment with the new value.
       const willPlay = this.playsByDefault(this.state.document.view, { isRevision: true });
-      const time = willPlay ? exampleOf(this.state.document)?.slidersResumeAt : this.timeOf(gesture);
+      const time = willPlay ? this.state.document.display?.slidersResumeAt : this.timeOf(gesture);
       return this.restartNow(gesture, withLiveValues(settings, values), { undo: control, time });
     }
     const isUnderWay = this.timeOf(gesture) > 0 && !this.isAtEnd;
@@ -281,8 +282,10 @@ export class PlaygroundController {
 
   /** Whether a control is a main slider of an example whose event is past, or was when its drag began. */
   private needsReplay(gesture: Gesture, control: string): boolean {
-    const { slidersReplayFrom, document } = exampleOf(this.state.document) ?? {};
-    if (slidersReplayFrom === undefined || !document?.view.controls?.includes(control)) return false;
+    const { document, opened } = this.state;
+    const { slidersReplayFrom } = document.display ?? {};
+    if (slidersReplayFrom === undefined || !(originalOf(document) ?? opened).view.controls?.includes(control))
+      return false;
     const isSameDrag = control === this.lastReplay.control && gesture.at < this.lastReplay.at + DRAG_GAP_MS;
     return isSameDrag || this.timeOf(gesture) >= slidersReplayFrom;
   }
@@ -346,7 +349,7 @@ export class PlaygroundController {
     void clock.seek(0);
     clock.setPace(pace);
     if (!isRevision) {
-      this.liveCommands = options.isOwnWork ? switchCommands(exampleOf(document), document.commands) : [];
+      this.liveCommands = options.isOwnWork ? switchCommands(document.display, document.commands) : [];
       this.accompanyingActions = this.liveCommands.filter((command) => command.do === 'act');
     }
 
@@ -388,10 +391,10 @@ export class PlaygroundController {
 
   /** The moment that an example shows with reduced motion. A link keeps its own start, and a revision skips nothing. */
   private chooseStill(document: PlaygroundDocument, { isRevision }: OpenOptions): number | undefined {
-    const example = exampleOf(document);
-    if (example?.stillAt === undefined || !prefersReducedMotion()) return undefined;
-    const isDue = isRevision ? this.clock.time >= example.stillAt : document === example.document;
-    return isDue || example.isEndless ? example.stillAt : undefined;
+    const { stillAt, replayAt } = document.display ?? {};
+    if (stillAt === undefined || !prefersReducedMotion()) return undefined;
+    const isDue = isRevision ? this.clock.time >= stillAt : document === originalOf(document);
+    return isDue || replayAt === 'endless' ? stillAt : undefined;
   }
 
   /** The agent to select in a new session. A revision keeps the selected one, whose index may have changed. */

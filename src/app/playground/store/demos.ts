@@ -80,7 +80,7 @@ function presetsOf({
 
 /** As with settings, the charts of a link or a file are the user's. */
 function hasUsersCharts({ document, opened, chosen }: PlaygroundState): boolean {
-  const isPreset = chosen !== null || exampleOf(opened) !== undefined;
+  const isPreset = chosen !== null || opened.example !== undefined;
   return !isPreset || !isSameValue(document.view.charts, opened.view.charts);
 }
 

@@ -1,6 +1,5 @@
 /** Lists how two scenarios or runs differ, each difference with a short text such as "Fanout = 3". */
-import type { RunSpec } from '../../../content/documents/document.ts';
-import type { Example } from '../../../content/examples/example.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { formatCount } from '../../common/format.ts';
@@ -87,13 +86,13 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
 /** How a scenario differs from its example, apart from the seed and what the example's own controls set. */
 export function changesBeyondControls(
   catalog: Catalog,
-  example: Example | undefined,
+  original: PlaygroundDocument | undefined,
   scenario: Scenario,
 ): Difference[] {
-  if (!example) return [];
-  const { view, scenario: original } = example.document;
-  const own = ['seed', example.drawing, ...(view.controls ?? []), ...switchPaths(example)];
-  return scenarioDifferences(catalog, scenario, original).filter(({ path }) => !own.includes(path));
+  if (!original) return [];
+  const { view, display } = original;
+  const own = ['seed', display?.drawing, ...(view.controls ?? []), ...switchPaths(display)];
+  return scenarioDifferences(catalog, scenario, original.scenario).filter(({ path }) => !own.includes(path));
 }
 
 /** The commands that `others` does not contain. */

@@ -1,6 +1,6 @@
 import type { PlaygroundDocument, ViewName, ViewSettings } from '../../../content/documents/document.ts';
 import type { Catalog } from './parameters.ts';
-import { comparedPicture, exampleOf } from './presentation.ts';
+import { comparedPicture } from './presentation.ts';
 import { mainView, viewForChoice } from './views.ts';
 
 interface ExamplePicture {
@@ -10,23 +10,15 @@ interface ExamplePicture {
   view: Partial<ViewSettings>;
 }
 
-/** Live and Summary, if the document's example has them, as far as they are on offer. */
+/** The pictures that the document names, such as Live and Summary, as far as they are on offer. */
 export function listExamplePictures(
   catalog: Catalog,
   document: PlaygroundDocument,
   offered: readonly ViewName[],
 ): ExamplePicture[] {
-  const example = exampleOf(document);
-  if (!example?.summaryView) return [];
-  const opening = example.document.view;
-  const live = (opening.compared ?? opening.main) === 'environment' ? 'environment' : 'network';
   const main = mainView(catalog, document, offered);
   const shown = main === 'compare' ? comparedPicture(catalog, document) : main;
-  const pictures = [
-    { label: 'Live', picture: live, panel: opening.panel },
-    { label: 'Summary', picture: 'environment', panel: example.summaryView.panel ?? opening.panel },
-  ] as const;
-  return pictures
+  return (document.display?.pictures ?? [])
     .filter(({ picture }) => offered.includes(picture))
     .map(({ label, picture, panel }) => ({
       label,

@@ -1,5 +1,5 @@
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import { examples } from '../../../content/examples/index.ts';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { runDifferences } from './differences.ts';
 import type { Catalog } from './parameters.ts';
 
@@ -12,7 +12,7 @@ export function followedChanges(
   document: PlaygroundDocument,
   opened: PlaygroundDocument,
 ): string[][] {
-  const example = examples.find(({ id }) => id === document.example)?.document;
+  const example = originalOf(document);
   const originals = [opened, ...opened.pinned];
   // A link to a changed example holds only the result, but the example still shows what the names meant.
   if (example && example.pinned.length === opened.pinned.length)

@@ -2,10 +2,11 @@
  * Decides how many charts accompany the Playground's main picture. A live chart plots a metric as the run plays. A curve
  * is a small version of the Scaling tab's chart, which plots complete runs against a setting.
  */
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { Example } from '../../../content/examples/example.ts';
 import type { Catalog } from './parameters.ts';
-import { comparedPicture, exampleOf, exampleOfCharts } from './presentation.ts';
+import { comparedPicture, exampleOfCharts } from './presentation.ts';
 
 export const MAX_CHARTS = 2;
 
@@ -27,7 +28,7 @@ export const isStaged = (catalog: Catalog, document: PlaygroundDocument): boolea
 
 /** Whether an example plots means since the start, which soon become flat lines. A learner's keep moving. */
 export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
-  !document.scenario.learner && exampleOf(document)?.document.view.window === SINCE_START;
+  !document.scenario.learner && originalOf(document)?.view.window === SINCE_START;
 
 /** The stage has curves in place of live charts. A second one shows the tokens, if they are the second chart. */
 function planForStage({ view, scenario }: PlaygroundDocument): FramePlan {

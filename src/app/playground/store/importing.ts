@@ -43,7 +43,11 @@ function withImportedScenario(controller: PlaygroundController, scenario: Scenar
     (run) => !run.linked && run.scenario.environment.id === scenario.environment.id,
   );
   const view = { main: defaultPicture(catalog, scenario) };
-  return reviseDocument(catalog, { ...document, pinned, example: undefined, view }, scenario);
+  return reviseDocument(
+    catalog,
+    { ...document, pinned, example: undefined, display: undefined, view },
+    scenario,
+  );
 }
 
 /** Opens a saved file, or puts a graph, data table, job shop, task list or workflow into a scenario that uses it. */

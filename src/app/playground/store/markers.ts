@@ -1,7 +1,7 @@
 /** The labelled markers on the timeline and the charts, for the user's commands and for the events of a run. */
 import { groups as groupBy } from 'd3';
 import type { RunSpec } from '../../../content/documents/document.ts';
-import type { Example } from '../../../content/examples/example.ts';
+import type { DisplaySettings } from '../../../content/documents/display.ts';
 import type { ActionInfo } from '../../../engine/contract/action.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Note } from '../../../engine/contract/frame.ts';
@@ -81,12 +81,12 @@ export function markersOf(
   { scenario, commands }: RunSpec,
   gap: number,
   name?: AgentName,
-  example?: Example,
+  display?: DisplaySettings,
 ): Marker[] {
-  const marked = commands.filter((command, i) => !followsSwitch(example, command, commands[i - 1]));
+  const marked = commands.filter((command, i) => !followsSwitch(display, command, commands[i - 1]));
   return mergeDrags(marked, gap).map((command) => ({
     time: command.time,
-    label: describeSwitching(example, command) ?? describeCommand(catalog, scenario, command, name),
+    label: describeSwitching(display, command) ?? describeCommand(catalog, scenario, command, name),
   }));
 }
 

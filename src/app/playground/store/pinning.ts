@@ -74,7 +74,7 @@ function swapWithPin(controller: PlaygroundController, turn: Turn, index: number
   });
   const revised = reviseDocument(catalog, document, scenario);
   // An example's text covers all of its own variants.
-  if (linked) revised.example = document.example;
+  if (linked) Object.assign(revised, { example: document.example, display: document.display });
   const { playing, time } = controller.clock.status.getState();
   const isComparable = scenario.environment.id === document.scenario.environment.id;
   return turn.open(

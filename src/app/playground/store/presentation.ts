@@ -1,4 +1,5 @@
 /** A document's heading, picture, sliders, charts and pace: those that it names, or else what suits its scenario. */
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type {
   ComparedPicture,
   PlaygroundDocument,
@@ -100,11 +101,10 @@ export const hasStage = (catalog: Catalog, scenario: Scenario): boolean =>
 /** What Compare shows: the chosen picture, that which the example opens with, or else the scenario's default. */
 export function comparedPicture(catalog: Catalog, document: PlaygroundDocument): ComparedPicture {
   const { scenario, view } = document;
-  const example = exampleOf(document);
-  const { main, compared, panel } = example?.document.view ?? {};
+  const { main, compared, panel } = originalOf(document)?.view ?? {};
   const opening = main === 'environment' || main === 'sequence' ? main : compared;
   // A stored comparison that names no picture was saved while showing the summary.
-  const examplePicture = example?.summaryView && view.main === 'compare' ? 'environment' : opening;
+  const examplePicture = document.display?.pictures && view.main === 'compare' ? 'environment' : opening;
   const keepsNetwork = panel === DEGREE_PICTURE && view.panel !== panel;
   const chosen = view.compared ?? (keepsNetwork ? 'network' : examplePicture);
   return chosen && (chosen !== 'stage' || hasStage(catalog, scenario))
@@ -112,12 +112,13 @@ export function comparedPicture(catalog: Catalog, document: PlaygroundDocument):
     : defaultPicture(catalog, scenario);
 }
 
+/** The example that a document started from, for its heading, its Try button and the template of its headline. */
 export const exampleOf = ({ example }: PlaygroundDocument): Example | undefined =>
   examples.find(({ id }) => id === example);
 
-/** Whether the document's example lets the user swap in this architecture. */
+/** Whether the document lets the user swap in this architecture. */
 export const offersDesign = (document: PlaygroundDocument, architecture = ''): boolean =>
-  exampleOf(document)?.designs?.includes(architecture) ?? false;
+  document.display?.designs?.includes(architecture) ?? false;
 
 /** The scenario after an example's Try button. */
 export function applySettings(scenario: Scenario, { set = {} }: TryAction): Scenario {
@@ -137,7 +138,7 @@ export interface Heading {
 
 /** The position of each of an example's compared runs among the document's, or -1 where it is gone or renamed. */
 export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
-  const original = exampleOf(document)?.document;
+  const original = originalOf(document);
   if (!original?.pinned.length) return [0];
   const labels = runLabels(catalog, document);
   return runLabels(catalog, original).map((label) => labels.indexOf(label));
@@ -288,9 +289,9 @@ export function exampleOfCharts(document: PlaygroundDocument): Example | undefin
   return isSameValue(document.view.charts, example?.document.view.charts) ? example : undefined;
 }
 
-/** The metric that the example names for its large number. */
+/** The metric that the document names for its large number, unless the user has replaced its example's charts. */
 export const mainFigureOf = (document: PlaygroundDocument): string | undefined =>
-  exampleOfCharts(document)?.mainFigure;
+  document.example === undefined || exampleOfCharts(document) ? document.display?.mainFigure : undefined;
 
 const DEFAULT_STEPS_PER_SECOND = 40;
 

@@ -1,7 +1,7 @@
 /** An example that nobody has touched holds its ending for a moment, and then plays again. */
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaygroundController } from './controller.ts';
-import { exampleOf } from './presentation.ts';
 import type { PlaygroundState } from './state.ts';
 import { tabOf } from './views.ts';
 
@@ -9,7 +9,7 @@ export const HOLD_MS = 3000;
 
 /** Whether the example's own runs are being watched, in any picture, with nothing selected. */
 function isUntouched({ document, selection, edits, horizon, session }: PlaygroundState): boolean {
-  const original = exampleOf(document)?.document;
+  const original = originalOf(document);
   const { main = 'network', duration } = document.view;
   const hasOwnRuns = (['scenario', 'commands', 'pinned'] as const).every(
     (field) => document[field] === original?.[field],
@@ -33,7 +33,7 @@ export function replayExamples(controller: PlaygroundController): () => void {
   function endPlayback(): void {
     const { state } = controller;
     if (state.isHolding || prefersReducedMotion()) return;
-    if (exampleOf(state.document)?.isEndless) {
+    if (state.document.display?.replayAt === 'endless') {
       if (isUntouched(state)) replay();
       else if (state.reachedDuration) clock.play();
     } else if (isUntouched(state)) {
@@ -50,9 +50,9 @@ export function replayExamples(controller: PlaygroundController): () => void {
   const subscriptions = [
     clock.onFrame((time) => {
       const { document, reachedDuration } = controller.state;
-      const { replayAt = Infinity } = exampleOf(document) ?? {};
+      const { replayAt = Infinity } = document.display ?? {};
       const hasPlayed = time > lastTime;
-      const hasPassedEnding = lastTime < replayAt && time >= replayAt;
+      const hasPassedEnding = replayAt !== 'endless' && lastTime < replayAt && time >= replayAt;
       lastTime = time;
       if (!reachedDuration && hasPlayed && (hasPassedEnding || clock.status.getState().ended)) endPlayback();
     }),

@@ -104,7 +104,7 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
   return view;
 }
 
-/** An example's text still holds after parameters change or faults are added, but not once one of its modules is gone. */
+/** An example's text and the display settings still hold after parameters change or faults are added, but not once one of its modules is gone. */
 function keepsModules(document: PlaygroundDocument, after: Scenario): boolean {
   const before = document.scenario;
   const mayChange = (family: string): boolean =>
@@ -137,7 +137,8 @@ export function reviseDocument(
   const label = hasSameContrast
     ? labelAfterChange(catalog, document.label, document.scenario, scenario)
     : undefined;
-  const revised = { example: document.example, label: document.label, scenario, commands, pinned, view };
+  const { example, display } = document;
+  const revised = { example, display, label: document.label, scenario, commands, pinned, view };
   // The revised document is also the run to be labelled. An example's own label comes before `label`.
   return { ...revised, label: reviseLabel(catalog, revised, revised, label) };
 }

@@ -1,4 +1,5 @@
 /** An example's Try button, which makes the one change that the example suggests: new settings, or a crash. */
+import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { TryAction } from '../../../content/examples/example.ts';
 import { computeSeries } from '../../session/client.ts';
@@ -8,7 +9,7 @@ import type { PlaygroundController } from './controller.ts';
 import type { Turn } from './turn.ts';
 import { scenarioDifferences } from './differences.ts';
 import { findParameter, isSameValue } from './parameters.ts';
-import { applySettings, exampleOf } from './presentation.ts';
+import { applySettings } from './presentation.ts';
 import { acceptedSettings, currentSettings, type PlaygroundState } from './state.ts';
 
 /** Restarts with the change. The run before it is completed in the background, however little of it was watched. */
@@ -58,7 +59,7 @@ async function crashAgents(
 /** Whether an action names agents by index or changes the generator of a graph that has been replaced. */
 function needsOriginalNetwork(document: PlaygroundDocument, { set = {}, crash }: TryAction): boolean {
   const { scenario } = document;
-  const original = exampleOf(document)?.document.scenario;
+  const original = originalOf(document)?.scenario;
   // "given" is a graph listed link by link, which is what editing the network produces.
   if (!original || scenario.topology.id !== 'given' || isSameValue(scenario.topology, original.topology))
     return false;
@@ -88,7 +89,7 @@ export function isApplied(state: PlaygroundState, { set = {}, crash }: TryAction
  * that …" clause is dropped. If the user has moved the same slider, a verb such as "raise" becomes "set".
  */
 export function wordSuggestion(state: PlaygroundState, suggestion: string, action: TryAction): string {
-  const original = exampleOf(state.document)?.document.scenario;
+  const original = originalOf(state.document)?.scenario;
   const changes = original ? scenarioDifferences(state.catalog, currentSettings(state), original) : [];
   const isTried = ({ path }: { path: string }): boolean => path in (action.set ?? {});
   const hasOtherChanges = !changes.every(isTried);

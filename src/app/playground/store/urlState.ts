@@ -1,5 +1,5 @@
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import { exampleLink } from '../../../content/documents/exampleLink.ts';
+import { exampleLink, omitDefaultDisplay } from '../../../content/documents/exampleLink.ts';
 import { MAX_LINK_LENGTH, splitFragment } from '../../../content/documents/fragment.ts';
 import { longTextsIn } from '../../../content/documents/longTexts.ts';
 import { defaultExample, examples } from '../../../content/examples/index.ts';
@@ -24,7 +24,7 @@ async function linkOf(document: PlaygroundDocument): Promise<string | null> {
   if (example) return exampleLink(example.id);
   if (longTextsIn(document).some((text) => text.length > MAX_COMPRESSED_TEXT)) return null;
   const { encodeLink } = await import('../../../content/documents/link.ts');
-  const link = encodeLink(document);
+  const link = encodeLink(omitDefaultDisplay(document));
   return link.length > MAX_LINK_LENGTH ? null : link;
 }
 

@@ -4,6 +4,7 @@ import type { Stage } from '../../../content/lessons/lesson.ts';
 import { questionControls, questionViews } from '../../../content/lessons/questionControls.ts';
 import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
 import { controlsOf } from '../../playground/store/presentation.ts';
+import { switchPaths } from '../../playground/store/switches.ts';
 
 export interface ControlChoice {
   id: string;
@@ -39,7 +40,9 @@ export function stageChoices({ playground, question = '' }: Stage, catalog: Cata
     ),
     ...catalog.map(({ family, label }) => ({ id: family, label, group: 'Module pickers' })),
   ];
-  const suggested = controlsOf(catalog, playground).filter((path) => controls.some(({ id }) => id === path));
+  const { display } = playground;
+  const main = [...controlsOf(catalog, playground), ...switchPaths(display), display?.drawing ?? []].flat();
+  const suggested = [...new Set(main)].filter((path) => controls.some(({ id }) => id === path));
   const hasProgram = programsOf(playground.scenario).length > 0;
   return { views: viewNames.filter((name) => name !== 'code' || hasProgram), controls, suggested };
 }

@@ -1,5 +1,5 @@
 /** Links, embed code and file names for sharing a stage: a Playground document or a question, as it is on screen. */
-import { exampleLink } from '../../../content/documents/exampleLink.ts';
+import { exampleLink, omitDefaultDisplay } from '../../../content/documents/exampleLink.ts';
 import { MAX_LINK_LENGTH, splitFragment } from '../../../content/documents/fragment.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
 import { isTextReference } from '../../../content/documents/longTexts.ts';
@@ -18,7 +18,7 @@ export const siteUrl = (): string =>
 export function stageLink({ playground, question = '' }: Stage): string {
   if (!playground) return question;
   const example = examples.find(({ document }) => document === playground);
-  return example ? exampleLink(example.id) : encodeLink(playground);
+  return example ? exampleLink(example.id) : encodeLink(omitDefaultDisplay(playground));
 }
 
 /** True if a link only refers to data that is stored in this browser. */

@@ -1,8 +1,8 @@
-import type { PinnedRun, ViewName, ViewSettings } from '../../documents/document.ts';
+import type { DisplaySettings } from '../../documents/display.ts';
+import type { PinnedRun, PlaygroundDocument, ViewName, ViewSettings } from '../../documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, type SingleFamily, single } from '../../../engine/contract/scenario.ts';
-import type { Example } from '../../examples/example.ts';
 import { examples } from '../../examples/index.ts';
 import type { Stage } from '../lesson.ts';
 
@@ -40,9 +40,19 @@ const toPinnedRuns = (base: Scenario, changesByLabel: Variation['pinned'] = {}):
     commands: [],
   }));
 
-/** Whether the example has its own control for a parameter, which only a document that names the example gets. */
-const declaresControl = ({ alternatives, obstacles = [] }: Example, path: string): boolean =>
-  path === alternatives?.path || obstacles.some((one) => path === one.path || path === one.remedy.path);
+/**
+ * A step keeps the example's picture and tally. It has its own slider limits and timing, unless it offers the example's
+ * switches or alternatives.
+ */
+function displayOfStep(
+  { display = {} }: PlaygroundDocument,
+  controls: readonly string[],
+): DisplaySettings | undefined {
+  const { tally, drawing, alternatives, obstacles = [] } = display;
+  const named = [alternatives, ...obstacles.flatMap((one) => [one, one.remedy])];
+  if (named.some((one) => one && controls.includes(one.path))) return display;
+  return (tally ?? drawing) ? { tally, drawing } : undefined;
+}
 
 /** What a step of a built-in lesson runs and shows, as a variation of a Playground example. */
 export function fromExample(id: string, variation: Variation): Stage {
@@ -61,6 +71,6 @@ export function fromExample(id: string, variation: Variation): Stage {
   // Without a comparison, the example's panel is shown for the one run.
   const compared = views.includes('compare') ? inherited.compared : undefined;
   const view = { ...inherited, compared, main: views[0], controls, ...variation.view };
-  const origin = controls.some((path) => declaresControl(example, path)) && { example: id };
-  return { playground: { ...origin, label, scenario, commands, pinned, view }, views, controls, actions };
+  const display = displayOfStep(document, controls);
+  return { playground: { label, scenario, commands, pinned, view, display }, views, controls, actions };
 }

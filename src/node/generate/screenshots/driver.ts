@@ -24,8 +24,10 @@ export class Driver {
   /** Opens an example at its start, from which reduced motion would skip ahead. Learning and warm-ups stay skipped. */
   async openExample(id: string): Promise<void> {
     await this.open(`playground?example=${id}`);
-    const { stillAt, isEndless, document, question = '' } = examples.find((one) => one.id === id) ?? {};
-    if (stillAt === undefined || isEndless || document?.scenario.learner || document?.view.start) return;
+    const { document, question = '' } = examples.find((one) => one.id === id) ?? {};
+    const { stillAt, replayAt } = document?.display ?? {};
+    if (stillAt === undefined || replayAt === 'endless' || document?.scenario.learner || document?.view.start)
+      return;
     await this.title.filter({ hasText: question }).waitFor({ state: 'attached' });
     await this.seek(0);
     await this.page.getByRole('slider', { name: 'Time', exact: true }).blur();

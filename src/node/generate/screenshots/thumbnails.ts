@@ -43,9 +43,9 @@ const framings: Record<string, Framing> = {
 };
 
 /** Runs that stand side by side are reduced to the first, which then fills the thumbnail. */
-function frameDocument({ document, action = {}, stillAt }: Example, framing: Framing): PlaygroundDocument {
+function frameDocument({ document, action = {} }: Example, framing: Framing): PlaygroundDocument {
   const { main, compared } = document.view;
-  const time = framing.time ?? stillAt ?? timeAfter(document.view, WATCHED_SECONDS);
+  const time = framing.time ?? document.display?.stillAt ?? timeAfter(document.view, WATCHED_SECONDS);
   const view = { ...document.view, start: time, seeds: framing.keepsSeeds ? document.view.seeds : undefined };
   if (main !== 'scaling') delete view.scaling;
   // A single run ignores the panel of a comparison.

@@ -1,4 +1,5 @@
 /** Measures each run as the scaling curve does, with its experiment and seeds, but at the run's own settings. */
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import { findMeasure } from '../../../../analysis/studies/scaling/experiment.ts';
 import { recordedName } from '../../../../analysis/studies/scaling/quantity.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
@@ -14,7 +15,6 @@ import {
 import { listVariants } from '../../scaling/store/variants.ts';
 import { scenarioDifferences } from '../../store/differences.ts';
 import { findParameter } from '../../store/parameters.ts';
-import { exampleOf } from '../../store/presentation.ts';
 import { combineReadings, missingFigure } from './figure.ts';
 import { type Results, SAFETY_VIOLATED } from './results.ts';
 
@@ -103,7 +103,7 @@ export async function measurePoints(
 ): Promise<{ results: Results[]; seeds: number; seconds: number } | undefined> {
   const setup = await runner.setUp(document);
   const { catalog, measure, seeds, problem } = setup;
-  const original = exampleOf(document)?.document ?? document;
+  const original = originalOf(document) ?? document;
   const changes = scenarioDifferences(catalog, document.scenario, original.scenario);
   if (problem || changes.some(({ path }) => path in (measure.set ?? {}))) return undefined;
   const variants = listVariants(catalog, document);

@@ -1,4 +1,5 @@
 /** Separates a document's settings, which a headline is about, from the actions that belong to one run only. */
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Command } from '../../../../engine/contract/command.ts';
 import { commandsWithout, runDifferences } from '../../store/differences.ts';
@@ -21,7 +22,7 @@ export const runsOf = (document: PlaygroundDocument): RunSpec[] => [document, ..
 /** Leaves out how the user looks at the runs, which must not change the headline. */
 export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocument {
   const { duration, charts, seeds } = document.view;
-  return { ...document, view: { ...(exampleOf(document)?.document.view ?? { charts, seeds }), duration } };
+  return { ...document, view: { ...(originalOf(document)?.view ?? { charts, seeds }), duration } };
 }
 
 /**
@@ -33,7 +34,9 @@ export function settle(document: PlaygroundDocument, until = Infinity): Playgrou
   const script = example ? runsOf(example.document).flatMap(({ commands }) => commands) : [];
   const addedTo = ({ commands }: RunSpec): Command[] => commandsWithout(commands, script);
   const hasAction = (run: RunSpec): boolean =>
-    commandsWithout(addedTo(run), switchCommands(example, run.commands)).some((one) => one.do !== 'set');
+    commandsWithout(addedTo(run), switchCommands(document.display, run.commands)).some(
+      (one) => one.do !== 'set',
+    );
   const hasLiveChange = (run: RunSpec): boolean => addedTo(run).length > 0;
   if (runsOf(document).some(example?.answer.source === 'script' ? hasLiveChange : hasAction))
     return undefined;
@@ -52,7 +55,7 @@ export function settle(document: PlaygroundDocument, until = Infinity): Playgrou
 
 /** Whether a settled document has the runs of its example, also if a setting was changed and changed back. */
 export function hasDefaultSettings(catalog: Catalog, document: PlaygroundDocument): boolean {
-  const original = exampleOf(document)?.document;
+  const original = originalOf(document);
   if (!original || original.view.duration !== document.view.duration) return false;
   if (original.pinned.length !== document.pinned.length) return false;
   const labels = runLabels(catalog, document);

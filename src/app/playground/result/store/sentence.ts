@@ -2,6 +2,7 @@
  * Writes the result sentence. A statement is a template that reads the runs' results through one `Reading` per run.
  * This file chooses the statement, and passes over one that quotes a missing value.
  */
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import { isLead, type Relation } from '../../../../analysis/statistics/relation.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
@@ -147,7 +148,7 @@ function createReading(evidence: Evidence, run: number, results: Results, quoted
     setting: settingsOf(catalog, spec),
     get hasOtherSettings() {
       const scenario = withLiveValues(spec.scenario, spec.commands);
-      return changesBeyondControls(catalog, exampleOf(document), scenario).length > 0;
+      return changesBeyondControls(catalog, originalOf(document), scenario).length > 0;
     },
     architecture: spec.scenario.architecture?.id,
     has: (chart) => Number.isFinite(read(chart).value),

@@ -4,6 +4,7 @@
  * it is shown, the dots are at the runs' live figures.
  */
 import { range as d3Range, extent, max, scaleLinear } from 'd3';
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
 import { isFinished } from '../../../../analysis/studies/scaling/curve.ts';
@@ -14,7 +15,6 @@ import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/dr
 import type { Snapshot } from '../../result/store/snapshot.ts';
 import { commandsWithout } from '../../store/differences.ts';
 import { findParameter, withLiveValues } from '../../store/parameters.ts';
-import { exampleOf } from '../../store/presentation.ts';
 import { currentSettings, type PlaygroundState } from '../../store/state.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
 import { type SimulatedCurve, subjectOf } from '../store/reading.ts';
@@ -205,12 +205,12 @@ function fitPercentages(values: readonly number[]): { domain: [number, number]; 
 
 /** Whether the user has acted on a run, as by a crash, which the curves leave out. Switches count as settings. */
 function hasManualActions({ state: { document } }: ChartInputs): boolean {
-  const example = exampleOf(document);
-  const runs = example ? [example.document, ...example.document.pinned] : [];
+  const original = originalOf(document);
+  const runs = original ? [original, ...original.pinned] : [];
   const scripted = runs.flatMap(({ commands }) => commands);
   return [document, ...document.pinned]
     .flatMap(({ commands }) => commandsWithout(commands, scripted))
-    .some((command) => command.do !== 'set' && !(command.do === 'act' && example?.obstacles));
+    .some((command) => command.do !== 'set' && !(command.do === 'act' && document.display?.obstacles));
 }
 
 function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): ChartSpec {
@@ -319,7 +319,7 @@ function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | u
   const isBeyond = isBeyondCurve(setup, state.document.scenario.agents);
   // This explains why a point can differ from the live figure.
   if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
-  if (exampleOf(state.document)?.obstacles) remarks.push('no obstacles');
+  if (state.document.display?.obstacles) remarks.push('no obstacles');
   else if (hasManualActions(inputs)) remarks.push('without your actions');
   if (curves.some(({ failing }) => failing.length > 0)) remarks.push('no line where many fail');
   else if (!curves.every(({ samples }) => samples.every(isFinished)))

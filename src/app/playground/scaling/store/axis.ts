@@ -1,4 +1,5 @@
 /** The axes of the Scaling view: which parameter is swept, over which values, and on what scales. */
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import type { ScalingMeasure } from '../../../../engine/contract/scaling.ts';
@@ -12,7 +13,6 @@ import {
   type ScenarioParameter,
   type SweepRange,
 } from '../../../views/sweep/store/parameters.ts';
-import { exampleOf } from '../../store/presentation.ts';
 
 const STEPS = { min: 6, max: 8 };
 /** Closed forms are evaluated at this many values. */
@@ -88,7 +88,7 @@ function sizeRange(
 export function scalingSettingsOf(document: PlaygroundDocument): ScalingSettings {
   const { scaling = {}, main } = document.view;
   const { agents } = document.scenario;
-  const isOwnSize = agents !== exampleOf(document)?.document.scenario.agents;
+  const isOwnSize = agents !== originalOf(document)?.scenario.agents;
   // A range that the user has set names its parameter.
   if (main !== 'scaling' || scaling.against !== undefined || !isOwnSize) return scaling;
   const { from = agents, to = agents } = scaling;

@@ -20,7 +20,7 @@ import type { ScenarioService } from '../../../../worker/studies/scenarioService
 import { formatQuantity } from '../../../common/format.ts';
 import { hasSettledMeans } from '../../store/frame.ts';
 import { settingsOf } from '../../store/givenLabels.ts';
-import { chartsOf, exampleOf, hasStage } from '../../store/presentation.ts';
+import { chartsOf, hasStage } from '../../store/presentation.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
 import { furtherValues, scalingSettingsOf, type SweptAxis, sweptAxis } from './axis.ts';
@@ -169,7 +169,7 @@ export async function setUpScaling(
   const parameters = sweepableParameters(catalog, document);
   const swept = sweptAxis(settings, current.plan, measure, parameters);
   const { path } = swept.axis;
-  const outer = furtherValues(swept, current.plan, exampleOf(document)?.sliderRanges?.[path]);
+  const outer = furtherValues(swept, current.plan, document.display?.sliderRanges?.[path]);
   const regular = [...swept.axis.values, ...outer];
   const own = [...new Set(runs.map((run) => Number(settingsOf(catalog, run)(path))))].filter(
     (at) => at > Math.min(...regular) && at < Math.max(...regular) && !regular.includes(at),

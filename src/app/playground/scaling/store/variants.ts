@@ -29,7 +29,7 @@ export interface Variant extends RunSpec {
 
 /** The current run, and then the pinned runs or, without any, the other alternatives that the example declares. */
 export function listVariants(catalog: Catalog, document: PlaygroundDocument): Variant[] {
-  const alternatives = exampleOf(document)?.alternatives;
+  const alternatives = document.display?.alternatives;
   if (!alternatives || document.pinned.length > 0) {
     const labels = runLabels(catalog, document);
     return [document, ...document.pinned].map(({ scenario, commands }, index) => ({

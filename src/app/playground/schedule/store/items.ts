@@ -1,6 +1,6 @@
 /** What the timeline shows in advance: a run's commands, and its faults with fixed times. */
 import type { RunSpec } from '../../../../content/documents/document.ts';
-import type { Example } from '../../../../content/examples/example.ts';
+import type { DisplaySettings } from '../../../../content/documents/display.ts';
 import { type Command, namesMessage } from '../../../../engine/contract/command.ts';
 import { describeCommand } from '../../store/markers.ts';
 import { type Catalog, modulesOf, ownerOf, type ScenarioModule } from '../../store/parameters.ts';
@@ -90,14 +90,14 @@ function continuesDrag({ commands }: Group, command: Command, gap: number): bool
 }
 
 /** Merges the commands of a drag, and pairs each lasting command with the one that ends it. */
-function groupCommands(commands: readonly Command[], gap: number, example?: Example): Group[] {
+function groupCommands(commands: readonly Command[], gap: number, display?: DisplaySettings): Group[] {
   const groups: Group[] = [];
   const open: OpenEffects = new Map();
   for (const command of commands) {
     const isClosing = endEffects(open, command);
     if (isClosing) continue;
     const latest = groups.at(-1);
-    const isPartOfSwitch = followsSwitch(example, command, latest?.commands.at(-1));
+    const isPartOfSwitch = followsSwitch(display, command, latest?.commands.at(-1));
     if (latest && (isPartOfSwitch || continuesDrag(latest, command, gap))) latest.commands.push(command);
     else groups.push(startGroup(open, command));
   }
@@ -117,13 +117,13 @@ export function readSchedule(
   run: RunSpec,
   horizon: number,
   name: (agent: number) => string,
-  example?: Example,
+  display?: DisplaySettings,
 ): Schedule {
   const sorted = run.commands.toSorted((a, b) => a.time - b.time);
-  const items: Omit<ScheduledItem, 'key'>[] = groupCommands(sorted, DRAG_GAP * horizon, example).map(
+  const items: Omit<ScheduledItem, 'key'>[] = groupCommands(sorted, DRAG_GAP * horizon, display).map(
     (group) => {
       const command = group.commands[group.commands.length - 1];
-      const switching = describeSwitching(example, group.commands.findLast(({ path }) => path) ?? command);
+      const switching = describeSwitching(display, group.commands.findLast(({ path }) => path) ?? command);
       return {
         ...group,
         time: command.time,
@@ -135,7 +135,7 @@ export function readSchedule(
   const randomFaults: string[] = [];
   for (const fault of modulesOf(catalog, run.scenario)) {
     // A fault behind a switch is marked by the commands that switch it.
-    if (switchPaths(example).some((path) => ownerOf(path) === fault.path)) continue;
+    if (switchPaths(display).some((path) => ownerOf(path) === fault.path)) continue;
     const { label } = fault.description;
     // Null if the times are random, and empty for a module that is not a scheduled fault.
     const periods = listFaultPeriods(fault, run, horizon);

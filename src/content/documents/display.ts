@@ -1,0 +1,80 @@
+import type { SingleFamily } from '../../engine/contract/scenario.ts';
+import type { LiveCommand } from '../../engine/contract/session.ts';
+
+/** A live on-or-off parameter under a plain name. */
+export interface NamedSwitch {
+  label: string;
+  path: string;
+  /** The parameter's value while the switch is on. Default: true. */
+  on?: boolean;
+  /** The tooltip. */
+  help: string;
+  /** What happens while it is on, as a clause of the headline. */
+  effect: string;
+  /** Applied whenever it is switched on during a run. */
+  action?: LiveCommand;
+}
+
+export interface Obstacle extends NamedSwitch {
+  remedy: NamedSwitch;
+}
+
+/** A parameter whose few options are shown side by side, and get a scaling curve each. */
+export interface Alternatives {
+  label: string;
+  path: string;
+  /** The labels, by value. */
+  options: Readonly<Record<string, string>>;
+}
+
+export interface NamedPicture {
+  label: string;
+  picture: 'network' | 'environment';
+  /** The title of the environment's panel. */
+  panel?: string;
+}
+
+/**
+ * How a document's author has arranged it. Unlike the view, no control changes this, and it lasts while the scenario
+ * keeps its modules. Times are in simulated seconds, and metrics have their full ids.
+ */
+export interface DisplaySettings {
+  /** The metric in each pane's large number. Default: that of the first chart. */
+  mainFigure?: string;
+  /** Metrics that each pane of a comparison states under its large number. */
+  figures?: readonly string[];
+  /** How each compared run works, in a few words, by its label. It is shown under the name. */
+  runNotes?: Readonly<Record<string, string>>;
+  /** A large figure beside the picture, "41 of 46 …", from two metrics. */
+  tally?: { count: string; of: string; text: string };
+  /** The path of the live text parameter that holds a picture which the user can draw. */
+  drawing?: string;
+  /** Pictures to switch between, such as Live and Summary. */
+  pictures?: readonly NamedPicture[];
+  /** The panels that start open: the algorithm's rules, and what the agents store. */
+  panels?: readonly ('rules' | 'state')[];
+  /** The one module menu that is shown with the sliders. */
+  menu?: SingleFamily;
+  /** The architectures that can be swapped in without losing these settings or the other runs. */
+  designs?: readonly string[];
+  /** Paths of parameters that join the sliders while their condition holds, such as those of a custom preset. */
+  conditionalControls?: readonly string[];
+  /** By path, the ends of a main slider. A typed value may go beyond them. */
+  sliderRanges?: Readonly<Record<string, readonly [min: number, max: number]>>;
+  alternatives?: Alternatives;
+  /** Pairs of switches under the sliders. Try then leads through them. */
+  obstacles?: readonly Obstacle[];
+  /** Offers to import the user's own evaluation. */
+  offersEvaluation?: boolean;
+  /** The time at which it opens with reduced motion. */
+  stillAt?: number;
+  /**
+   * When an untouched example holds and replays. Default: the end of the run or timeline. An endless one never holds:
+   * at its duration it replays if it is untouched, and otherwise plays on.
+   */
+  replayAt?: number | 'endless';
+  /** From this time on, a main slider would show too little, so it replays the run with its new value. */
+  slidersReplayFrom?: number;
+  /** Where that replay starts, just before the event. Default: `view.start`. */
+  slidersResumeAt?: number;
+}
