@@ -317,6 +317,7 @@ export class World implements WorldContext {
     if (!this.alive[agent]) return;
     this.alive[agent] = 0;
     this.links.forgetRoutes();
+    this.transport.discardBacklog(agent);
     this.outages.recordCrash(this.now);
     this.options.log?.aliveChanged(agent, false);
     for (const layer of this.layers) layer.cancelTimers(agent);

@@ -163,6 +163,19 @@ export class MessageQueue extends EventQueue {
     this.setMeta(slot, (this.meta(slot) & ~TYPE_MASK) | TIMER);
   }
 
+  /** Removes a sender's messages with these serial numbers, which must not be in batches. Returns their number. */
+  cancelMessages(from: number, serials: ReadonlySet<number>): number {
+    let count = 0;
+    for (let slot = 0; slot < this.top; slot++) {
+      if (this.from(slot) !== from) continue;
+      const type = this.meta(slot) & TYPE_MASK;
+      if ((type !== MESSAGE && type !== LOST) || !serials.has(this.order(slot) - PRIORITY_UNIT)) continue;
+      this.cancelSlot(slot);
+      count += 1;
+    }
+    return count;
+  }
+
   /** The pending timers, rounds or samples with this `meta`, in the order of their creation. */
   findAll(meta: number): Message[] {
     return this.slotsOf(meta).map((slot) => this.read(slot, new Message()));

@@ -6,6 +6,7 @@ import type { Value } from '../../contract/params.ts';
 import { drawLatency, isLost } from './latency.ts';
 import { LOST } from '../queue/events.ts';
 import type { Message } from './message.ts';
+import type { Uplinks } from './uplinks.ts';
 import type { CoreState } from '../coreState.ts';
 
 /**
@@ -22,6 +23,8 @@ export interface PendingSend {
   payload: unknown;
   bytes: number;
   hops: number;
+  /** The agents on the route, from sender to receiver. Null if there is one hop, or all hops are alike. */
+  path: readonly number[] | null;
   count: number;
   /** True if there was no path when they were sent. */
   isCut: boolean;
@@ -38,6 +41,7 @@ interface TransportState {
   readonly chance: Chance;
   /** For the views: when each message that waited for bandwidth began to leave, by serial number. */
   readonly departures: Map<number, number> | null;
+  readonly uplinks: Uplinks | null;
   duplicated: number;
   /** The latency of a constant network, otherwise NaN. */
   readonly constantLatency: number;
@@ -58,16 +62,16 @@ export function dispatch(core: CoreState, transport: TransportState, pending: Pe
   const lost = isLostInNetwork || core.byzantine[from] === SILENT;
   // A lost message is queued too, with the LOST flag, and is dropped at its arrival time.
   const message = transport.compose(lost ? meta | LOST : meta, from, to, value, payload, bytes);
-  message.time = departure + drawLatency(core, network, values, chance, from, to, hops);
+  message.time = departure + drawLatency(core, network, values, chance, pending);
   if (lost) message.time = lossTime(now, message.time);
   // `departure` is when the last byte has left. Views draw a message that had to wait from its first byte.
   if (departure > now) transport.departures?.set(queue.sequence, departure - bytes / values.bandwidth);
-  enqueue(core, transport, message);
+  enqueue(core, transport, message, departure);
   const isDuplicated = values.duplication > 0 && !lost && chance.uniform() < values.duplication;
   if (isDuplicated) {
     transport.duplicated += 1;
-    message.time = departure + drawLatency(core, network, values, chance, from, to, hops);
-    enqueue(core, transport, message);
+    message.time = departure + drawLatency(core, network, values, chance, pending);
+    enqueue(core, transport, message, departure);
   }
 }
 
@@ -75,9 +79,16 @@ export function dispatch(core: CoreState, transport: TransportState, pending: Pe
 export const lossTime = (now: number, arrival: number): number => now + (arrival - now);
 
 /** Messages with the constant latency arrive in the order of sending, so the queue need not sort them. */
-function enqueue({ queue, now }: CoreState, transport: TransportState, message: Message): void {
+function enqueue(
+  { queue, now }: CoreState,
+  transport: TransportState,
+  message: Message,
+  departure: number,
+): void {
+  if (departure > now) transport.uplinks?.enqueue(message.from, queue.sequence, departure);
   const isFaultFree = false;
-  const isInTimeOrder = message.time === now + transport.constantLatency;
+  // A message that has yet to leave stays out of batches, so that a crash can cancel it alone.
+  const isInTimeOrder = departure === now && message.time === now + transport.constantLatency;
   if (isInTimeOrder) queue.pushConstant(message, isFaultFree);
   else queue.pushMessage(message, isInTimeOrder);
 }

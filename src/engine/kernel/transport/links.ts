@@ -139,6 +139,25 @@ export class Links {
     return this.hopsOf(from, 'outgoing')[to];
   }
 
+  /**
+   * The agents on a path of `distance(from, to)` hops, with both ends. There must be one. Routing counts hops only,
+   * so it does not avoid a slow link.
+   */
+  path(from: number, to: number): number[] {
+    const { graph, alive } = this;
+    const counts = this.hopsOf(from, 'outgoing');
+    const path = [to];
+    for (let agent = to, k = 0; counts[agent] > 1; ) {
+      const relay = neighbour(graph, agent, k++);
+      if (counts[relay] !== counts[agent] - 1 || !alive[relay] || this.blocked(relay, agent)) continue;
+      path.push(relay);
+      agent = relay;
+      k = 0;
+    }
+    path.push(from);
+    return path.reverse();
+  }
+
   /** Whether two agents can reach each other. Searches are cached by the first argument. */
   joins(one: number, other: number): boolean {
     if (this.graph.complete) return !this.blocked(one, other) && !this.blocked(other, one);

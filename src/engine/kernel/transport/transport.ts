@@ -16,6 +16,8 @@ import { atOnce, type Resumable } from '../../contract/resumable.ts';
 import { countSent } from './countSent.ts';
 import { SendBuffer } from './sendBuffer.ts';
 import { dispatch, lossTime } from './dispatch.ts';
+import { needsPath } from './latency.ts';
+import { type SavedUplinks, Uplinks } from './uplinks.ts';
 import type { CoreState } from '../coreState.ts';
 
 /** With constant latency, fewer messages are cheaper to send one by one. */
@@ -75,8 +77,8 @@ export class Transport {
   private losses = new Uint8Array(0);
   /** One random stream for each sender. */
   readonly senderStreams: RandomStreams;
-  /** When each agent's uplink is free again; only with limited bandwidth. */
-  private busyUntil: Float64Array | null = null;
+  /** Null until a message meets limited bandwidth. */
+  uplinks: Uplinks | null = null;
 
   constructor(core: CoreState, network: Network, choice: Choice, isRecorded: boolean) {
     this.bytes = 0;
@@ -237,7 +239,8 @@ export class Transport {
     const isCut = hops === 0 || (hops === 1 && isBlocked);
     const departure = values.bandwidth > 0 ? this.reserveUplink(from, bytes, count) : core.now;
     const { sequence } = core.queue;
-    const pending = { meta, from, to, value, payload, bytes, hops, count, isCut, departure, sequence };
+    const path = hops > 1 && needsPath(core, this.network, values) ? core.links.path(from, to) : null;
+    const pending = { meta, from, to, value, payload, bytes, hops, path, count, isCut, departure, sequence };
     if (isBlocked && !isCut) pending.meta |= DETOUR;
     // A hook cannot be interrupted. Once the work done (`handled`) is over the limit, costly sends wait for `flush`,
     // which can pause.
@@ -252,14 +255,9 @@ export class Transport {
     this.allowsFastPath = false;
   }
 
-  /** Occupies the sender's uplink for `count` messages, and returns when the first can begin to leave. */
   private reserveUplink(from: number, bytes: number, count: number): number {
-    const { n, now } = this.core;
-    this.busyUntil ??= new Float64Array(n);
-    const departure = Math.max(now, this.busyUntil[from]);
-    this.busyUntil[from] = departure;
-    for (let i = 0; i < count; i++) this.busyUntil[from] += bytes / this.values.bandwidth;
-    return departure;
+    this.uplinks ??= new Uplinks(this.core.n);
+    return this.uplinks.reserve(from, this.core.now, bytes / this.values.bandwidth, count);
   }
 
   /** Queues the deferred messages. It must finish before parameter values or Byzantine behaviours change. */
@@ -331,7 +329,16 @@ export class Transport {
 
   /** Seconds until an agent's uplink is free. */
   backlogSeconds(agent: number): number {
-    return this.busyUntil === null ? 0 : Math.max(0, this.busyUntil[agent] - this.core.now);
+    return this.uplinks?.backlogSeconds(agent, this.core.now) ?? 0;
+  }
+
+  /** Drops the messages that have not left a crashed agent. */
+  discardBacklog(agent: number): void {
+    if (this.uplinks === null || this.backlogSeconds(agent) === 0) return;
+    atOnce(this.flush());
+    const serials = this.uplinks.clear(agent, this.core.now);
+    this.dropped += this.core.queue.cancelMessages(agent, serials);
+    for (const serial of serials) this.departures?.delete(serial);
   }
 
   /** Whether the receiver is running and the link, or a detour that the message takes, is open. */
@@ -351,7 +358,7 @@ export class Transport {
       values: { ...values },
       raised: clone(this.raised),
       bank: this.senderStreams.save(),
-      busyUntil: this.busyUntil?.slice() ?? null,
+      uplinks: this.uplinks?.save() ?? null,
     };
   }
 
@@ -363,7 +370,7 @@ export class Transport {
     assignChanged(this.values, saved.values);
     this.raised = clone(saved.raised);
     this.senderStreams.load(saved.bank);
-    this.busyUntil = saved.busyUntil?.slice() ?? null;
+    this.uplinks = saved.uplinks && new Uplinks(this.core.n).load(saved.uplinks);
     this.hasByzantine = anyByzantine(this.core.byzantine);
     this.refresh();
   }
@@ -380,5 +387,5 @@ export interface SavedTransport {
   raised: Map<string, RaisedValue>;
   /** The state of `senderStreams`, or null while unused. */
   bank: Int32Array | null;
-  busyUntil: Float64Array | null;
+  uplinks: SavedUplinks | null;
 }
