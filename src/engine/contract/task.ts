@@ -84,7 +84,12 @@ export interface Answer {
   cut?: 'budget' | 'deadline' | 'crash' | 'error';
   /** For service requests: whether an optional step failed. */
   isDegraded?: boolean;
-  /** For service requests: whether it failed without a response, because its server was or went down. */
+  /**
+   * For service requests: whether it was rejected, timed out or lost its server, so that it is no throughput. An error
+   * after the work was done is a response. The default is true if there is a `cut`.
+   */
+  isUnserved?: boolean;
+  /** The earlier name of `isUnserved`. */
   isDisconnected?: boolean;
   /** For service requests: seconds on the critical path of the final attempts. The rest was lost to retries. */
   latency?: { service: number; queueing: number; network: number };

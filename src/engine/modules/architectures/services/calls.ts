@@ -88,7 +88,6 @@ function startCall(
     isInFlight: false,
     callee: NO_AGENT,
     sentAt: host.now,
-    isDisconnected: false,
   };
   state.calls.set(call.id, call);
   earnRetryToken(deployment, call);
@@ -106,8 +105,7 @@ function sendAttempt(deployment: Deployment, call: Call): void {
   }
   const excludedAgents = call.task.without;
   const callee = chooseReplica(deployment, call.service, excludedAgents);
-  call.isDisconnected = callee < 0;
-  if (call.isDisconnected) {
+  if (callee < 0) {
     const ok = false;
     updateBreakers(deployment, call, ok);
     retryOrFail(deployment, call, null);
@@ -151,6 +149,7 @@ export function onRequest(
   if (admitJob(deployment, agent, job)) return;
   state.rejected += 1;
   job.failed = true;
+  job.isUnserved = true;
   reply(deployment, job);
 }
 
@@ -188,8 +187,8 @@ function crashOnJob(deployment: Deployment, job: Job): void {
 /** Ends a job and sends its result to the caller. `retrySeconds` is the time that its own calls lost. */
 function reply(deployment: Deployment, job: Job, retrySeconds = 0): void {
   const { state, host } = deployment;
-  const { agent, caller, callId, attempt, serviceSeconds, queueSeconds, isDegraded } = job;
-  const result: CallResult = { serviceSeconds, queueSeconds, retrySeconds, isDegraded };
+  const { agent, caller, callId, attempt, serviceSeconds, queueSeconds, isDegraded, isUnserved } = job;
+  const result: CallResult = { serviceSeconds, queueSeconds, retrySeconds, isDegraded, isUnserved };
   state.jobs.delete(job.id);
   host.log?.followed(agent, RULES.reply);
   const outcome = job.failed ? 'failed' : 'succeeded';
@@ -225,7 +224,6 @@ function onAttemptEnded(
     host.redundant();
     return;
   }
-  call.isDisconnected = result === null;
   reportAttempt(deployment, call, outcome);
   if (outcome === 'succeeded') finishCall(deployment, call, outcome, result);
   else retryOrFail(deployment, call, result);
@@ -279,13 +277,16 @@ function finishCall(deployment: Deployment, call: Call, outcome: Outcome, result
   parent.pendingCalls -= 1;
   if (outcome === 'succeeded') parent.isDegraded ||= result?.isDegraded === true;
   else if (isOptional(call.task, call.step)) parent.isDegraded = true;
-  else parent.failed = true;
+  else {
+    parent.failed = true;
+    parent.isUnserved ||= result?.isUnserved ?? true;
+  }
   if (parent.pendingCalls > 0) return;
 
   const retrySeconds = secondsLostToRetries(call, result, host.now);
   const isRequest = 'openedAt' in parent;
   if (isRequest) {
-    closeRequest(deployment, parent, call, result, retrySeconds);
+    closeRequest(deployment, parent, result, retrySeconds);
     return;
   }
   parent.serviceSeconds += result?.serviceSeconds ?? 0;

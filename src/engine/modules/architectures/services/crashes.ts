@@ -4,7 +4,15 @@ import { abandonAttempt } from './breaker.ts';
 import { clearInFlight } from './callLimits.ts';
 import { onJobLost } from './calls.ts';
 import { updateLiveReplicas } from './load.ts';
-import { type Deployment, type Job, SPARE, STARTING, STARTUP_TIMER } from './state.ts';
+import {
+  type Deployment,
+  type DeploymentState,
+  type Job,
+  NO_JOB,
+  SPARE,
+  STARTING,
+  STARTUP_TIMER,
+} from './state.ts';
 import { dropAllJobs } from './station.ts';
 
 /** A crash takes down one machine with its queue or, in a pooled monolith, every machine. */
@@ -35,6 +43,14 @@ export function onRestart(deployment: Deployment, agent: number): void {
   state.isPropagating = false;
 }
 
+/** Whether a client still waits for the job. After a timeout, a job runs on for nobody. */
+function isAwaited(state: DeploymentState, { callId, attempt }: Job): boolean {
+  const call = state.calls.get(callId);
+  if (!call?.isInFlight || call.attempt !== attempt) return false;
+  const parent = state.jobs.get(call.parentJobId);
+  return parent ? isAwaited(state, parent) : call.parentJobId === NO_JOB;
+}
+
 /**
  * Fails the jobs of a crashed agent. Their callers see a broken connection at once, and the agent's own
  * outgoing calls are abandoned.
@@ -45,6 +61,13 @@ export function failJobs(deployment: Deployment, agent: number, jobs: readonly J
   const awaitingCalls = [...state.jobs.values()]
     .filter((job) => job.pendingCalls > 0 && job.agent === agent)
     .sort((a, b) => a.id - b.id);
+  const affected = [...jobs, ...awaitingCalls];
+  // The blast radius of a crash is the share of the open requests that it affects.
+  if (state.requests.size > 0) {
+    const awaited = affected.filter((job) => isAwaited(state, job));
+    state.crashes += 1;
+    state.blastRadiusSum += new Set(awaited.map(({ task }) => task.serial)).size / state.requests.size;
+  }
   for (const call of [...state.calls.values()])
     if (call.caller === agent) {
       if (call.isInFlight) {
@@ -53,12 +76,6 @@ export function failJobs(deployment: Deployment, agent: number, jobs: readonly J
       }
       state.calls.delete(call.id);
     }
-  const affected = [...jobs, ...awaitingCalls];
-  // The blast radius of a crash is the share of the open requests that it affects.
-  if (state.requests.size > 0) {
-    state.crashes += 1;
-    state.blastRadiusSum += new Set(affected.map(({ task }) => task.serial)).size / state.requests.size;
-  }
   for (const job of affected) state.jobs.delete(job.id);
   for (const job of affected) onJobLost(deployment, job);
 }

@@ -4,7 +4,7 @@ import { LATE, RIGHT, WRONG } from '../../../contract/work.ts';
 import { NO_STEPS } from './callGraph.ts';
 import { countFlow } from './recentFlows.ts';
 import { NO_WORK, traceEnd } from './requestScene.ts';
-import { type Call, type CallResult, type Deployment, NO_DEPLOY, type OpenRequest } from './state.ts';
+import { type CallResult, type Deployment, NO_DEPLOY, type OpenRequest } from './state.ts';
 
 /** Records a new request, which stays open until its `pendingCalls` have ended. */
 export function addRequest({ state, host }: Deployment, task: Task, pendingCalls: number): void {
@@ -17,6 +17,7 @@ export function addRequest({ state, host }: Deployment, task: Task, pendingCalls
     attempts: 0,
     failed: false,
     isDegraded: false,
+    isUnserved: false,
     // The activity log sees a request as a task with one step that depends on nothing.
     logId: host.log?.pieces([NO_STEPS]) ?? -1,
   });
@@ -26,7 +27,6 @@ export function addRequest({ state, host }: Deployment, task: Task, pendingCalls
 export function closeRequest(
   deployment: Deployment,
   request: OpenRequest,
-  lastCall: Call,
   result: CallResult | null,
   retrySeconds: number,
 ): void {
@@ -51,12 +51,12 @@ export function closeRequest(
     turns: request.attempts,
     tokens: 0,
     isDegraded: request.isDegraded,
+    isUnserved: request.isUnserved,
     latency: { service, queueing, network },
   };
   // The quarantine mitigation asks for each callee's results by setting `without`.
   if (task.without) answer.judged = state.judged.splice(0);
   if (request.failed) answer.cut = 'error';
-  if (request.failed && lastCall.isDisconnected) answer.isDisconnected = true;
   host.answer(answer);
 }
 

@@ -39,7 +39,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
   init: () => ({
     offered: 0,
     answered: 0,
-    disconnected: 0,
+    unserved: 0,
     succeeded: 0,
     late: 0,
     degraded: 0,
@@ -188,7 +188,7 @@ function recordAnswer(state: RequestState, host: Host, values: Values, task: Tas
   state.queueingSeconds += answer.latency?.queueing ?? 0;
   state.networkSeconds += answer.latency?.network ?? 0;
   recordLatency(state.latencies, seconds);
-  if (answer.isDisconnected) state.disconnected += 1;
+  if (answer.isUnserved ?? answer.isDisconnected ?? answer.cut !== undefined) state.unserved += 1;
   if (!answer.right) return;
   state.succeeded += 1;
   if (answer.isDegraded) state.degraded += 1;

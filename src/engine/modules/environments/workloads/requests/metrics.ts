@@ -18,8 +18,8 @@ const WINDOW_SECONDS = 5;
 export interface RequestState {
   offered: number;
   answered: number;
-  /** Those of `answered` that failed because their server was down. */
-  disconnected: number;
+  /** Those of `answered` that were rejected, timed out or lost their server. */
+  unserved: number;
   /** Requests answered without an error. `late` counts those of them that missed the deadline. */
   succeeded: number;
   late: number;
@@ -57,10 +57,10 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'throughput',
     label: 'Throughput',
     unit: '1/s',
-    help: 'Responses per second since the start, including errors and timeouts. A server that is down gives none.',
+    help: 'Requests served per second since the start, even late or with an error. Rejections, timeouts and requests lost in a crash do not count.',
     better: 'more',
     weight: (_state, { now }) => now,
-    read: ({ answered, disconnected }, { now }) => ratio(answered - disconnected, now),
+    read: ({ answered, unserved }, { now }) => ratio(answered - unserved, now),
   },
   {
     id: 'goodput',

@@ -40,7 +40,7 @@ function throughputMeasure(values: Values): ScalingMeasure {
     breakdown: 'machine-time',
   } as const;
   if (arrivals === 'closed') {
-    const help = 'Responses per second to a fixed number of users.';
+    const help = 'Requests served per second for a fixed number of users.';
     return {
       ...common,
       label: 'Throughput',
