@@ -28,6 +28,8 @@ export interface Host extends FormerHost<Host> {
   readonly alive: Uint8Array;
   /** The number of crashed agents. */
   readonly down: number;
+  /** The time that agents have been running, summed over all of them. */
+  readonly runningSeconds: number;
   /** This module's random generator, with one stream per agent: `host.chance.at(agent).below(6)`. */
   readonly chance: Chance;
   /** A separate single stream for draws that belong to no agent, such as arrival times. */

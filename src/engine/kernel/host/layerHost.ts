@@ -72,6 +72,10 @@ export class LayerHost extends classWithFormerNames<FormerHost<Host>>(FORMER_HOS
   get down(): number {
     return this.world.outages.down;
   }
+  get runningSeconds(): number {
+    const { n, now, outages } = this.world;
+    return n * now - outages.secondsUntil(now);
+  }
   get byzantine(): Uint8Array {
     return this.world.byzantine;
   }

@@ -163,7 +163,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
       else yield* finishTraining(state, host, values, agent);
     }
   },
-  wake: finishTraining,
+  onTimer: finishTraining,
 
   // The protocol has delivered a shared model, which is stored in `slot` of `host.items`.
   learned(state, host, { periodSeconds }, agent, slot, from) {

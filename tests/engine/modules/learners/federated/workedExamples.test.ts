@@ -129,7 +129,7 @@ it.each<[id: string, Setup, seconds: number, models: number[], metrics?: Record<
     { ...steady, pace: 'together', commands: [act('crash', 2, 0.5)] },
     1.6,
     [9, 9, 16],
-    { efficiency: 340 / 4.8, waiting: 140 / 4.8 },
+    { efficiency: 340 / 3.7, waiting: 30 / 3.7 },
   ],
   [
     'parameter-server',

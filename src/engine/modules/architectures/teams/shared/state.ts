@@ -85,6 +85,8 @@ export interface TaskRun extends AgentState {
   firstAgent: number;
   agentCount: number;
   startedAt: number;
+  /** `totalDownSeconds` at that time. */
+  downSecondsAtStart: number;
   /** The activity log's number for the task's first step. */
   logOffset: number;
   groups: Group[];
@@ -216,6 +218,7 @@ export function createTaskRun(
     firstAgent: Math.max(0, onlyAgent),
     agentCount,
     startedAt: host.now,
+    downSecondsAtStart: totalDownSeconds(host),
     logOffset: logSteps(host, task),
     groups: [],
     earlierGroups: [],
@@ -333,3 +336,6 @@ function isUnblockedBy(step: number, needs: readonly number[], accepted: number[
 
 export const hasAttemptsLeft = ({ values }: Team, group: Group, step: number): boolean =>
   group.attemptsStarted[step] < values.maxAttempts;
+
+/** The time that agents have been crashed, summed over all of them. */
+export const totalDownSeconds = ({ n, now, runningSeconds }: Host): number => n * now - runningSeconds;

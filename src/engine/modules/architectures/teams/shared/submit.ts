@@ -13,7 +13,7 @@ import type { TeamValues } from './params.ts';
 import { createReplay, listOutcomes } from './replay.ts';
 import { recordResult } from './reputation.ts';
 import { RULES } from './rules.ts';
-import { BUDGET, DEADLINE, resultIndex, type Team } from './state.ts';
+import { BUDGET, DEADLINE, resultIndex, type Team, totalDownSeconds } from './state.ts';
 import { addUsage, busySeconds, type FailureCause } from './totals.ts';
 import { trimLoggedTime } from './turn.ts';
 
@@ -106,7 +106,7 @@ function findFailure(team: Team, { codes }: Submission): FailureCause | undefine
   return code === STATE_LOST ? 'stateLost' : 'error';
 }
 
-function addToTotals({ values, run, totals }: Team, submission: Submission, seconds: number): void {
+function addToTotals({ host, values, run, totals }: Team, submission: Submission, seconds: number): void {
   const stepCount = run.task.steps.length;
   for (const code of submission.codes) {
     // Totals of steps add up shares of a task, so that every task weighs the same.
@@ -116,7 +116,9 @@ function addToTotals({ values, run, totals }: Team, submission: Submission, seco
   addUsage(totals, run.usage);
   totals.agentTurns += busySeconds(run.usage) / values.turnSeconds;
   totals.submittedTasks += 1;
-  totals.agentSeconds += seconds * run.agentCount;
+  // An agent that has a task to itself loses it in a crash.
+  const downSeconds = run.agentCount === host.n ? totalDownSeconds(host) - run.downSecondsAtStart : 0;
+  totals.agentSeconds += seconds * run.agentCount - downSeconds;
   totals.stoppedByDeadline += run.blockedBy === DEADLINE ? 1 : 0;
   totals.stoppedByBudget += run.blockedBy === BUDGET ? 1 : 0;
   totals.propagated += submission.propagated / stepCount;

@@ -146,9 +146,9 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       id: 'busy',
       label: 'Reviewer utilization',
       unit: '%',
-      help: 'Percentage of reviewer time spent on reviews.',
-      weight: (_state, { now }) => now,
-      read: ({ servers }, { n, now }) => utilizationPercent(servers, n, now),
+      help: 'Percentage of running reviewers’ time spent on reviews.',
+      weight: (_state, { runningSeconds }) => runningSeconds,
+      read: ({ servers }, host) => utilizationPercent(servers, host),
     },
     {
       id: 'losses',

@@ -36,10 +36,7 @@ export const channels: readonly Channel<JobShopState, Values>[] = [
     read: (state, host) =>
       perAgent(host, (agent) => {
         const machines = agentMachines(state, host, agent);
-        const total = machines.reduce(
-          (sum, machine) => sum + machineUtilization(state, host.now, machine),
-          0,
-        );
+        const total = machines.reduce((sum, machine) => sum + machineUtilization(state, host, machine), 0);
         return machines.length === 0 ? 0 : total / machines.length;
       }),
   },

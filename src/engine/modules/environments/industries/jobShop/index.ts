@@ -30,7 +30,7 @@ import { params, type Values } from './params.ts';
 import { RULES } from './rules.ts';
 import { jobShopScaling } from './scaling.ts';
 import { scenes } from './scenes.ts';
-import { createState, type JobShopState } from './state.ts';
+import { agentMachines, createState, type JobShopState } from './state.ts';
 
 /**
  * A skill so far above every difficulty that a step always succeeds. With its negative, a step always fails.
@@ -124,12 +124,15 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
 
   crash(state, host, _values, agent) {
     abortOperations(state, host, agent);
+    for (const machine of agentMachines(state, host, agent)) state.downSince[machine] = host.now;
     state.breakdowns.push({ agent, from: host.now, to: Infinity });
     if (state.breakdowns.length > MAX_BREAKDOWNS) state.breakdowns.shift();
   },
   restart(state, host, _values, agent) {
     const breakdown = state.breakdowns.findLast((one) => one.agent === agent);
     if (breakdown) breakdown.to = host.now;
+    for (const machine of agentMachines(state, host, agent))
+      state.downSeconds[machine] += host.now - state.downSince[machine];
     requestDispatch(state, host);
   },
 

@@ -1,8 +1,9 @@
+import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
-import { ratio } from '../../../../math/ratio.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { forRun, referenceMakespan } from './instances.ts';
 import type { Values } from './params.ts';
-import type { JobShopState } from './state.ts';
+import { type JobShopState, machineAgent } from './state.ts';
 
 export const metrics: readonly Metric<JobShopState, Values>[] = [
   {
@@ -35,16 +36,11 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     id: 'busy',
     label: 'Machine utilization',
     unit: '%',
-    help: 'Percentage of machine time spent processing.',
+    help: 'Percentage of machine time spent processing, leaving out breakdowns.',
     primary: true,
-    weight: (_state, { now }) => now,
-    read(state, { now }) {
-      if (now === 0) return Number.NaN;
-      const { machines } = state.shop;
-      let busy = 0;
-      for (let machine = 0; machine < machines; machine++) busy += machineUtilization(state, now, machine);
-      return (100 * busy) / machines;
-    },
+    weight: (state, host) => sumOverMachines(state, host, runningSeconds),
+    read: (state, host) =>
+      percent(sumOverMachines(state, host, busySeconds), sumOverMachines(state, host, runningSeconds)),
   },
   {
     id: 'flow',
@@ -120,9 +116,19 @@ function earliestFinish(state: JobShopState, now: number, unitSeconds: number): 
   );
 }
 
-/** The fraction of the elapsed time that a machine has been busy, including its current operation. */
-export function machineUtilization(state: JobShopState, now: number, machine: number): number {
-  if (now === 0) return 0;
-  const currentSeconds = state.currentJob[machine] < 0 ? 0 : now - state.startedAt[machine];
-  return (state.busySeconds[machine] + currentSeconds) / now;
+/** The fraction of its running time that a machine has been busy, including its current operation. */
+export function machineUtilization(state: JobShopState, host: Host, machine: number): number {
+  const seconds = runningSeconds(state, host, machine);
+  return seconds > 0 ? busySeconds(state, host, machine) / seconds : 0;
 }
+
+function busySeconds(state: JobShopState, { now }: Host, machine: number): number {
+  const currentSeconds = state.currentJob[machine] < 0 ? 0 : now - state.startedAt[machine];
+  return state.busySeconds[machine] + currentSeconds;
+}
+
+const runningSeconds = ({ downSeconds, downSince }: JobShopState, host: Host, machine: number): number =>
+  (host.alive[machineAgent(host, machine)] ? host.now : downSince[machine]) - downSeconds[machine];
+
+const sumOverMachines = (state: JobShopState, host: Host, seconds: typeof busySeconds): number =>
+  state.queues.reduce((sum, _, machine) => sum + seconds(state, host, machine), 0);

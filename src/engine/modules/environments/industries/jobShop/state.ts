@@ -28,6 +28,9 @@ export interface JobShopState {
   startedAt: Float64Array;
   endsAt: Float64Array;
   busySeconds: Float64Array;
+  /** Per machine: the length of its past breakdowns, and when the latest began. */
+  downSeconds: Float64Array;
+  downSince: Float64Array;
   /**
    * Per machine: its job order in the central schedule, 1 once it has received it, and its position in it.
    */
@@ -74,6 +77,8 @@ export function createState(shop: JobShop): JobShopState {
     startedAt: new Float64Array(machines),
     endsAt: new Float64Array(machines).fill(Infinity),
     busySeconds: new Float64Array(machines),
+    downSeconds: new Float64Array(machines),
+    downSince: new Float64Array(machines),
     plannedOrders: [],
     hasSchedule: new Uint8Array(machines),
     schedulePosition: new Int32Array(machines),

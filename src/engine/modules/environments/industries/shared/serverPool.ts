@@ -59,8 +59,9 @@ function accumulateBusyTime(pool: ServerPool, now: number): void {
   pool.updatedAt = now;
 }
 
-export const utilizationPercent = (pool: ServerPool, n: number, now: number): number =>
-  percent(pool.busySeconds + pool.busy * (now - pool.updatedAt), n * now);
+/** A crashed server is neither busy nor idle. */
+export const utilizationPercent = (pool: ServerPool, { now, runningSeconds }: Host): number =>
+  percent(pool.busySeconds + pool.busy * (now - pool.updatedAt), runningSeconds);
 
 /**
  * Dequeues the next idle server and the next job, or returns null if either is missing. `isCurrent` says

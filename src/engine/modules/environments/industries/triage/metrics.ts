@@ -79,9 +79,9 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
     id: 'busy',
     label: 'Clinician utilization',
     unit: '%',
-    help: 'Percentage of clinician time spent working.',
-    weight: (_state, { now }) => now,
-    read: ({ servers }, { n, now }) => utilizationPercent(servers, n, now),
+    help: 'Percentage of running clinicians’ time spent working.',
+    weight: (_state, { runningSeconds }) => runningSeconds,
+    read: ({ servers }, host) => utilizationPercent(servers, host),
   },
   ...Array.from({ length: LEVELS }, (_, levelIndex) => waitMetric(levelIndex)),
   {

@@ -47,8 +47,7 @@ export function abortComputeTime(state: ParameterServerState, host: Host, agent:
 }
 
 /**
- * Percentages of all workers' time so far. The parts of running computations that lie in the future are left
- * out.
+ * Percentages of the running workers' time so far. The parts of computations that lie in the future are left out.
  */
 function divideTime(state: ParameterServerState, host: Host) {
   let { computeSeconds, usefulSeconds } = state;
@@ -57,11 +56,11 @@ function divideTime(state: ParameterServerState, host: Host) {
     computeSeconds -= remaining;
     usefulSeconds -= remaining * state.computeSpeed[agent];
   }
-  const share = (seconds: number): number => percent(Math.max(0, seconds), host.n * host.now);
+  const share = (seconds: number): number => percent(Math.max(0, seconds), host.runningSeconds);
   return {
     efficiency: share(usefulSeconds),
     slowed: share(computeSeconds - usefulSeconds),
-    waiting: share(host.n * host.now - computeSeconds),
+    waiting: share(host.runningSeconds - computeSeconds),
   };
 }
 
@@ -75,12 +74,12 @@ const timeMetric = (
   unit: '%',
   help,
   better: id === 'efficiency' ? 'more' : 'less',
-  weight: (_state, { now }) => now,
+  weight: (_state, { runningSeconds }) => runningSeconds,
   read: (state, host) => divideTime(state, host)[id],
 });
 
 const EFFICIENCY_HELP =
-  'Computation done, as a percentage of what the workers could do at normal speed without waiting.';
+  'Computation done, as a percentage of what the running workers could do at normal speed without waiting.';
 
 export const timeMetrics = [
   timeMetric('efficiency', 'Efficiency', EFFICIENCY_HELP),
@@ -92,7 +91,7 @@ export const timeMetrics = [
   timeMetric(
     'waiting',
     'Time spent waiting',
-    'Percentage of worker time spent waiting for the server, or crashed.',
+    'Percentage of running workers’ time spent waiting for the server.',
   ),
 ];
 
