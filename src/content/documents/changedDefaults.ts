@@ -87,6 +87,19 @@ export const changedDefaults: readonly ChangedDefault[] = [
     parameter: 'serverTrains',
     advice: 'The server now only aggregates. Set it to true to sample and train it as a client, as before.',
   },
+  {
+    revision: 4,
+    modules: ['faults.garbled'],
+    parameter: 'bitErrors',
+    advice: 'One bit in 200 now flips. Set it to 0.001 to get the earlier results.',
+  },
+  {
+    revision: 4,
+    modules: ['faults.garbled'],
+    parameter: 'many',
+    advice: 'Each fault now affects half of the agents. Set it to 1 to get the earlier results.',
+    when: ({ who }) => who !== 'named' && who !== 'domain',
+  },
 ];
 
 /** Each module choice of a scenario, with its family and path. */

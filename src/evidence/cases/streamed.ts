@@ -115,7 +115,7 @@ export function runCorruptedStream(
   { count, bytes, bitErrors, seed }: { count: number; bytes: number; bitErrors: number; seed: number },
 ): World {
   // One fault that never ends (`lastsSeconds: 0`) corrupts the messages of the first agent, the sender.
-  const noise = { id: 'garbled', law: 'once', lastsSeconds: 0, who: 'first', bitErrors };
+  const noise = { id: 'garbled', law: 'once', lastsSeconds: 0, who: 'first', many: 1, bitErrors };
   const world = openStreamWorld(
     { seed, network: { id: 'constant' }, faults: [noise], remedies },
     count,

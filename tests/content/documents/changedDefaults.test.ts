@@ -40,6 +40,16 @@ describe('a changed default', () => {
     expect(loadJson({ ...scenario, faults: [{ id: 'crash', who: 'first' }] }).notices).toEqual([]);
   });
 
+  it('of message corruption names both earlier values', () => {
+    const noticesOf = (fault: object): string[] =>
+      loadJson({ ...document, models: 3, scenario: { ...gossip, faults: [fault] } }).notices;
+    expect(noticesOf({ id: 'garbled' })).toEqual([
+      expect.stringMatching(/^faults.0.bitErrors .* Set it to 0.001 /),
+      expect.stringMatching(/^faults.0.many .* Set it to 1 /),
+    ]);
+    expect(noticesOf({ id: 'garbled', bitErrors: 0.01, who: 'named' })).toEqual([]);
+  });
+
   it('names parameters that exist', () => {
     for (const { modules, parameter } of changedDefaults)
       for (const name of modules) {

@@ -6,7 +6,8 @@ const params = {
     label: 'Bit error rate',
     help: 'Probability that each bit flips. A message counts as at least 64 bits.',
     words: 'BER',
-    default: 0.001,
+    // It damages a quarter of the smallest messages, and the default Reed–Solomon code can still repair it.
+    default: 0.005,
     min: 1e-7,
     max: 0.1,
     scale: 'log',
@@ -27,6 +28,7 @@ export const garbled = defineAgentFault({
   source: 'The binary symmetric channel: Shannon, Bell System Technical Journal 27, 1948.',
   profile: { needs: ['messages'], dropsMessages: true },
   params,
+  many: 0.5,
   inject(host, { bitErrors }, agent) {
     host.garble(agent, bitErrors);
     host.note('garbled', `Messages from agent ${agent} are being corrupted.`, agent, 'bad');

@@ -35,6 +35,8 @@ export interface ScheduleState extends Plan {
 /** An agent fault's catalog entry and effect. Schedule and target parameters are added to its `params`. */
 interface AgentFaultSpec<P extends Params> extends Entry<P> {
   metrics?: readonly Metric[];
+  /** The default of the parameter `many`, if it is not one agent. */
+  many?: number;
   inject(host: Host, values: ValuesOf<P>, agent: number): void;
   /** Ends the fault, at its scheduled time or after a live change. */
   recover(host: Host, values: ValuesOf<P>, agent: number): void;
@@ -46,7 +48,7 @@ interface AgentFaultSpec<P extends Params> extends Entry<P> {
 
 /** Defines a fault from its effect on one agent. The shared schedule decides when it occurs and where. */
 export function defineAgentFault<P extends Params>(spec: AgentFaultSpec<P>): Fault {
-  const { inject, recover, onCrash, isOutage = false, params, ...entry } = spec;
+  const { inject, recover, onCrash, isOutage = false, many = 1, params, ...entry } = spec;
   // `values` holds both the schedule's parameters and the fault's own.
   const ownValues = (values: ScheduleValues): ValuesOf<P> => values as unknown as ValuesOf<P>;
 
@@ -67,7 +69,7 @@ export function defineAgentFault<P extends Params>(spec: AgentFaultSpec<P>): Fau
 
   const fault: Fault<typeof scheduleParams, ScheduleState> = {
     ...entry,
-    params: { ...params, ...scheduleParams },
+    params: { ...params, ...scheduleParams, many: { ...scheduleParams.many, default: many } },
     timing: 'start-to-start',
     timers: ['strike', 'pass'],
     physicalTimers: ['pass'],
