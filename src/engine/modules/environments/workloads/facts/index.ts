@@ -24,6 +24,7 @@ import { params } from './params.ts';
 import { spreadingScaling } from './scaling.ts';
 import { addToSpreadTree, clearSpreadTree, createSpreadTree } from './spreadTree.ts';
 import type { FactsState } from './state.ts';
+import { createToldPairs, recordTold, talkScene } from './talkScene.ts';
 
 type Values = ValuesOf<typeof params>;
 
@@ -87,13 +88,15 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     ...hubScenes(state, host, state.newestSlot),
     ...(updates ? degreeScenes(state, host) : []),
     ...crowdScenes(state.spreadTree, host, state.newestSlot),
+    ...(state.toldPairs ? [talkScene(state.toldPairs, host, readReceivedCount(state), state.created)] : []),
   ],
 
   scaling: ({ updates }) => (updates ? spreadingScaling() : { sizes: spreadingScaling().sizes }),
 
-  init: (host) => ({
+  init: (host, { own, updates }) => ({
     newestSlot: -1,
     spreadTree: createSpreadTree(host),
+    toldPairs: updates && own > 0 ? createToldPairs(host) : null,
     created: 0,
     completed: 0,
     completedSerials: new Map(),
@@ -144,6 +147,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     recordArrival(state, agent, slot === state.newestSlot, now);
     const age = now - items.bornAt[slot];
     if (state.spreadTree && slot === state.newestSlot) addToSpreadTree(state.spreadTree, agent, from, age);
+    if (state.toldPairs) recordTold(state.toldPairs, host, from, agent);
     if (from >= 0) {
       state.delaySum += age;
       state.delayCount += 1;
@@ -159,6 +163,8 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     const age = now - items.bornAt[slot];
     if (state.spreadTree && slot === state.newestSlot)
       for (let i = 0; i < count; i++) addToSpreadTree(state.spreadTree, agents[i], senders?.[i] ?? -1, age);
+    if (state.toldPairs)
+      for (let i = 0; i < count; i++) recordTold(state.toldPairs, host, senders?.[i] ?? -1, agents[i]);
     // Repeated addition rounds exactly like `count` calls of `learned`; a multiplication would not.
     let sum = state.delaySum;
     for (let i = 0; i < count; i++) sum += age;

@@ -1,10 +1,12 @@
 import type { ArrivalTimes } from './arrivalTimes.ts';
 import type { SpreadTree } from './spreadTree.ts';
+import type { ToldPairs } from './talkScene.ts';
 
 export interface FactsState extends ArrivalTimes {
   /** The slot of the newest update, which the views follow, or -1. */
   newestSlot: number;
   spreadTree: SpreadTree | null;
+  toldPairs: ToldPairs | null;
   created: number;
   /** Updates that have reached every agent. */
   completed: number;

@@ -1,3 +1,4 @@
+import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { describeUpdateSet } from '../../shared/inspectUpdates.ts';
 import { gossipDemo } from '../demos.ts';
@@ -18,15 +19,18 @@ import {
 } from './state.ts';
 import { gossipScaling } from '../scaling.ts';
 
+const hasStopped = ({ items, n }: Host, { stopsWhenDone }: Values): boolean =>
+  stopsWhenDone && items.live.every((isLive, slot) => !isLive || items.reached[slot] === n);
+
 /** The hooks shared with anti-entropy. On a tick of its Poisson clock, a single agent makes its contacts. */
-const exchangeHooks = createExchangeHooks<GossipState, Values>((state, host, values, agent) =>
-  contactPeers(state, host, values, agent, agent + 1),
-);
+const exchangeHooks = createExchangeHooks<GossipState, Values>((state, host, values, agent) => {
+  if (!hasStopped(host, values)) contactPeers(state, host, values, agent, agent + 1);
+});
 
 /**
  * Gossip in the random phone call model. In every round, or on every tick of its Poisson clock, an agent
  * contacts `fanout` random neighbours, drawn with replacement. It pushes all its updates, pulls theirs, or
- * both. Agents never stop; `rumour` is the variant in which they lose interest.
+ * both. By default agents never stop; `rumour` is the variant in which they lose interest.
  *
  * contacts.ts has the whole algorithm. bulkRound.ts and bulkReceive.ts are faster equivalents for common cases.
  */
@@ -85,6 +89,7 @@ export const gossip = defineProtocol<typeof params, GossipState>({
   },
 
   round(state, host, values) {
+    if (hasStopped(host, values)) return;
     state.rounds += 1;
     if (values.mode !== 'push') state.newThisRound.fill(0);
     const fitsInOneWord = state.seen.words === 1;

@@ -1,4 +1,4 @@
-import { integer, type ValuesOf } from '../../../../contract/params.ts';
+import { integer, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import { contactLoss, mode, periodSeconds, timing } from '../../shared/gossipTiming.ts';
 
 export const params = {
@@ -15,6 +15,11 @@ export const params = {
   timing,
   periodSeconds,
   contactLoss,
+  stopsWhenDone: toggle({
+    label: 'Stop once all know',
+    help: 'Agents make no contacts while everyone has every update. This is an idealization, because real agents cannot tell.',
+    default: false,
+  }),
 };
 
 export type Values = ValuesOf<typeof params>;

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { plainScenario } from '../../../../../src/engine/contract/demo.ts';
+import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
+import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
+import { openWorld } from '../../../../../src/engine/open.ts';
+import { drive } from '../../../../app/session/helpers.ts';
+
+const everyoneTalks: Scenario = { ...plainScenario, agents: 8, environment: { id: 'facts', own: 1 } };
+
+const sceneOf = (changes: Partial<Scenario>) =>
+  drive({ ...everyoneTalks, ...changes })
+    .seek(20)
+    .current.scenes?.find((scene) => scene.kind === 'graph');
+
+it('draws a line for every pair that has passed news, with a hub in the middle', () => {
+  expect(sceneOf({ protocol: { id: 'broadcast' } })?.links).toHaveLength((8 * 7) / 2);
+  const star = sceneOf({ topology: { id: 'star' } });
+  expect(star?.links).toHaveLength(7);
+  expect(star?.nodes.filter(({ group }) => group === 0).map(({ agent }) => agent)).toEqual([0]);
+  expect(sceneOf({ environment: { id: 'facts' } })).toBeUndefined();
+});
+
+it.each(['rounds', 'poisson'])('gossip in %s stops once all know, only if it is told to', (timing) => {
+  const sendsLater = (stopsWhenDone: boolean): boolean => {
+    const world = openWorld({ ...everyoneTalks, protocol: { id: 'gossip', timing, stopsWhenDone } });
+    const [early, late] = [60, 120].map((seconds) => {
+      world.advance(seconds);
+      return metricValues(world);
+    });
+    expect(early['environment.complete']).toBe(8);
+    return late['world.sent'] > early['world.sent'];
+  };
+  expect([sendsLater(false), sendsLater(true)]).toEqual([true, false]);
+});
