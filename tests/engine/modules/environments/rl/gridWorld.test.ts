@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { boards, GOAL, parseMap, START } from '../../../../../src/engine/modules/environments/rl/gridMap.ts';
 import { shortestPathLength } from '../../../../../src/engine/modules/environments/rl/gridWorld/convergence.ts';
 import { record } from '../../../../../src/engine/open.ts';
+import { drive } from '../../../../app/session/helpers.ts';
 
 const scenario = {
   version: 1,
@@ -61,4 +62,13 @@ describe('a recorded gridworld run', () => {
     const { width } = board ?? { width: 0 };
     for (let i = 1; i <= arrivals[0]; i++) expect([0, 1, width]).toContain(Math.abs(path[i] - path[i - 1]));
   });
+});
+
+it.each([2, 5])('an open room with a side of %i has its goal in the far corner', (side) => {
+  const environment = { id: 'grid-world', board: 'room', side };
+  const grid = drive({ ...scenario, version: 1, environment })
+    .seek(1)
+    .current.scenes?.find((scene) => scene.kind === 'grid');
+  expect([grid?.width, grid?.height]).toEqual([side, side]);
+  expect([grid?.cells.indexOf(START), grid?.cells.indexOf(GOAL)]).toEqual([side * (side - 1), side - 1]);
 });

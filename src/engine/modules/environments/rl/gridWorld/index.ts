@@ -6,19 +6,10 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { listSurvivors } from '../../../../contract/survivors.ts';
-import {
-  boards,
-  CLIFF,
-  DIRECTION_NAMES,
-  DIRECTIONS,
-  type GridMap,
-  parseMap,
-  transition,
-  WALL,
-} from '../gridMap.ts';
+import { CLIFF, DIRECTION_NAMES, DIRECTIONS, type GridMap, parseMap, transition, WALL } from '../gridMap.ts';
 import { editCell, isBlocked, toBoard } from './board.ts';
 import { findEnclosedCells, followGreedyPolicy, percentWithRoute } from './knownRoutes.ts';
-import { params, type Values } from './params.ts';
+import { mapTextOf, params, rewardsOf, type Values } from './params.ts';
 import { createRecentFalls, percentWithFall, RECENT_EPISODES, recordEpisode } from './recentFalls.ts';
 import { recordFirstTrip } from './routeScene.ts';
 import { gridWorldScaling } from './scaling.ts';
@@ -34,8 +25,7 @@ const TILINGS = 2;
 /** The categories of the position channel. */
 const [EN_ROUTE, AT_START, BESIDE_CLIFF] = [0, 1, 2];
 
-const loadMap = (values: Values): GridMap =>
-  parseMap(values.board === 'own' ? values.map : boards[values.board].map);
+const loadMap = (values: Values): GridMap => parseMap(mapTextOf(values));
 
 export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   id: 'grid-world',
@@ -171,8 +161,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
 
   step(state, host, values, actions, rewards, done) {
     const { map } = state;
-    // A preset board has its own rewards. The user's map takes them from the parameters.
-    const rewardTable = values.board === 'own' ? values : boards[values.board];
+    const rewardTable = rewardsOf(values);
     const { n, log, chance } = host;
     const { slip } = values;
     for (let agent = 0; agent < n; agent++) {

@@ -1,4 +1,4 @@
-import { choice, number, text, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, text, type ValuesOf } from '../../../../contract/params.ts';
 import { boards, validateMap } from '../gridMap.ts';
 
 type BoardId = keyof typeof boards;
@@ -6,14 +6,27 @@ const boardIds = Object.keys(boards) as BoardId[];
 const whenCustom = { key: 'board', is: ['own'] };
 
 export const params = {
-  board: choice<BoardId | 'own'>({
+  board: choice<BoardId | 'room' | 'own'>({
     label: 'Map',
     help: 'The grid layout. Changing it during a run forces agents to relearn.',
     default: 'cliff',
     options: [
       ...boardIds.map((id) => ({ value: id, label: boards[id].label, help: boards[id].help })),
+      {
+        value: 'room',
+        label: 'Open room',
+        help: 'A square without walls. Only the far corner gives a reward.',
+      },
       { value: 'own', label: 'Custom' },
     ],
+  }),
+  side: integer({
+    label: 'Grid size',
+    help: 'Cells along each side of the room.',
+    default: 8,
+    min: 2,
+    max: 32,
+    when: { key: 'board', is: ['room'] },
   }),
   map: text({
     label: 'Custom map',
@@ -79,3 +92,17 @@ export const params = {
   }),
 };
 export type Values = ValuesOf<typeof params>;
+
+const ROOM_REWARDS = { step: 0, goal: 1, fall: 0 };
+
+/** A preset board has its own rewards. The user's map takes them from the parameters. */
+export function rewardsOf(values: Values): typeof ROOM_REWARDS {
+  if (values.board === 'room') return ROOM_REWARDS;
+  return values.board === 'own' ? values : boards[values.board];
+}
+
+export function mapTextOf({ board, map, side }: Values): string {
+  if (board !== 'room') return board === 'own' ? map : boards[board].map;
+  const floor = '.'.repeat(side - 1);
+  return `${floor}G/${`${floor}./`.repeat(side - 2)}S${floor}`;
+}

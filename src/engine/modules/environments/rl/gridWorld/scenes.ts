@@ -1,9 +1,9 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { GridScene, Scene } from '../../../../contract/scene.ts';
-import { boards, CLIFF, DIRECTIONS, type GridMap } from '../gridMap.ts';
+import { CLIFF, DIRECTIONS, type GridMap } from '../gridMap.ts';
 import { isBlocked, toBoard } from './board.ts';
 import { findGreedyRoutes, knownRouteScenes, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
-import type { Values } from './params.ts';
+import { rewardsOf, type Values } from './params.ts';
 import { countFalls, percentWithFall } from './recentFalls.ts';
 import { routeScene } from './routeScene.ts';
 import type { GridWorldState } from './state.ts';
@@ -11,7 +11,7 @@ import type { GridWorldState } from './state.ts';
 export const UNREACHABLE_GOAL = 'No route leads from the start to a goal. Erase a wall or cliff to open one.';
 
 function describeRewards({ cells }: GridMap, values: Values): string {
-  const { step, goal, fall } = values.board === 'own' ? values : boards[values.board];
+  const { step, goal, fall } = rewardsOf(values);
   const parts: string[] = [];
   // A step reward of 0 is mentioned only if the goal gives nothing either.
   if (step !== 0 || goal === 0) parts.push(`${step} per step`);
