@@ -100,6 +100,7 @@ export function retryTimedOut(state: State, host: Host, values: Values): void {
     const { client, sequence } = operation.command;
     state.pending.delete(commandId(client, sequence));
     state.retried += 1;
+    if (operation.attempts === 1) state.overdue += 1;
     sendAttempt(state, host, values, operation, drawOtherAgent(host, operation.agent));
   }
   scheduleTimeout(state, host);
@@ -162,6 +163,7 @@ function respond(state: State, host: Host, operation: Operation): void {
   // A ring buffer of the latest latencies.
   state.latencies[state.completed % state.latencies.length] = host.now - operation.invokedAt;
   state.completed += 1;
+  if (operation.attempts === 1) state.inTime += 1;
   if (!operation.isRecorded) return;
   // Once the history is full, a response may reflect an unrecorded write, so it is recorded as missing.
   const isWithinHistory = host.now < state.historyFullAt;

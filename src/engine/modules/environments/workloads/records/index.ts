@@ -128,6 +128,15 @@ export const records = defineEnvironment<typeof params, State>({
       read: (state, host, { limit }) =>
         percent(countFullyReplicated(state, host), Math.max(state.arrived, limit)),
     },
+    {
+      id: 'in-time',
+      label: 'Answered in time',
+      unit: '%',
+      help: 'Percentage of commands answered before the client first timed out. Rejected ones count as late.',
+      better: 'more',
+      count: ({ inTime, overdue, rejected }) => inTime + overdue + rejected,
+      read: ({ inTime, overdue, rejected }) => percent(inTime, inTime + overdue + rejected),
+    },
   ],
 
   scenes,

@@ -69,6 +69,9 @@ export interface State {
   rejected: number;
   retried: number;
   completed: number;
+  /** Commands answered before their first timeout, and those that have reached it. */
+  inTime: number;
+  overdue: number;
   /** A ring buffer of the latest response times, in seconds. */
   latencies: Float64Array;
   /** Set if the protocol cannot order commands. */
@@ -93,6 +96,8 @@ export const createState = (host: Host, values: Values): State => ({
   rejected: 0,
   retried: 0,
   completed: 0,
+  inTime: 0,
+  overdue: 0,
   latencies: new Float64Array(LATENCY_WINDOW),
   isUnsupported: false,
 });

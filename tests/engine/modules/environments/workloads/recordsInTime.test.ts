@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { plainScenario } from '../../../../../src/engine/contract/demo.ts';
+import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
+import { openWorld } from '../../../../../src/engine/open.ts';
+
+// Two-phase commit needs at least a round trip of 0.2 s.
+it.each([
+  [5, 100],
+  [0.15, 0],
+])('with a timeout of %d s, %i%% of the answered commands are in time', (timeoutSeconds, percent) => {
+  const world = openWorld({
+    ...plainScenario,
+    agents: 3,
+    network: { id: 'constant', meanSeconds: 0.1 },
+    protocol: { id: 'two-phase-commit' },
+    environment: { id: 'records', rate: 1, limit: 10, timeoutSeconds },
+  });
+  world.advance(60);
+  expect(metricValues(world)).toMatchObject({ 'environment.answered': 10, 'environment.in-time': percent });
+});
