@@ -11,11 +11,8 @@ export const SERVICE_COLOURS = 8;
 export const DEFAULT_SERVICE_NAMES =
   'Orders, Inventory, Payments, Shipping, Accounts, Search, Reviews, Email';
 
-/** A monolith has no parameter for the names of the services that it contains. */
-export const serviceName = (
-  { serviceNames = DEFAULT_SERVICE_NAMES }: Partial<Values>,
-  service: number,
-): string => serviceNames.split(',').at(service)?.trim() || `Service ${service + 1}`;
+export const serviceName = ({ serviceNames }: Pick<Values, 'serviceNames'>, service: number): string =>
+  serviceNames.split(',').at(service)?.trim() || `Service ${service + 1}`;
 
 /** One legend entry per colour, named after the first service that has it. */
 export const serviceLegend = (values: Values): string[] =>

@@ -178,7 +178,9 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   const graph = servicesScene(state, queues);
   const queuesScene: QueuesScene = { kind: 'queues', label: 'Queues', serverLabel: 'worker', queues };
   // With deploys or crashes, no scene is marked as main, so that the view shows the outcomes of requests.
-  if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, queuesScene];
+  // A replica that restarts for a deploy would be drawn as crashed.
+  if (values.deployEverySeconds > 0) return [graph, queuesScene];
+  if (values.crashing > 0) return [isPooled ? graph : addReplicas(deployment, graph), queuesScene];
 
   const isSharing = values.discipline === 'sharing';
   const hasWorkers =

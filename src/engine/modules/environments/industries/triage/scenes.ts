@@ -48,6 +48,18 @@ const MEAN_WAITS: SceneTotals = {
   ],
 };
 
+const PATIENT: SceneStyle = { label: 'Patient', colour: 'grey' };
+const LATE: SceneStyle = { ...OVERDUE, label: 'Waiting too long' };
+const SECOND_OPINION: SceneStyle = { label: 'Second opinion', colour: 'purple', glyph: '?' };
+const OUTCOMES: SceneTotals = {
+  label: 'Patients so far',
+  minScale: 100,
+  bars: [
+    [{ label: 'Diagnosed correctly', colour: 'purple', metric: 'environment.correct' }],
+    [{ label: 'Seen in time', colour: 'grey', metric: 'environment.in-time' }],
+  ],
+};
+
 const CAPTIONS: Record<Values['order'], string> = {
   acuity: 'the most urgent go first',
   first: 'the longest wait goes first',
@@ -131,6 +143,34 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
   };
 }
 
+/** The waiting room again, with what second opinions cost and what they gain. */
+function opinionsScene(state: TriageState, host: Host, values: Values, room: QueuesScene): QueuesScene {
+  const [queue] = room.queues;
+  const restyle = (item: QueueItem, style: SceneStyle): QueueItem => ({
+    ...item,
+    style,
+    text: undefined,
+  });
+  const items = queue.items?.map((item) => {
+    const patient = state.patients.get(item.id);
+    return restyle(item, patient && isWithinTarget(host, values, patient) ? PATIENT : LATE);
+  });
+  const serving = queue.serving?.map((item, agent) => {
+    if (!item) return null;
+    // Several clinicians can consult on one patient, so each of their discs needs an id of its own.
+    return state.activity[agent] === CONSULTING
+      ? restyle({ ...item, id: -1 - agent }, SECOND_OPINION)
+      : restyle(item, PATIENT);
+  });
+  return {
+    ...room,
+    label: 'Opinions',
+    main: false,
+    queues: [{ ...queue, items, serving, overtaking: undefined }],
+    totals: OUTCOMES,
+  };
+}
+
 function levelsScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {
   const { activity, usesArchitecture } = state;
   const toItem = (patient: Patient): QueueItem => ({
@@ -161,9 +201,12 @@ function levelsScene(state: TriageState, host: Host, values: Values, waiting: Pa
 
 export function scenes(state: TriageState, host: Host, values: Values): Scene[] {
   const waiting = [...state.patients.values()].filter(isWaiting);
+  const room = waitingRoomScene(state, host, values, waiting);
   return [
-    waitingRoomScene(state, host, values, waiting),
+    room,
     levelsScene(state, host, values, waiting),
-    ...(state.usesArchitecture ? [] : [cliniciansScene(state, host)]),
+    ...(state.usesArchitecture
+      ? []
+      : [cliniciansScene(state, host), opinionsScene(state, host, values, room)]),
   ];
 }
