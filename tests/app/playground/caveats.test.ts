@@ -8,8 +8,12 @@ it('the team model’s caveat stands only under the examples that rank designs',
   const marked = examples.filter(({ document }) => listCaveats(catalog, document).length > 0);
   const ids = marked.map(({ id }) => id);
   expect(ids).toEqual(expect.arrayContaining(['team-designs', 'sequential-task']));
+  // `storm` ranks a team against one agent, in another chapter.
   for (const { id, listing, document } of marked)
-    expect([listing.chapter, document.scenario.environment.id], id).toEqual(['teams', 'tasks']);
+    expect([listing.chapter, document.scenario.environment.id], id).toEqual([
+      id === 'storm' ? 'robustness' : 'teams',
+      'tasks',
+    ]);
   expect(ids).not.toContain('llm-relay');
   expect(listCaveats(catalog, { ...tweakNamed('team-designs'), pinned: [] })).toHaveLength(1);
   expect(listCaveats(catalog, { ...tweakNamed('trust'), example: undefined })).toHaveLength(1);

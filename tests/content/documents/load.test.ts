@@ -73,6 +73,16 @@ describe('examples', () => {
     }
   });
 
+  it('leaves a bare id to the question that shares it', () => {
+    const shared = examples.map(({ id }) => id).filter((id) => questionIds.includes(id));
+    expect(shared).toHaveLength(8);
+    for (const text of shared.flatMap((id) => [id, `#${id}`])) {
+      const { document, question } = loadLink(text);
+      expect(question, text).toBeDefined();
+      expect(document.example, text).toBeUndefined();
+    }
+  });
+
   it.each(['', '#playground', 'https://example.org/lab/'])('"%s" opens the default example', (text) => {
     expect(loadLink(text).document.example).toBe(defaultExample.id);
   });

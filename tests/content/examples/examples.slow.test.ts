@@ -8,6 +8,7 @@ import { attemptEffects } from './attemptEffects.ts';
 import { experiment, type ReadMetric } from './experiment.ts';
 import { learningEffects } from './learningEffects.ts';
 import { protocolEffects } from './protocolEffects.ts';
+import { questionEffects } from './questionEffects.ts';
 import { workflowEffects } from './workflowEffects.ts';
 
 const crash = (time: number, ...agents: number[]): Command[] =>
@@ -18,6 +19,7 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   ...attemptEffects,
   ...learningEffects,
   ...protocolEffects,
+  ...questionEffects,
   ...workflowEffects,
   'team-designs'(read) {
     const design = (id: string) => ({

@@ -1,0 +1,136 @@
+/** What it costs to tell everyone: all-to-all talk and broadcast, against gossip. */
+import { formatNumber } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+import { contrast, count, numberOf, YES_IF_LOWER } from './resultPhrases.ts';
+
+const SENT = 'world.sent';
+const TIME_TO_ALL = 'environment.allKnow';
+const COVERAGE = 'environment.spread';
+
+const SMALL_GROUP = 8;
+const LARGE_GROUP = 256;
+/** Growth counts as quadratic if its exponent is this close to 2. */
+const EXPONENT_MARGIN = 0.2;
+
+const pushPull = { id: 'gossip', mode: 'push-pull', stopsWhenDone: true };
+
+const messagesOf = (run: Reading): string => formatNumber(Math.round(run.value(SENT)));
+
+function describeGrowth(own: Reading, small: Reading, large: Reading): string {
+  if (![own, small, large].every((run) => run.has(SENT)))
+    return numberOf(own, 'network.loss') > 0
+      ? 'All-to-all never repeats a lost message, so some agents miss news.'
+      : 'With all-to-all, the news does not always reach everyone.';
+  const exponent = Math.log(large.value(SENT) / small.value(SENT)) / Math.log(LARGE_GROUP / SMALL_GROUP);
+  const other = own.setting('agents') === LARGE_GROUP ? small : own;
+  const facts = `${messagesOf(other)} messages for ${count(numberOf(other, 'agents'), 'agent')}, and ${messagesOf(large)} for ${LARGE_GROUP}`;
+  return Math.abs(exponent - 2) < EXPONENT_MARGIN
+    ? `With the square of the group: all-to-all takes ${facts}.`
+    : `All-to-all takes ${facts}.`;
+}
+
+const describeReach = (run: Reading): string =>
+  run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `only ${run.text(COVERAGE)} in ${run.time}`;
+
+const compareTimes = contrast(
+  TIME_TO_ALL,
+  YES_IF_LOWER,
+  ([byGossip, byBroadcast], [gossip, broadcast]) =>
+    `gossip takes ${byGossip} instead of ${byBroadcast}, and ${messagesOf(gossip)} messages instead of ${messagesOf(broadcast)}`,
+);
+
+export const communicationExamples: Example[] = defineExamples([
+  {
+    id: 'talk',
+    listing: { chapter: 'communication', card: 1, lesson: 'gossip' },
+    title: 'All-to-all, a hub and gossip',
+    question: 'How fast does communication grow?',
+    description:
+      'Agents have news for all the others. A hub and gossip send it in bundles, and are assumed to stop once all know.',
+    summary: 'With the square of the group: 56 messages for 8 agents, and 65,280 for 256.',
+    answer: {
+      source: 'point',
+      baselines: [{ agents: SMALL_GROUP }, { agents: LARGE_GROUP }],
+      state: (all, _hub, _gossip, small, large) => describeGrowth(all, small, large),
+      inThisRun: (all, hub, gossip) =>
+        `All-to-all sends ${messagesOf(all)} messages, the hub ${messagesOf(hub)} and gossip ${messagesOf(gossip)}.`,
+    },
+    suggestion: 'double Agents to 32.',
+    action: { set: { agents: 32 } },
+    figures: ['world.bytes', 'world.busiest'],
+    sliderRanges: { agents: [4, 64], 'environment.own': [0.25, 1], 'network.loss': [0, 0.3] },
+    stillAt: 1.6,
+    slidersReplayFrom: 0,
+    keywords:
+      'message complexity, communication overhead, quadratic, exponential growth, Brooks, star, leader, broadcast',
+    scenario: {
+      agents: 16,
+      network: { id: 'uniform', meanSeconds: 0.4 },
+      protocol: { id: 'broadcast' },
+      environment: { id: 'facts', own: 1, memory: 1024, bytes: 1000 },
+    },
+    label: 'All-to-all',
+    pinned: { Hub: { topology: { id: 'star' }, protocol: pushPull }, Gossip: { protocol: pushPull } },
+    view: {
+      main: 'environment',
+      panel: 'Who told whom',
+      charts: [SENT],
+      scaling: {
+        measure: 'messages',
+        cost: 'world.bytes',
+        from: 8,
+        to: 64,
+        steps: 8,
+        spacing: 'linear',
+        axes: 'linear',
+        seeds: 4,
+      },
+      controls: ['agents', 'environment.own', 'network.loss'],
+      pace: 0.4,
+      duration: 7,
+    },
+  },
+  {
+    id: 'gossip',
+    listing: { chapter: 'communication', card: 2, lesson: 'gossip' },
+    title: 'Gossip and broadcast',
+    question: 'Is gossip faster than broadcast?',
+    description:
+      'One agent tells everyone itself, or all who know pass the news on until everyone has it. Bandwidth is limited.',
+    summary: 'Yes: it reaches 1,000 agents in under 2 s instead of 50 s, for over ten times the messages.',
+    answer: {
+      state: (gossip, broadcast) =>
+        gossip.has(TIME_TO_ALL) && broadcast.has(TIME_TO_ALL)
+          ? compareTimes(gossip, broadcast)
+          : `Gossip reaches ${describeReach(gossip)}, and broadcast ${describeReach(broadcast)}.`,
+    },
+    suggestion: 'lower Agents to 8.',
+    action: { set: { agents: 8 } },
+    mainFigure: TIME_TO_ALL,
+    figures: [SENT],
+    sliderRanges: { agents: [8, 1000], 'network.meanSeconds': [0.01, 0.5], 'network.loss': [0, 0.5] },
+    stillAt: 3,
+    slidersReplayFrom: 0,
+    keywords: 'epidemic, rumour spreading, dissemination, fanout, packet loss, bandwidth, one-to-all',
+    scenario: {
+      agents: 1000,
+      network: { id: 'constant', meanSeconds: 0.1, bandwidth: 20_000 },
+      protocol: { id: 'gossip', mode: 'push', periodSeconds: 0.05, stopsWhenDone: true },
+      environment: { id: 'facts', limit: 1, bytes: 1000 },
+    },
+    label: 'Gossip',
+    pinned: { Broadcast: { protocol: { id: 'broadcast' } } },
+    view: {
+      main: 'network',
+      colour: 'news',
+      charts: [COVERAGE],
+      scaling: { measure: 'time', from: 8, to: 1000, steps: 7, axes: 'log-log' },
+      controls: ['agents', 'network.meanSeconds', 'network.loss'],
+      pace: 0.4,
+      fastForward: [3, 50],
+      duration: 60,
+    },
+  },
+]);

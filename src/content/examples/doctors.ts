@@ -1,0 +1,76 @@
+import type { Reading } from './answer.ts';
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+import { count, numberOf, relationOf, sortBySetting, unlessMissing } from './resultPhrases.ts';
+
+const HOUR = 3600;
+const HELPED = 'environment.helped';
+const OPINIONS = 'environment.readers';
+
+const triage = { id: 'triage', perHour: 15, refer: 'anyone' };
+
+const NUMBERS = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+const spell = (opinions: number): string => NUMBERS[opinions - 1];
+const nameOpinions = (opinions: number): string => `${spell(opinions)} opinion${opinions === 1 ? '' : 's'}`;
+
+/** The fewest clinicians with which more opinions lead, up to the end of the curve. */
+function findReversal(few: Reading, many: Reading): number | undefined {
+  const [fewPoints, manyPoints] = [few, many].map((run) => run.curve?.points ?? []);
+  if (fewPoints.length !== manyPoints.length) return undefined;
+  const lastWithoutLead = manyPoints.findLastIndex(
+    ({ run }, i) => relationOf(HELPED, run, fewPoints[i].run) !== 'ahead',
+  );
+  return lastWithoutLead < 0 ? undefined : manyPoints.at(lastWithoutLead + 1)?.at;
+}
+
+function compareOpinions(...runs: Reading[]): string | undefined {
+  const [few, many] = sortBySetting(OPINIONS, runs);
+  if (few.setting(OPINIONS) === many.setting(OPINIONS)) return undefined;
+  const [fewer, more] = [few, many].map((run) => numberOf(run, OPINIONS));
+  const staff = count(numberOf(few, 'agents'), 'clinician');
+  const helps = fewer === 1 ? 'helps' : 'help';
+  const facts = `With ${staff}, ${nameOpinions(fewer)} ${helps} ${few.text(HELPED)} of patients, and ${spell(more)} help ${many.text(HELPED)}.`;
+  const reversal = findReversal(few, many);
+  return reversal ? `${facts} From about ${reversal} on, ${spell(more)} win.` : facts;
+}
+
+export const doctorExamples: Example[] = defineExamples([
+  {
+    id: 'doctors',
+    listing: { chapter: 'industries', card: 1, lesson: 'industries' },
+    title: 'Healthcare: second opinions',
+    question: 'How many doctors should see each patient?',
+    description:
+      'A diagnosis helps if it is correct and in time. Extra opinions take time, and are assumed to be independent.',
+    summary: 'With 8 clinicians one opinion wins, because five fill the waiting room. With 16, five win.',
+    answer: { source: 'curve', state: unlessMissing(HELPED, 'Patients are not diagnosed', compareOpinions) },
+    suggestion: 'raise Agents (the clinicians) to 16.',
+    action: { set: { agents: 16 } },
+    sliderRanges: { agents: [6, 20], [OPINIONS]: [2, 6], 'environment.perHour': [5, 25] },
+    nameRun: (setting) =>
+      nameOpinions(Number(setting(OPINIONS))).replace(/^./, (first) => first.toUpperCase()),
+    slidersReplayFrom: 0,
+    keywords: 'healthcare, hospital, second opinion, diagnosis, queueing, medicine, panel',
+    scenario: {
+      agents: 8,
+      network: { id: 'constant', meanSeconds: 10 },
+      environment: { ...triage, readers: 5 },
+      population: { id: 'specialists', kinds: 4 },
+    },
+    label: 'Five opinions',
+    pinned: { 'One opinion': { environment: { ...triage, readers: 1 } } },
+    view: {
+      main: 'environment',
+      panel: 'Opinions',
+      charts: [HELPED, 'environment.in-time'],
+      scaling: { measure: HELPED, from: 6, to: 20, steps: 8, spacing: 'linear', axes: 'linear', seeds: 12 },
+      controls: ['agents', OPINIONS, 'environment.perHour'],
+      pace: 180,
+      start: 20 * HOUR,
+      duration: 24 * HOUR,
+      window: 0,
+      seeds: 12,
+    },
+  },
+]);

@@ -1,0 +1,263 @@
+/** How far a failure reaches: in a growing cluster, in a monolith, and in teams of language models. */
+import type { Reading } from './answer.ts';
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+import {
+  conclude,
+  contrast,
+  count,
+  NOTABLE_FAILURES,
+  numberOf,
+  relationOf,
+  unlessMissing,
+  YES_IF_HIGHER,
+} from './resultPhrases.ts';
+import { MAJORITY_VOTE, teamNetwork } from './teamSettings.ts';
+
+const IN_TIME = 'environment.in-time';
+const MISSED = 'environment.missed';
+const DEGRADED = 'environment.degraded';
+const STEPS_RIGHT = 'environment.stepsRight';
+const SOLVED = 'environment.allRight';
+
+const SMALL_CLUSTER = 3;
+
+function compareClusters(all: Reading, majority: Reading, small: Reading): string {
+  const agents = numberOf(all, 'agents');
+  const reference = agents === SMALL_CLUSTER ? '' : `, and ${small.text(IN_TIME)} with ${SMALL_CLUSTER}`;
+  const facts = `${all.text(IN_TIME)} of requests succeed with ${count(agents, 'agent')}${reference}. A majority keeps ${majority.text(IN_TIME)}`;
+  const isWorse = agents > SMALL_CLUSTER && relationOf(IN_TIME, all, small) === 'behind';
+  return conclude(all, IN_TIME, isWorse ? 'Yes, if all are needed' : undefined, facts);
+}
+
+function compareOutages(monolith: Reading, services: Reading): string {
+  const isOutage = monolith.value(MISSED) >= NOTABLE_FAILURES;
+  const isContained = isOutage && relationOf(MISSED, monolith, services) === 'ahead';
+  const subject = isContained ? 'In a monolith, yes: it' : 'The monolith';
+  const price = services.value(DEGRADED) >= 1 ? `, but omit Reviews from ${services.text(DEGRADED)}` : '';
+  return `${subject} misses ${monolith.text(MISSED)} of requests. Microservices miss ${services.text(MISSED)}${price}.`;
+}
+
+/** `contained` is the talking team, if no message could compromise its reader. */
+function compareInjections(talking: Reading, voting: Reading, contained: Reading): string {
+  const spreads = relationOf(STEPS_RIGHT, talking, contained) === 'behind';
+  const instead = spreads ? ` instead of ${contained.text(STEPS_RIGHT)}` : '';
+  const facts = `a team that talks gets ${talking.text(STEPS_RIGHT)} of steps right${instead}. One that only votes gets ${voting.text(STEPS_RIGHT)}`;
+  return conclude(talking, STEPS_RIGHT, spreads ? 'Yes' : undefined, facts);
+}
+
+const deployment = {
+  serviceNames: 'Orders, Inventory, Reviews',
+  workers: 4,
+  routing: 'shortest',
+  capacity: 12,
+  crashing: 0.05,
+  deploySeconds: 3,
+  timeoutSeconds: 10,
+  retries: 2,
+  retryBudget: 0.2,
+  backoffSeconds: 0.1,
+};
+
+const effort = { budget: 1000, turnSeconds: 1, tries: 'all' };
+
+export const failureExamples: Example[] = defineExamples([
+  {
+    id: 'more-failures',
+    listing: { chapter: 'robustness', card: 1, lesson: 'robustness' },
+    title: 'Needing everyone, or a majority',
+    question: 'Do failures become likelier as a system grows?',
+    description:
+      'Each agent crashes now and then. To answer in time, one system needs every agent, and the other only a majority.',
+    summary: 'Yes, if all are needed: the more agents, the more often one is down. A majority carries on.',
+    answer: {
+      source: 'point',
+      baselines: [{ agents: SMALL_CLUSTER }],
+      state: compareClusters,
+      inThisRun: (all, majority) =>
+        `${all.text(IN_TIME)} of requests succeed if all agents are needed, and ${majority.text(IN_TIME)} with a majority.`,
+    },
+    suggestion: 'raise Agents to 25.',
+    action: { set: { agents: 25 } },
+    runNotes: { 'All needed': 'two-phase commit', 'Majority needed': 'Multi-Paxos' },
+    sliderRanges: { agents: [3, 25], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [0.1, 4] },
+    slidersReplayFrom: 0,
+    keywords:
+      'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size',
+    scenario: {
+      agents: 9,
+      network: { id: 'constant', meanSeconds: 0.02 },
+      protocol: { id: 'two-phase-commit' },
+      environment: { id: 'records', rate: 4, timeoutSeconds: 1 },
+      faults: [{ id: 'crash', each: true, betweenSeconds: 20, lastsSeconds: 1 }],
+    },
+    label: 'All needed',
+    pinned: { 'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0 } } },
+    view: {
+      main: 'environment',
+      panel: 'Timeline',
+      charts: [IN_TIME],
+      scaling: {
+        measure: IN_TIME,
+        from: 3,
+        to: 25,
+        steps: 5,
+        spacing: 'linear',
+        axes: 'linear',
+        seconds: 45,
+      },
+      controls: ['agents', 'faults.0.betweenSeconds', 'faults.0.lastsSeconds'],
+      pace: 1,
+      start: 30,
+      duration: 90,
+      window: 30,
+    },
+  },
+  {
+    id: 'services',
+    listing: { chapter: 'architecture', more: 2, lesson: 'microservices' },
+    title: 'A faulty feature',
+    question: 'Can one faulty feature take everything down?',
+    description:
+      'Reviews is optional, but a bug in it can crash the machine. In a monolith, every machine runs it.',
+    summary:
+      'In a monolith, yes. Microservices contain the crashes, and answer many requests without that feature.',
+    answer: {
+      source: 'point',
+      metrics: [DEGRADED],
+      state: unlessMissing(MISSED, 'Requests do not finish', compareOutages),
+    },
+    suggestion: 'lower Crash bug rate to 0%.',
+    action: { set: { 'architecture.crashing': 0 } },
+    sliderRanges: {
+      agents: [3, 24],
+      'architecture.crashing': [0, 0.1],
+      'architecture.deploySeconds': [0.5, 10],
+    },
+    figures: [DEGRADED],
+    keywords: 'monolith, microservices, fault isolation, blast radius, graceful degradation, bulkhead, bug',
+    scenario: {
+      agents: 6,
+      network: { id: 'exponential', meanSeconds: 0.02 },
+      environment: {
+        id: 'requests',
+        rate: 3,
+        forEach: true,
+        services: [[0.3, 0.3, 0.3]],
+        optional: 1,
+        deadlineSeconds: 3,
+      },
+      architecture: { id: 'monolith', ...deployment },
+    },
+    label: 'Monolith',
+    pinned: { Microservices: { architecture: { id: 'microservices', services: 3, ...deployment } } },
+    view: {
+      main: 'environment',
+      panel: 'Services',
+      charts: [MISSED, DEGRADED],
+      scaling: {
+        measure: MISSED,
+        against: 'architecture.crashing',
+        from: 0,
+        to: 0.1,
+        steps: 5,
+        spacing: 'linear',
+        seeds: 4,
+      },
+      controls: ['agents', 'architecture.crashing', 'architecture.deploySeconds'],
+      pace: 1,
+      start: 20,
+      duration: 90,
+      window: 20,
+    },
+  },
+  {
+    id: 'turned',
+    listing: { chapter: 'teams', more: 6, lesson: 'trust' },
+    title: 'Prompt injection in a team',
+    question: 'Does prompt injection spread through a team?',
+    description:
+      'A compromised LLM agent’s messages can compromise their readers. Whoever collects the votes is assumed immune.',
+    summary: 'Yes, if agents read each other’s messages. Voters who work alone outvote the compromised one.',
+    answer: {
+      source: 'point',
+      baselines: [{ 'faults.0.turning': 0 }],
+      state: unlessMissing(STEPS_RIGHT, 'Tasks do not finish', compareInjections),
+      inThisRun: (talking, voting) => compareInjections(talking, voting, talking),
+    },
+    suggestion: 'lower Compromise probability to 0%.',
+    action: { set: { 'faults.0.turning': 0 } },
+    runNotes: { Talking: 'agents read each other', Voting: 'agents work alone' },
+    sliderRanges: { agents: [5, 15], 'faults.0.turning': [0, 0.1], 'faults.0.liars': [1, 4] },
+    stillAt: 60,
+    slidersReplayFrom: 0,
+    keywords: 'jailbreak, worm, infection, security, Byzantine, trust, attack',
+    scenario: {
+      agents: 7,
+      network: teamNetwork,
+      population: { id: 'alike', skill: 0.9 },
+      environment: { id: 'tasks', arrivals: 'one', steps: 6 },
+      architecture: { id: 'decentralized', turnSeconds: 1 },
+      faults: [{ id: 'byzantine', behaviour: 'lying', who: 'last', turning: 0.01 }],
+    },
+    label: 'Talking',
+    pinned: { Voting: { architecture: { id: 'independent', turnSeconds: 1, voting: MAJORITY_VOTE } } },
+    view: {
+      main: 'network',
+      charts: [STEPS_RIGHT],
+      scaling: { measure: STEPS_RIGHT, from: 5, to: 15, steps: 6, spacing: 'linear', axes: 'linear' },
+      controls: ['agents', 'faults.0.turning', 'faults.0.liars'],
+      pace: 6,
+      duration: 300,
+      window: 0,
+      seeds: 6,
+    },
+  },
+  {
+    id: 'storm',
+    listing: { chapter: 'robustness', more: 1, lesson: 'robustness' },
+    title: 'A team whose agents crash',
+    question: 'Does a team beat one agent when agents crash?',
+    description:
+      'Simulated LLM agents crash at random, and restart. One agent alone is assumed unable to resume its task.',
+    summary: 'Yes, if one agent cannot resume its task: in a team, the others carry on.',
+    answer: {
+      source: 'point',
+      state: unlessMissing(
+        SOLVED,
+        'Tasks do not finish',
+        contrast(
+          SOLVED,
+          YES_IF_HIGHER,
+          ([team, single]) => `the team solves ${team} of tasks, and one agent ${single}`,
+        ),
+      ),
+    },
+    suggestion: 'raise Fault interval to 200 s.',
+    action: { set: { 'faults.0.betweenSeconds': 200 } },
+    sliderRanges: { agents: [2, 12], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [1, 16] },
+    slidersReplayFrom: 0,
+    keywords: 'crash, churn, MTBF, MTTR, fault tolerance, resilience, robustness',
+    scenario: {
+      agents: 4,
+      network: teamNetwork,
+      population: { id: 'alike', skill: 0.9 },
+      environment: { id: 'tasks', arrivals: 'one', steps: 6, parallelShare: 1, difficulty: 0.34 },
+      architecture: { id: 'decentralized', ...effort },
+      faults: [{ id: 'crash', each: true, betweenSeconds: 10, lastsSeconds: 4 }],
+    },
+    label: 'Team',
+    pinned: { 'Single agent': { agents: 1, architecture: { id: 'single', ...effort } } },
+    view: {
+      main: 'stage',
+      charts: [SOLVED, 'environment.tokens'],
+      scaling: { from: 1, to: 12, steps: 5, seeds: 8 },
+      controls: ['agents', 'faults.0.betweenSeconds', 'faults.0.lastsSeconds'],
+      start: 200,
+      pace: 10,
+      duration: 800,
+      window: 0,
+      seeds: 8,
+    },
+  },
+]);

@@ -1,0 +1,64 @@
+import { expect } from 'vitest';
+import type { ReadMetric } from './experiment.ts';
+
+const SENT = 'world.sent';
+
+/** What the examples that share a question's id claim, and where that changes. */
+export const questionEffects: Record<string, (read: ReadMetric) => void> = {
+  talk(read) {
+    expect([8, 256].map((agents) => read(SENT, { set: { agents } }))).toEqual([56, 65_280]);
+    const set = { agents: 32 };
+    for (const pinned of ['Hub', 'Gossip']) {
+      expect(read('environment.complete', { pinned, set })).toBe(32);
+      expect(read(SENT, { pinned, set })).toBeLessThan(read(SENT, { set }) / 2);
+      expect(read('world.bytes', { pinned, set })).toBeGreaterThan(read('world.bytes', { set }));
+    }
+    expect(read('world.busiest', { pinned: 'Hub', set })).toBeGreaterThan(read('world.busiest', { set }));
+  },
+  gossip(read) {
+    const time = (pinned?: string, set = {}) => read('environment.allKnow', { pinned, set });
+    expect(time()).toBeLessThan(2);
+    expect(time('Broadcast')).toBeCloseTo(50, 0);
+    expect(read(SENT, { pinned: 'Broadcast' })).toBe(999);
+    expect(read(SENT)).toBeGreaterThan(7 * 999);
+    expect(time(undefined, { agents: 8 })).toBeGreaterThan(0.8 * time('Broadcast', { agents: 8 }));
+  },
+  'larger-world'(read) {
+    const steps = 'environment.stepsToKnow';
+    expect(read(steps)).toBeGreaterThan(50 * read(steps, { pinned: '4 × 4 grid', at: 200 }));
+    const small = { 'environment.side': 8 };
+    expect(read(steps, { set: { ...small, agents: 8 }, at: 200 })).toBeLessThan(
+      read(steps, { set: small, at: 600 }) / 2,
+    );
+  },
+  'more-failures'(read) {
+    const inTime = (agents: number, pinned?: string) =>
+      read('environment.in-time', { pinned, set: { agents }, at: 60 });
+    expect(inTime(25)).toBeLessThan(inTime(3) - 25);
+    expect(inTime(25, 'Majority needed')).toBeGreaterThan(80);
+  },
+  doctors(read) {
+    const lead = (metric: string, agents: number) =>
+      read(metric, { set: { agents } }) - read(metric, { pinned: 'One opinion', set: { agents } });
+    expect(lead('environment.helped', 8)).toBeLessThan(-5);
+    expect(lead('environment.correct', 8)).toBeGreaterThan(10);
+    expect(lead('environment.helped', 16)).toBeGreaterThan(10);
+  },
+  services(read) {
+    const missed = (pinned?: string, set = {}) => read('environment.missed', { pinned, set });
+    expect(missed()).toBeGreaterThan(missed('Microservices') + 15);
+    expect(read('environment.degraded', { pinned: 'Microservices' })).toBeGreaterThan(30);
+    expect(missed(undefined, { 'architecture.crashing': 0 })).toBeLessThan(2);
+  },
+  turned(read) {
+    const right = (pinned?: string, set = {}) => read('environment.stepsRight', { pinned, set });
+    expect(right()).toBeLessThan(right('Voting') - 20);
+    expect(right()).toBeLessThan(right(undefined, { 'faults.0.turning': 0 }) - 15);
+  },
+  storm(read) {
+    const lead = (set = {}) =>
+      read('environment.allRight', { set }) - read('environment.allRight', { pinned: 'Single agent', set });
+    expect(lead()).toBeGreaterThan(30);
+    expect(lead({ 'faults.0.betweenSeconds': 200 })).toBeLessThan(lead());
+  },
+};
