@@ -66,6 +66,8 @@ export interface Task {
   requiredSteps?: number;
   /** Each step rewrites the same item, instead of adding a part. It affects only the picture. */
   isRelay?: boolean;
+  /** It is part of a search for the largest task that is finished in time. It affects only the picture. */
+  isSizeTrial?: boolean;
   /** Present if agents must discover the subtasks themselves; absent if the steps are listed in advance. */
   workload?: Workload;
   /** Agents excluded from the task. If this is present, even if empty, the answer includes `judged`. */

@@ -13,6 +13,7 @@ import type {
 import type { SceneTotals } from '../../../contract/sceneTotals.ts';
 import { CLIENT_STEP, nextSteps, serviceOfStep } from './callGraph.ts';
 import { lockScene } from './lockScene.ts';
+import { memoryScenes } from './memoryScene.ts';
 import { serviceName } from './names.ts';
 import { listRunning, listWork, requestScene } from './requestScene.ts';
 import { retryLoopScene } from './retryLoopScene.ts';
@@ -202,6 +203,7 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
       hasTimeouts ? { ...queuesScene, caption: describeTimeout(deployment), main: true } : queuesScene,
     );
   }
+  scenes.push(...memoryScenes(deployment));
   if (hasTimeouts) scenes.push(waitingScene(deployment, queues));
   if (canTrace) scenes.push(requestScene(deployment));
   if (hasTimeouts && values.clientRetries) scenes.push(retryLoopScene(deployment, queues));

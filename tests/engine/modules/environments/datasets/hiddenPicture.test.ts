@@ -104,3 +104,35 @@ it.each(federatedLearners)('%s learns more than one agent could, and starts agai
   expect(metricAt(world, 40, 'environment.match')).toBeGreaterThan(40);
   expect(metricAt(world, 40.5, 'environment.match')).toBe(0);
 });
+
+/** No step ends at a whole second, where the picture is scored and changed. */
+const changing = {
+  'learner.roundSeconds': 0.9301,
+  'environment.holdSeconds': 0,
+  'environment.changeSeconds': 10,
+};
+
+it('changes the picture on time, and leaves the agents their guesses', () => {
+  const world = open({ ...changing, 'topology.links': 'none', 'environment.clues': 49 });
+  const first = truthOf(world);
+  expect(metricAt(world, 9.9, 'environment.pictures')).toBe(1);
+  expect(metricAt(world, 10, 'environment.pictures')).toBe(2);
+  const changed = truthOf(world)
+    .split('')
+    .filter((pixel, i) => pixel !== first[i]).length;
+  // A pixel that has flipped is off by 2, where a blank guess would be off by 1 and score 0.
+  expect(metricAt(world, 10, 'learner.accuracy-each')).toBeCloseTo(100 * (1 - (4 * changed) / 49), 0);
+  expect(metricAt(world, 35, 'environment.pictures')).toBe(4);
+});
+
+it('averages the match over every second after the first change', () => {
+  const world = open(changing);
+  expect(metricAt(world, 10, 'environment.tracking')).toBeNaN();
+  const matches = range(11, 20).map((time) => metricAt(world, time, 'environment.match'));
+  const mean = matches.reduce((sum, match) => sum + match) / matches.length;
+  expect(metricAt(world, 19, 'environment.tracking')).toBeCloseTo(mean, 6);
+});
+
+it('never changes a drawing', () => {
+  expect(firstChange(open({ ...changing, 'environment.drawing': CROSS }))).toBeUndefined();
+});

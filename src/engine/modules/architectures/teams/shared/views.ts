@@ -9,6 +9,7 @@ import type { Design } from './design.ts';
 import type { History } from './history.ts';
 import { groupOfAgent, inspectTaskRun, lastResultChannel } from './inspect.ts';
 import type { TeamValues } from './params.ts';
+import { progressScene } from './progressScene.ts';
 import { teamScenes } from './scenes.ts';
 import type { TaskRun } from './state.ts';
 import { type PeerCheckTest, stepBadge, stepCaption } from './stepGlyphs.ts';
@@ -27,12 +28,13 @@ export const teamViewHooks = <V extends TeamValues>(design: Design<V>) => ({
   channels: [activityChannel(design.isPeerCheck), lastResultChannel, overlookedChannel, effortChannel],
   inspect: ({ run }: ShownState, host: Host, _values: V, agent: number) => inspectTaskRun(host, run, agent),
   agentName: (_state: ShownState, host: Host, _values: V, agent: number) => roleName(design, host, agent),
-  scenes({ history, effort }: ShownState, host: Host, values: V) {
+  scenes({ run, history, effort }: ShownState, host: Host, values: V) {
     const nameAgent = (agent: number): string => roleName(design, host, agent) ?? `Agent ${agent}`;
     // In a tree, agent 0 only orchestrates.
     const firstWorker = design.structure?.(values).links === 'tree' && host.n > 1 ? 1 : 0;
     const { incentive = 'wage' } = values;
     return [
+      ...(run?.task.isSizeTrial ? [progressScene(run, host, values.word * values.turnSeconds)] : []),
       ...teamScenes(history, host, nameAgent, values.voting === 'record'),
       ...effortScenes(effort, host, incentive, firstWorker, nameAgent),
     ];

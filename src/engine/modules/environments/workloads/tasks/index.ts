@@ -7,6 +7,7 @@
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { givenTasks } from '../../../tasks/given.ts';
+import { MAX_STEPS } from '../../../tasks/shapes.ts';
 import { type Answer, inTime, type Task } from '../../../../contract/task.ts';
 import { tasksDemo } from '../demos.ts';
 import { clearComplexityCache } from './complexity.ts';
@@ -51,6 +52,8 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
       solved: 0,
       late: 0,
       undetectedFailures: 0,
+      largestFinished: 0,
+      smallestMissed: Infinity,
       correctShareSum: 0,
       turns: 0,
       tokens: 0,
@@ -150,6 +153,7 @@ function scoreAnswer(state: TasksState, task: Task, answer: Answer, now: number)
     state.valueEarned += task.value;
   }
   if (!isOnTime) state.late += 1;
+  recordSize(state, task.steps.length, isOnTime && answer.cut === undefined);
   // `cut` is the reason why the team stopped early, so without one it believes the task to be complete.
   if (!answer.right && answer.cut === undefined) state.undetectedFailures += 1;
   state.answered += 1;
@@ -159,6 +163,23 @@ function scoreAnswer(state: TasksState, task: Task, answer: Answer, now: number)
   state.turns += answer.turns;
   state.tokens += answer.tokens;
   state.secondsSum += now - task.arrivedAt;
+}
+
+/** A result that contradicts the other bound drops it, so that the search follows a crash or a changed setting. */
+function recordSize(state: TasksState, steps: number, isFinished: boolean): void {
+  if (isFinished) {
+    state.largestFinished = Math.max(state.largestFinished, steps);
+    if (steps >= state.smallestMissed) state.smallestMissed = Infinity;
+  } else {
+    state.smallestMissed = Math.min(state.smallestMissed, steps);
+    if (steps <= state.largestFinished) state.largestFinished = 0;
+  }
+}
+
+/** Doubles until a task is missed, and then bisects. Once the bounds meet, it tries them in turn. */
+function nextSize({ largestFinished, smallestMissed, answered }: TasksState, first: number): number {
+  if (smallestMissed === Infinity) return Math.min(MAX_STEPS, 2 * largestFinished || first);
+  return Math.max(1, Math.floor((largestFinished + smallestMissed + (answered % 2)) / 2));
 }
 
 const percentCorrect = ({ correctShareSum, answered }: TasksState): number =>
@@ -187,12 +208,18 @@ function scheduleNextArrival(state: TasksState, host: Host, values: Values): voi
 function offerTask(state: TasksState, host: Host, values: Values): void {
   if (state.fileProblem !== '') return;
   const serial = state.offered++;
+  const isSizeTrial = values.grows && values.shape !== 'given' && values.shape !== 'relay';
   const task: Task = Object.freeze({
     serial,
     arrivedAt: host.now,
     deadline: values.deadlineSeconds > 0 ? host.now + values.deadlineSeconds : Infinity,
     value: drawValue(host, values, serial),
-    steps: drawSteps(host, values, serial),
+    steps: drawSteps(
+      host,
+      isSizeTrial ? { ...values, steps: nextSize(state, values.steps) } : values,
+      serial,
+    ),
+    ...(isSizeTrial && { isSizeTrial }),
     ...(values.shape === 'relay' && { isRelay: true }),
     ...(values.shape !== 'given' && { workload: { difficulty: values.difficulty, spread: values.spread } }),
   });

@@ -42,6 +42,15 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     read: ({ answered }) => answered,
   },
   {
+    id: 'largest',
+    label: 'Largest task finished in time',
+    short: 'Largest task',
+    unit: 'steps',
+    help: 'Steps of the largest task that was finished in time, correctly or not. If one that is no larger is missed later, the count starts again.',
+    better: 'more',
+    read: ({ largestFinished }) => largestFinished,
+  },
+  {
     id: 'open',
     label: 'Open tasks',
     unit: '',

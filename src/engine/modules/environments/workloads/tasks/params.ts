@@ -1,4 +1,4 @@
-import { choice, integer, number, text } from '../../../../contract/params.ts';
+import { choice, integer, number, text, toggle } from '../../../../contract/params.ts';
 import { exampleTasks, givenTasks } from '../../../tasks/given.ts';
 import { MAX_STEPS } from '../../../tasks/shapes.ts';
 
@@ -58,6 +58,13 @@ export const params = {
     min: 1,
     max: MAX_STEPS,
     live: true,
+    when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'fork-join', 'layered', 'random'] },
+  }),
+  grows: toggle({
+    label: 'Search for the largest task',
+    words: 'task size, larger tasks, task complexity',
+    help: 'Steps per task is only the first size. Tasks double until one is not finished in time, and then close in on the largest that is.',
+    default: false,
     when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'fork-join', 'layered', 'random'] },
   }),
   width: integer({

@@ -12,6 +12,9 @@ export interface TasksState {
   late: number;
   /** Submitted as complete despite a wrong or overlooked step. */
   undetectedFailures: number;
+  /** The steps of the largest task finished in time, or 0, and of the smallest that was not, or Infinity. */
+  largestFinished: number;
+  smallestMissed: number;
   /** Sums over answered tasks. */
   correctShareSum: number;
   turns: number;

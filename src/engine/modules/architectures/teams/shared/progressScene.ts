@@ -1,0 +1,100 @@
+/** The task in progress, a tile per step, beside the team and above the time that is left. All in a unit square. */
+import { formatQuantity } from '../../../../contract/format.ts';
+import type { Host } from '../../../../contract/host.ts';
+import { drawBlock } from '../../../../contract/plotLayout.ts';
+import type { PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { TaskRun } from './state.ts';
+
+const DONE: SceneStyle = { label: 'Done', colour: 'blue' };
+const WORKING: SceneStyle = { label: 'At work', colour: 'ink' };
+const WAITING: SceneStyle = { label: 'Waiting', colour: 'grey', pale: true };
+
+const MAX_AGENTS_DRAWN = 256;
+/** The team stands left of this, and the task right of it. */
+const LEFT = 0.32;
+/** Tiles have one size in all runs, unless a band needs more rows than its height has. */
+const [COLUMNS, ROW_HEIGHT] = [20, 0.085];
+const PARALLEL = { top: 0.88, rows: 5 };
+const IN_ORDER = { top: 0.3, rows: 1 };
+
+function drawTeam(n: number, isWorking: (agent: number) => boolean): PlotPoint[] {
+  const count = Math.min(n, MAX_AGENTS_DRAWN);
+  const columns = Math.max(4, Math.ceil(Math.sqrt(count)));
+  const [width, height] = [(0.85 * LEFT) / columns, PARALLEL.top / columns];
+  return Array.from({ length: count }, (_, agent) => ({
+    name: `Agent ${agent}`,
+    agent,
+    style: isWorking(agent) ? WORKING : WAITING,
+    at: [((agent % columns) + 0.5) * width, PARALLEL.top - (Math.floor(agent / columns) + 0.5) * height],
+    size: 'node',
+    room: [0.9 * width, 0.9 * height],
+  }));
+}
+
+function drawBand(
+  steps: number[],
+  band: typeof PARALLEL,
+  styleOf: (step: number) => SceneStyle,
+): PlotPoint[] {
+  const width = (1 - LEFT) / COLUMNS;
+  const height = ROW_HEIGHT * Math.min(1, band.rows / Math.ceil(steps.length / COLUMNS));
+  return steps.map((step, i) => {
+    const [x, y] = [LEFT + ((i % COLUMNS) + 0.5) * width, band.top - (Math.floor(i / COLUMNS) + 1) * height];
+    return drawBlock(`Step ${step + 1}`, styleOf(step), [x, y], [0.85 * width, 0.85 * height]);
+  });
+}
+
+/** A bar that fills up to the deadline. */
+function drawClock(share: number): PlotPoint[] {
+  const drawBar = (name: string, style: SceneStyle, width: number): PlotPoint =>
+    drawBlock(name, { ...style, label: '' }, [LEFT + width / 2, 0], [width, 0.03]);
+  return [drawBar('Time allowed', WAITING, 1 - LEFT), drawBar('Time used', WORKING, share * (1 - LEFT))];
+}
+
+export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSeconds: number): PlotScene {
+  const { steps, arrivedAt, deadline } = run.task;
+  const attempts = run.trail?.attempts ?? [];
+  // Reading the task and reporting a result count as work.
+  const isReading = attempts.length === 0 && run.currentStep.every((step) => step < 0);
+  const reporting = new Set(attempts.flatMap(({ agent, to }) => (now < to + reportSeconds ? agent : [])));
+  const isWorking = (agent: number): boolean =>
+    isReading || run.currentStep[agent] >= 0 || reporting.has(agent);
+  const waiting = alive.filter((isAlive, agent) => isAlive && !isWorking(agent)).length;
+  const [done, started] = [new Set(attempts.map(({ step }) => step)), new Set(run.currentStep)];
+  const styleOf = (step: number): SceneStyle =>
+    done.has(step) ? DONE : started.has(step) ? WORKING : WAITING;
+
+  // The first step of a chain needs no other, but the next one needs only it.
+  const isInOrder = (step: number): boolean =>
+    steps[step].needs.length > 0 || steps.at(step + 1)?.needs.length === 1;
+  const inOrder = [...steps.keys()].filter(isInOrder);
+  const parallel = [...steps.keys()].filter((step) => !isInOrder(step));
+  const allowed = deadline - arrivedAt;
+  const limit = allowed < Infinity ? `Deadline: ${formatQuantity(allowed, 's')}` : 'No deadline';
+  return {
+    kind: 'plot',
+    label: 'Task in progress',
+    isLabelled: true,
+    x: { range: [0, 1] },
+    y: { range: [0, 1] },
+    lines: [],
+    points: [
+      ...drawTeam(n, isWorking),
+      ...drawBand(parallel, PARALLEL, styleOf),
+      ...drawBand(inOrder, IN_ORDER, styleOf),
+      ...drawClock(Math.min(1, (now - arrivedAt) / allowed)),
+    ],
+    landmarks: [
+      { at: [0, 0.96], text: `${waiting} idle`, isLarge: true, anchor: 'start' },
+      {
+        at: [LEFT, 0.96],
+        text: `Trying ${formatQuantity(steps.length, 'steps')}`,
+        isLarge: true,
+        anchor: 'start',
+      },
+      { at: [LEFT, 0.37], text: `${inOrder.length} must go in order`, anchor: 'start' },
+      { at: [1, 0.11], text: limit, anchor: 'end' },
+    ],
+    data: [{ Steps: steps.length, 'In order': inOrder.length, Done: done.size, 'Idle agents': waiting }],
+  };
+}

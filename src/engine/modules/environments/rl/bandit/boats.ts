@@ -1,0 +1,74 @@
+/** The first arm as a fishing ground. Over each boat at sea stand its catch and what the other boats cost it. */
+import { formatFixed } from '../../../../contract/format.ts';
+import type { Host } from '../../../../contract/host.ts';
+import { drawBlock } from '../../../../contract/plotLayout.ts';
+import type { PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { crowdingOf } from './arms.ts';
+import { type Crowd, MAX_AGENTS_OBSERVED } from './crowd.ts';
+import type { Values } from './params.ts';
+
+const CATCH: SceneStyle = { label: 'Catch', colour: 'blue' };
+const LOST: SceneStyle = { label: 'Lost to other boats', colour: 'wrong', pale: true };
+const AT_SEA: SceneStyle = { label: '', colour: 'ink' };
+const IN_PORT: SceneStyle = { label: '', colour: 'grey' };
+
+/** Heights in a unit square. A column is as high as the catch of a boat that fishes alone. */
+const [PORT, SEA, COLUMN_FOOT, COLUMN_HEIGHT] = [0.05, 0.29, 0.36, 0.48];
+const BOAT_HEIGHT = 0.11;
+/** A row has this many places, unless it has more boats. */
+const PLACES = 18;
+
+export function boatsScene(crowd: Crowd, { alive }: Host, values: Values): PlotScene {
+  const boats = [...crowd.latestArm.keys()];
+  const isAtSea = (agent: number): boolean => crowd.latestArm[agent] === 0 && alive[agent] === 1;
+  const [atSea, inPort] = [boats.filter(isAtSea), boats.filter((agent) => !isAtSea(agent))];
+  const alone = values.arms[0][0];
+  const loss = crowdingOf(values) * Math.max(0, atSea.length - 1);
+  const caught = alone > loss ? (COLUMN_HEIGHT * (alone - loss)) / alone : 0;
+
+  function drawRow(agents: number[], y: number, style: SceneStyle): PlotPoint[] {
+    const drawn = agents.slice(0, MAX_AGENTS_OBSERVED);
+    const width = 1 / Math.max(PLACES, drawn.length);
+    return drawn.flatMap((agent, place): PlotPoint[] => {
+      const x = (place + 0.5) * width;
+      const name = `Agent ${agent}`;
+      const boat: PlotPoint = {
+        name,
+        agent,
+        style,
+        at: [x, y],
+        size: 'node',
+        room: [0.9 * width, BOAT_HEIGHT],
+      };
+      if (style === IN_PORT) return [boat];
+      return [
+        boat,
+        drawBlock(CATCH.label, CATCH, [x, COLUMN_FOOT], [0.8 * width, caught]),
+        drawBlock(LOST.label, LOST, [x, COLUMN_FOOT + caught], [0.8 * width, COLUMN_HEIGHT - caught]),
+      ];
+    });
+  }
+
+  const result = `each ${alone < loss ? 'loses' : 'catches'} ${formatFixed(Math.abs(alone - loss))}`;
+  const fee = values.fee > 0 ? `, pays ${formatFixed(values.fee * loss)}` : '';
+  return {
+    kind: 'plot',
+    label: 'Boats',
+    caption: 'a column is what a boat would catch alone',
+    isLabelled: true,
+    x: { range: [0, 1] },
+    y: { range: [0, 1] },
+    lines: [],
+    points: [...drawRow(atSea, SEA, AT_SEA), ...drawRow(inPort, PORT, IN_PORT)],
+    landmarks: [
+      {
+        at: [0, 0.93],
+        text: atSea.length > 0 ? `${atSea.length} at sea: ${result}${fee}` : 'None at sea',
+        isLarge: true,
+        anchor: 'start',
+      },
+      { at: [0, 0.16], text: `${inPort.length} in port`, isLarge: true, anchor: 'start' },
+    ],
+    data: [{ 'At sea': atSea.length, 'In port': inPort.length, 'Catch per boat': alone - loss }],
+  };
+}

@@ -1,0 +1,75 @@
+/** The bandit's first arm as a commons, and its pictures of boats and shows. */
+import { expect, it } from 'vitest';
+import type { Host } from '../../../../../src/engine/contract/host.ts';
+import type { Value } from '../../../../../src/engine/contract/params.ts';
+import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
+import { bandit } from '../../../../../src/engine/modules/environments/rl/bandit/index.ts';
+import { boatsScene } from '../../../../../src/engine/modules/environments/rl/bandit/boats.ts';
+import { showsScene } from '../../../../../src/engine/modules/environments/rl/bandit/crowd.ts';
+import { openWorld } from '../../../../../src/engine/open.ts';
+
+/** Four agents on a noiseless bandit, which take the given actions once. */
+function pull(settings: Record<string, Value>, actions: number[]) {
+  const world = openWorld({
+    version: 1,
+    seed: 1,
+    agents: 4,
+    topology: { id: 'complete' },
+    network: { id: 'constant' },
+    protocol: { id: 'broadcast' },
+    environment: { id: 'bandit', arms: [[1, 0.25]], reward: 'gaussian', deviation: 0, ...settings },
+    learner: { id: 'q-learning' },
+  });
+  const layer = world.layers.find(({ module }) => module.id === 'bandit');
+  const { state, host, values } = layer as unknown as {
+    state: Parameters<NonNullable<typeof bandit.step>>[0];
+    host: Host;
+    values: Parameters<NonNullable<typeof bandit.step>>[2];
+  };
+  const rewards = new Float64Array(4);
+  bandit.step?.(state, host, values, Int32Array.from(actions), rewards, new Uint8Array(4));
+  // Only a recorded run keeps the latest arms.
+  state.latestArm.set(actions);
+  return { rewards: [...rewards], total: metricValues(world)['environment.total'], state, host, values };
+}
+
+it.each([
+  { name: 'without crowding', settings: { fee: 1 }, each: 1, total: 3.25 },
+  { name: 'with crowding', settings: { crowding: 0.125 }, each: 0.75, total: 2.5 },
+  { name: 'with half the fee', settings: { crowding: 0.125, fee: 0.5 }, each: 0.625, total: 2.5 },
+  { name: 'with the full fee', settings: { crowding: 0.125, fee: 1 }, each: 0.5, total: 2.5 },
+])('$name, three on the first arm get $each each, and the group $total', ({ settings, each, total }) => {
+  expect(pull(settings as Record<string, Value>, [0, 0, 0, 1])).toMatchObject({
+    rewards: [each, each, each, 0.25],
+    total,
+  });
+});
+
+it('counts no agent that does nothing towards the crowd', () => {
+  expect(pull({ crowding: 0.125, fee: 1 }, [0, -1, -1, 1]).rewards).toEqual([1, 0, 0, 0.25]);
+});
+
+it('does not crowd Bernoulli arms', () => {
+  expect(pull({ reward: 'bernoulli', crowding: 1, fee: 1 }, [0, 0, 0, 0]).rewards).toEqual([1, 1, 1, 1]);
+});
+
+it('draws each boat’s catch and loss in proportion', () => {
+  const { state, host, values } = pull({ crowding: 0.125, fee: 1 }, [0, 0, 0, 1]);
+  const { points, landmarks = [] } = boatsScene(state, host, values);
+  const heights = (name: string): number[] =>
+    points.flatMap((one) => (one.name === name ? (one.room?.[1] ?? []) : []));
+  expect(landmarks.map(({ text }) => text)).toEqual(['3 at sea: each catches 0.75, pays 0.25', '1 in port']);
+  expect(heights('Catch')).toHaveLength(3);
+  expect(heights('Catch')[0] / heights('Lost to other boats')[0]).toBeCloseTo(3);
+});
+
+it('names the shows, and counts their fans and recommenders', () => {
+  const { state, host } = pull({}, [0, 0, 0, 1]);
+  const stacks = showsScene(state, host).stacks ?? [];
+  expect(
+    stacks.map(({ label, note, groups: [right, wrong] }) => [label, note, right.count, wrong.count]),
+  ).toEqual([
+    ['Drama', '4 fans', 3, 0],
+    ['News', '0 fans', 0, 1],
+  ]);
+});
