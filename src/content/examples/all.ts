@@ -1,6 +1,8 @@
 /** Every file of examples. Their order comes from each example's `listing`. */
 export { architectureExamples } from './architectures.ts';
 export { attemptExamples } from './attempts.ts';
+export { changingPictureExamples } from './changingPicture.ts';
+export { commonsExamples } from './commons.ts';
 export { communicationExamples } from './communication.ts';
 export { consensusExamples } from './consensus.ts';
 export { doctorExamples } from './doctors.ts';
@@ -8,10 +10,13 @@ export { failureExamples } from './failures.ts';
 export { gossipExamples } from './gossip.ts';
 export { heterogeneityExamples } from './heterogeneity.ts';
 export { hiddenPicture } from './hiddenPicture.ts';
+export { hotServiceExamples } from './hotService.ts';
 export { industryExamples } from './industries.ts';
+export { largerTasksExamples } from './largerTasks.ts';
 export { largerWorldExamples } from './largerWorld.ts';
 export { learningExamples } from './learning.ts';
 export { classicLearningExamples } from './learningClassics.ts';
+export { recommenderExamples } from './recommenders.ts';
 export { replicationExamples } from './replication.ts';
 export { robustnessExamples } from './robustness.ts';
 export { scalingExamples } from './scaling.ts';

@@ -1,0 +1,81 @@
+import { formatShare } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
+import { defineExamples } from './define.ts';
+import { conclude, count, findTop, numberOf, relationOf, unlessMissing } from './resultPhrases.ts';
+
+const CATCH = 'environment.total';
+const FEE = 'environment.fee';
+
+const sea = {
+  id: 'bandit',
+  subject: 'boats',
+  arms: [[1, 0]],
+  reward: 'gaussian',
+  deviation: 0.1,
+  crowding: 0.08,
+};
+
+function describeFee(fee: number): string {
+  if (fee === 0) return 'nobody pays';
+  return `each pays for ${fee === 1 ? '' : `${formatShare(fee)} of `}its harm`;
+}
+
+function describeCatch(own: Reading, other: Reading): string {
+  const top = findTop(own, CATCH);
+  const levelled = top && (top.to === top.last ? top.from : Math.round((top.from + top.to) / 2));
+  const verdict = top && (top.from === top.last ? 'Yes' : `Only up to about ${count(levelled ?? 0, 'boat')}`);
+  const boats = numberOf(own, 'agents');
+  const total = (run: Reading): string =>
+    run
+      .value(CATCH)
+      .toFixed(1)
+      .replace(/^-0.0$/, '0.0');
+  const isSame = relationOf(CATCH, own, other) === 'tied' || total(own) === total(other);
+  const rival = isSame ? 'whatever the fee' : `or ${total(other)} if ${describeFee(numberOf(other, FEE))}`;
+  const facts = `${count(boats, 'boat')} ${boats === 1 ? 'catches' : 'catch'} ${total(own)} in all, ${rival}`;
+  return conclude(own, CATCH, verdict, facts);
+}
+
+export const commonsExamples = defineExamples([
+  {
+    id: 'commons',
+    listing: { chapter: 'heterogeneity', card: 3, lesson: 'trust' },
+    title: 'The tragedy of the commons',
+    question: 'Do more boats catch more fish?',
+    description:
+      'Each boat learns whether fishing pays for itself. One alone catches 1, and every other boat at sea lowers that.',
+    summary:
+      'Selfish boats go out until fishing hardly pays. A fee equal to the harm that each does keeps the catch at its best.',
+    answer: { source: 'curve', state: unlessMissing(CATCH, 'The boats do not fish', describeCatch) },
+    suggestion: 'lower Boats to 6.',
+    action: { set: { agents: 6 } },
+    nameRun(setting) {
+      const fee = Number(setting(FEE));
+      return fee === 0 ? 'Each for itself' : `Pay for ${fee === 1 ? '' : `${formatShare(fee)} of `}the harm`;
+    },
+    sliderRanges: { agents: [1, 36], 'environment.crowding': [0, 0.2] },
+    stillAt: 10,
+    keywords:
+      'competition, shared resource, congestion, overfishing, externality, Pigouvian tax, price of anarchy',
+    scenario: {
+      agents: 24,
+      network: { id: 'constant', meanSeconds: 0.05 },
+      protocol: { id: 'broadcast' },
+      environment: { ...sea, fee: 0 },
+      learner: { id: 'q-learning', alpha: 0.1, gamma: 0, epsilon: 0.05, roundSeconds: 0.1 },
+    },
+    label: 'Each for itself',
+    pinned: { 'Pay for the harm': { environment: { ...sea, fee: 1 } } },
+    view: {
+      main: 'environment',
+      panel: 'Boats',
+      charts: [CATCH],
+      controls: ['agents', 'environment.crowding', FEE],
+      scaling: { measure: CATCH, from: 1, to: 25, steps: 13, spacing: 'linear', seeds: 4, axes: 'linear' },
+      window: 0,
+      start: 2,
+      pace: 0.4,
+      duration: 60,
+    },
+  },
+]);

@@ -1,0 +1,88 @@
+import type { Reading } from './answer.ts';
+import { defineExamples } from './define.ts';
+import { conclude, relationOf, unlessMissing } from './resultPhrases.ts';
+
+const MISSED = 'environment.missed';
+const LATENCY = 'environment.sojourn';
+/** From this percentage of missed requests on, a design does not cope with the traffic. */
+const OVERLOADED = 20;
+
+const machines = {
+  workers: 4,
+  machineMemory: 16,
+  serviceMemory: [[0.5, 5, 0.5]],
+  routing: 'shortest',
+  capacity: 8,
+  autoscale: true,
+  checkSeconds: 2,
+  startSeconds: 2,
+  targetShare: 0.7,
+};
+
+function judge(split: Reading, whole: Reading): string {
+  if (Math.min(split.value(MISSED), whole.value(MISSED)) >= OVERLOADED) return 'Neither copes';
+  if (relationOf(MISSED, split, whole) === 'behind') return 'Only the busy service';
+  const isBetter = [MISSED, LATENCY].every((metric) => whole.value(metric) <= split.value(metric));
+  return isBetter ? 'Here, copying everything is faster' : 'Either will do';
+}
+
+export const hotServiceExamples = defineExamples([
+  {
+    id: 'hot-service',
+    listing: { chapter: 'architecture', card: 2, lesson: 'microservices' },
+    title: 'Scaling one busy service',
+    question: 'Traffic quadruples: what must be copied?',
+    description:
+      'Orders does most of the work, but Inventory needs most of the memory. Each worker is assumed to need its own copy.',
+    summary:
+      'Microservices copy only the busy service, while a monolith runs out of memory for its workers. With enough memory, the monolith wins.',
+    answer: {
+      source: 'point',
+      metrics: [LATENCY],
+      state: unlessMissing(MISSED, 'Requests do not finish', (split, whole) => {
+        const facts = `microservices miss ${split.text(MISSED)} of requests, and the monolith ${whole.text(MISSED)}`;
+        return conclude(split, MISSED, judge(split, whole), facts);
+      }),
+    },
+    suggestion: 'double Memory per machine to 32 GB.',
+    action: { set: { 'architecture.machineMemory': 32 }, from: 9 },
+    runNotes: { Microservices: 'a copy holds one service', Monolith: 'a copy holds all three' },
+    sliderRanges: {
+      agents: [3, 16],
+      'architecture.machineMemory': [8, 32],
+      'environment.spikeFactor': [1, 8],
+    },
+    slidersReplayFrom: 0,
+    stillAt: 30,
+    keywords:
+      'microservices scale better than a monolith, independent scaling, autoscaling, hot spot, memory',
+    scenario: {
+      agents: 8,
+      network: { id: 'exponential', meanSeconds: 0.01 },
+      environment: {
+        id: 'requests',
+        rate: 14,
+        services: [[0.35, 0.01, 0.04]],
+        deadlineSeconds: 3,
+        spikeFactor: 4,
+        spikeStartSeconds: 10,
+        spikeSeconds: 1000,
+      },
+      architecture: { id: 'microservices', services: 3, ...machines },
+    },
+    label: 'Microservices',
+    pinned: { Monolith: { architecture: { id: 'monolith', ...machines } } },
+    view: {
+      main: 'environment',
+      panel: 'Memory',
+      charts: [MISSED],
+      events: ['spike'],
+      controls: ['architecture.machineMemory', 'agents', 'environment.spikeFactor'],
+      scaling: { measure: MISSED, from: 4, to: 16, steps: 7, spacing: 'linear', seeds: 6, axes: 'linear' },
+      window: 5,
+      start: 6,
+      pace: 1.5,
+      duration: 70,
+    },
+  },
+]);
