@@ -107,7 +107,7 @@ it.each(federatedLearners)('%s learns more than one agent could, and starts agai
 
 /** No step ends at a whole second, where the picture is scored and changed. */
 const changing = {
-  'learner.roundSeconds': 0.9301,
+  'learner.periodSeconds': 0.9301,
   'environment.holdSeconds': 0,
   'environment.changeSeconds': 10,
 };
