@@ -49,8 +49,9 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
   const session = useOptionalSession();
   const charts = useCharts();
   const goals = use(ChartGoalsContext);
-  const { titles } = use(ChartOverridesContext);
-  const hasPicture = usePlayground('document').view.main !== 'charts';
+  const { view, display } = usePlayground('document');
+  const { titles = display?.labels } = use(ChartOverridesContext);
+  const hasPicture = view.main !== 'charts';
   useEffect(() => {
     // Nothing need wait for a picture that will not come.
     if (!hasPicture) reportPictureDrawn();

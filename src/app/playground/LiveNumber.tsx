@@ -67,7 +67,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
     <p className="playground-number" title={method.filter(Boolean).join(', ')}>
       <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
       <span>
-        {titles?.[metric.id] ?? metric.short ?? metric.label}
+        {titles?.[metric.id] ?? document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
         {period}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}

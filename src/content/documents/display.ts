@@ -43,6 +43,8 @@ export interface DisplaySettings {
   mainFigure?: string;
   /** Metrics that each pane of a comparison states under its large number. */
   figures?: readonly string[];
+  /** The subject's own words, by parameter path or metric id, for main sliders, figures and axes: "Boats" for agents. */
+  labels?: Readonly<Record<string, string>>;
   /** How each compared run works, in a few words, by its label. It is shown under the name. */
   runNotes?: Readonly<Record<string, string>>;
   /** A large figure beside the picture, "41 of 46 …", from two metrics. */

@@ -48,10 +48,12 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   const section = state.catalog.find(({ family }) => family === path);
   if (!section) {
     const parameter = findParameter(state.catalog, scenario, path);
-    const { sliderRanges, alternatives } = (state.draft ?? state.document).display ?? {};
+    const { sliderRanges, alternatives, labels } = (state.draft ?? state.document).display ?? {};
     if (parameter && alternatives?.path === path)
       return <AlternativePicker {...alternatives} value={parameter.value} />;
-    return parameter && <ParameterField {...parameter} range={sliderRanges?.[path]} />;
+    if (!parameter) return null;
+    const param = labels?.[path] ? { ...parameter.param, label: labels[path] } : parameter.param;
+    return <ParameterField {...parameter} param={param} range={sliderRanges?.[path]} />;
   }
   const listed = modulesOf(state.catalog, scenario).filter(
     ({ family }) => family === path && isListFamily(family),

@@ -165,8 +165,13 @@ export async function setUpScaling(
   const settings = scalingSettingsOf(document);
   const runs = await planRuns(service, catalog, document);
   const [current] = runs;
-  const measure = findMeasure(current.plan, settings.measure ?? '') ?? current.plan.measures[0];
-  const parameters = sweepableParameters(catalog, document);
+  const { labels } = document.display ?? {};
+  const declared = findMeasure(current.plan, settings.measure ?? '') ?? current.plan.measures[0];
+  const measure = { ...declared, label: labels?.[declared.id] ?? declared.label };
+  const parameters = sweepableParameters(catalog, document).map((one) => ({
+    ...one,
+    param: { ...one.param, label: labels?.[one.path] ?? one.param.label },
+  }));
   const swept = sweptAxis(settings, current.plan, measure, parameters);
   const { path } = swept.axis;
   const outer = furtherValues(swept, current.plan, document.display?.sliderRanges?.[path]);
