@@ -29,6 +29,7 @@ export const changingPictureExamples = defineExamples([
     action: { set: { 'environment.changeSeconds': 5 } },
     mainFigure: TRACKING,
     drawing: 'environment.drawing',
+    labels: { [TRACKING]: 'Mean match', 'environment.clues': 'Pixels that each sees' },
     sliderRanges: { agents: [1, 64], 'environment.changeSeconds': [5, 60] },
     stillAt: 55,
     keywords: 'adaptation, changing environment, non-stationary, concept drift, tracking, continual learning',

@@ -20,10 +20,13 @@ function describeFee(fee: number): string {
   return `each pays for ${fee === 1 ? '' : `${formatShare(fee)} of `}its harm`;
 }
 
+function describeTop({ from, to, last }: NonNullable<ReturnType<typeof findTop>>): string {
+  if (from === last) return 'Yes';
+  return `Only up to about ${count(to === last ? from : (from + to) / 2, 'boat')}`;
+}
+
 function describeCatch(own: Reading, other: Reading): string {
   const top = findTop(own, CATCH);
-  const levelled = top && (top.to === top.last ? top.from : Math.round((top.from + top.to) / 2));
-  const verdict = top && (top.from === top.last ? 'Yes' : `Only up to about ${count(levelled ?? 0, 'boat')}`);
   const boats = numberOf(own, 'agents');
   const total = (run: Reading): string =>
     run
@@ -32,8 +35,8 @@ function describeCatch(own: Reading, other: Reading): string {
       .replace(/^-0.0$/, '0.0');
   const isSame = relationOf(CATCH, own, other) === 'tied' || total(own) === total(other);
   const rival = isSame ? 'whatever the fee' : `or ${total(other)} if ${describeFee(numberOf(other, FEE))}`;
-  const facts = `${count(boats, 'boat')} ${boats === 1 ? 'catches' : 'catch'} ${total(own)} in all, ${rival}`;
-  return conclude(own, CATCH, verdict, facts);
+  const facts = `${top ? boats : count(boats, 'boat')} ${boats === 1 ? 'catches' : 'catch'} ${total(own)} in all, ${rival}`;
+  return conclude(own, CATCH, top && describeTop(top), facts);
 }
 
 export const commonsExamples = defineExamples([
@@ -52,6 +55,12 @@ export const commonsExamples = defineExamples([
     nameRun(setting) {
       const fee = Number(setting(FEE));
       return fee === 0 ? 'Each for itself' : `Pay for ${fee === 1 ? '' : `${formatShare(fee)} of `}the harm`;
+    },
+    labels: {
+      agents: 'Boats',
+      'environment.crowding': 'Harm to each other boat',
+      [FEE]: 'Share of harm paid',
+      [CATCH]: 'Total catch',
     },
     sliderRanges: { agents: [1, 36], 'environment.crowding': [0, 0.2] },
     stillAt: 10,

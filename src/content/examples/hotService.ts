@@ -47,6 +47,12 @@ export const hotServiceExamples = defineExamples([
     suggestion: 'double Memory per machine to 32 GB.',
     action: { set: { 'architecture.machineMemory': 32 }, from: 9 },
     runNotes: { Microservices: 'a copy holds one service', Monolith: 'a copy holds all three' },
+    labels: {
+      agents: 'Machines',
+      'architecture.machineMemory': 'Memory per machine',
+      'environment.spikeFactor': 'Traffic multiplier',
+      [MISSED]: 'Requests missed',
+    },
     sliderRanges: {
       agents: [3, 16],
       'architecture.machineMemory': [8, 32],

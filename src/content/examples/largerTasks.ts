@@ -38,6 +38,7 @@ export const largerTasksExamples = defineExamples([
     suggestion: 'set Parallel steps to 0%.',
     action: { set: { 'environment.parallelShare': 0 } },
     nameRun: (setting) => count(Number(setting('agents')), 'agent'),
+    labels: { 'environment.parallelShare': 'Parallel steps', [LARGEST]: 'Largest task in time' },
     sliderRanges: { agents: [2, 64], 'environment.deadlineSeconds': [5, 20] },
     slidersReplayFrom: 0,
     stillAt: 142,

@@ -32,6 +32,7 @@ export const recommenderExamples = defineExamples([
     suggestion: 'raise Difference in tastes to 0.3.',
     action: { set: { [TASTES]: 0.3 } },
     runNotes: { 'Sharing clicks': 'each learns from all audiences', Alone: 'each learns from its own' },
+    labels: { agents: 'Recommenders', [TASTES]: 'Difference in tastes', [FAVOURITE]: 'Favourite picked' },
     sliderRanges: { agents: [1, 48], [TASTES]: [0, 0.5] },
     stillAt: 4,
     keywords: 'entertainment, streaming, recommendation, personalization, collaborative filtering, bandit',
