@@ -2,7 +2,7 @@
 import { routeStore } from './store/route.ts';
 
 /** Panels and notices that hold the focus when the user closes them. */
-const CLOSABLE = '.inspector, .shell-notice, .traces-status, .question-changes, [aria-label^=Dismiss]';
+const CLOSABLE = '.inspector, .shell-notice, .traces-status, [aria-label^=Dismiss]';
 
 const findHeading = (): HTMLElement | null => document.querySelector('main h1:not([inert] *)');
 

@@ -8,12 +8,6 @@ import './report.css';
 
 const FIRST_ROWS = 40;
 
-interface EvidenceListProps {
-  families?: readonly string[];
-  filter?: (row: EvidenceRow) => boolean;
-  initialQuery?: string;
-}
-
 async function loadRows(): Promise<EvidenceRow[]> {
   const response = await fetch('./evidence.json');
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
@@ -33,7 +27,7 @@ function summarize(rows: readonly EvidenceRow[]): string {
 }
 
 /** A searchable table of the engine's results beside their references. */
-export function EvidenceList({ families, filter, initialQuery = '' }: EvidenceListProps): ReactNode {
+export function EvidenceList({ initialQuery }: { initialQuery: string }): ReactNode {
   const [attempt, setAttempt] = useState(0);
   const [query, setQuery] = useState(initialQuery);
   const [topic, setTopic] = useState('');
@@ -50,11 +44,8 @@ export function EvidenceList({ families, filter, initialQuery = '' }: EvidenceLi
     );
   if (!value) return <p className="muted">Loading…</p>;
 
-  const available = value.filter(
-    (row) => (families?.includes(row.family) ?? true) && (filter?.(row) ?? true),
-  );
-  const topics = Object.keys(familyLabels).filter((id) => available.some(({ family }) => family === id));
-  const rows = available.filter((row) => (topic === '' || row.family === topic) && matchesQuery(row, query));
+  const topics = Object.keys(familyLabels).filter((id) => value.some(({ family }) => family === id));
+  const rows = value.filter((row) => (topic === '' || row.family === topic) && matchesQuery(row, query));
   return (
     <div className="report-stack">
       <div className="report-row">

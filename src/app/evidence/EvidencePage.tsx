@@ -7,14 +7,18 @@ import { usePageTitle } from '../common/usePageTitle.ts';
 import { EvidenceList } from './EvidenceList.tsx';
 import { ReportTable } from './ReportTable.tsx';
 import { ValidationChart } from './ValidationChart.tsx';
+import { architectureEntry } from '../../content/questions/customPages.ts';
+import { PaperResults } from './paper/PaperResults.tsx';
 
 /**
  * The Evidence section: how well the team model fits its paper, and every comparison of the engine with a
  * reference.
  */
 export function EvidencePage({ hash, visit }: Route): ReactNode {
-  usePageTitle('Evidence');
+  const showsPaper = splitFragment(hash).name === architectureEntry.id;
+  usePageTitle(showsPaper ? architectureEntry.title : 'Evidence');
   const [leftOut, setLeftOut] = useState(false);
+  if (showsPaper) return <PaperResults key={visit} link={hash} />;
   return (
     <div className="report">
       <h1>How far can you trust the simulation?</h1>
@@ -36,7 +40,7 @@ export function EvidencePage({ hash, visit }: Route): ReactNode {
           <p>
             The direction and rough size of that paper’s large effects: its teams gained on one benchmark of
             divisible research, and lost on one of sequential planning.{' '}
-            <a href="#architecture">Explore one possible explanation</a>.
+            <a href="#architecture">See what it measured</a>.
           </p>
           <h2>What it cannot predict</h2>
           <p>

@@ -1,39 +1,24 @@
-import type { ComponentType, ReactNode } from 'react';
-import { splitFragment } from '../../content/documents/fragment.ts';
-import { findQuestion } from '../../content/documents/questionLookup.ts';
-import { questionEntries } from '../../content/questions/index.ts';
-import type { Route } from '../common/store/route.ts';
+import type { ReactNode } from 'react';
+import { questionPageOf } from '../../content/documents/questionPage.ts';
+import { advisorEntry } from '../../content/questions/customPages.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
 import { Lazy } from '../common/Lazy.tsx';
+import type { Route } from '../common/store/route.ts';
+import { usePageTitle } from '../common/usePageTitle.ts';
 import { Gallery } from '../gallery/Gallery.tsx';
-import { RoutedIdContext } from './QuestionLinks.tsx';
 
-/** Questions that have their own page, by id. List them in `content/questions/customPages.ts`. */
-const customPages: Readonly<Record<string, () => Promise<ComponentType<Route>>>> = {
-  architecture: async () => (await import('./architecture/ArchitecturePage.tsx')).ArchitecturePage,
-  'my-task': async () => (await import('./advisor/AdvisorPage.tsx')).AdvisorPage,
-};
+const loadAdvisor = async () => (await import('./advisor/Advisor.tsx')).Advisor;
 
-const loadQuestion = async () => (await import('./RoutedQuestion.tsx')).RoutedQuestion;
+/** The advisor keeps its state in the address bar. */
+const capture = (): Capture => ({ title: advisorEntry.title, stage: { question: location.hash.slice(1) } });
 
-/** Every question keeps its state in the address bar. */
-function capture(): Capture {
-  const { name } = splitFragment(location.hash);
-  const title = questionEntries.find(({ id }) => id === name)?.title ?? name;
-  return { title, stage: { question: location.hash.slice(1) } };
+function AdvisorPage({ hash, visit }: Route): ReactNode {
+  usePageTitle(advisorEntry.title);
+  useCapture(capture);
+  return <Lazy key={visit} load={loadAdvisor} props={{ link: hash }} />;
 }
 
-/** The Examples section: the list, a question, or a question with its own page. */
+/** The Examples section: the catalogue, or the advisor. */
 export function QuestionsPage(route: Route): ReactNode {
-  const { name, query } = splitFragment(route.hash);
-  const isList = query?.get('door') === 'questions';
-  const isCustom = Object.hasOwn(customPages, name);
-  const isQuestion = !isList && (isCustom || Boolean(findQuestion(route.hash, [])));
-  useCapture(isQuestion ? capture : null);
-  if (!isQuestion) return <Gallery {...route} />;
-  return (
-    <RoutedIdContext value={name}>
-      <Lazy key={name} load={isCustom ? customPages[name] : loadQuestion} props={route} />
-    </RoutedIdContext>
-  );
+  return questionPageOf(route.hash) === 'advisor' ? <AdvisorPage {...route} /> : <Gallery {...route} />;
 }

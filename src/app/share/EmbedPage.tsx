@@ -12,11 +12,14 @@ import { Lazy } from '../common/Lazy.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { useAsync } from '../common/useAsync.ts';
 import { passClickerKeys } from './store/slideDeck.ts';
+import { questionPageOf } from '../../content/documents/questionPage.ts';
+import type { Stage } from '../../content/lessons/lesson.ts';
 import './share.css';
 
 const loadQuestion = async () => (await import('./QuestionStage.tsx')).QuestionStage;
+const loadReport = async () => (await import('./QuestionStage.tsx')).QuestionReport;
 
-/** The options describe this section, not the Playground that an embedded question can open. */
+/** The options describe this section, not the Playground that the advisor can open. */
 const embeddedSection = sectionOf(location.hash);
 
 function Title(): ReactNode {
@@ -51,18 +54,22 @@ function EmbeddedPlayground({ link, views, ...options }: EmbedOptions & { link: 
   );
 }
 
+function EmbeddedQuestion({ stage }: { stage: Stage }): ReactNode {
+  const [controller] = useState(() => new PlaygroundController());
+  return <Lazy load={loadQuestion} props={{ controller, stage, heading: <Title /> }} />;
+}
+
 /** A Playground or question with only the views and controls that the URL's query names. */
 export function EmbedPage({ hash, visit }: Route): ReactNode {
   const options = sectionOf(hash) === embeddedSection ? parseEmbedQuery(location.search) : {};
   useEffect(passClickerKeys, []);
+  const page = questionPageOf(hash);
   return (
     <div className="share-embed">
       <div key={visit}>
-        {sectionOf(hash) === 'playground' ? (
-          <EmbeddedPlayground link={hash} {...options} />
-        ) : (
-          <Lazy load={loadQuestion} props={{ ...options, question: hash }} />
-        )}
+        {page === 'playground' && <EmbeddedQuestion stage={{ ...options, question: hash }} />}
+        {page && page !== 'playground' && <Lazy load={loadReport} props={{ link: hash }} />}
+        {page === undefined && <EmbeddedPlayground link={hash} {...options} />}
       </div>
       <a href={`?#${hash}`} target="_blank" rel="noreferrer">
         Open in Murmuration

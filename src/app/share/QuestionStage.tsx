@@ -1,34 +1,56 @@
-import { type ReactNode, useLayoutEffect } from 'react';
-import { splitFragment } from '../../content/documents/fragment.ts';
+import { type ReactNode, useEffect } from 'react';
+import { type ViewName, viewNames } from '../../content/documents/document.ts';
+import { questionPageOf } from '../../content/documents/questionPage.ts';
 import type { Stage } from '../../content/lessons/lesson.ts';
-import { isAdvisorLink, questionViews } from '../../content/lessons/questionControls.ts';
-import { architectureEntry } from '../../content/questions/customPages.ts';
-import { ArchitectureView } from '../questions/architecture/ArchitectureView.tsx';
-import { useQuestion } from '../questions/context.ts';
-import { QuestionView } from '../questions/QuestionView.tsx';
+import { findQuestion } from '../../content/documents/questionLookup.ts';
 import { Lazy } from '../common/Lazy.tsx';
+import { useAsync } from '../common/useAsync.ts';
+import { Playground } from '../playground/Playground.tsx';
+import type { PlaygroundController } from '../playground/store/controller.ts';
+import { openLink } from '../playground/store/editing.ts';
+import { tabOf } from '../playground/store/views.ts';
+import type { WorkspaceOptions } from '../playground/Workspace.tsx';
 
 const loadAdvisor = async () => (await import('../questions/advisor/Advisor.tsx')).Advisor;
+const loadPaper = async () => (await import('../evidence/paper/PaperResults.tsx')).PaperResults;
 
-/** A guess made in a rehearsal or on the question's own page does not belong on a slide. */
-function ForgetEarlierGuess(): ReactNode {
-  const [, model] = useQuestion();
-  useLayoutEffect(() => model.update({ guess: null }), [model]);
-  return null;
+/** The advisor or the paper's results, which have no run. */
+export function QuestionReport({ link }: { link: string }): ReactNode {
+  return <Lazy load={questionPageOf(link) === 'advisor' ? loadAdvisor : loadPaper} props={{ link }} />;
 }
 
-/** Any question, inside a lesson or an embed. */
-export function QuestionStage({ question: link = '', design, views, controls }: Stage): ReactNode {
-  if (splitFragment(link).name === architectureEntry.id) return <ArchitectureView link={link} />;
-  if (isAdvisorLink(link)) return <Lazy load={loadAdvisor} props={{ link }} />;
+/** A question's views are "run", "curve" and "map". The last two are in the Scaling tab. */
+function offeredViews(views?: readonly string[]): ViewName[] {
+  const hasRun = views?.includes('run') ?? true;
+  const hasScaling = views?.some((view) => view !== 'run') ?? true;
+  return viewNames.filter((name) => (tabOf(name) === 'run' ? hasRun : name === 'scaling' && hasScaling));
+}
+
+/** A stage names a question's controls by their paths or by their keys in links. Default: all. */
+function offeredControls(link: string, controls?: readonly string[]): string[] {
+  const question = findQuestion(link, []);
+  if (!question) return [];
+  const all = [{ id: question.axis.path, path: question.axis.path }, ...question.parameters];
+  return all.filter(({ id, path }) => !controls || controls.includes(id) || controls.includes(path)).map(({ path }) => path);
+}
+
+interface QuestionStageProps extends Pick<WorkspaceOptions, 'heading' | 'sidebar'> {
+  controller: PlaygroundController;
+  stage: Stage;
+}
+
+/** The workspace with a question's link, inside a lesson or an embed. */
+export function QuestionStage({ controller, stage, ...text }: QuestionStageProps): ReactNode {
+  const { question: link = '', views, controls, actions } = stage;
+  const { error } = useAsync(link, () => openLink(controller, link, stage));
+  useEffect(() => () => controller.close(), [controller]);
+  if (error !== undefined)
+    return (
+      <p className="shell-error" role="alert">
+        The question could not be opened. {error}
+      </p>
+    );
   return (
-    <QuestionView
-      link={link}
-      design={design}
-      views={views && questionViews.filter((view) => views.includes(view))}
-      controls={controls}
-    >
-      <ForgetEarlierGuess />
-    </QuestionView>
+    <Playground {...{ controller, actions, ...text }} views={offeredViews(views)} controls={offeredControls(link, controls)} />
   );
 }

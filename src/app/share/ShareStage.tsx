@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { needsLocalData, stageLink } from './store/links.ts';
+import { stageLink } from './store/links.ts';
 import type { CaptureProps } from '../common/capture.ts';
 import { ShareLinks } from './ShareLinks.tsx';
 import { StageOptions } from './StageOptions.tsx';
@@ -9,13 +9,6 @@ export function ShareStage({ capture }: CaptureProps): ReactNode {
   const [stage, setStage] = useState(capture.stage);
   const { playground, question } = stage;
   const hash = useMemo(() => stageLink({ playground, question }), [playground, question]);
-  if (needsLocalData(hash))
-    return (
-      <p>
-        The data in this question is too large for a link. Save it as a file, or open it in the Playground and
-        share it from there.
-      </p>
-    );
   return (
     <div className="share-form">
       <StageOptions

@@ -1,5 +1,6 @@
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { questionPageOf } from '../../content/documents/questionPage.ts';
 import { type Capture, captureStore } from '../common/capture.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { Dialog } from '../common/Dialog.tsx';
@@ -97,7 +98,7 @@ export function App(): ReactNode {
   const isPresenting = useStore(presentingStore);
   const { capture } = useStore(captureStore);
   const hasHeader = !isPresenting && !isProjectorMode() && !isEmbedded();
-  const showsEmbed = isEmbedded() && (section.id === 'playground' || section.id === 'questions');
+  const showsEmbed = isEmbedded() && (section.id === 'playground' || questionPageOf(route.hash) !== undefined);
   useEffect(() => manageFocus(document.body), []);
   return (
     <HeaderSlotContext value={slots}>

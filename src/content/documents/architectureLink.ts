@@ -15,8 +15,8 @@ import { type FieldRule, oneOf } from './fields.ts';
 import { splitFragment } from './fragment.ts';
 import { parseValue } from './valueText.ts';
 
-export const architectureViews = ['run', 'benchmarks', 'explore', 'effects', 'coordination'] as const;
-export const SUCCESS_RANGE = { min: 0.1, max: 0.9 };
+const architectureViews = ['run', 'benchmarks', 'explore', 'effects', 'coordination'] as const;
+const SUCCESS_RANGE = { min: 0.1, max: 0.9 };
 
 export interface ArchitectureState {
   view: (typeof architectureViews)[number];
@@ -26,7 +26,7 @@ export interface ArchitectureState {
   baseline: BaselineId;
   /** The design that the command line runs. */
   design: DesignId;
-  /** The id of the benchmark that the Run tab plays. Default: the first. */
+  /** The id of the benchmark that `view=run` plays. Default: the first. */
   benchmark?: string;
   /** Leaves the simulated values out of the benchmarks. */
   only?: 'measured';
@@ -68,9 +68,6 @@ export function parseArchitectureLink(link: string): { state: ArchitectureState;
   }
   return { state, problems };
 }
-
-export const formatArchitectureLink = (state: ArchitectureState): string =>
-  `${architectureEntry.id}?${new URLSearchParams(Object.entries(state).map(([key, value]) => [key, String(value)]))}`;
 
 export const profileOf = ({ parallel, success }: ArchitectureState): TaskProfile => ({
   parallelShare: parallel,

@@ -18,7 +18,7 @@ export interface PinnedRun extends RunSpec {
   label?: string;
   /** In the page, it follows changes to the settings that it shares with the current run. */
   linked?: boolean;
-  /** By chart, the metric that measures the same in this run under another id. Links and files do not keep it. */
+  /** By chart, the metric that measures the same in this run under another id. */
   chartAliases?: Readonly<Record<string, string>>;
 }
 
@@ -109,6 +109,8 @@ export interface ViewSettings {
   main?: ViewName;
   /** The text under the scenario's own title. */
   description?: string;
+  /** A link to the question whose designs the runs are. Its study gives the headline and the curve. */
+  question?: string;
   /** The family of the module that the user chose last, which the heading and the first menu are about. */
   subject?: DemoFamily;
   /** The picture in each pane of the Compare view, or "rows" or "stage" for one row per run. */

@@ -7,6 +7,7 @@ import { parseScenario } from '../../engine/scenario/parse.ts';
 import { upgradeCommands, upgradeScenario } from '../../engine/scenario/upgrade.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
 import { examples } from '../examples/index.ts';
+import { questionIds } from '../questions/ids.ts';
 import { readArchitectureLink } from './architectureLink.ts';
 import { describeChangedDefaults } from './changedDefaults.ts';
 import type { LoadedDocument, RunSpec } from './document.ts';
@@ -15,7 +16,6 @@ import { checkNesting, invalidField, requireObject, wholeNumber } from './fields
 import { fragmentOf, splitFragment } from './fragment.ts';
 import { findNearest } from './nearestId.ts';
 import { unpackJson } from './packedJson.ts';
-import { questionIds } from './questionLookup.ts';
 import { readDocument } from './readDocument.ts';
 import { readQuestionFile, readQuestionLink } from './readQuestion.ts';
 import { readVersion1 } from './readVersion1.ts';

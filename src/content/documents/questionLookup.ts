@@ -5,8 +5,6 @@ import type { Question } from '../questions/question.ts';
 import { type Catalog, comparesFamily, withAddedDesign } from '../questions/setting.ts';
 import { splitFragment } from './fragment.ts';
 
-export const questionIds: readonly string[] = questions.map(({ id }) => id);
-
 /** The question that a link or id names, including the advisor's and any added design; null if there is none. */
 export function findQuestion(link: string, catalog: Catalog): Question | null {
   const { name, query } = splitFragment(link);

@@ -92,6 +92,7 @@ function isScalingEntry([key, value]: [string, unknown]): boolean {
 const viewRules: Record<keyof ViewSettings, FieldRule> = {
   main: oneOf(viewNames),
   description: shortText,
+  question: { accepts: (value) => typeof value === 'string', expected: 'a link to a question' },
   subject: oneOf(demoFamilies),
   compared: oneOf(comparedPictures),
   panel: shortText,
@@ -164,14 +165,21 @@ function readRun(json: JsonObject, prefix: string): PinnedRun {
   };
 }
 
+const isTextRecord = (value: unknown): value is Record<string, string> =>
+  isObject(value) && Object.values(value).every(shortText.accepts);
+
 export function readDocument(json: JsonObject): LoadedDocument {
   const notices: string[] = [];
   reportUnknownKeys(json, documentKeys, '', notices);
   const run = readRun(json, '');
   const pinned = optionalList(json.pinned, 'pinned', MAX_STORED_RUNS).map((entry, i) => {
     const fields = requireObject(entry, `pinned.${i}`);
-    reportUnknownKeys(fields, [...runKeys, 'linked'], `pinned.${i}.`, notices);
-    return { ...readRun(fields, `pinned.${i}.`), ...(fields.linked === true && { linked: true }) };
+    reportUnknownKeys(fields, [...runKeys, 'linked', 'chartAliases'], `pinned.${i}.`, notices);
+    return {
+      ...readRun(fields, `pinned.${i}.`),
+      ...(fields.linked === true && { linked: true }),
+      ...(isTextRecord(fields.chartAliases) && { chartAliases: fields.chartAliases }),
+    };
   });
   const view = readView(requireObject(json.view ?? {}, 'view'), notices);
   const example = optionalText(json.example, 'example');

@@ -14,6 +14,7 @@ export function documentToJson(document: PlaygroundDocument): Record<string, unk
   const runs = pinned.map((run) => ({
     label: run.label,
     linked: run.linked,
+    chartAliases: run.chartAliases,
     scenario: run.scenario,
     commands: run.commands,
   }));

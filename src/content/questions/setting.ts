@@ -30,11 +30,7 @@ export function defaultSetting({ scenario, axis, designs, parameters, guess, sta
   };
 }
 
-/** The axis value pictured before the guess: the one asked about, unless that run would give the answer away. */
-export function previewAt(question: Question): number {
-  const { kind, known, at } = question.guess;
-  return kind === 'design' || known ? at : defaultSetting(question).at;
-}
+export const hasChanges = ({ changes = {} }: Setting): boolean => Object.keys(changes).length > 0;
 
 export function withValue(setting: Setting, parameter: string, value: Value): Setting {
   return { ...setting, values: { ...setting.values, [parameter]: value } };

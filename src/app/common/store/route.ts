@@ -1,5 +1,6 @@
 /** Routing by URL fragment: which section a fragment names, and how to navigate or rewrite the address. */
 import { createStore } from 'zustand/vanilla';
+import { questionPageOf } from '../../../content/documents/questionPage.ts';
 
 export type SectionId = 'overview' | 'playground' | 'questions' | 'lessons' | 'traces' | 'evidence';
 
@@ -20,11 +21,14 @@ let knownHash = '';
 
 const withoutHashSign = (hash: string): string => hash.replace(/^#/, '');
 
-/** Question ids have no prefix, so every fragment that names no other section belongs to Questions. */
+/** Every fragment that names no other section belongs to Examples. */
 export function sectionOf(hash: string): SectionId {
   const [name] = withoutHashSign(hash).split(/[?/]/, 1);
   // A fragment such as "v1.…" is an encoded Playground document.
   if (name === '' || name === 'playground' || /^v\d+\./.test(name)) return 'playground';
+  const page = questionPageOf(withoutHashSign(hash));
+  if (page === 'playground') return page;
+  if (page === 'paper') return 'evidence';
   return name === 'overview' || name === 'lessons' || name === 'traces' || name === 'evidence'
     ? name
     : 'questions';

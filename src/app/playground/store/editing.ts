@@ -11,6 +11,8 @@ import type { Turn } from './turn.ts';
 import { callEditor } from './editorClient.ts';
 import type { Report } from './state.ts';
 import { readStoredDocument } from './storedDocuments.ts';
+import { questionPageOf } from '../../../content/documents/questionPage.ts';
+import type { QuestionOptions } from '../question/store/openQuestion.ts';
 
 export function openLoaded(
   turn: Turn,
@@ -27,8 +29,13 @@ export function openLoaded(
   return turn.open(document, { isOwnWork: true, report: title || lines.length > 0 ? report : null });
 }
 
-/** Opens an example, a link of any release, or a document stored in this browser. */
-export function openLink(controller: PlaygroundController, link: string): Promise<void> {
+/** Opens an example, a question, a link of any release, or a document stored in this browser. */
+export function openLink(controller: PlaygroundController, link: string, options?: QuestionOptions): Promise<void> {
+  if (questionPageOf(link))
+    return controller.load(async (turn) => {
+      const { openQuestion } = await import('../question/store/openQuestion.ts');
+      await openQuestion(controller, turn, link, options);
+    });
   const storedId = splitFragment(link).query?.get('stored');
   const example = storedId ? undefined : findExample(link);
   if (example) return controller.open(example.document);

@@ -10,7 +10,7 @@ const TIMEOUT_MS = 10_000;
 
 const keyOf = (id: string): string => `playground-document-${id}`;
 
-function withTimeout<T>(request: Promise<T>): Promise<T> {
+export function withTimeout<T>(request: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     setTimeout(() => reject(new Error('browser storage did not respond')), TIMEOUT_MS);
     request.then(resolve, reject);

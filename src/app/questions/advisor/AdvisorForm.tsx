@@ -60,22 +60,20 @@ export function AdvisorForm({ state, onChange }: AdvisorFormProps): ReactNode {
     ));
   return (
     <>
-      <div className="playground-panel">
+      <div className="advisor-fields">
         <OverlookSlider {...{ state, onChange }} />
         {sliders('steps', 'parallel', 'accuracy', 'passes', 'deadline')}
       </div>
-      <div className="playground-actions">
         <button
           type="button"
-          className="button playground-all"
+          className="button"
           aria-expanded={isOpen}
           onClick={() => setIsOpen(!isOpen)}
         >
           <SlidersHorizontal /> All parameters
         </button>
-      </div>
       {isOpen && (
-        <div className="playground-panel">
+        <div className="advisor-fields">
           <label>
             <input
               type="checkbox"

@@ -25,7 +25,9 @@ export interface StageChoices {
  */
 export function stageChoices({ playground, question = '' }: Stage, catalog: Catalog): StageChoices | null {
   if (!playground) {
-    const controls = questionControls(question)?.map((control) => ({ ...control, group: 'Question' }));
+    // Stored steps may name "design", but the workspace shows all designs at once.
+    const offered = questionControls(question)?.filter(({ id }) => id !== 'design');
+    const controls = offered?.map((control) => ({ ...control, group: 'Question' }));
     return controls ? { views: questionViews, controls, suggested: controls.map(({ id }) => id) } : null;
   }
   const controls = [

@@ -12,13 +12,6 @@ import {
 import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { AdvisorInputs } from '../../../../content/questions/advisor/inputs.ts';
 
-export {
-  costPerSuccess,
-  explainLoss,
-  fails,
-} from '../../../../content/advisor/recommend.ts';
-export { explainUnspentShares } from '../../../../content/advisor/unspentShares.ts';
-
 /** What the advisor's page shows for a task. A candidate is one design at one team size, with its simulated results. */
 export interface Advice {
   all: Candidate[];

@@ -23,12 +23,10 @@ import { defaultSetting } from '../../../../content/questions/setting.ts';
 import { advisorStudy } from '../../../../content/advisor/study.ts';
 import { roundNoise } from '../../../common/store/quantity.ts';
 
-export type Selection = Pick<Candidate, 'design' | 'agents'>;
+type Selection = Pick<Candidate, 'design' | 'agents'>;
 
 export interface AdvisorState {
   inputs: AdvisorInputs;
-  /** Absent: whichever design is recommended. */
-  selected?: Selection;
   /** Further scenario values from the link. */
   changes?: Patch;
 }
@@ -38,34 +36,30 @@ export function parseAdvisorLink(link: string): { state: AdvisorState; problems:
   if (!query) return { state: { inputs: defaultInputs }, problems: [] };
   const task = query.get('task') ?? '';
   const inputs = parseInputs(task) ?? impliedInputs;
-  const { question, setting, problems } = parseQuestionLink(link, advisorQuestionFor(task));
+  const { setting, problems } = parseQuestionLink(link, advisorQuestionFor(task));
   // The link's `work` and `deadline` keys override the values in `task`. They are a share and a number of turns, and
   // become a percentage and minutes.
   const parallel = roundNoise(100 * Number(setting.values.work));
   const deadline = roundNoise(inputs.minutes * Number(setting.values.deadline));
-  // `at` is the number of agents. A team of one, the question's default, selects nothing.
-  const isSingle = question.baselines?.some(({ id }) => id === setting.design);
-  const selected =
-    isSingle || setting.at > 1 ? { design: setting.design, agents: isSingle ? 1 : setting.at } : undefined;
   return {
-    state: { inputs: { ...inputs, parallel, deadline }, selected, changes: setting.changes },
+    state: { inputs: { ...inputs, parallel, deadline }, changes: setting.changes },
     problems,
   };
 }
 
-export const settingOf = ({ inputs, selected, changes }: AdvisorState): Setting => ({
+export const settingOf = ({ inputs, changes }: AdvisorState, selected?: Selection): Setting => ({
   ...defaultSetting(advisorQuestion(inputs)),
   ...(selected && { at: selected.agents, design: selected.design }),
   changes,
 });
 
-/** A link to the advisor, or to the same task as an ordinary question. The command line runs the selected design. */
-export function formatAdvisorLink(state: AdvisorState, page: 'advisor' | 'question'): string {
+/** A link to the advisor. The command line runs the selected design. */
+export function formatAdvisorLink(state: AdvisorState, selected?: Selection): string {
   return formatQuestionLink({
     ...initialQuestionState(advisorQuestion(state.inputs)),
-    setting: settingOf(state),
+    setting: settingOf(state, selected),
     // A link opens the advisor if its panel is "mine".
-    panel: page === 'advisor' ? 'mine' : null,
+    panel: 'mine',
   });
 }
 
@@ -85,7 +79,6 @@ export function losslessStudy(state: AdvisorState, [recommended, rival]: Pair): 
   };
 }
 
-/** Changes the task, and returns the selection to the recommendation. */
 export const withInputs = (
   { inputs, changes }: AdvisorState,
   changed: Partial<AdvisorInputs>,

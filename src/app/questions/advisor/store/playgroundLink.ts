@@ -1,21 +1,20 @@
-import { encodeLink } from '../../../../content/documents/link.ts';
+import { allDesigns } from '../../../../analysis/studies/sweep/sweep.ts';
 import { advisorQuestion } from '../../../../content/advisor/question.ts';
-import { baseScenario, settingPatch } from '../../../../content/questions/setting.ts';
-import { resolveScenario } from '../../../views/sweep/store/workers.ts';
+import type { Candidate } from '../../../../content/advisor/recommend.ts';
+import { encodeLink } from '../../../../content/documents/link.ts';
+import { questionDocument } from '../../../playground/question/store/document.ts';
+import { completeCatalog } from '../../../playground/store/programCatalog.ts';
 import { type AdvisorState, settingOf } from './advisor.ts';
 
-/** Opens the selected design on the user's task. */
-export async function playgroundLink(state: AdvisorState): Promise<string> {
+/** A design beside its rival, at work on the user's task. Unlike the question's, its figure counts whole tasks. */
+export async function playgroundLink(state: AdvisorState, best: Candidate, rival?: Candidate): Promise<string> {
   const question = advisorQuestion(state.inputs);
-  const setting = settingOf(state);
-  const { scenario } = await resolveScenario(
-    baseScenario(question, setting),
-    settingPatch(question, setting),
-  );
-  return encodeLink({
-    scenario,
-    commands: [],
-    pinned: [],
-    view: { main: 'environment', colour: 'lastResult' },
-  });
+  const compared = rival ? [best, rival] : [best];
+  const designs = compared.flatMap(({ design }) => allDesigns(question).filter(({ id }) => id === design));
+  // A single agent's design sets its own size.
+  const setting = { ...settingOf(state, best), at: Math.max(...compared.map(({ agents }) => agents)) };
+  const experiment = { question, setting, view: 'run' as const, mapRows: 0, isGuessing: false };
+  const document = await questionDocument(await completeCatalog([], []), experiment, question.scenario.seed, designs);
+  const view = { ...document.view, question: undefined, charts: ['environment.allRight', 'environment.tokens'] };
+  return encodeLink({ ...document, view });
 }

@@ -1,0 +1,130 @@
+/** A question's study as a curve and as a map, whose rows are the presets of one parameter. */
+import { type ReactNode, useEffect } from 'react';
+import { compareDesigns } from '../../../analysis/studies/sweep/comparison.ts';
+import { describeMap, describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
+import { isCustom, withPreset } from '../../../content/questions/setting.ts';
+import { interactiveStudy } from '../../../content/questions/study.ts';
+import { Picker } from '../../common/controls/Picker.tsx';
+import type { ChartSeries } from '../../views/charts/draw/types.ts';
+import { Curve } from '../../views/sweep/Curve.tsx';
+import { SweepMap } from '../../views/sweep/SweepMap.tsx';
+import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
+import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
+import { useController, usePlayground } from '../context.ts';
+import { GuessOrAnswer, useGuess } from './QuestionHeadline.tsx';
+import { changeSetting, runDesignIds } from './store/document.ts';
+import { type Experiment, formatExperiment, shownQuestion } from './store/experiment.ts';
+import { isAsAsked } from './store/guesses.ts';
+import { type Results, useResults } from './useResults.ts';
+
+interface PlotProps {
+  experiment: Experiment;
+  results: Results;
+  actions?: ReactNode;
+}
+
+const cover = (
+  <p className="question-cover muted">
+    <b aria-hidden>?</b> The curve appears after your guess
+  </p>
+);
+
+function QuestionCurve({ experiment, results, actions, isSmall }: PlotProps & { isSmall?: boolean }): ReactNode {
+  const controller = useController();
+  const { question, setting } = experiment;
+  const guess = useGuess(experiment);
+  const marksGuess = guess && question.guess.kind === 'value' && isAsAsked(question, setting);
+  const marks: ChartSeries[] = marksGuess
+    ? [{ label: 'Your guess', x: [question.axis.values[guess.at]], y: [guess.value], mark: 'points', colour: 'live' }]
+    : [];
+  return (
+    <Curve
+      {...{ actions, isSmall }}
+      comparison={results.comparison}
+      provisional={results.measuring.results[0].provisional}
+      runs={runDesignIds(experiment, usePlayground('document'))}
+      at={setting.at}
+      extraSeries={marks}
+      caption={`${question.subtitle}.`}
+      onSelect={(at) => changeSetting(controller, (now) => ({ ...now.setting, at }))}
+    />
+  );
+}
+
+export function SmallQuestionCurve({ experiment }: { experiment: Experiment }): ReactNode {
+  const results = useResults(experiment, 'watches');
+  return (
+    <div className="playground-tile" aria-busy={results.measuring.progress < 1}>
+      {experiment.isGuessing ? cover : <QuestionCurve {...{ experiment, results }} isSmall />}
+    </div>
+  );
+}
+
+/** The other rows are measured after the current one. */
+function QuestionMap({ experiment, results: { measuring }, actions }: PlotProps): ReactNode {
+  const controller = useController();
+  const catalog = usePlayground('catalog');
+  const { question, setting, mapRows } = experiment;
+  const parameter = question.parameters[mapRows];
+  const { id, label, options } = parameter;
+  const settings = options.map(({ value }) => withPreset(setting, parameter, value));
+  const rows = useMeasurements(
+    settings.map((one) => interactiveStudy(question, one, catalog)),
+    measuring.progress === 1,
+  );
+  const comparisons = rows.results.map(({ samples }) => compareDesigns(shownQuestion(experiment), samples));
+  const isAboutOneDesign = question.headline === 'threshold' || question.headline === 'optimum';
+  const row = options.findIndex(({ value }) => value === setting.values[id] && !isCustom(setting, parameter));
+  return (
+    <>
+      <SweepMap
+        rowLabel={label}
+        rows={comparisons.map((comparison, index) => ({ label: options[index].label, comparison }))}
+        selected={{ row, at: setting.at }}
+        initialDesign={isAboutOneDesign ? setting.design : undefined}
+        caption={`${question.subtitle}.`}
+        actions={actions}
+        onSelect={(cell) => changeSetting(controller, () => ({ ...settings[cell.row], at: cell.at }))}
+      />
+      <SweepStatus measuring={measuring.progress < 1 ? measuring : rows}>{describeMap(comparisons)}</SweepStatus>
+    </>
+  );
+}
+
+/** The value of the Map by menu that shows the curve. */
+const NO_MAP = -1;
+
+/** The Scaling tab of a question. */
+export function QuestionScaling({ experiment }: { experiment: Experiment }): ReactNode {
+  const controller = useController();
+  useEffect(() => controller.clock.suspend(), [controller]);
+  const results = useResults(experiment, 'runs');
+  const { question, view, mapRows, isGuessing } = experiment;
+  function chooseMap(rows: number): void {
+    const change = rows === NO_MAP ? { view: 'curve' as const } : { view: 'map' as const, mapRows: rows };
+    controller.setView({ question: formatExperiment({ ...experiment, ...change }) });
+  }
+  const actions = (
+    <Picker
+      inline
+      label="Map by"
+      value={view === 'map' ? mapRows : NO_MAP}
+      options={[{ value: NO_MAP, label: 'Nothing' }, ...question.parameters.map(({ label }, value) => ({ value, label }))]}
+      onChange={chooseMap}
+    />
+  );
+  const plot = { experiment, results, actions };
+  return (
+    <div className="sweep-results question-scaling">
+      <GuessOrAnswer {...{ experiment, results }} />
+      {isGuessing && cover}
+      {!isGuessing && view === 'map' && <QuestionMap {...plot} />}
+      {!isGuessing && view !== 'map' && (
+        <>
+          <QuestionCurve {...plot} />
+          <SweepStatus measuring={results.measuring}>{describeSeeds(results.comparison)}</SweepStatus>
+        </>
+      )}
+    </div>
+  );
+}

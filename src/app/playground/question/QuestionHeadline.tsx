@@ -1,0 +1,128 @@
+import { type CSSProperties, type ReactNode, use, useState } from 'react';
+import { formatTick } from '../../../analysis/studies/sweep/format.ts';
+import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
+import { headlineScope } from '../../../content/questions/answers.ts';
+import { designNote } from '../../../content/questions/designNotes.ts';
+import type { Question } from '../../../content/questions/question.ts';
+import { Slider } from '../../common/controls/Slider.tsx';
+import { focusMainView } from '../../common/focus.ts';
+import { ChartOverridesContext, EditableContext, useController, usePlayground } from '../context.ts';
+import { revealAnswer } from './store/document.ts';
+import type { Experiment } from './store/experiment.ts';
+import { describeGuess, findGuess, type Guess, guessFeedback, isAsAsked } from './store/guesses.ts';
+import { type Results, useResults } from './useResults.ts';
+
+/** The reader's guess. One from an earlier visit does not belong in a lesson or on a slide. */
+export function useGuess({ question }: Experiment): Guess | undefined {
+  return findGuess(useController(), question, use(EditableContext));
+}
+
+interface GuessInputProps {
+  question: Question;
+  onGuess: (guess: Guess) => void;
+}
+
+function ValueGuess({ question: { axis, metric, guess }, onGuess }: GuessInputProps): ReactNode {
+  const [min, max] = guess.range ?? [0, 100];
+  const [value, setValue] = useState(metric.logScale ? Number(Math.sqrt(min * max).toPrecision(1)) : (min + max) / 2);
+  return (
+    <>
+      <Slider
+        {...{ min, max, value }}
+        label="Your guess"
+        unit={metric.unit}
+        scale={metric.logScale ? 'log' : 'linear'}
+        onChange={setValue}
+      />
+      <button type="button" className="button" onClick={() => onGuess({ at: axis.values.indexOf(guess.at), value })}>
+        Reveal the answer
+      </button>
+    </>
+  );
+}
+
+/** One button per design or axis value. */
+function ChoiceGuess({ question, onGuess }: GuessInputProps): ReactNode {
+  const { axis, guess } = question;
+  const choices: (Omit<Guess, 'value'> & { label: string; note?: string })[] =
+    guess.kind === 'axis'
+      ? axis.values.map((value, at) => ({ label: formatTick(axis, value), at }))
+      : allDesigns(question)
+          .filter(({ unranked }) => !unranked)
+          .map((design) => ({
+            label: design.label,
+            note: designNote(design),
+            at: axis.values.indexOf(guess.at),
+            side: design.id,
+          }));
+  return choices.map(({ label, note, ...choice }) => (
+    <button key={label} type="button" className="button" title={note} onClick={() => onGuess({ ...choice, value: 0 })}>
+      {label}
+    </button>
+  ));
+}
+
+function GuessPrompt({ experiment }: { experiment: Experiment }): ReactNode {
+  const controller = useController();
+  const { question } = experiment;
+  const earlier = useGuess(experiment);
+  const Input = question.guess.kind === 'value' ? ValueGuess : ChoiceGuess;
+  function reveal(guess?: Guess): void {
+    // Revealing removes the focused button.
+    focusMainView();
+    revealAnswer(controller, guess);
+  }
+  return (
+    <div className="question-headline" role="group" aria-label="Guess first">
+      <p className="playground-result">
+        <b>Guess first</b> {question.guess.prompt}
+      </p>
+      <div className="question-choices">
+        <Input question={question} onGuess={reveal} />
+        <button type="button" className="link" aria-label="Skip the guess" onClick={() => reveal()}>
+          Skip
+        </button>
+        {earlier && <span className="muted">Last time: {describeGuess(question, earlier)}</span>}
+      </div>
+    </div>
+  );
+}
+
+function describeMissing({ measuring: { progress, isStopped } }: Results): string {
+  if (progress === 1) return 'This scenario could not be measured.';
+  return isStopped ? 'Stopped before all seeds had run.' : 'Simulating…';
+}
+
+/** The answer and how the guess fared. The last answer stays, dimmed, while that of a new setting is measured. */
+function Answer({ experiment, results }: { experiment: Experiment; results: Results }): ReactNode {
+  const { question, setting } = experiment;
+  const { headline, comparison, measuring } = results;
+  const { commands, pinned } = usePlayground('document');
+  const guess = useGuess(experiment);
+  const [last, setLast] = useState('');
+  if (headline && headline.answer !== last) setLast(headline.answer);
+  const isMeasuring = measuring.progress < 1 && !measuring.isStopped;
+  const text = headline?.answer ?? ((isMeasuring && last) || describeMissing(results));
+  const hasActions = [commands, ...pinned.map((run) => run.commands)].flat().some((one) => one.do !== 'set');
+  const notes = [headlineScope(question, setting), hasActions && 'Measured without your manual actions.'];
+  return (
+    <div className="question-headline" role="status" aria-label="Answer" aria-busy={isMeasuring}>
+      <p className="playground-result" style={{ '--letters': text.length } as CSSProperties} data-stale={!headline}>
+        {text} <small>{notes.filter(Boolean).join(' ')}</small>
+      </p>
+      {headline && guess && isAsAsked(question, setting) && (
+        <p className="question-verdict">{guessFeedback(question, guess, comparison)}</p>
+      )}
+    </div>
+  );
+}
+
+export function GuessOrAnswer(props: { experiment: Experiment; results: Results }): ReactNode {
+  return props.experiment.isGuessing ? <GuessPrompt experiment={props.experiment} /> : <Answer {...props} />;
+}
+
+export function QuestionHeadline({ experiment }: { experiment: Experiment }): ReactNode {
+  const { hidesCurves } = use(ChartOverridesContext);
+  const results = useResults(experiment, hidesCurves ? 'watches' : 'runs');
+  return !hidesCurves && <GuessOrAnswer {...{ experiment, results }} />;
+}

@@ -1,0 +1,146 @@
+/** Builds the Playground document of a question, and builds it again when one of the question's presets changes. */
+import { compareDesigns } from '../../../../analysis/studies/sweep/comparison.ts';
+import { allDesigns } from '../../../../analysis/studies/sweep/sweep.ts';
+import {
+  MAX_PINNED_RUNS,
+  type PinnedRun,
+  type PlaygroundDocument,
+  type ViewSettings,
+} from '../../../../content/documents/document.ts';
+import { answerKey, questionHeadline } from '../../../../content/questions/answers.ts';
+import type { Design, RunSettings, Setting } from '../../../../content/questions/question.ts';
+import { designsAt } from '../../../../content/questions/setting.ts';
+import { showError } from '../../../common/store/errors.ts';
+import { measureDuration } from '../../../views/sweep/store/workers.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { Catalog } from '../../store/parameters.ts';
+import type { PendingEdit } from '../../store/state.ts';
+import { designScenario, type Experiment, formatExperiment, readQuestion, shownQuestion } from './experiment.ts';
+import { type Guess, promptedDesign, rememberGuess } from './guesses.ts';
+import { choosePicture } from './picture.ts';
+import { loadAnswers } from './shippedAnswers.ts';
+
+/** Longer runs get a timeline that grows. On a fixed one, their start would be too compressed to see. */
+const MAX_PLAYBACK_SECONDS = 120;
+/** The stage replays finished tasks, so it opens after this share of the shortest run. */
+const STAGE_START_SHARE = 0.4;
+/** As in the examples, the figures beside the stage average several seeds, because one has too few tasks. */
+export const STAGE_SEEDS = 8;
+
+/**
+ * The designs that get a run, in the question's order. Of the baselines, these are the one that the answer is measured
+ * against and those that are `wanted`.
+ */
+export function listRunDesigns(experiment: Experiment, wanted: readonly string[] = []): Design[] {
+  const question = shownQuestion(experiment);
+  const { designs, baselines = [], axis } = question;
+  const { at, design: selected } = experiment.setting;
+  const isShown = (design: Design): boolean =>
+    designs.includes(design) ||
+    [selected, ...wanted].includes(design.id) ||
+    (axis.baselineAt !== undefined && design === baselines[0]);
+  return designsAt(question, at)
+    .filter(isShown)
+    .slice(0, 1 + MAX_PINNED_RUNS);
+}
+
+async function planTimeline(runs: readonly PinnedRun[], run: RunSettings, isStage: boolean): Promise<ViewSettings> {
+  const { pace, start, seconds } = run;
+  const measure = (): Promise<number[]> =>
+    Promise.all(runs.map(({ scenario }) => measureDuration({ scenario, commands: [] })));
+  if (isStage) {
+    // The stage plays while every team still has tasks, so that any agent can be crashed.
+    const duration = Math.min(seconds ?? Infinity, ...(await measure()));
+    return { duration, start: STAGE_START_SHARE * duration, pace: Math.max(pace, duration / MAX_PLAYBACK_SECONDS) };
+  }
+  const { id, limit } = runs[0].scenario.environment;
+  // `limit` is the number of tasks. Only a single task is played to a known end.
+  if (seconds !== undefined || (id === 'tasks' && limit !== 1)) return { pace, start, duration: seconds };
+  const longest = Math.max(...(await measure()));
+  return { pace, start, duration: longest / pace <= MAX_PLAYBACK_SECONDS ? longest : undefined };
+}
+
+/** The designs side by side, with the question's parameters as sliders. */
+export async function questionDocument(
+  catalog: Catalog,
+  experiment: Experiment,
+  seed: number,
+  designs = listRunDesigns(experiment),
+): Promise<PlaygroundDocument> {
+  const { question, setting } = experiment;
+  const { run, axis, parameters, metric } = question;
+  const runs = designs.map(
+    (design): PinnedRun => ({
+      label: design.label,
+      linked: true,
+      scenario: { ...designScenario(catalog, question, setting, design), seed },
+      commands: [],
+      ...(design.metric && { chartAliases: { [metric.id]: design.metric } }),
+    }),
+  );
+  const [{ scenario, label }, ...pinned] = runs;
+  const charts = [run.chart ?? designs[0].metric ?? metric.id];
+  const document = { scenario: { ...scenario, title: question.title }, label, commands: [], pinned };
+  const picture = choosePicture(catalog, { ...document, view: { charts } }, run);
+  const isStage = picture.compared === 'stage';
+  const view: ViewSettings = {
+    question: formatExperiment(experiment),
+    description: question.description,
+    main: 'compare',
+    ...picture,
+    ...(await planTimeline(runs, { seconds: question.seconds, ...run }, isStage)),
+    charts,
+    controls: [axis, ...parameters].map(({ path }) => path),
+    scaling: { tile: true },
+    ...(isStage && { seeds: STAGE_SEEDS }),
+    // The answer compares whole runs, so its metric is averaged from the start.
+    ...(!run.chart && { window: 0 }),
+    ...(experiment.isGuessing && { time: 0 }),
+  };
+  return { ...document, view };
+}
+
+/** Starts the runs again at another setting, each with the values that keep the comparison fair. */
+export function changeSetting(
+  controller: PlaygroundController,
+  change: (experiment: Experiment) => Setting | Promise<Setting>,
+  pending?: PendingEdit,
+): void {
+  controller
+    .edit(async (turn) => {
+      const { catalog, document } = controller.state;
+      const before = readQuestion(catalog, document);
+      if (!before) return;
+      const after = { ...before, setting: await change(before), isGuessing: false };
+      const built = await questionDocument(catalog, after, document.scenario.seed);
+      const { question, pace, start, duration } = built.view;
+      const own = document.pinned.filter(({ linked }) => !linked);
+      await turn.open(
+        {
+          ...built,
+          pinned: [...built.pinned, ...own].slice(0, MAX_PINNED_RUNS),
+          view: { ...controller.state.document.view, question, pace, start, duration, time: undefined },
+        },
+        { isRevision: !before.isGuessing, undo: pending?.key },
+      );
+    }, pending)
+    .catch(showError);
+}
+
+/** Plays the runs at the point that was asked about, or at the one that is the answer. */
+export function revealAnswer(controller: PlaygroundController, guess?: Guess): void {
+  changeSetting(controller, async ({ question, setting }) => {
+    if (guess) rememberGuess(controller, question, guess);
+    const design = promptedDesign(question);
+    const samples = (await loadAnswers(question))?.curves[answerKey(question, setting)]?.samples ?? [];
+    const focus = questionHeadline(question, compareDesigns(question, samples), design)?.focus;
+    return { ...setting, design, at: focus?.at ?? question.guess.at };
+  });
+}
+
+/** The ids of the designs of a document's runs, in order. A run of the reader's own has none. */
+export function runDesignIds(experiment: Experiment, { pinned }: PlaygroundDocument): (string | undefined)[] {
+  const designs = allDesigns(experiment.question);
+  const others = pinned.map(({ label }) => designs.find((design) => design.label === label)?.id);
+  return [listRunDesigns(experiment)[0].id, ...others];
+}
