@@ -1,6 +1,4 @@
 import { expect, it } from 'vitest';
-import { formatRows } from '../../src/app/views/sweep/draw/table.ts';
-import { bytesSent } from '../../src/content/questions/common.ts';
 import { formatFixed, formatMoney, formatNumber, formatRounded } from '../../src/engine/contract/format.ts';
 import { formatRoughly } from '../../src/analysis/studies/sweep/figures.ts';
 import { formatMetricValue, sharedMagnitude } from '../../src/analysis/studies/sweep/format.ts';
@@ -53,20 +51,4 @@ it.each([
   [Number.NaN, '–', '–', '–'],
 ])('writes %s with two decimals, with at most two, and with three digits', (value, ...texts) => {
   expect([formatFixed(value), formatRounded(value), formatNumber(value)]).toEqual(texts);
-});
-
-it('scales the bytes in a question’s table, and nothing else', () => {
-  const table = {
-    headers: ['Nodes', 'Bytes sent'],
-    rows: [
-      [1000, 500_000],
-      [2000, 2_500_000],
-      [4000, ''],
-    ],
-  };
-  expect(formatRows(table, [bytesSent])).toEqual([
-    ['1,000', '0.5 MB'],
-    ['2,000', '2.5 MB'],
-    ['4,000', ''],
-  ]);
 });

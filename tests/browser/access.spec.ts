@@ -85,7 +85,7 @@ test('the focus follows the user, and Back returns through choosers and examples
   await expect(playground.title).toHaveText('See what your agents did');
 
   await page.getByRole('link', { name: 'Examples', exact: true }).press('Enter');
-  await page.locator('main a[href^="#how-many"]').first().press('Enter');
+  await page.locator('main a[href*="example="]').first().press('Enter');
   await expect(playground.title).not.toHaveText('Examples');
   await expect(page.locator('main :focus')).toHaveCount(1);
 });

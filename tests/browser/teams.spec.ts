@@ -26,19 +26,14 @@ test('a benchmark cell shows both results and opens in the Playground', { tag: '
   await expect(page.getByRole('slider', { name: 'State loss' })).toBeVisible();
 });
 
-test('a Map cell sets the sliders, and the live result agrees with it', async ({ lab, page }) => {
-  await lab.open('architecture?view=explore');
-  const cell = page.getByLabel(/^Single-agent success: 50%\. .* with 0% decomposability/);
-  await cell.click();
-  await expect(page.getByRole('textbox', { name: 'Single-agent success value' })).toHaveValue('50%');
-  await expect(page).toHaveURL(/parallel=0&success=0.5/);
-  const lead = /by [\d.]+ points/.exec((await cell.getAttribute('aria-label')) ?? '');
-  await expect(page.getByText(/^In this model/)).toContainText(
-    `In this model, Single agent led Centralized ${lead?.[0]}`,
-    {
-      timeout: 45_000,
-    },
-  );
+test('a link to a described task opens the Playground, and the paper’s effects are in Evidence', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('architecture?view=explore&parallel=0.6&design=hybrid');
+  await expect(page.getByRole('textbox', { name: 'Decomposability value' })).toHaveValue('60%');
+  await expect(page.getByRole('region', { name: 'Hybrid' })).toContainText(/\d+% solved/);
+  await lab.open('architecture');
   await lab.button('Published effects').click();
   await expect(page.getByRole('figure')).toHaveCount(3);
 });
@@ -51,14 +46,8 @@ test('the advisor names an impossible deadline and offers to remove it', { tag: 
   await expect(lab.answer).toContainText(/No design solves this task.*The 30 min deadline/, {
     timeout: 45_000,
   });
-  await lab.button('Designs').click();
-  await expect(page.getByRole('cell', { name: 'Recommended' })).toHaveCount(0);
   await lab.button('Remove the deadline').click();
-  await expect(page.getByRole('cell', { name: 'Recommended' })).toBeVisible({ timeout: 45_000 });
-  await expect(page.getByRole('row', { name: /Recommended/ }).getByRole('button')).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  );
+  await expect(lab.answer).toContainText(/^Try /, { timeout: 45_000 });
 });
 
 test('the advisor opens a single-price link, reprices it and rejects bad input', { tag: '@all' }, async ({
@@ -81,7 +70,7 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
   await price.press('Enter');
   await expect(page.getByText('expected a number from 0 to 1,000')).toBeVisible();
   expect(await findings(page)).toEqual([]);
-  await lab.button('Designs').click();
-  await page.getByRole('link', { name: 'Compare team sizes' }).click();
+  await page.getByRole('link', { name: 'Open in Playground' }).click();
+  await expect(page.locator('.stage-row')).toHaveCount(2);
   await expect(page.getByText('A task has 4 steps of 10 min')).toBeVisible();
 });

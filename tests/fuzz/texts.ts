@@ -39,7 +39,7 @@ export const texts: Fuzzer = {
 };
 
 const logs = ['bakery-boxes', 'museum-visitors']
-  .map((name) => readFileSync(`public/recordings/${name}.json`, 'utf8'))
+  .map((name) => readFileSync(`tests/fuzz/logs/${name}.json`, 'utf8'))
   .concat(String(exampleFile('team').content));
 
 /** A corrupted trace must either replay or be rejected with a readable error. */

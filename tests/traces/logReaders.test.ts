@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TraceService } from '../../src/worker/traces/service.ts';
 import { iso, lines, read } from './fixtures.ts';
 
 describe('Claude Code', () => {
@@ -203,15 +201,5 @@ describe('Who&When', () => {
     });
     expect(result.trace.spans[3].error).toContain('mistake of Coder');
     expect(read({ history, mistake_step: 9 }).warnings).toContain('from 0 to 5');
-  });
-
-  it.each(['bakery-boxes', 'museum-visitors'])('plays the shipped log %s at one entry per second', (name) => {
-    const text = readFileSync(`public/recordings/${name}.json`, 'utf8');
-    const recording = new TraceService().readRecording(text, name);
-    expect(recording).toMatchObject({
-      seconds: JSON.parse(text).history.length,
-      verdict: { state: 'failed' },
-    });
-    expect(recording.messageTexts).toHaveLength(recording.messages.count);
   });
 });

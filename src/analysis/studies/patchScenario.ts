@@ -5,7 +5,8 @@ import type { ByPath } from './study.ts';
 /** The parameters of a module, which are none for an unknown one. Undefined if there is no such family. */
 export type FindParams = (family: string, id: string) => Readonly<Record<string, Param>> | undefined;
 
-export const isContainer = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null;
+export const isContainer = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null;
 
 /** A shallow copy. Only objects on a changed path are copied. */
 const copyOf = (json: object): JsonObject =>

@@ -5,7 +5,9 @@ import { PROGRAM_ID, programFamilies, type ProgramFamily } from '../../engine/co
 import { type FindParams, isContainer, patchScenario } from './patchScenario.ts';
 
 const findParams: FindParams = (family, id) =>
-  Object.hasOwn(catalog, family) ? (catalog[family as keyof typeof catalog].get(id)?.params ?? {}) : undefined;
+  Object.hasOwn(catalog, family)
+    ? (catalog[family as keyof typeof catalog].get(id)?.params ?? {})
+    : undefined;
 
 /** `patchScenario` for any JSON, with the engine's own modules. */
 export function patched(scenario: unknown, given: ByPath): JsonObject {

@@ -6,7 +6,7 @@ export const LATER_BENCHMARKS_MISS =
   'A hypothesis fitted to one paper. It did not predict SWE-bench Verified or Terminal-Bench.';
 
 /** Whether a `Caveat` appears on this page. Outside a `CaveatOnce`, it always does. */
-export const CaveatContext = createContext<{ isVisible: boolean; markShown?: () => void }>({
+const CaveatContext = createContext<{ isVisible: boolean; markShown?: () => void }>({
   isVisible: true,
 });
 

@@ -27,7 +27,10 @@ interface QuestionStepProps {
 export function QuestionStep({ step, isConcealed, onPendingGuess, children }: QuestionStepProps): ReactNode {
   const isPresenting = useStore(presentingStore);
   const [controller] = useState(() => new PlaygroundController());
-  const isGuessing = useStore(controller.store, ({ document, session }) => session !== null && awaitsGuess(document));
+  const isGuessing = useStore(
+    controller.store,
+    ({ document, session }) => session !== null && awaitsGuess(document),
+  );
   useLayoutEffect(() => {
     if (!isGuessing) return;
     onPendingGuess({ reveal: () => revealAnswer(controller) });
@@ -36,7 +39,8 @@ export function QuestionStep({ step, isConcealed, onPendingGuess, children }: Qu
   const { question: link = '' } = step;
   const panel = <div className="lesson-panel">{children}</div>;
   if (isConcealed) return <div className="lesson-slide">{panel}</div>;
-  if (questionPageOf(link) === 'playground') return <QuestionStage controller={controller} stage={step} sidebar={panel} />;
+  if (questionPageOf(link) === 'playground')
+    return <QuestionStage controller={controller} stage={step} sidebar={panel} />;
   return (
     <div className="lesson-split">
       {isPresenting ? (

@@ -16,6 +16,7 @@ import { TargetPicture } from './drawing/TargetPicture.tsx';
 import { changesBeyondControls, scenarioDifferences } from './store/differences.ts';
 import { headingOf } from './store/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from './store/tryAction.ts';
+import { ForQuestion } from './question/ForQuestion.tsx';
 
 /** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
 function History(): ReactNode {
@@ -88,6 +89,7 @@ export function Heading(): ReactNode {
               Modified.
             </Tooltip>
           )}
+          {!isPresenting && <ForQuestion part="method" />}
         </p>
         <TargetPicture />
       </div>

@@ -133,7 +133,7 @@ function useLayout(
     hasTally,
     hasSummary: document.display?.pictures !== undefined && tabOf(main) === 'run',
     hasColumn: isNarrow || sidebar !== undefined || hasControls,
-    hasResult: heading !== undefined && tabOf(main) === 'run',
+    hasResult: (heading ?? document.view.question) !== undefined && tabOf(main) === 'run',
     hasPicture: isPicture(picture),
     hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken,
     isStatusInBar: !isNarrow && (main === 'compare' || isStage),

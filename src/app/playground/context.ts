@@ -30,8 +30,6 @@ export const FixedScenarioContext = createContext(false);
 export interface ChartOverrides {
   /** The fewest samples from which a mean is drawn, where the default would leave a chart empty. */
   minSamples?: number;
-  /** Networks of different topologies are each laid out by their own links. */
-  hasOwnLayouts?: boolean;
   /** By run. */
   colours?: readonly Colour[];
   /** By run: means of finished runs, which take the place of the large live figures. */

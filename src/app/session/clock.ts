@@ -49,8 +49,6 @@ export interface ClockStatus {
 export class PlaybackClock {
   /** Simulated seconds. */
   time = 0;
-  /** Real seconds between frames during playback, at least. It frees processor time for other work. */
-  private frameInterval = 0;
   /** The same, as `RELIEF` sets it. */
   private reliefInterval = 0;
   /** Playback waits until every run has reached this time, that of the latest seek or new run. */
@@ -130,14 +128,6 @@ export class PlaybackClock {
   setPace(pace: number): void {
     this.measured = { real: 0, simulated: 0 };
     this.publish({ pace });
-  }
-
-  /** Limits playback to this many frames per second. Returns a function that lifts the limit. */
-  limitFrameRate(framesPerSecond: number): () => void {
-    this.frameInterval = 1 / framesPerSecond;
-    return () => {
-      this.frameInterval = 0;
-    };
   }
 
   /** Stops time without pausing, while no run is on screen. Returns a function that lets it continue. */
@@ -275,8 +265,8 @@ export class PlaybackClock {
     requestAnimationFrame((now) => {
       const seconds = Math.min(MAX_FRAME, (now - (this.lastFrameAt ?? now)) / 1000);
       this.frameRequested = false;
-      const interval = Math.max(this.frameInterval, this.reliefInterval);
-      if (this.isRunning && this.lastFrameAt !== null && seconds < interval) return this.requestFrame();
+      if (this.isRunning && this.lastFrameAt !== null && seconds < this.reliefInterval)
+        return this.requestFrame();
       this.lastFrameAt = this.isRunning ? now : null;
       if (this.isRunning) this.requestFrame();
       if (this.caughtUp !== null && now < this.quietUntil) return;

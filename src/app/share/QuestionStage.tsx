@@ -31,7 +31,9 @@ function offeredControls(link: string, controls?: readonly string[]): string[] {
   const question = findQuestion(link, []);
   if (!question) return [];
   const all = [{ id: question.axis.path, path: question.axis.path }, ...question.parameters];
-  return all.filter(({ id, path }) => !controls || controls.includes(id) || controls.includes(path)).map(({ path }) => path);
+  return all
+    .filter(({ id, path }) => !controls || controls.includes(id) || controls.includes(path))
+    .map(({ path }) => path);
 }
 
 interface QuestionStageProps extends Pick<WorkspaceOptions, 'heading' | 'sidebar'> {
@@ -51,6 +53,10 @@ export function QuestionStage({ controller, stage, ...text }: QuestionStageProps
       </p>
     );
   return (
-    <Playground {...{ controller, actions, ...text }} views={offeredViews(views)} controls={offeredControls(link, controls)} />
+    <Playground
+      {...{ controller, actions, ...text }}
+      views={offeredViews(views)}
+      controls={offeredControls(link, controls)}
+    />
   );
 }

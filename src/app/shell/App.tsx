@@ -98,7 +98,8 @@ export function App(): ReactNode {
   const isPresenting = useStore(presentingStore);
   const { capture } = useStore(captureStore);
   const hasHeader = !isPresenting && !isProjectorMode() && !isEmbedded();
-  const showsEmbed = isEmbedded() && (section.id === 'playground' || questionPageOf(route.hash) !== undefined);
+  const showsEmbed =
+    isEmbedded() && (section.id === 'playground' || questionPageOf(route.hash) !== undefined);
   useEffect(() => manageFocus(document.body), []);
   return (
     <HeaderSlotContext value={slots}>

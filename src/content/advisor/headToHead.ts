@@ -69,7 +69,7 @@ export function describeDependence(pair: Pair, rivalEffort: string, lossless?: P
     : `The lead rests on ${name}: with none, ${scores}.`;
 }
 
-/** What sets the advisor apart from the question on team size, which counts steps and allows three passes. */
+/** The two assumptions that favour a team most. */
 export function describeScope(all: readonly Candidate[]): string {
   const hasPasses = all.some(({ design }) => design === 'restarts');
   return `Only whole tasks count${hasPasses ? '' : '; one agent gets one pass'}.`;

@@ -83,7 +83,7 @@ const voting: Design = {
 const hybrid: Design = { id: 'hybrid', label: 'Hybrid', patch: { 'architecture.id': 'hybrid' } };
 
 /** Five agents are an orchestrator with four workers. */
-export const TEAM_SIZES = [2, 3, 4, 5, 6, 8, 12, 16, 24];
+const TEAM_SIZES = [2, 3, 4, 5, 6, 8, 12, 16, 24];
 
 /** The first question, asked about the user's task. `task` is the link's spelling of the inputs. */
 export function advisorQuestion(inputs: AdvisorInputs, task = formatInputs(inputs)): Question {

@@ -1,4 +1,4 @@
-/** The advisor's decision: which simulated team design to recommend, by success, cost and time, and why others lose. */
+/** The advisor's decision: which simulated team design to recommend, by success, cost and time. */
 import type { AdvisorInputs } from '../questions/advisor/inputs.ts';
 import { estimate } from '../../analysis/statistics/interval.ts';
 import {
@@ -15,8 +15,6 @@ export const TIE_PERCENT = 5;
 /** A design fails if it solves a smaller share of tasks, in %. */
 export const MIN_SUCCESS = 1;
 
-/** The designs in which one of the agents only plans and reviews. */
-const ORCHESTRATED = ['lead', 'hybrid'];
 const OUT_OF_TOKENS = 'running out of tokens';
 
 /** What made a task fail first, by the metric that counts it. */
@@ -40,7 +38,7 @@ export const ADVISOR_MEASURES = [
   ...Object.keys(FAILURE_CAUSES),
 ];
 
-/** Rounded as it is displayed, so that no design looks dominated in the table without being treated so. */
+/** Rounded as it is displayed, so that no design looks dominated without being treated so. */
 export interface TradeOff {
   /** Tasks with every step correct, in %. */
   success: number;
@@ -54,11 +52,8 @@ export interface TradeOff {
 export interface Candidate extends TradeOff {
   design: string;
   agents: number;
-  label: string;
   /** In %. */
   stepsCorrect: number;
-  /** Spent per task. */
-  tokens: number;
   /** Tasks on which each limit prevented further work, in %. */
   stoppedByDeadline: number;
   stoppedByBudget: number;
@@ -79,7 +74,7 @@ export interface Recommendation<T> {
 export const fails = ({ success }: Candidate): boolean => success < MIN_SUCCESS;
 
 /** In dollars. */
-export const costPerSuccess = ({ dollars, success }: TradeOff): number => (100 * dollars) / success;
+const costPerSuccess = ({ dollars, success }: TradeOff): number => (100 * dollars) / success;
 
 /** Dollars per task. Prices are per million tokens, and `cacheHits` is in %. */
 export function costOf(
@@ -90,12 +85,6 @@ export function costOf(
   const output = means['environment.tokens'] - input;
   const cached = (input * cacheHits) / 100;
   return ((input - cached) * inputPrice + cached * cachePrice + output * outputPrice) / 1e6;
-}
-
-/** "5 agents", or for the same team with an orchestrator, "orchestrator + 4 workers". */
-export function describeSize(design: string, agents: number): string {
-  if (!ORCHESTRATED.includes(design)) return `${agents} agents`;
-  return `orchestrator + ${agents - 1} ${agents === 2 ? 'worker' : 'workers'}`;
 }
 
 function toCandidate(
@@ -110,11 +99,9 @@ function toCandidate(
   return {
     design: design.id,
     agents,
-    label: agents > 1 ? `${design.label}, ${describeSize(design.id, agents)}` : design.label,
     success: Number(mean.toFixed(1)),
     margin: half,
     stepsCorrect: means['environment.stepsRight'],
-    tokens: means['environment.tokens'],
     failures: Object.fromEntries(
       Object.entries(FAILURE_CAUSES).map(([metric, cause]) => [cause, means[metric] ?? 0]),
     ),
@@ -184,25 +171,6 @@ export function recommend<T extends TradeOff>(all: readonly T[]): Recommendation
   const finalists = nearLowest(nearLowest(reliable, costPerSuccess), ({ minutes }) => minutes);
   const [design] = finalists.toSorted((a, b) => costPerSuccess(a) - costPerSuccess(b));
   return { design, best: front[0], minSuccess, minCost: lowest(reliable, costPerSuccess) };
-}
-
-/** The step of `recommend` at which a design drops out, with the cause of its extra failures. */
-export function explainLoss(
-  loser: Candidate,
-  { design, best, minSuccess, minCost }: Recommendation<Candidate>,
-): string {
-  const excess = (value: number, best: number): string => `${Math.round(100 * (value / best - 1))}%`;
-  if (loser.success < minSuccess && isBehind(loser, best)) {
-    if (!isBehind(loser, design)) return 'Fails more than the most successful design';
-    const extra = (cause: string): number => loser.failures[cause] - design.failures[cause];
-    const [cause] = Object.keys(loser.failures).toSorted((a, b) => extra(b) - extra(a));
-    return extra(cause) > 0 ? `Fails more, mainly from ${cause}` : 'Fails more';
-  }
-  const cost = costPerSuccess(loser);
-  if (!isNear(cost, minCost)) return `${excess(cost, minCost)} over the lowest cost per success`;
-  return isNear(loser.minutes, design.minutes)
-    ? 'About as good'
-    : `Takes ${excess(loser.minutes, design.minutes)} longer`;
 }
 
 /** Set if the single agent's retries clearly made it worse than one try, by spending tokens that it needed later. */

@@ -4,11 +4,11 @@ import { numberOptions, percentMetric, percentOptions, sizeAxis } from './common
 import type { Design, Parameter, Patch, Question } from './question.ts';
 
 /** The path of how many times a single agent solves the whole task before it votes. */
-export const PASSES = 'architecture.again';
+const PASSES = 'architecture.again';
 /** The deadline's key in links. */
 const DEADLINE = 'bell';
 /** The ids of the two single-agent baselines. */
-export const FULL_BUDGET = 'alone';
+const FULL_BUDGET = 'alone';
 const ONE_TRY = 'stops';
 
 /**
@@ -162,7 +162,6 @@ export const howMany: Question = {
     kind: 'axis',
     at: 4,
     prompt: 'The deadline is 8 turns. Beyond how many agents does a larger team stop helping?',
-    followUp: { prompt: 'Without a deadline, is a team still better?', parameter: DEADLINE, value: 0 },
   },
   run: { pace: 2.5 },
   seeds: 20,

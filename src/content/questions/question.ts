@@ -35,8 +35,6 @@ export interface Design extends DesignLabel {
   patch: Patch;
   /** The id of the question's metric in this design, if it differs. */
   metric?: string;
-  /** Names the live figure, if it counts up to the result and so cannot be compared with the mean yet. */
-  progressLabel?: string;
 }
 
 export interface ParameterOption {
@@ -69,12 +67,10 @@ export interface GuessPrompt {
   at: number;
   /** The design that the guess is about. Absent: the first. */
   design?: string;
-  /** A design whose curve is shown before the guess. */
+  /** The design that the answer compares it with. */
   known?: string;
   /** The range of a value guess. Absent: 0 to 100. */
   range?: readonly [number, number];
-  /** A second, yes-or-no prompt after the reveal. Answering it sets a parameter. */
-  followUp?: { prompt: string; parameter: string; value: Value };
 }
 
 /** How a single run is shown. */
@@ -87,8 +83,6 @@ export interface RunSettings {
   patch?: Patch;
   /** The metric plotted against time. Absent: the question's metric. */
   chart?: string;
-  /** For a run whose chart shows the cause better than its picture. */
-  hasTallCharts?: boolean;
   /** The simulated second from which to play, so as to skip a warm-up. */
   start?: number;
   /** Replace the picture and the panel of the most similar example, where those do not suit all designs. */
@@ -96,8 +90,6 @@ export interface RunSettings {
   panel?: string;
   /** The channel that colours the nodes. */
   colour?: string;
-  /** A log in `public/recordings`, shown beside the simulation. */
-  recording?: string;
 }
 
 /** A guided experiment, as plain data. Its texts describe the setup; results are generated from measurements. */

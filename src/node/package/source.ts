@@ -8,7 +8,7 @@ import {
   loadText,
   UnknownLinkError,
 } from '../../content/documents/load.ts';
-import { questionIds } from '../../content/documents/questionLookup.ts';
+import { questionIds } from '../../content/questions/ids.ts';
 import { MAX_FILE_BYTES, MODEL_REVISION } from '../../content/documents/savedFile.ts';
 import { isObject } from '../../engine/contract/values.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';

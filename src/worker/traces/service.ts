@@ -169,27 +169,4 @@ export class TraceService {
   learnWorkflow(work?: WorkRule): LearnedWorkflow {
     return learnFromPilot(readPilot([...this.traces.values()]), work);
   }
-
-  /** A small log as a self-contained recording, with its messages' text and its outcome. */
-  readRecording(content: string, name: string): Recording {
-    const [trace] = parseTraces([{ name, content }]).traces;
-    const { recording, errors } = createReplay(trace);
-    const notes = errors.map(({ span, participant, time }) => ({
-      time,
-      agent: participant,
-      kind: 'mistake',
-      text: trace.spans[span].error ?? '',
-      tone: 'bad' as const,
-    }));
-    return {
-      ...recording,
-      notes,
-      messageTexts: trace.handoffs.map((handoff) => handoffText(trace, handoff) ?? ''),
-      verdict: {
-        state: trace.outcome === 'Failed' ? 'failed' : 'done',
-        text: notes[0]?.text ?? trace.outcome ?? '',
-        time: recording.seconds,
-      },
-    };
-  }
 }

@@ -6,7 +6,6 @@ import {
   betterOf,
   boundsOf,
   findMeasure,
-  measureLike,
   measureOfMetric,
   type ScalingPlan,
   scaleWork,
@@ -51,23 +50,12 @@ it.each([
   expect(betterOf({ ...measure, kind })).toBe(kind === 'time' || kind === 'cost' ? 'less' : 'more');
 });
 
-it('lends a metric a measure’s declarations only if it is the same quantity', () => {
+it('finds a declared measure or a metric by its id', () => {
   expect(['sent', 'world.sent', 'other'].map((id) => findMeasure(plan, id)?.kind)).toEqual([
     'rate',
     'time',
     undefined,
   ]);
-  const changes: Partial<ScalingMeasure>[] = [
-    {},
-    { per: 'world.lost' },
-    { isPerAgent: true },
-    { factor: 2 },
-    { subtractFrom: 0 },
-  ];
-  const kinds = changes.map(
-    (change) => measureLike({ ...plan, measures: [{ ...measure, ...change }] }, metric).kind,
-  );
-  expect(kinds).toEqual(['rate', 'time', 'time', 'time', 'time']);
 });
 
 it('scales work with the agents within its limits, unless it already counts that way', () => {

@@ -194,29 +194,6 @@ describe('the playback clock', () => {
     expect(settledFrameRate(Infinity)).toBe(0);
   });
 
-  it('draws fewer frames at the same speed while its frame rate is limited', () => {
-    const requested: FrameRequestCallback[] = [];
-    vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) => requested.push(callback));
-    onTestFinished(() => void vi.unstubAllGlobals());
-    const clock = new PlaybackClock();
-    clock.attach(new RecordedRun(record(gossip, [], 20)));
-    clock.play();
-    let now = 0;
-    const playOneSecond = () => {
-      const start = clock.time;
-      let frames = 0;
-      const unsubscribe = clock.onFrame(() => frames++);
-      for (let frame = 0; frame < 64; frame++) requested.pop()?.((now += 1000 / 64));
-      unsubscribe();
-      return [frames, clock.time - start];
-    };
-    playOneSecond();
-    const lift = clock.limitFrameRate(16);
-    expect(playOneSecond()).toEqual([16, 1]);
-    lift();
-    expect(playOneSecond()).toEqual([64, 1]);
-  });
-
   it('plays a finished recording', async () => {
     const run = new RecordedRun(record(raft, [{ time: 1, do: 'crash', agent: 2 }], 5));
     const clock = new PlaybackClock();

@@ -77,9 +77,9 @@ test('a question can be presented and shared with fewer views from a phone', asy
   await page.keyboard.press('Escape');
 
   await app.press('Share');
-  for (const name of ['Map', 'All controls', 'Packet loss'])
+  for (const name of ['Scaling', 'All controls', 'Packet loss'])
     await page.getByRole('checkbox', { name }).press('Space');
   await page.goto(await app.input('Link').inputValue());
   await expect(page.getByRole('slider', { name: 'Nodes' })).toHaveAttribute('aria-valuetext', '16');
-  await expect(page.getByText(/^(Map|Packet loss)$/)).toHaveCount(0);
+  await expect(page.getByText(/^(Scaling|Packet loss)$/)).toHaveCount(0);
 });

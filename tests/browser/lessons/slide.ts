@@ -15,7 +15,7 @@ function measureSlide() {
     /auto|scroll/.test(getComputedStyle(box).overflowY) &&
     box.scrollHeight > box.clientHeight + 1 &&
     !box.closest('.code');
-  const [picture] = findVisible('.present-picture, .question-runs, .question-results, .report');
+  const [picture] = findVisible('.present-picture, .report');
   // One run's picture shares the width with its panels and charts, as in the normal view.
   const [frame = picture] = findVisible('.present-frame:has(> .playground-side)');
   const legends = findVisible('.viz-legend li:not(.muted)');

@@ -6,7 +6,6 @@ import {
 } from '../../../src/content/advisor/headToHead.ts';
 import {
   type Candidate,
-  explainLoss,
   explainWastedBudget,
   paretoFront,
   recommend,
@@ -15,22 +14,15 @@ import {
 import shipped from '../../../src/content/advisor/samples.json';
 import { advisorStudy, listShippedStudies } from '../../../src/content/advisor/study.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
-import { compareDesigns } from '../../../src/analysis/studies/sweep/comparison.ts';
 import type { Sample } from '../../../src/analysis/studies/sweep/sweep.ts';
 import { type AdvisorInputs, defaultInputs } from '../../../src/content/questions/advisor/inputs.ts';
-import { architectureSweep } from '../../../src/content/questions/architecture/comparison.ts';
-import storedMap from '../../../src/content/questions/architecture/map.json';
 import { type Advice, advise } from '../../../src/app/questions/advisor/store/advice.ts';
 import {
   formatAdvisorLink,
   losslessStudy,
   parseAdvisorLink,
-  withInputs,
   withOverlook,
 } from '../../../src/app/questions/advisor/store/advisor.ts';
-import { stageState } from '../../../src/app/questions/advisor/store/stage.ts';
-import { successDomain } from '../../../src/app/questions/advisor/successDomain.ts';
-import { describePair } from '../../../src/app/questions/architecture/verdict.ts';
 
 const design = (success: number, minutes: number, dollars: number, margin = 0): TradeOff => ({
   success,
@@ -77,32 +69,6 @@ describe('the recommendation', () => {
     expect(recommend([design(7, 1, 1, 3), better])?.design).toBe(better);
   });
 
-  it.each([
-    ['Fails more, mainly from the deadline', design(30, 10, 1), { 'wrong steps': 45, 'the deadline': 25 }],
-    ['50% over the lowest cost per success', design(60, 10, 1.5), {}],
-    ['Takes 100% longer', design(60, 20, 1), {}],
-    ['About as good', design(60, 10.1, 1.01), {}],
-    ['About as good', design(59.4, 10.1, 1.01, 3.6), { 'wrong steps': 40.6 }],
-  ])('says of a loser "%s"', (text, tradeOff, failures) => {
-    const rest = {
-      design: 'lead',
-      agents: 2,
-      label: '',
-      stepsCorrect: 90,
-      tokens: 1000,
-      stoppedByBudget: 0,
-      stoppedByDeadline: 0,
-    };
-    const winner: Candidate = {
-      ...rest,
-      ...design(60, 10, 1),
-      failures: { 'wrong steps': 40, 'the deadline': 0 },
-    };
-    const loser = { ...rest, ...tradeOff, failures };
-    const recommendation = recommend([winner, loser]);
-    expect(recommendation && explainLoss(loser, recommendation)).toBe(text);
-  });
-
   it('does not pay for a negligible gain in time', () => {
     const cheap = design(90, 80, 1);
     expect(recommend([design(90, 79.9, 1.04), cheap])?.design).toBe(cheap);
@@ -114,8 +80,6 @@ describe('one agent against a team', () => {
     ...design(success, 10, 1, 3),
     design: id,
     agents: 1,
-    label: id,
-    tokens: 1000,
     stepsCorrect: 90,
     stoppedByBudget: 0,
     stoppedByDeadline: 0,
@@ -155,22 +119,12 @@ describe('one agent against a team', () => {
   });
 
   it.each([undefined, { design: 'hybrid', agents: 8 }, { design: 'stops', agents: 1 }])(
-    'keeps the selection %j in the link, until the task changes',
+    'keeps the task in a link that selects %j',
     (selected) => {
-      const state = { ...withOverlook({ inputs: { ...defaultInputs, tests: false } }, 0.02), selected };
-      expect(parseAdvisorLink(formatAdvisorLink(state, 'advisor')).state).toEqual(state);
-      expect(withInputs(state, { tests: true }).selected).toBeUndefined();
+      const state = withOverlook({ inputs: { ...defaultInputs, tests: false } }, 0.02);
+      expect(parseAdvisorLink(formatAdvisorLink(state, selected)).state).toEqual(state);
     },
   );
-
-  it('stages the selection beside the best of the other kind', () => {
-    const all = [team(70), candidate('stops', 40), candidate('alone', 30)];
-    for (const selected of all.slice(0, 2))
-      expect(stageState({ inputs: defaultInputs, selected }, all)).toMatchObject({
-        question: { designs: [{ id: 'lead' }], baselines: [{ id: 'stops' }] },
-        setting: { design: selected.design, at: 8 },
-      });
-  });
 
   it('explains a full budget only where it loses to one try by running out of tokens', () => {
     const explain = (success: number, outOfTokens: number) =>
@@ -239,19 +193,4 @@ describe('failing designs', () => {
   it('are not explained while runs are pending', () => {
     expect(advise(defaultInputs, [], false)).toEqual({ all: [], front: [] });
   });
-});
-
-it('fits the success axis to high rates', () => {
-  expect(successDomain([99.68, 99.97])).toEqual([99.6, 100]);
-  expect(successDomain([100])[0]).toBeLessThan(100);
-  expect(successDomain([])).toEqual([0, 100]);
-});
-
-it('names both designs in the architecture verdict', () => {
-  const sweep = architectureSweep(['centralized', 'single'], [0, 1]);
-  const [sequential, parallel] = compareDesigns(sweep, storedMap[2].samples).columns.map(
-    ({ verdict }) => verdict && describePair(sweep.metric, verdict),
-  );
-  expect(sequential).toMatch(/^Single agent led Centralized by [\d.]+ points/);
-  expect(parallel).toMatch(/^Centralized led Single agent by [\d.]+ points/);
 });

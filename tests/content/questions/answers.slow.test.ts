@@ -30,7 +30,7 @@ import {
 import { questionStudy } from '../../../src/content/questions/study.ts';
 import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
-import { guessFeedback } from '../../../src/app/questions/store/guesses.ts';
+import { guessFeedback } from '../../../src/app/playground/question/store/guesses.ts';
 
 function shipped(id: string, values: Setting['values'] = {}) {
   const [question] = questions.filter((one) => one.id === id);
@@ -123,16 +123,10 @@ describe.each(questions)('shipped answers of $id', (question) => {
   });
 
   it('are asked for in words that fit the buttons', () => {
-    const { kind, prompt, followUp } = question.guess;
+    const { kind, prompt } = question.guess;
     expect(prompt).toMatch(kind === 'design' ? /which|how many opinions/i : /what|how|which interval/i);
     const offersBaseline = kind === 'design' && question.baselines?.some(({ unranked }) => !unranked);
     if (offersBaseline) expect(prompt).toContain('Which design');
-    if (!followUp) return;
-    // Its buttons are Yes and No.
-    expect(followUp.prompt).toMatch(/(^|, )(is|are|do|does|can|will) [^,]*\?$/i);
-    expect(presetSettings(question).map(({ values }) => values[followUp.parameter])).toContain(
-      followUp.value,
-    );
   });
 
   it('match the engine (if not, run `npm run answers`)', () => {

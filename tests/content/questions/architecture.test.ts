@@ -1,21 +1,17 @@
 import { expect, it } from 'vitest';
 import { loadLink } from '../../../src/content/documents/load.ts';
-import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
 import { TEAM_BUDGET } from '../../../src/content/advisor/teamScenario.ts';
-import { SUCCESS, TASKS_PER_RUN } from '../../../src/content/questions/architecture/comparison.ts';
+import { SUCCESS } from '../../../src/content/questions/architecture/comparison.ts';
 import { computeCoordination } from '../../../src/content/questions/architecture/coordination.ts';
-import map from '../../../src/content/questions/architecture/map.json';
 import { publishedCoordination, teamIds } from '../../../src/content/questions/architecture/paper.ts';
 import { results } from '../../../src/app/evidence/store/results.ts';
 
-it('a link runs the scenario behind the stored map', () => {
-  const { singleSuccess, samples } = map[2];
-  for (const { design, at, outcomes } of samples.filter((sample) => sample.at === 0.6)) {
-    const { scenario } = loadLink(
-      `#architecture?parallel=${at}&success=${singleSuccess}&design=${design}`,
-    ).document;
-    expect(runTasks(scenario, TASKS_PER_RUN, 1)[SUCCESS]).toBe(outcomes[0]);
-  }
+it('a link runs the design and the task that it names', () => {
+  const { scenario, pinned } = loadLink(
+    '#architecture?parallel=0.6&design=hybrid&baseline=retrying',
+  ).document;
+  expect(scenario).toMatchObject({ architecture: { id: 'hybrid' }, environment: { parallelShare: 0.6 } });
+  expect(pinned).toMatchObject([{ label: 'Single agent (full budget)', scenario: { agents: 1 } }]);
 });
 
 it('rejects an invalid link by its key', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Question } from '../../../src/content/questions/question.ts';
-import { describeRunNoise, findReversedLeads } from '../../../src/content/questions/runOrder.ts';
+import { findReversedLeads } from '../../../src/content/questions/runOrder.ts';
 import { type Column, compareDesigns } from '../../../src/analysis/studies/sweep/comparison.ts';
 import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
 import { featuredColumns, simulateDisplayedRuns } from '../../../src/node/generate/typical.ts';
@@ -37,7 +37,7 @@ describe('the displayed run', () => {
   });
 });
 
-describe('the note beside the run', () => {
+describe('a reversed lead', () => {
   const question = findQuestion('analysts');
   /** Sequential forecasts score 70 on every seed, and independent forecasts cycle through `scores`. */
   function createColumn(scores: readonly number[]): Column {
@@ -51,30 +51,11 @@ describe('the note beside the run', () => {
   }
   const reliable = createColumn([90, 95]);
 
-  it('is absent when nearly every seed gives the same order', () => {
-    expect(describeRunNoise(question, reliable)).toBe('');
-    expect(describeRunNoise(question, reliable, { 1: 70, 2: 90 })).toBe('');
-  });
-
-  it('names designs that often swap places, whether or not one leads on average', () => {
-    for (const scores of [
-      [60, 95, 95, 95],
-      [60, 81],
-    ])
-      expect(describeRunNoise(question, createColumn(scores))).toMatch(
-        /^Independent forecasts and Sequential forecasts differ by less than the noise/,
-      );
-  });
-
-  it('says when the run is shorter than the measured runs', () => {
-    const excerpt = { ...question, run: { pace: 1, seconds: 10 } };
-    expect(describeRunNoise(excerpt, reliable)).toContain('shorter than the measured runs');
-  });
-
-  it('reports a run that ended against a significant lead, or without a value', () => {
-    for (const outcome of [60, Number.NaN])
-      expect(describeRunNoise(question, reliable, { 1: 70, 2: outcome })).toMatch(
-        /^In this run, Sequential forecasts ended ahead of Independent forecasts/,
-      );
+  it.each([
+    [90, 0],
+    [60, 1],
+    [Number.NaN, 1],
+  ])('is found where the better design ends at %d: %d', (outcome, count) => {
+    expect(findReversedLeads(question.metric, reliable, { 1: 70, 2: outcome })).toHaveLength(count);
   });
 });

@@ -4,14 +4,14 @@ import type { World } from '../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { patched } from '../../../src/analysis/studies/patched.ts';
 import { questions } from '../../../src/content/questions/index.ts';
+import type { Patch } from '../../../src/content/questions/question.ts';
 import { baseScenario, settingPatch, defaultSetting } from '../../../src/content/questions/setting.ts';
-import { type FaultPreset, faultPresets, lastingEffect } from '../../../src/app/questions/store/faults.ts';
 import { sampled } from '../../helpers/sample.ts';
 
 /**
  * Each fault starts at 25% of the run, lasts 10% of it and hits a third of the agents. A run that ends must
  * do so at most 25% later. Any other must return to within a factor of 2 of its usual event rate in the last
- * quarter. Every exception needs an explanation on the page.
+ * quarter. `lastingEffects` explains every exception.
  */
 const [FAULT_START, FAULT_DURATION, AFFECTED_FRACTION, LAST_QUARTER, MAX_DELAY_FACTOR, RATE_FACTOR] = [
   0.25, 0.1, 0.34, 0.75, 1.25, 2,
@@ -19,6 +19,50 @@ const [FAULT_START, FAULT_DURATION, AFFECTED_FRACTION, LAST_QUARTER, MAX_DELAY_F
 
 const MAX_EVENTS = 3e6;
 const END_STATES = ['done', 'converged', 'agreed'];
+
+interface FaultPreset {
+  id: string;
+  needsWork?: boolean;
+  values: Patch;
+}
+
+const someAgents = { many: AFFECTED_FRACTION };
+const faultPresets: readonly FaultPreset[] = [
+  { id: 'crash', values: someAgents },
+  { id: 'slow', needsWork: true, values: someAgents },
+  { id: 'hang', needsWork: true, values: someAgents },
+  { id: 'partition', values: {} },
+  { id: 'loss', values: { share: 0.5 } },
+  { id: 'garbled', values: { bitErrors: 0.01, many: 1000 } },
+];
+
+const sentOnce = 'Broadcast sends once, so a node that misses the update never gets it.';
+const backoff = 'Retransmission backs off exponentially, so the last acknowledgements arrive late.';
+const lostVotes = 'A lost vote is noticed only after a timeout, and the repeated request can be lost too.';
+const notRetried = 'Clients do not retry, so the requests that a crashed node held are lost for good.';
+const leakedSlots = 'Calls have no timeout, so a lost call occupies its slot for good.';
+
+/** Why a design does not recover, by the ids of the question, the design and the fault. */
+const lastingEffects: Readonly<Record<string, string>> = {
+  'gossip tell crash': sentOnce,
+  'gossip tell partition': sentOnce,
+  'gossip tell garbled': sentOnce,
+  'four-villages 2 crash':
+    'The update needs only a few rounds, so the rounds lost to a crash delay it noticeably.',
+  'more-failures all crash': notRetried,
+  'more-failures majority crash': notRetried,
+  'receipts 2 crash': backoff,
+  'receipts 2 garbled': backoff,
+  'receipts 3 loss': lostVotes,
+  'repeat-or-correct 2 crash': backoff,
+  'repeat-or-correct 2 partition': backoff,
+  'repeat-or-correct 2 garbled': backoff,
+  'repeat-or-correct 3 crash': lostVotes,
+  'repeat-or-correct 3 partition': lostVotes,
+  'turn-away 2 partition': leakedSlots,
+  'turn-away 2 loss': leakedSlots,
+  'turn-away 2 garbled': leakedSlots,
+};
 
 const worlds = questions.flatMap((question) =>
   question.designs.map(({ id }) => {
@@ -52,10 +96,9 @@ function withFault<W extends (typeof worlds)[number]['world']>(
   preset: FaultPreset,
   seconds: number,
 ) {
-  const { id, values, target } = preset;
+  const { id, values } = preset;
   const when = { law: 'once', atSeconds: FAULT_START * seconds, lastsSeconds: FAULT_DURATION * seconds };
-  const many = target === 'who' ? { many: AFFECTED_FRACTION } : {};
-  return { ...world, faults: [...(world.faults ?? []), { id, ...when, ...many, ...values }] };
+  return { ...world, faults: [...(world.faults ?? []), { id, ...when, ...values }] };
 }
 
 describe('after a temporary fault', () => {
@@ -77,12 +120,10 @@ describe('after a temporary fault', () => {
         return verdictOf(faulty).state === state;
       };
       // Faults on work need an architecture.
-      const presets = faultPresets.filter(
-        ({ needs }) => needs !== 'work' || world.architecture !== undefined,
-      );
+      const presets = faultPresets.filter(({ needsWork }) => !needsWork || world.architecture !== undefined);
       const idsOf = (some: readonly FaultPreset[]) => some.map(({ id }) => id);
       expect(idsOf(presets.filter((preset) => !recovers(preset)))).toEqual(
-        idsOf(presets.filter((preset) => lastingEffect(question, design, preset) !== undefined)),
+        idsOf(presets.filter(({ id }) => `${question} ${design} ${id}` in lastingEffects)),
       );
     },
   );

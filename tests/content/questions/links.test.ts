@@ -7,7 +7,7 @@ import { patched } from '../../../src/analysis/studies/patched.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { presetSettings } from '../../../src/content/questions/setting.ts';
 import { questionStudy } from '../../../src/content/questions/study.ts';
-import { withoutChange } from '../../../src/app/questions/store/changes.ts';
+import { withoutChange } from '../../../src/app/playground/question/store/linkChanges.ts';
 import released from './releasedLinks.json';
 
 it.each(Object.entries(released))('%s accepts every key and value that was released', (id, query) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadLink } from '../../../src/content/documents/load.ts';
-import { questionIds } from '../../../src/content/documents/questionLookup.ts';
+import { questionIds } from '../../../src/content/questions/ids.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { runLabels } from '../../../src/app/playground/store/runLabels.ts';
 import { modulesOf } from '../../../src/app/playground/store/parameters.ts';

@@ -67,26 +67,11 @@ function kindOfMetric({ unit, better }: SweepMetric): ScalingMeasure['kind'] {
   return better === 'less' && unit !== '%' ? 'cost' : 'score';
 }
 
-export function measureOfMetric(metric: SweepMetric): ScalingMeasure {
+function measureOfMetric(metric: SweepMetric): ScalingMeasure {
   const { id, label, unit, better } = metric;
   const kind = kindOfMetric(metric);
   const help = 'Read at the end of each run.';
   return { id, label, unit, help, kind, better, metric: id as ScalingMeasure['metric'] };
-}
-
-/** A metric read at the end of the run, with what the modules declare about a measure of the same metric. */
-export function measureLike(plan: ScalingPlan, metric: SweepMetric): ScalingMeasure {
-  // Only a measure that shows the metric unconverted qualifies.
-  const declared = plan.measures.find(
-    (one) =>
-      recordedName(one) === metric.id && !one.isPerAgent && !one.factor && one.subtractFrom === undefined,
-  );
-  const { kind, bounds, breakdown, mechanisms } = {
-    ...measureOfMetric(metric),
-    ...plan.refinements[metric.id],
-    ...declared,
-  };
-  return { ...measureOfMetric(metric), kind, bounds, breakdown, mechanisms };
 }
 
 export const betterOf = ({ better, kind }: ScalingMeasure): 'more' | 'less' =>

@@ -71,7 +71,7 @@ export const mayBeBinary = ({ unit, averaged }: SweepMetric): boolean => unit ==
 
 export const direction = (metric: SweepMetric): number => (metric.better === 'more' ? 1 : -1);
 
-export function summarizeSample(sweep: Sweep, design: DesignLabel, at: number, sample: Sample): Result {
+function summarizeSample(sweep: Sweep, design: DesignLabel, at: number, sample: Sample): Result {
   const outcomes = sample.outcomes.map((value) => value ?? Number.NaN);
   const values = outcomes.filter((_, index) => !isSelectionSeed(index));
   const score = direction(sweep.metric) * meanOf(outcomes.filter((_, index) => isSelectionSeed(index)));

@@ -21,7 +21,7 @@ export interface Asked {
   /** The design and axis value of the guess. */
   design: string;
   at: number;
-  /** A design whose curve the reader saw before guessing. */
+  /** The design to compare it with. */
   known?: string;
   /** What the title asks about. */
   subject: Subject;
@@ -29,8 +29,6 @@ export interface Asked {
   curve: Headline;
   template: HeadlineKind;
 }
-
-type Mentions = NonNullable<Headline['mentions']>;
 
 const fillPhrase = ({ phrase = 'scored #' }: SweepMetric, figure: string): string =>
   phrase.replace('#', () => figure);
@@ -71,13 +69,6 @@ export function quoteResult({ sweep }: Comparison, result: Result, rival?: Resul
   return `${fillPhrase(metric, own)}, ${links[measureLead(metric, result, rival).relation]} ${other} ${name}`;
 }
 
-/** The results and figures of `quoteResult`. */
-function mentionPair({ sweep }: Comparison, result: Result, rival?: Result): Mentions {
-  if (!rival || result.unfinished > 0) return [{ result }];
-  const figures = rival.unfinished > 0 ? [] : formatPair(sweep.metric, result.mean, rival.mean);
-  return [result, rival].map((one, index) => ({ result: one, figure: figures[index] }));
-}
-
 function findStrongestBaseline({ columns }: Comparison): Result | undefined {
   const baselines = columns[0].results.filter(({ isBaseline, design }) => isBaseline && !design.unranked);
   return baselines.length > 0 ? selectBest(baselines) : undefined;
@@ -98,14 +89,14 @@ function findTitlePair(
 function writeSentence(
   { sweep }: Comparison,
   asked: Asked,
-  mentions: Mentions,
+  subject: Result,
   clause: string,
   reply?: string,
 ): Headline {
   const opening = asked.curve.law ?? reply?.replace('.', '');
-  const preposition = mentions[0].result.isBaseline ? 'Beside teams of' : 'With';
+  const preposition = subject.isBaseline ? 'Beside teams of' : 'With';
   const sentence = `${preposition} ${axisPhrase(sweep.axis, asked.at)}, ${clause}.`;
-  return { answer: opening ? `${opening}: ${inSentence(sentence)}` : sentence, mentions, statedAt: asked.at };
+  return { answer: opening ? `${opening}: ${inSentence(sentence)}` : sentence };
 }
 
 function answerValue(comparison: Comparison, asked: Asked): Headline | undefined {
@@ -122,7 +113,7 @@ function answerValue(comparison: Comparison, asked: Asked): Headline | undefined
   return writeSentence(
     comparison,
     asked,
-    mentionPair(comparison, result, rival),
+    result,
     `${nameDesign(comparison.sweep, result)} ${quoteResult(comparison, result, rival)}`,
     first && second && replyTo(metric, subject, measureLead(metric, first, second)),
   );
@@ -158,15 +149,14 @@ function answerDesign(comparison: Comparison, asked: Asked): Headline | undefine
       : [reference && design, reference];
   const rival = losers.find((one) => wanted.includes(one.design.id));
   if (verdict.kind !== 'winner') {
-    const equals = best.map((result) => ({ result }));
     const isBehindAll = rival && best.every((one) => measureLead(metric, one, rival).relation === 'ahead');
     if (!isBehindAll)
-      return writeSentence(comparison, asked, equals, describeEquals(metric, verdict, losers.length > 0));
+      return writeSentence(comparison, asked, best[0], describeEquals(metric, verdict, losers.length > 0));
     const closeness = verdict.kind === 'tie' ? 'tied for best' : 'were too close to call';
     return writeSentence(
       comparison,
       asked,
-      [...equals, { result: rival }],
+      best[0],
       `${listDesigns(best)} ${closeness}, ahead of ${nameDesign(comparison.sweep, rival)}`,
     );
   }
@@ -180,7 +170,7 @@ function answerDesign(comparison: Comparison, asked: Asked): Headline | undefine
   return writeSentence(
     comparison,
     asked,
-    mentionPair(comparison, leader, quoted),
+    leader,
     `${nameDesign(comparison.sweep, leader)} ${rank}${quoteResult(comparison, leader, quoted)}`,
   );
 }
@@ -203,15 +193,12 @@ function answerAxis(
   const single = findStrongestBaseline(comparison);
   if (!focus) return undefined;
   if (template === 'baseline' && single)
-    return {
-      answer: answerTeamSize(comparison, focus, single, range !== undefined),
-      mentions: mentionPair(comparison, focus, single),
-    };
+    return { answer: answerTeamSize(comparison, focus, single, range !== undefined) };
   if (template !== 'threshold' || !range) return undefined;
   const before = resultsOf(comparison, focus.design.id).findLast(({ at }) => at < focus.at);
   const { sweep } = comparison;
   const answer = `With ${axisPhrase(sweep.axis, focus.at)}, ${nameDesign(sweep, focus)} ${quoteResult(comparison, focus, before)}.`;
-  return { answer, mentions: mentionPair(comparison, focus, before) };
+  return { answer };
 }
 
 const writers = { value: answerValue, design: answerDesign, axis: answerAxis };

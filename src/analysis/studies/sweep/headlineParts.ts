@@ -7,10 +7,6 @@ import type { SweepMetric } from './sweep.ts';
 export interface Headline {
   /** The result in one short sentence. */
   answer: string;
-  /** In the answer to a guess: the results that it covers, with their figures where it quotes a pair. */
-  mentions?: readonly { result: Result; figure?: string }[];
-  /** The axis value that was asked about, if the answer states it. */
-  statedAt?: number;
   /** The figures behind it, and any exceptions. */
   details?: string;
   /** How the metric grew, if by a power law: "It grew linearly, not exponentially". */

@@ -26,11 +26,7 @@ const cellsOf = (metrics: Coordination): string[] => [
 ];
 
 /** The coordination metrics of arXiv:2512.08296 for simulated teams. */
-export function CoordinationTable({
-  single,
-  designs,
-  caption,
-}: CoordinationTableProps): ReactNode {
+export function CoordinationTable({ single, designs, caption }: CoordinationTableProps): ReactNode {
   const rows = designs.map(({ label, metrics, published }) => ({
     key: label,
     header: label,

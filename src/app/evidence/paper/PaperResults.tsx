@@ -60,7 +60,11 @@ function CoordinationView(): ReactNode {
   );
 }
 
-const viewLabels = { benchmarks: 'Benchmarks', effects: 'Published effects', coordination: 'Coordination metrics' };
+const viewLabels = {
+  benchmarks: 'Benchmarks',
+  effects: 'Published effects',
+  coordination: 'Coordination metrics',
+};
 
 /** The smallest and largest change in success that the paper measured for any team on a benchmark, without its sign. */
 function describeRange({ changes, description }: Benchmark): string {
@@ -99,9 +103,10 @@ export function PaperResults({ link }: { link: string }): ReactNode {
       {view === 'benchmarks' && <BenchmarksView isMeasuredOnly={isMeasuredOnly} />}
       {view === 'benchmarks' && !isMeasuredOnly && (
         <p className="report-note">
-          Select a bar to run it. A simulated bar is {BENCHMARK_RUNS} runs of {TASKS_PER_RUN} tasks, with 3 workers
-          per team. With the full budget, one agent spends the tokens of the most expensive team on 3 fresh passes,
-          which the model assumes are as good as 3 colleagues. Decomposability is our estimate. <Caveat />
+          Select a bar to run it. A simulated bar is {BENCHMARK_RUNS} runs of {TASKS_PER_RUN} tasks, with 3
+          workers per team. With the full budget, one agent spends the tokens of the most expensive team on 3
+          fresh passes, which the model assumes are as good as 3 colleagues. Decomposability is our estimate.{' '}
+          <Caveat />
         </p>
       )}
       {view === 'effects' && <EffectsView />}

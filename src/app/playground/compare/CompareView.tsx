@@ -1,5 +1,5 @@
 /** The Playground's comparison of the current run with pinned runs, which are copies that the user has kept. */
-import { type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
@@ -10,7 +10,6 @@ import type { RunData } from '../../session/runData.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import {
-  ChartOverridesContext,
   useController,
   useFollowedChanges,
   useOptionalSession,
@@ -61,7 +60,7 @@ function RunPane({
 }: PaneProps): ReactNode {
   const controller = useController();
   const label = useRunLabels()[index];
-  const { panel } = usePlayground('document').view;
+  const { panel, question } = usePlayground('document').view;
   const pinnedIndex = index - 1;
   // The edits of the current run that were also applied to this pinned one.
   const followedChanges = useFollowedChanges()[pinnedIndex] ?? [];
@@ -69,8 +68,8 @@ function RunPane({
   const names = session?.data.graph.names ? null : session?.data.recording.names;
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
-  const hasOwnLayout =
-    use(ChartOverridesContext).hasOwnLayouts && (picture === 'network' || panel === DEGREE_PICTURE);
+  // A question's designs may be different topologies, which are each laid out by their own links.
+  const hasOwnLayout = question !== undefined && (picture === 'network' || panel === DEGREE_PICTURE);
   const alikePeers = useMemo(
     () =>
       hasOwnLayout && session ? peers.filter((peer) => topologyOf(peer) === topologyOf(session.data)) : peers,

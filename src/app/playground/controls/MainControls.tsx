@@ -19,6 +19,7 @@ import { currentSettings, type PlaygroundState } from '../store/state.ts';
 import { switchPaths } from '../store/switches.ts';
 import { ParameterField } from './ParameterField.tsx';
 import { AlternativePicker, ObstacleTable } from './Switches.tsx';
+import { ForQuestion } from '../question/ForQuestion.tsx';
 
 const loadNodeKinds = async () => (await import('../editScene/NodeKinds.tsx')).NodeKinds;
 
@@ -88,7 +89,9 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
     <div className="playground-panel">
       {fields.map((path) => (
         <Fragment key={path}>
-          <NamedControl path={path} />
+          <ForQuestion part="control" path={path}>
+            <NamedControl path={path} />
+          </ForQuestion>
           {path === tried && suggestion}
         </Fragment>
       ))}
@@ -149,7 +152,8 @@ export function MainControls({
   }
   const { display } = state.opened;
   // The family whose module picker comes first, if any.
-  const menu = display?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
+  const isReadyMade = (document.example ?? document.view.question) !== undefined;
+  const menu = display?.menu ?? (isReadyMade ? undefined : shownFamily(document));
   const conditional = conditionalPaths(state).filter((path) => !paths.includes(path));
   // The sliders of added modules are grouped under their names, below the others.
   const added = addedModules(state);

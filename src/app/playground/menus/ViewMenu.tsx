@@ -63,7 +63,7 @@ function SwitchItem({ panel, ...text }: { panel: Switch | null; label: string; h
   return panel && <MenuItem {...text} checked={panel.isOn} onSelect={() => panel.set(!panel.isOn)} />;
 }
 
-export function InspectGroup(): ReactNode {
+function InspectGroup(): ReactNode {
   return (
     <MenuGroup label="Inspect an agent" keywords="select, inspector">
       <Lazy load={loadAgentPicker} props={{}} />
@@ -71,7 +71,7 @@ export function InspectGroup(): ReactNode {
   );
 }
 
-export function ChartSettingsGroup(): ReactNode {
+function ChartSettingsGroup(): ReactNode {
   return (
     <MenuGroup label="Chart settings" keywords="add chart, window, smoothing, seeds, log scale, x-axis">
       <Lazy load={loadChartSettings} props={{}} />

@@ -122,7 +122,9 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
         <RunStatus hasCharts={false} />
       </section>
       <div className="present-stage">
-        {heading !== undefined && tabOf(main) === 'run' && <FindingRow key={document.example} />}
+        {(heading ?? document.view.question) !== undefined && tabOf(main) === 'run' && (
+          <FindingRow key={document.example} />
+        )}
         <SlideLegendScope key={main} enabled={picture !== 'stage'}>
           <div className="present-frame">
             <section className="present-picture" aria-label={capitalize(main)}>

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { axisPhrase, formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
@@ -23,7 +24,8 @@ import { loadAnswers } from './store/shippedAnswers.ts';
 import { useResults } from './useResults.ts';
 
 function sortStops(options: readonly ParameterOption[], order?: Parameter['order']): ParameterOption[] {
-  const rank = ({ value }: ParameterOption): number => (order === 'zeroLast' && value === 0 ? Infinity : Number(value));
+  const rank = ({ value }: ParameterOption): number =>
+    order === 'zeroLast' && value === 0 ? Infinity : Number(value);
   return options.toSorted((a, b) => (order === 'descending' ? -1 : 1) * (rank(a) - rank(b)));
 }
 
@@ -35,7 +37,11 @@ interface PresetControlProps {
 }
 
 /** The question's axis or one of its parameters, with a stop for each preset and for any other current value. */
-export function PresetControl({ experiment: { question, setting }, path, children }: PresetControlProps): ReactNode {
+export function PresetControl({
+  experiment: { question, setting },
+  path,
+  children,
+}: PresetControlProps): ReactNode {
   const controller = useController();
   const queued = usePlayground('edits').findLast(({ values = {} }) => path in values)?.values?.[path];
   const param = findParameter(usePlayground('catalog'), usePlayground('document').scenario, path)?.param;
@@ -43,9 +49,12 @@ export function PresetControl({ experiment: { question, setting }, path, childre
   const parameter = question.parameters.find((one) => one.path === path);
   if (!parameter && path !== axis.path) return children;
 
-  const value = queued ?? (parameter ? (setting.changes?.[path] ?? setting.values[parameter.id]) : setting.at);
+  const value =
+    queued ?? (parameter ? (setting.changes?.[path] ?? setting.values[parameter.id]) : setting.at);
   const presets = parameter?.options ?? axis.values.map((at) => ({ value: at, label: formatTick(axis, at) }));
-  const current = (parameter ? acceptedOptions(parameter) : presets).find((option) => option.value === value) ?? {
+  const current = (parameter ? acceptedOptions(parameter) : presets).find(
+    (option) => option.value === value,
+  ) ?? {
     value,
     label: param ? formatParamValue(param, value) : String(value),
   };
@@ -70,9 +79,9 @@ function Sensitivity({ experiment: { question, setting } }: { experiment: Experi
   const labelOf = (design: string) => allDesigns(question).find(({ id }) => id === design)?.label;
   return (
     <p>
-      With {axisPhrase(question.axis, at)}, {labelOf(winner)} scored above {labelOf(loser)} in {holds} of {settings}{' '}
-      plausible settings of the model’s constants. This tests the constants, not whether real teams behave like the
-      model.
+      With {axisPhrase(question.axis, at)}, {labelOf(winner)} scored above {labelOf(loser)} in {holds} of{' '}
+      {settings} plausible settings of the model’s constants. This tests the constants, not whether real teams
+      behave like the model.
     </p>
   );
 }
@@ -91,7 +100,9 @@ function MethodText({ experiment }: { experiment: Experiment }): ReactNode {
           <p>
             {headline.details} {!hasChanges(setting) && causes[question.id]}
           </p>
-          <p>{describeSeeds(comparison)} The pictures show one run, whose designs can end in another order.</p>
+          <p>
+            {describeSeeds(comparison)} The pictures show one run, whose designs can end in another order.
+          </p>
           <Sensitivity experiment={experiment} />
         </>
       )}
@@ -115,7 +126,7 @@ export function QuestionMethod({ experiment }: { experiment: Experiment }): Reac
     return scenarioDifferences(catalog, changed, preset).map(({ text }) => text);
   });
   return (
-    <div className="question-about muted">
+    <>
       <button type="button" className="link" aria-haspopup="dialog" onClick={() => setIsOpen(true)}>
         Method
       </button>{' '}
@@ -124,11 +135,13 @@ export function QuestionMethod({ experiment }: { experiment: Experiment }): Reac
           Modified.
         </Tooltip>
       )}
-      {isOpen && (
-        <Dialog title="Method" onClose={() => setIsOpen(false)}>
-          <MethodText experiment={experiment} />
-        </Dialog>
-      )}
-    </div>
+      {isOpen &&
+        createPortal(
+          <Dialog title="Method" onClose={() => setIsOpen(false)}>
+            <MethodText experiment={experiment} />
+          </Dialog>,
+          document.body,
+        )}
+    </>
   );
 }

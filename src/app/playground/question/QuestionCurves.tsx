@@ -29,13 +29,26 @@ const cover = (
   </p>
 );
 
-function QuestionCurve({ experiment, results, actions, isSmall }: PlotProps & { isSmall?: boolean }): ReactNode {
+function QuestionCurve({
+  experiment,
+  results,
+  actions,
+  isSmall,
+}: PlotProps & { isSmall?: boolean }): ReactNode {
   const controller = useController();
   const { question, setting } = experiment;
   const guess = useGuess(experiment);
   const marksGuess = guess && question.guess.kind === 'value' && isAsAsked(question, setting);
   const marks: ChartSeries[] = marksGuess
-    ? [{ label: 'Your guess', x: [question.axis.values[guess.at]], y: [guess.value], mark: 'points', colour: 'live' }]
+    ? [
+        {
+          label: 'Your guess',
+          x: [question.axis.values[guess.at]],
+          y: [guess.value],
+          mark: 'points',
+          colour: 'live',
+        },
+      ]
     : [];
   return (
     <Curve
@@ -86,7 +99,9 @@ function QuestionMap({ experiment, results: { measuring }, actions }: PlotProps)
         actions={actions}
         onSelect={(cell) => changeSetting(controller, () => ({ ...settings[cell.row], at: cell.at }))}
       />
-      <SweepStatus measuring={measuring.progress < 1 ? measuring : rows}>{describeMap(comparisons)}</SweepStatus>
+      <SweepStatus measuring={measuring.progress < 1 ? measuring : rows}>
+        {describeMap(comparisons)}
+      </SweepStatus>
     </>
   );
 }
@@ -109,7 +124,10 @@ export function QuestionScaling({ experiment }: { experiment: Experiment }): Rea
       inline
       label="Map by"
       value={view === 'map' ? mapRows : NO_MAP}
-      options={[{ value: NO_MAP, label: 'Nothing' }, ...question.parameters.map(({ label }, value) => ({ value, label }))]}
+      options={[
+        { value: NO_MAP, label: 'Nothing' },
+        ...question.parameters.map(({ label }, value) => ({ value, label })),
+      ]}
       onChange={chooseMap}
     />
   );

@@ -24,7 +24,9 @@ interface GuessInputProps {
 
 function ValueGuess({ question: { axis, metric, guess }, onGuess }: GuessInputProps): ReactNode {
   const [min, max] = guess.range ?? [0, 100];
-  const [value, setValue] = useState(metric.logScale ? Number(Math.sqrt(min * max).toPrecision(1)) : (min + max) / 2);
+  const [value, setValue] = useState(
+    metric.logScale ? Number(Math.sqrt(min * max).toPrecision(1)) : (min + max) / 2,
+  );
   return (
     <>
       <Slider
@@ -34,7 +36,11 @@ function ValueGuess({ question: { axis, metric, guess }, onGuess }: GuessInputPr
         scale={metric.logScale ? 'log' : 'linear'}
         onChange={setValue}
       />
-      <button type="button" className="button" onClick={() => onGuess({ at: axis.values.indexOf(guess.at), value })}>
+      <button
+        type="button"
+        className="button"
+        onClick={() => onGuess({ at: axis.values.indexOf(guess.at), value })}
+      >
         Reveal the answer
       </button>
     </>
@@ -56,7 +62,13 @@ function ChoiceGuess({ question, onGuess }: GuessInputProps): ReactNode {
             side: design.id,
           }));
   return choices.map(({ label, note, ...choice }) => (
-    <button key={label} type="button" className="button" title={note} onClick={() => onGuess({ ...choice, value: 0 })}>
+    <button
+      key={label}
+      type="button"
+      className="button"
+      title={note}
+      onClick={() => onGuess({ ...choice, value: 0 })}
+    >
       {label}
     </button>
   ));
@@ -107,7 +119,11 @@ function Answer({ experiment, results }: { experiment: Experiment; results: Resu
   const notes = [headlineScope(question, setting), hasActions && 'Measured without your manual actions.'];
   return (
     <div className="question-headline" role="status" aria-label="Answer" aria-busy={isMeasuring}>
-      <p className="playground-result" style={{ '--letters': text.length } as CSSProperties} data-stale={!headline}>
+      <p
+        className="playground-result"
+        style={{ '--letters': text.length } as CSSProperties}
+        data-stale={!headline}
+      >
         {text} <small>{notes.filter(Boolean).join(' ')}</small>
       </p>
       {headline && guess && isAsAsked(question, setting) && (

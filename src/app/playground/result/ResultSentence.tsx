@@ -4,6 +4,7 @@ import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../store/announcements.ts';
 import { noFeed, useResultCode, useSnapshot } from './useSnapshot.ts';
+import { ForQuestion } from '../question/ForQuestion.tsx';
 
 /** Where there is no headline: the figures at the playhead, but only while that holds still. */
 function usePausedSentence(isNeeded: boolean): string {
@@ -20,7 +21,7 @@ function usePausedSentence(isNeeded: boolean): string {
 }
 
 /** The headline: the result of finished runs at the user's settings. It is dimmed until that of new settings is known. */
-export function ResultSentence(): ReactNode {
+function GeneralSentence(): ReactNode {
   const controller = useController();
   const code = useResultCode(() => import('./store/headlineFeed.ts'));
   const { subscribe, getSnapshot } = code?.feedOf(controller) ?? noFeed;
@@ -53,3 +54,9 @@ export function ResultSentence(): ReactNode {
     </p>
   );
 }
+
+export const ResultSentence = (): ReactNode => (
+  <ForQuestion part="headline">
+    <GeneralSentence />
+  </ForQuestion>
+);

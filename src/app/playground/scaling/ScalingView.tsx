@@ -13,6 +13,7 @@ import { ExperimentControls, ScalingTitle } from './ScalingControls.tsx';
 import { SimulatedScaling } from './SimulatedScaling.tsx';
 import { costAxisOf } from './store/setup.ts';
 import { useScaling } from './useScaling.ts';
+import { ForQuestion } from '../question/ForQuestion.tsx';
 import './scaling.css';
 
 export interface ScalingViewProps {
@@ -35,7 +36,7 @@ function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
 }
 
 /** The Scaling tab: what happens with more agents, where it stops paying, and why. */
-export function ScalingView({ editable }: ScalingViewProps): ReactNode {
+function GeneralScaling({ editable }: ScalingViewProps): ReactNode {
   const { scenario, view } = usePlayground('document');
   const { measured, scaling: chosen = {} } = view;
   const { scaling, error: setupError } = useScaling();
@@ -99,3 +100,9 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
     </div>
   );
 }
+
+export const ScalingView = (props: ScalingViewProps): ReactNode => (
+  <ForQuestion part="scaling">
+    <GeneralScaling {...props} />
+  </ForQuestion>
+);

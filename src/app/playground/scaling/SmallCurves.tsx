@@ -10,6 +10,7 @@ import { describeMissing } from './store/reading.ts';
 import { hasCurve } from './store/setup.ts';
 import { type Scaling, useScaling } from './useScaling.ts';
 import { useSmallCurves } from './useSmallCurves.ts';
+import { ForQuestion } from '../question/ForQuestion.tsx';
 
 /** One chart of the measure and, if `limit` allows, one of a cost. Each has a line and a dot per run. */
 function CurveCharts({
@@ -79,8 +80,14 @@ interface SmallCurvesProps {
 }
 
 /** The Scaling tab's measure, and a cost, along its axis. The runs on screen are points on the lines. */
-export function SmallCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
+function GeneralCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
   const { scaling, error } = useScaling({ ignoresSwitches: true });
   if (!scaling) return error ? fallback : placeholder;
   return hasCurve(scaling) && !scaling.settings.mapBy ? <Curves scaling={scaling} limit={limit} /> : fallback;
 }
+
+export const SmallCurves = (props: SmallCurvesProps): ReactNode => (
+  <ForQuestion part="curve">
+    <GeneralCurves {...props} />
+  </ForQuestion>
+);

@@ -30,7 +30,11 @@ export function openLoaded(
 }
 
 /** Opens an example, a question, a link of any release, or a document stored in this browser. */
-export function openLink(controller: PlaygroundController, link: string, options?: QuestionOptions): Promise<void> {
+export function openLink(
+  controller: PlaygroundController,
+  link: string,
+  options?: QuestionOptions,
+): Promise<void> {
   if (questionPageOf(link))
     return controller.load(async (turn) => {
       const { openQuestion } = await import('../question/store/openQuestion.ts');

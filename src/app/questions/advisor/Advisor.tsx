@@ -22,20 +22,21 @@ function Method({ state, advice }: { state: AdvisorState; advice: Advice }): Rea
     <details>
       <summary>Method</summary>
       <p>
-        Every design runs on {howMany.seeds} seeds. A task succeeds if every step is correct, and a design fails if
-        that happens in under {MIN_SUCCESS}% of tasks. Among the designs that are not clearly behind the highest
-        success rate, the lowest cost per success decides, then the shortest time; differences within{' '}
-        {TIE_PERCENT}% count as ties. A team must also win by these rules against the best single agent alone.
+        Every design runs on {howMany.seeds} seeds. A task succeeds if every step is correct, and a design
+        fails if that happens in under {MIN_SUCCESS}% of tasks. Among the designs that are not clearly behind
+        the highest success rate, the lowest cost per success decides, then the shortest time; differences
+        within {TIE_PERCENT}% count as ties. A team must also win by these rules against the best single agent
+        alone.
       </p>
       {Object.keys(state.changes ?? {}).length === 0 && <p>{describeOnePass(state.inputs)}</p>}
       <p>
-        A retry cannot find an overlooked subtask, but another agent or pass can. One agent gets several passes if the
-        token budget is above 2×. {explainWastedBudget(advice.all)}
+        A retry cannot find an overlooked subtask, but another agent or pass can. One agent gets several
+        passes if the token budget is above 2×. {explainWastedBudget(advice.all)}
       </p>
       <p>
-        In the model, a team can cost less than one agent because each of its agents reads a shorter context; measured
-        teams took more turns. Teams lose information in handoffs at the model’s default rates, however accurate their
-        agents are. Real coding agents that shared files mostly lost far less.
+        In the model, a team can cost less than one agent because each of its agents reads a shorter context;
+        measured teams took more turns. Teams lose information in handoffs at the model’s default rates,
+        however accurate their agents are. Real coding agents that shared files mostly lost far less.
       </p>
     </details>
   );

@@ -64,14 +64,9 @@ export function AdvisorForm({ state, onChange }: AdvisorFormProps): ReactNode {
         <OverlookSlider {...{ state, onChange }} />
         {sliders('steps', 'parallel', 'accuracy', 'passes', 'deadline')}
       </div>
-        <button
-          type="button"
-          className="button"
-          aria-expanded={isOpen}
-          onClick={() => setIsOpen(!isOpen)}
-        >
-          <SlidersHorizontal /> All parameters
-        </button>
+      <button type="button" className="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        <SlidersHorizontal /> All parameters
+      </button>
       {isOpen && (
         <div className="advisor-fields">
           <label>

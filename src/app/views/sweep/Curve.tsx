@@ -34,12 +34,22 @@ export function Curve(props: CurveProps): ReactNode {
   const lines = curveSeries(comparison, provisional).flatMap((line, index): ChartSeries[] => {
     const run = runs.indexOf(designs[index].id);
     if (isSmall && run < 0 && index >= comparison.sweep.designs.length) return [];
-    return [{ ...line, colour: run < 0 ? 'muted' : runColour(run), ...(isSmall && { low: undefined, high: undefined }) }];
+    return [
+      {
+        ...line,
+        colour: run < 0 ? 'muted' : runColour(run),
+        ...(isSmall && { low: undefined, high: undefined }),
+      },
+    ];
   });
   const series = [...lines, ...props.extraSeries];
-  const unfinished = designs.filter(({ id }) => resultsOf(comparison, id).some((result) => result.unfinished > 0));
+  const unfinished = designs.filter(({ id }) =>
+    resultsOf(comparison, id).some((result) => result.unfinished > 0),
+  );
   const isProvisional = provisional.length > 0 && comparison.columns.some(({ isComplete }) => !isComplete);
-  const method = isProvisional ? 'Provisional: points without an interval have one seed.' : describeSeeds(comparison);
+  const method = isProvisional
+    ? 'Provisional: points without an interval have one seed.'
+    : describeSeeds(comparison);
   const direction = metric.better === 'more' ? 'higher' : 'lower';
   return (
     <div className="sweep-curve">
@@ -64,7 +74,8 @@ export function Curve(props: CurveProps): ReactNode {
       />
       {unfinished.length > 0 && (
         <p className="sweep-status">
-          Points are left out where a run ended without a result: {unfinished.map(({ label }) => label).join(', ')}.
+          Points are left out where a run ended without a result:{' '}
+          {unfinished.map(({ label }) => label).join(', ')}.
         </p>
       )}
     </div>

@@ -1,12 +1,10 @@
 /** The settings and stored results of the page that compares simulated LLM teams with the measurements in paper.ts. */
-import type { Sample, Sweep } from '../../../analysis/studies/sweep/sweep.ts';
 import { architectureIds, architectureLabels, type TeamId } from './paper.ts';
 
 export const TASKS_PER_RUN = 100;
-/** Runs per design for the four benchmarks, and for the sliders and the map. */
+/** Runs per design for the four benchmarks. */
 export const BENCHMARK_RUNS = 40;
-export const EXPLORER_RUNS = 30;
-/** The number of tools in a task that is described with the sliders. */
+/** The number of tools in a task that a link describes. */
 export const EXPLORER_TOOLS = 4;
 
 /** The paper's five architectures, and a single agent that spends the tokens of the most expensive team. */
@@ -56,12 +54,6 @@ export interface ArchitectureResults {
   benchmarks: Record<string, Record<DesignId, Record<string, number>>>;
 }
 
-/** One row of map.json, from the same command. */
-export interface MapResults {
-  singleSuccess: number;
-  samples: Sample[];
-}
-
 /** The percentage of tasks with every step right. */
 export const SUCCESS = 'environment.allRight';
 export const reportedMetrics = [
@@ -75,22 +67,3 @@ export const reportedMetrics = [
   'architecture.contaminated',
   'architecture.onErrors',
 ] as const;
-
-/** A task has five steps before the final one, so finer values of decomposability change nothing. */
-export const parallelShares = [0, 0.2, 0.4, 0.6, 0.8, 1];
-
-/** A baseline is listed as a design here, because its result depends on the axis. */
-export const architectureSweep = (
-  designs: readonly DesignId[],
-  values: readonly number[] = parallelShares,
-): Sweep => ({
-  axis: {
-    path: 'environment.parallelShare',
-    label: 'Decomposability (%)',
-    values,
-    phrase: '#% decomposability',
-    displayFactor: 100,
-  },
-  designs: designs.map((id) => ({ id, label: designLabels[id] })),
-  metric: { id: SUCCESS, label: 'Task success rate', unit: '%', better: 'more', margin: 5 },
-});

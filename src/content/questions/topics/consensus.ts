@@ -122,7 +122,6 @@ const liars: Question = {
     {
       id: 'agree',
       label: 'PBFT',
-      progressLabel: 'Commands agreed',
       patch: { 'protocol.id': 'pbft', 'environment.rate': 50, 'environment.limit': 10 },
     },
     {

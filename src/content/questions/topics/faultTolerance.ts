@@ -236,7 +236,6 @@ const save: Question = {
   run: {
     pace: 8,
     start: 70,
-    hasTallCharts: true,
     patch: { 'environment.limit': 1 },
     chart: 'remedies.0.done',
     view: 'environment',

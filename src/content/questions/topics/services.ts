@@ -123,11 +123,6 @@ const services: Question = {
     at: 6,
     prompt:
       'Memory is plentiful, and both do a rolling deploy every minute. Which misses fewer requests on 6 machines?',
-    followUp: {
-      prompt: 'If each machine has only 8 GB, do microservices miss fewer requests?',
-      parameter: 'memory',
-      value: 8,
-    },
   },
   run: { pace: 2, start: 59, seconds: 120, view: 'environment' },
   seconds: 120,

@@ -330,14 +330,14 @@ const turned: Question = {
 
 const recording: Question = {
   id: 'recording',
-  title: 'How do simulated teams do on a task this long?',
-  subtitle: 'An example agent log beside simulated Independent, Centralized and Decentralized LLM teams',
+  title: 'How do simulated teams do on a short task?',
+  subtitle: 'Single agent vs. Independent, Centralized and Decentralized LLM teams on a task of 3 steps',
   topic: 'LLM agent teams',
-  keywords: 'log, transcript, failure attribution, debugging, counterfactual',
+  keywords: 'short task, small task, overhead',
   description:
-    'In the example log, 3 LLM agents look for a museum’s busiest Saturday and get it wrong. Simulated teams get as many steps and turns.',
+    'The agents model LLMs. A task has 3 steps and a deadline of 11 turns, and every design has 11,000 tokens.',
   notes:
-    'One log shows how a run went, not how often it goes that way. The simulation takes only the numbers of steps and turns from it and assumes 1,000 tokens per turn. A single agent makes one pass, so on parallel work it is assumed to overlook subtasks that a team finds. Teams may retry steps, so they can beat the one-try agent even on sequential work. Every agent spends tokens on reading the task, so a large team can use up the budget before it finishes.',
+    'A single agent makes one pass, so on parallel work it is assumed to overlook subtasks that a team finds. Teams may retry steps, so they can beat the one-try agent even on sequential work. Every agent spends tokens on reading the task, so a large team can use up the budget before it finishes.',
   scenario: {
     ...howMany.scenario,
     agents: 3,
@@ -374,7 +374,7 @@ const recording: Question = {
     prompt: 'Which design would solve the most such tasks with 3 agents in the model?',
   },
   startAt: 3,
-  run: { pace: 0.7, view: 'sequence', recording: 'museum-visitors' },
+  run: { pace: 0.7 },
   seeds: 30,
 };
 

@@ -11,27 +11,16 @@ import { createRegressionReport, predictTeamRates } from '../../../evidence/pape
 import { validate } from '../../../evidence/paper/validate.ts';
 import { runDesign } from '../../../evidence/paper/runDesign.ts';
 import { designScenario } from '../../../content/advisor/teamScenario.ts';
-import {
-  designIds,
-  type MapResults,
-  parallelShares,
-  BENCHMARK_RUNS,
-  EXPLORER_RUNS,
-  EXPLORER_TOOLS,
-  type Score,
-} from '../../../content/questions/architecture/comparison.ts';
+import { designIds, BENCHMARK_RUNS, type Score } from '../../../content/questions/architecture/comparison.ts';
 import { type Benchmark, benchmarks } from '../../../content/questions/architecture/paper.ts';
 
 const CONSTANTS_FILE = 'src/evidence/paper/constants.json';
-const MAP_FILE = 'src/content/questions/architecture/map.json';
 const RESULTS_FILE = 'src/content/questions/architecture/results.json';
-/** The rows of the map of best designs: the success rates of a single agent. */
-const MAP_SINGLE_SUCCESS = [0.8, 0.65, 0.5, 0.35, 0.2];
 
 const HELP = `Compares the team model with arXiv:2512.08296.
   --engine         run the 16 comparisons in the engine, fitted and with each benchmark left out (default)
   --fit            refit the three constants and write ${CONSTANTS_FILE}
-  --write          recompute the results and the map that the page shows
+  --write          recompute the results that the page shows
   --regression     print a regression on the paper's per-LLM success rates; it does not use the engine
   --predict FILE   use that regression to predict team success from single-agent rates of other LLMs
   --out FILE       where to write the prediction (default: standard output)
@@ -157,22 +146,6 @@ function refit(): void {
   console.log(`Wrote ${CONSTANTS_FILE}. The parameter defaults must be ${JSON.stringify(all)}.`);
 }
 
-/** The simulated success of each design over the shares of parallel work, at one success rate of a single agent. */
-function mapRow(singleSuccess: number): MapResults {
-  const samples = parallelShares.flatMap((parallelShare) =>
-    designIds.map((design) => {
-      const scenario = designScenario({ parallelShare, singleSuccess, tools: EXPLORER_TOOLS }, design);
-      return {
-        design,
-        at: parallelShare,
-        outcomes: runDesign(scenario, EXPLORER_RUNS).successBySeed,
-        means: {},
-      };
-    }),
-  );
-  return { singleSuccess, samples };
-}
-
 function writeResults(): void {
   const meansOf = (benchmark: Benchmark) =>
     Object.fromEntries(
@@ -182,7 +155,6 @@ function writeResults(): void {
     validation: validate(),
     benchmarks: Object.fromEntries(benchmarks.map((benchmark) => [benchmark.id, meansOf(benchmark)])),
   };
-  writeFileSync(MAP_FILE, `${JSON.stringify(MAP_SINGLE_SUCCESS.map(mapRow))}\n`);
   const round = (_key: string, value: unknown): unknown =>
     typeof value === 'number' ? Number(value.toFixed(3)) : value;
   writeFileSync(RESULTS_FILE, `${JSON.stringify(results, round)}\n`);

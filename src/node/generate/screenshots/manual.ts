@@ -77,7 +77,6 @@ const pictures: Record<string, Arrange> = {
   'attempts-view': (playground) => playground.openExample('votes-level-off'),
   'code-view': example('scale-free-gossip', 0.25, 'Code'),
   'team-designs-view': example('team-designs', 0.6),
-  'question-curve': fragment('gossip?scale=curve'),
   'lesson-step': async (playground) => {
     await playground.open('lessons/gossip/5');
     await playground.click('Check');

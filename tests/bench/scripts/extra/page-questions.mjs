@@ -20,11 +20,12 @@ async function timeChange(bench, id) {
   const page = await newPage(bench);
   await page.route('**/answers/*', (route) => route.fulfill({ json: { seed, curves: { [query]: curve } } }));
   await page.goto(`${bench.address}#${id}?${query}`);
-  await page.locator('.question-answer[aria-busy="false"]').waitFor();
+  await page.locator('.question-headline[aria-busy="false"]').waitFor();
   await page.waitForTimeout(1000);
   const times = await page
     .locator('.playground-controls :is(select, input[type=range])')
-    .first()
+    // The axis comes first.
+    .nth(1)
     .evaluate(async (/** @type {HTMLSelectElement | HTMLInputElement} */ control, firstShare) => {
       const start = performance.now();
       if (control instanceof HTMLSelectElement) control.selectedIndex = control.length - 1;
@@ -32,11 +33,14 @@ async function timeChange(bench, id) {
       else control.valueAsNumber = control.value === '0' ? Number(control.max) : 0;
       control.dispatchEvent(new Event('change', { bubbles: true }));
       let first = Infinity;
-      for (let wasBusy = false; ; wasBusy = true) {
+      for (let wasBusy = false; ; ) {
         await new Promise(requestAnimationFrame);
         const seconds = (performance.now() - start) / 1000;
         const progress = document.querySelector('progress');
-        if (!progress && !wasBusy) throw new Error(`${location.hash}: the change showed no progress.`);
+        // The study starts once the changed runs have opened.
+        wasBusy ||= progress !== null;
+        if (!wasBusy && seconds > 30) throw new Error(`${location.hash}: the change showed no progress.`);
+        if (!wasBusy) continue;
         if (!progress || progress.value >= firstShare) first = Math.min(first, seconds);
         if (!progress) return { first, final: seconds };
       }

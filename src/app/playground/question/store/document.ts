@@ -15,10 +15,17 @@ import { measureDuration } from '../../../views/sweep/store/workers.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import type { PendingEdit } from '../../store/state.ts';
-import { designScenario, type Experiment, formatExperiment, readQuestion, shownQuestion } from './experiment.ts';
+import {
+  designScenario,
+  type Experiment,
+  formatExperiment,
+  readQuestion,
+  shownQuestion,
+} from './experiment.ts';
 import { type Guess, promptedDesign, rememberGuess } from './guesses.ts';
 import { choosePicture } from './picture.ts';
 import { loadAnswers } from './shippedAnswers.ts';
+import { designNote } from '../../../../content/questions/designNotes.ts';
 
 /** Longer runs get a timeline that grows. On a fixed one, their start would be too compressed to see. */
 const MAX_PLAYBACK_SECONDS = 120;
@@ -44,14 +51,22 @@ export function listRunDesigns(experiment: Experiment, wanted: readonly string[]
     .slice(0, 1 + MAX_PINNED_RUNS);
 }
 
-async function planTimeline(runs: readonly PinnedRun[], run: RunSettings, isStage: boolean): Promise<ViewSettings> {
+async function planTimeline(
+  runs: readonly PinnedRun[],
+  run: RunSettings,
+  isStage: boolean,
+): Promise<ViewSettings> {
   const { pace, start, seconds } = run;
   const measure = (): Promise<number[]> =>
     Promise.all(runs.map(({ scenario }) => measureDuration({ scenario, commands: [] })));
   if (isStage) {
     // The stage plays while every team still has tasks, so that any agent can be crashed.
     const duration = Math.min(seconds ?? Infinity, ...(await measure()));
-    return { duration, start: STAGE_START_SHARE * duration, pace: Math.max(pace, duration / MAX_PLAYBACK_SECONDS) };
+    return {
+      duration,
+      start: STAGE_START_SHARE * duration,
+      pace: Math.max(pace, duration / MAX_PLAYBACK_SECONDS),
+    };
   }
   const { id, limit } = runs[0].scenario.environment;
   // `limit` is the number of tasks. Only a single task is played to a known end.
@@ -97,7 +112,8 @@ export async function questionDocument(
     ...(!run.chart && { window: 0 }),
     ...(experiment.isGuessing && { time: 0 }),
   };
-  return { ...document, view };
+  const notes = allDesigns(question).map((design) => [design.label, designNote(design)]);
+  return { ...document, view, display: { runNotes: Object.fromEntries(notes.filter(([, note]) => note)) } };
 }
 
 /** Starts the runs again at another setting, each with the values that keep the comparison fair. */

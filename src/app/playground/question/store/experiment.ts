@@ -19,7 +19,13 @@ import { baseScenario, designPatch, designsAt, valueAtPath } from '../../../../c
 import type { Value } from '../../../../engine/contract/params.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { scenarioDifferences } from '../../store/differences.ts';
-import { type Catalog, findParameter, isSameValue, modulesOf, withLiveValues } from '../../store/parameters.ts';
+import {
+  type Catalog,
+  findParameter,
+  isSameValue,
+  modulesOf,
+  withLiveValues,
+} from '../../store/parameters.ts';
 
 /** The key in `view.question` that names the one design which a lesson step is about. */
 const SOLE_DESIGN = 'only';
@@ -36,20 +42,37 @@ export const awaitsGuess = ({ view: { question } }: PlaygroundDocument): boolean
 
 /** The question with only the designs that are shown. */
 export const shownQuestion = ({ question, soleDesign }: Experiment): Question =>
-  question.designs.some(({ id }) => id === soleDesign) ? narrowQuestion(question, soleDesign ?? '') : question;
+  question.designs.some(({ id }) => id === soleDesign)
+    ? narrowQuestion(question, soleDesign ?? '')
+    : question;
 
 /** The value of `view.question`. It leaves out long texts, which the runs hold. */
 export function formatExperiment(experiment: Experiment): string {
   const { question, setting, view, mapRows, soleDesign, isGuessing } = experiment;
   const sole = soleDesign === undefined ? '' : `${SOLE_DESIGN}=${soleDesign}`;
   if (isGuessing) return sole ? `${question.id}?${sole}` : question.id;
-  const changes = Object.fromEntries(Object.entries(setting.changes ?? {}).filter(([, value]) => !isLongText(value)));
-  const state = { question, setting: { ...setting, changes }, view, mapRows, metric: null, commands: [], panel: null };
+  const changes = Object.fromEntries(
+    Object.entries(setting.changes ?? {}).filter(([, value]) => !isLongText(value)),
+  );
+  const state = {
+    question,
+    setting: { ...setting, changes },
+    view,
+    mapRows,
+    metric: null,
+    commands: [],
+    panel: null,
+  };
   return formatQuestionLink(state) + (sole && `&${sole}`);
 }
 
 /** One design's scenario, as a study builds it. */
-export function designScenario(catalog: Catalog, question: Question, setting: Setting, design: Design): Scenario {
+export function designScenario(
+  catalog: Catalog,
+  question: Question,
+  setting: Setting,
+  design: Design,
+): Scenario {
   const patch = {
     [question.axis.path]: setting.at,
     ...designPatch(question, design, setting, catalog),

@@ -34,7 +34,11 @@ function readAll(): Record<string, Guess | undefined> {
 /** The guesses made in each workspace since the page was loaded, by question id. */
 const recentGuesses = new WeakMap<object, Readonly<Record<string, Guess | undefined>>>();
 
-export function findGuess(workspace: object, { id, axis }: Question, includesStored: boolean): Guess | undefined {
+export function findGuess(
+  workspace: object,
+  { id, axis }: Question,
+  includesStored: boolean,
+): Guess | undefined {
   const guess = recentGuesses.get(workspace)?.[id] ?? (includesStored ? readAll()[id] : undefined);
   const isValid = typeof guess?.value === 'number' && typeof guess.at === 'number' && guess.at in axis.values;
   return isValid ? guess : undefined;
@@ -59,7 +63,8 @@ export const promptedDesign = ({ guess, designs }: Question): string => guess.de
 /** The question asked at another axis value, unless its answer is such a value or has nothing to compare there. */
 export function askAt(question: Question, at: number): Question {
   const { guess, axis, headline } = question;
-  const isReference = !axis.values.includes(at) || at === axis.baselineAt || (headline === 'trend' && at === axis.values[0]);
+  const isReference =
+    !axis.values.includes(at) || at === axis.baselineAt || (headline === 'trend' && at === axis.values[0]);
   return guess.kind === 'axis' || isReference ? question : { ...question, guess: { ...guess, at } };
 }
 

@@ -11,7 +11,8 @@ import { loadText } from './savedWork.ts';
 
 /** Removes a change. A fault or mitigation takes its parameters with it, and those after it are renumbered. */
 export function withoutChange(changes: Patch, removed: string): Patch {
-  if (!removed.endsWith('.id')) return Object.fromEntries(Object.entries(changes).filter(([path]) => path !== removed));
+  if (!removed.endsWith('.id'))
+    return Object.fromEntries(Object.entries(changes).filter(([path]) => path !== removed));
   const [removedFamily, removedIndex] = removed.split('.');
   function renumber(path: string): string {
     const [family, index, key] = path.split('.');
@@ -22,11 +23,17 @@ export function withoutChange(changes: Patch, removed: string): Patch {
   return Object.fromEntries(kept.map(([path, value]) => [renumber(path), value]));
 }
 
-async function findProblem(catalog: Catalog, question: Question, setting: Setting): Promise<Problem | undefined> {
+async function findProblem(
+  catalog: Catalog,
+  question: Question,
+  setting: Setting,
+): Promise<Problem | undefined> {
   // Only baselines run at `baselineAt`, so the designs are checked at the first value at which they all run.
   const at = setting.at === question.axis.baselineAt ? sweptValues(question.axis)[0] : setting.at;
   for (const design of allDesigns(question)) {
-    const { problems, metrics } = await resolveScenario(designScenario(catalog, question, { ...setting, at }, design));
+    const { problems, metrics } = await resolveScenario(
+      designScenario(catalog, question, { ...setting, at }, design),
+    );
     if (problems.length > 0) return problems[0];
     const metric = design.metric ?? question.metric.id;
     if (!metrics.some(({ id }) => id === metric))

@@ -5,7 +5,11 @@ import {
   parseArchitectureLink,
   profileOf,
 } from '../../../../content/documents/architectureLink.ts';
-import type { LoadedDocument, PinnedRun, PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type {
+  LoadedDocument,
+  PinnedRun,
+  PlaygroundDocument,
+} from '../../../../content/documents/document.ts';
 import { splitFragment } from '../../../../content/documents/fragment.ts';
 import { parseQuestionLink, type QuestionState } from '../../../../content/documents/questionLink.ts';
 import { findQuestion } from '../../../../content/documents/questionLookup.ts';
@@ -51,7 +55,10 @@ function loadBenchmark(link: string): LoadedDocument {
   );
   const document: PlaygroundDocument = {
     ...runs,
-    scenario: { ...scenario, title: `Does a team help on ${isBenchmark ? `tasks like ${benchmark.label}` : 'this task'}?` },
+    scenario: {
+      ...scenario,
+      title: `Does a team help on ${isBenchmark ? `tasks like ${benchmark.label}` : 'this task'}?`,
+    },
     view: {
       ...view,
       description: 'The agents model LLMs. The simulation is fitted to the measurements of one paper.',
@@ -78,7 +85,9 @@ function withActions(
   const selected = runs[Math.max(0, designs.indexOf(selectedDesign(question, setting)))];
   const [own, ...others] = runs.map((run, index) =>
     [
-      ...commands.filter((one) => run === selected || appliesTo(catalog, run.scenario, selected.scenario, one)),
+      ...commands.filter(
+        (one) => run === selected || appliesTo(catalog, run.scenario, selected.scenario, one),
+      ),
       ...designActions.filter(({ design }) => design === designs[index].id).map(({ command }) => command),
     ]
       .filter(({ agent = 0 }) => agent < run.scenario.agents)
@@ -104,15 +113,26 @@ async function loadQuestionLink(
   // "?kept" stands for a link that was too long for the address bar.
   const address = (query?.has('kept') && (await loadKeptLink(name))) || link;
   const [catalog, answers] = await Promise.all([completeCatalog(known, []), loadAnswers(plain)]);
-  const { problems, hasQuery, ...state } = parseQuestionLink(address, findQuestion(address, catalog) ?? plain);
+  const { problems, hasQuery, ...state } = parseQuestionLink(
+    address,
+    findQuestion(address, catalog) ?? plain,
+  );
   const { question, seed = answers?.seed ?? question.scenario.seed, metric, designActions = [] } = state;
   const changes = await usableChanges(catalog, question, state.setting, problems);
   const setting = { ...state.setting, changes, ...(!hasQuery && { at: guessingAt(question) }) };
   const asked = hasQuery ? state.view : 'run';
   const view = views.includes(asked) ? asked : (questionViews.find((one) => views.includes(one)) ?? asked);
   const experiment = { ...state, setting, view, soleDesign, isGuessing: !hasQuery };
-  const designs = listRunDesigns(experiment, designActions.map(({ design }) => design));
-  const document = withActions(catalog, await questionDocument(catalog, experiment, seed, designs), designs, experiment);
+  const designs = listRunDesigns(
+    experiment,
+    designActions.map(({ design }) => design),
+  );
+  const document = withActions(
+    catalog,
+    await questionDocument(catalog, experiment, seed, designs),
+    designs,
+    experiment,
+  );
   const chart = metric && (formerCharts.get(metric) ?? metric);
   if (chart && hasChart(catalog, document.scenario, chart)) document.view.charts = [chart];
   if (view !== 'run') document.view.main = 'scaling';

@@ -1,9 +1,7 @@
 import type { RunSpec } from '../../../../content/documents/document.ts';
 import { cacheKey } from '../../../../content/documents/longTexts.ts';
-import type { FamilyDescription } from '../../../../engine/contract/description.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import type { AxisPlan, ScalingPlan } from '../../../../analysis/studies/scaling/experiment.ts';
-import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { startEngineWorker } from '../../../../worker/startEngineWorker.ts';
 import { WorkerConnection } from '../../../../worker/studies/connection.ts';
 import { StudyPool } from '../../../../worker/studies/pool.ts';
@@ -15,12 +13,9 @@ const MAX_TARGETS = 50;
 /** Leaves one core to the page where there are more than two. */
 const workerCount = Math.min(MAX_WORKERS, Math.max(2, navigator.hardwareConcurrency - 1));
 
-export const studiesUseAllCores = workerCount >= navigator.hardwareConcurrency;
-
 export const studyPool = new StudyPool(() => startEngineWorker('studies'), workerCount);
 
 let connection: WorkerConnection<ScenarioService> | undefined;
-let catalog: readonly FamilyDescription[] | undefined;
 
 function connect(): WorkerConnection<ScenarioService> {
   if (!connection || connection.isClosed) connection = new WorkerConnection(startEngineWorker('scenarios'));
@@ -33,14 +28,9 @@ export function preloadWorkers(): void {
   studyPool.connect();
 }
 
-export async function loadCatalog(): Promise<readonly FamilyDescription[]> {
-  catalog ??= await connect().guard(connect().remote.describe());
-  return catalog;
-}
-
-/** Applies a patch and validates the result. */
-export function resolveScenario(scenario: Scenario, patch: ByPath = {}): Promise<ResolvedScenario> {
-  return connect().guard(connect().remote.resolve(scenario, patch));
+/** Validates a scenario and lists its metrics. */
+export function resolveScenario(scenario: Scenario): Promise<ResolvedScenario> {
+  return connect().guard(connect().remote.resolve(scenario, {}));
 }
 
 export const measureDuration = (run: RunSpec): Promise<number> =>

@@ -1,0 +1,154 @@
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { loadJson, loadLink } from '../../../src/content/documents/load.ts';
+import { documentToJson } from '../../../src/content/documents/savedFile.ts';
+import { questionIds } from '../../../src/content/questions/ids.ts';
+import { questions } from '../../../src/content/questions/index.ts';
+import { defaultSetting, presetSettings, withValue } from '../../../src/content/questions/setting.ts';
+import { SessionService } from '../../../src/worker/session/service.ts';
+import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
+import { stubBrowser } from '../fakeBrowser.ts';
+
+stubBrowser({
+  scenarios: () => ({ ...scenarioService, duration: () => 10 }),
+  session: () => new SessionService(),
+});
+vi.stubGlobal('fetch', () => Promise.reject(new Error('Offline.')));
+const { catalog } = await import('./tweaks.ts');
+const { sectionOf } = await import('../../../src/app/common/store/route.ts');
+const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
+const { openLink } = await import('../../../src/app/playground/store/editing.ts');
+const { changeSetting, questionDocument, revealAnswer } = await import(
+  '../../../src/app/playground/question/store/document.ts'
+);
+const { readQuestion } = await import('../../../src/app/playground/question/store/experiment.ts');
+const { askAt, findGuess, isAsAsked, rememberGuess } = await import(
+  '../../../src/app/playground/question/store/guesses.ts'
+);
+
+const gossip = questions.find(({ id }) => id === 'gossip') ?? expect.unreachable();
+
+async function open(link: string, options?: Parameters<typeof openLink>[2]) {
+  const controller = new PlaygroundController();
+  onTestFinished(() => controller.close());
+  await openLink(controller, link, options);
+  return {
+    controller,
+    runs: () => [controller.state.document, ...controller.state.document.pinned],
+    read: () => readQuestion(catalog, controller.state.document),
+    settled: () => controller.edit(() => {}),
+  };
+}
+
+it('lists every question’s id for routing', () => {
+  expect(questionIds).toEqual(questions.map(({ id }) => id));
+});
+
+it.each([
+  ['#leader', 'playground'],
+  ['#architecture', 'evidence'],
+  ['#architecture?view=explore', 'playground'],
+  ['#my-task?agents=3&door=mine', 'questions'],
+  ['#my-task?agents=3', 'playground'],
+  ['#no-such-question', 'questions'],
+])('routes %s to %s', (link, section) => expect(sectionOf(link)).toBe(section));
+
+it.each(questions)('the document of $id has the runs of its study, also after saving', async (question) => {
+  for (const at of [question.axis.values[0], question.guess.at]) {
+    const setting = { ...(presetSettings(question).at(-1) ?? expect.unreachable()), at };
+    const experiment = { question, setting, view: 'run' as const, mapRows: 0, isGuessing: false };
+    const built = await questionDocument(catalog, experiment, question.scenario.seed);
+    const { document } = loadJson(JSON.parse(JSON.stringify({ pinned: [], ...documentToJson(built) })));
+    expect(document.pinned.map((run) => run.chartAliases)).toEqual(
+      built.pinned.map((run) => run.chartAliases),
+    );
+    expect(readQuestion(catalog, document)?.setting).toEqual({ ...setting, changes: {} });
+    if (!question.run.patch && at === question.guess.at && setting.design === question.designs[0].id)
+      expect({ ...built.scenario, title: undefined }).toEqual(
+        loadLink(built.view.question ?? '').document.scenario,
+      );
+  }
+});
+
+describe('a question in the Playground', () => {
+  it('waits for the guess, and then shows the point that was asked about', async () => {
+    const { controller, read, settled } = await open('leader');
+    expect(read()?.isGuessing).toBe(true);
+    expect(controller.state.document.view).toMatchObject({ time: 0, main: 'compare' });
+    revealAnswer(controller);
+    await settled();
+    expect(read()).toMatchObject({ isGuessing: false, setting: { at: 9 } });
+  });
+
+  it('gives each design the values that keep a preset fair, and keeps other changes', async () => {
+    const { controller, runs, read, settled } = await open('gossip?agents=8&scale=run');
+    await controller.setParameter('environment.bytes', 500);
+    changeSetting(controller, ({ setting }) => withValue(setting, 'rate', 200_000));
+    await settled();
+    expect(runs().map(({ scenario }) => scenario.protocol.fanout)).toEqual([undefined, 2, undefined]);
+    expect(runs().map(({ scenario }) => scenario.environment.bytes)).toEqual([500, 500, 500]);
+    expect(read()?.setting).toMatchObject({
+      values: { rate: 200_000 },
+      changes: { 'environment.bytes': 500 },
+    });
+  });
+
+  it('no longer answers once a design has been changed', async () => {
+    const { controller, read } = await open('leader?agents=5');
+    await controller.setParameter('protocol.electionTimeoutMax', 0.5);
+    expect(read()).toBeUndefined();
+  });
+
+  it('keeps the valid parts of a link, and names the others', async () => {
+    const { controller, read } = await open(
+      'gossip?agents=8&lost=7&environment.bytes=500&network.meanSeconds=-1',
+    );
+    expect(read()?.setting.changes).toEqual({ 'environment.bytes': 500 });
+    expect(controller.state.report?.lines).toEqual([
+      expect.stringContaining('lost: 7'),
+      expect.stringContaining('network.meanSeconds'),
+    ]);
+  });
+
+  it('carries over manual actions and an added design', async () => {
+    const { runs, read } = await open(
+      'gossip?agents=8&rival=flooding&hand=crash_agent_1_at_1&hand.gossip=crash_agent_2_at_2',
+    );
+    expect(runs().at(-1)?.scenario.protocol.id).toBe('flooding');
+    expect(runs().map(({ commands }) => commands.map(({ agent }) => agent))).toEqual([[1], [1, 2], [1], [1]]);
+    expect(read()?.question.addedDesign).toBe('flooding');
+  });
+
+  it('shows only the design and the views of a lesson step', async () => {
+    const { controller, runs, read } = await open('gossip?agents=8&scale=run', {
+      design: 'gossip',
+      views: ['map'],
+    });
+    expect(runs().map(({ label }) => label)).toEqual(['Gossip']);
+    expect([controller.state.document.view.main, read()?.view]).toEqual(['scaling', 'map']);
+  });
+});
+
+describe('a guess', () => {
+  it('is stored, but another workspace shows it only where stored guesses belong', () => {
+    const [own, other] = [{}, {}];
+    rememberGuess(own, gossip, { at: 8, value: 3 });
+    expect(findGuess(own, gossip, true)).toBeUndefined();
+    const guess = { at: 7, value: 3 };
+    rememberGuess(own, gossip, guess);
+    expect([findGuess(own, gossip, false), findGuess(other, gossip, true)]).toEqual([guess, guess]);
+    expect(findGuess(other, gossip, false)).toBeUndefined();
+  });
+
+  it('is graded only at the presets that it was about', () => {
+    const setting = defaultSetting(gossip);
+    expect([setting, withValue(setting, 'lost', 0.05)].map((one) => isAsAsked(gossip, one))).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  it('is answered at the current point, if that was measured and has something to compare', () => {
+    expect([8, 9].map((at) => askAt(gossip, at).guess.at)).toEqual([8, gossip.guess.at]);
+    expect(askAt({ ...gossip, headline: 'trend' }, 8).guess.at).toBe(gossip.guess.at);
+  });
+});
