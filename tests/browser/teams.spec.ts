@@ -38,10 +38,7 @@ test('a link to a described task opens the Playground, and the paper’s effects
   await expect(page.getByRole('figure')).toHaveCount(3);
 });
 
-test('the advisor names an impossible deadline and offers to remove it', { tag: '@all' }, async ({
-  lab,
-  page,
-}) => {
+test('the advisor names an impossible deadline and offers to remove it', { tag: '@all' }, async ({ lab }) => {
   await lab.open('my-task?task=4_0_10_90_30_3000_5_1.4_tests&door=mine');
   await expect(lab.answer).toContainText(/No design solves this task.*The 30 min deadline/, {
     timeout: 45_000,

@@ -161,3 +161,17 @@ export function withAddedDesign(
     designs: [...designs, { id, label, patch: { [`${family}.id`]: id } }],
   };
 }
+
+/** Removes a change. A fault or mitigation takes its parameters with it, and those after it are renumbered. */
+export function withoutChange(changes: Patch, removed: string): Patch {
+  if (!removed.endsWith('.id'))
+    return Object.fromEntries(Object.entries(changes).filter(([path]) => path !== removed));
+  const [removedFamily, removedIndex] = removed.split('.');
+  function renumber(path: string): string {
+    const [family, index, key] = path.split('.');
+    const isLater = family === removedFamily && Number(index) > Number(removedIndex);
+    return isLater ? `${family}.${Number(index) - 1}.${key}` : path;
+  }
+  const kept = Object.entries(changes).filter(([path]) => splitPath(path).owner !== splitPath(removed).owner);
+  return Object.fromEntries(kept.map(([path, value]) => [renumber(path), value]));
+}

@@ -3,7 +3,6 @@
  * spans, list the traces, and replay, inspect or analyze them by id.
  */
 import type { AnalysisOptions } from '../../analysis/attempts/report.ts';
-import type { Recording } from '../../engine/contract/recording.ts';
 import type { AttemptColumns } from '../../input/attempts/names.ts';
 import type { AttemptSet } from '../../input/attempts/read.ts';
 import { type ExampleId, exampleFile } from '../../traces/examples.ts';
@@ -11,9 +10,8 @@ import { type RunRow, runRow } from '../../traces/groups/runs.ts';
 import { splitDuration } from '../../traces/groups/scaling.ts';
 import { LiveTraces } from '../../traces/liveTraces.ts';
 import type { Trace } from '../../traces/model.ts';
-import { buildTraces, parseTraces, type RecordSet, readRecords } from '../../traces/read.ts';
+import { buildTraces, type RecordSet, readRecords } from '../../traces/read.ts';
 import {
-  handoffText,
   inspectTrace,
   type TraceInspection,
   type TraceTarget,

@@ -8,7 +8,7 @@ import { encodeFile } from '../../../src/content/documents/savedFile.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { questionIds } from '../../../src/content/documents/questionLookup.ts';
+import { questionIds } from '../../../src/content/questions/ids.ts';
 import { defaultExample, examples } from '../../../src/content/examples/index.ts';
 import { run } from '../../../src/node/package/run.ts';
 import { gossip } from './fixtures.ts';

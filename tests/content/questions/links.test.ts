@@ -5,9 +5,8 @@ import { findQuestion } from '../../../src/content/documents/questionLookup.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import { patched } from '../../../src/analysis/studies/patched.ts';
 import { questions } from '../../../src/content/questions/index.ts';
-import { presetSettings } from '../../../src/content/questions/setting.ts';
+import { presetSettings, withoutChange } from '../../../src/content/questions/setting.ts';
 import { questionStudy } from '../../../src/content/questions/study.ts';
-import { withoutChange } from '../../../src/app/playground/question/store/linkChanges.ts';
 import released from './releasedLinks.json';
 
 it.each(Object.entries(released))('%s accepts every key and value that was released', (id, query) => {

@@ -67,7 +67,7 @@ function kindOfMetric({ unit, better }: SweepMetric): ScalingMeasure['kind'] {
   return better === 'less' && unit !== '%' ? 'cost' : 'score';
 }
 
-function measureOfMetric(metric: SweepMetric): ScalingMeasure {
+export function measureOfMetric(metric: SweepMetric): ScalingMeasure {
   const { id, label, unit, better } = metric;
   const kind = kindOfMetric(metric);
   const help = 'Read at the end of each run.';

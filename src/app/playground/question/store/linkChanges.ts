@@ -8,20 +8,7 @@ import { resolveScenario } from '../../../views/sweep/store/workers.ts';
 import { type Catalog, ownerOf } from '../../store/parameters.ts';
 import { designScenario } from './experiment.ts';
 import { loadText } from './savedWork.ts';
-
-/** Removes a change. A fault or mitigation takes its parameters with it, and those after it are renumbered. */
-export function withoutChange(changes: Patch, removed: string): Patch {
-  if (!removed.endsWith('.id'))
-    return Object.fromEntries(Object.entries(changes).filter(([path]) => path !== removed));
-  const [removedFamily, removedIndex] = removed.split('.');
-  function renumber(path: string): string {
-    const [family, index, key] = path.split('.');
-    const isLater = family === removedFamily && Number(index) > Number(removedIndex);
-    return isLater ? `${family}.${Number(index) - 1}.${key}` : path;
-  }
-  const kept = Object.entries(changes).filter(([path]) => ownerOf(path) !== ownerOf(removed));
-  return Object.fromEntries(kept.map(([path, value]) => [renumber(path), value]));
-}
+import { withoutChange } from '../../../../content/questions/setting.ts';
 
 async function findProblem(
   catalog: Catalog,
