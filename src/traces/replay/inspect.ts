@@ -143,7 +143,7 @@ function inspectAgent(trace: Trace, agent: number): TraceInspection {
   };
 }
 
-export function handoffText(trace: Trace, { kind, span }: Handoff): string | null {
+function handoffText(trace: Trace, { kind, span }: Handoff): string | null {
   return readableText(kind === 'delegation' ? inputOf(trace, trace.spans[span]) : trace.spans[span].output);
 }
 

@@ -11,11 +11,7 @@ import { splitDuration } from '../../traces/groups/scaling.ts';
 import { LiveTraces } from '../../traces/liveTraces.ts';
 import type { Trace } from '../../traces/model.ts';
 import { buildTraces, type RecordSet, readRecords } from '../../traces/read.ts';
-import {
-  inspectTrace,
-  type TraceInspection,
-  type TraceTarget,
-} from '../../traces/replay/inspect.ts';
+import { inspectTrace, type TraceInspection, type TraceTarget } from '../../traces/replay/inspect.ts';
 import { createReplay, type Replay } from '../../traces/replay/replay.ts';
 import { getOrCreate } from '../../traces/values.ts';
 import { type Changes, Replayer } from '../../traces/whatIf/replayer.ts';

@@ -113,7 +113,8 @@ export async function questionDocument(
     ...(experiment.isGuessing && { time: 0 }),
   };
   const notes = allDesigns(question).map((design) => [design.label, designNote(design)]);
-  return { ...document, view, display: { runNotes: Object.fromEntries(notes.filter(([, note]) => note)) } };
+  const runNotes = Object.fromEntries(notes.filter(([, note]) => note));
+  return { ...document, view, display: { runNotes, labels: { [metric.id]: metric.label } } };
 }
 
 /** Starts the runs again at another setting, each with the values that keep the comparison fair. */
