@@ -4,8 +4,8 @@ import { Lazy } from '../common/Lazy.tsx';
 import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
-import { ChartOverridesContext, usePlayground } from './context.ts';
-import { fitFrame, planFrame } from './store/frame.ts';
+import { ChartOverridesContext, useCharts, usePlayground } from './context.ts';
+import { fitFrame, type FramePlan, planFrame } from './store/frame.ts';
 import type { Views } from './useViews.ts';
 
 /** The code of the curves loads late, so that it does not delay the main picture. */
@@ -21,6 +21,20 @@ interface FrameChartsProps extends Pick<Views, 'offered'> {
   prefersCurve?: boolean;
 }
 
+function useFramePlan(offered: Views['offered']): FramePlan {
+  const { hidesCurves } = use(ChartOverridesContext);
+  // A challenge draws its goals on the live charts, so curves must not replace them.
+  const hasGoals = use(ChartGoalsContext) !== null;
+  const allowsCurve = offered.includes('scaling') && !hidesCurves && !hasGoals;
+  return planFrame(usePlayground('catalog'), usePlayground('document'), allowsCurve);
+}
+
+/** Whether a scaling curve is the only chart beside the picture. A second one would plot the second chart's metric. */
+export function useHasLoneCurve(offered: Views['offered']): boolean {
+  const { live, curves } = useFramePlan(offered);
+  return Math.min(curves, useCharts().length) === 1 && live === 0 && offered.includes('charts');
+}
+
 /** The charts that accompany a picture: those of the playing run, then small versions of the Scaling tab's curves. */
 export function FrameCharts({
   offered,
@@ -28,13 +42,7 @@ export function FrameCharts({
   prefersCurve = false,
 }: FrameChartsProps): ReactNode {
   const document = usePlayground('document');
-  const { hidesCurves } = use(ChartOverridesContext);
-  // A challenge draws its goals on the live charts, so curves must not replace them.
-  const hasGoals = use(ChartGoalsContext) !== null;
-  const hasScalingTab = offered.includes('scaling');
-  const allowsCurve = hasScalingTab && !hidesCurves && !hasGoals;
-  const plan = planFrame(usePlayground('catalog'), document, allowsCurve);
-  const { live: liveCount, curves: curveCount } = fitFrame(plan, limit, prefersCurve);
+  const { live: liveCount, curves: curveCount } = fitFrame(useFramePlan(offered), limit, prefersCurve);
   const placeholder = <div className="playground-tile" aria-busy="true" />;
   // If the scenario turns out to have no curve, the next live charts take the room.
   const fallback = <ChartList from={liveCount} limit={curveCount} />;

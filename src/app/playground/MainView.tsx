@@ -5,9 +5,9 @@ import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { useFailure } from '../views/drawing/useFailure.ts';
 import { ChartList } from './ChartList.tsx';
 import { useOptionalSession, usePlayground } from './context.ts';
-import { FrameCharts } from './FrameCharts.tsx';
-import { Tally } from './result/Tally.tsx';
+import { FrameCharts, useHasLoneCurve } from './FrameCharts.tsx';
 import { RunView } from './RunView.tsx';
+import { comparedPicture } from './store/presentation.ts';
 import { isPicture, tabOf } from './store/views.ts';
 import type { Panels } from './usePanels.ts';
 import type { Views } from './useViews.ts';
@@ -31,6 +31,7 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   const { offered, main } = views;
   const document = usePlayground('document');
   const isEnlarged = panels.enlarged.isOn;
+  const hasLoneCurve = useHasLoneCurve(offered);
   const hasRun = useOptionalSession() !== null;
   const offersScaling = hasRun && offered.includes('scaling');
   useEffect(() => {
@@ -53,19 +54,11 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
         <ChartList />
       </div>
     );
-  const charts = !isEnlarged && !isNarrow && offered.includes('charts') && (
-    <div className="playground-compare-charts">
-      <FrameCharts offered={offered} />
-    </div>
-  );
-  const frame = { toolbarTarget, editable, children: charts };
+  const hasLoneChart = hasLoneCurve && !isNarrow && !isEnlarged && !panels.rules?.isOn;
+  const frame = { toolbarTarget, editable, hasLoneChart };
   // Panes keep their old run until a changed one has caught up, but not that of another example.
   const key = document.example;
-  return main === 'stage' ? (
-    <Lazy key={key} load={loadStageFrame} props={{ ...frame, isCompared: false }} />
-  ) : (
-    <Lazy key={key} load={loadCompare} props={{ ...frame, isNarrow }} />
-  );
+  return <Lazy key={`${key} ${main}`} load={main === 'stage' ? loadStageFrame : loadCompare} props={frame} />;
 }
 
 const hasStateTile = ({ views, panels, isNarrow }: LayoutProps): boolean =>
@@ -88,15 +81,17 @@ interface SidePanelsProps extends LayoutProps {
   /** False if a lesson or embed leaves the environment out. */
   allowsScenes: boolean;
   maxCharts?: number;
-  /** The card about the selection, which takes the place of all charts but the first. */
+  /** The card about the selection, which takes the place of the rules, and of all charts but the first. */
   card?: ReactNode;
 }
 
-/** The right column: one run's charts, and the panels that are open. */
+/** The right column: the charts, and the panels that are open. */
 export function SidePanels(props: SidePanelsProps): ReactNode {
   const { views, panels, isNarrow, allowsScenes, maxCharts, card } = props;
   const { offered, main } = views;
   const data = useOptionalSession()?.data;
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
   const isExplainingFailure = useFailure(data) !== undefined;
   const hasRoom = !isNarrow && !panels.enlarged.isOn;
   // The rules come with the run, and would push aside a curve that was there before.
@@ -114,12 +109,13 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
   const showsState = allowsScenes && hasStateTile(props);
   const showsFailureNetwork =
     hasRoom && main === 'environment' && isExplainingFailure && offered.includes('network') && data?.n !== 1;
-  const showsRules = tabOf(main) === 'run' && !panels.enlarged.isOn && panels.rules?.isOn;
-  const showsCharts = hasRoom && isPicture(main) && offered.includes('charts');
+  const showsRules = tabOf(main) === 'run' && !panels.enlarged.isOn && panels.rules?.isOn && !card;
+  const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
+  const showsCharts = hasRoom && (isPicture(picture) || picture === 'stage') && offered.includes('charts');
   const showsProgress = showsState || (hasRoom && main === 'network' && panels.isStateInNetwork);
   // The stored state and the rules leave room for one chart. The state shows progress, so that is the scaling curve.
   const isFull = showsProgress && showsRules;
-  if (!showsState && !showsFailureNetwork && !showsRules && !showsCharts) return null;
+  if (!showsState && !showsFailureNetwork && !showsRules && !showsCharts && !card) return null;
   return (
     <section className="playground-side" aria-label="Details">
       <div className="playground-tiles">
@@ -139,7 +135,6 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
             }}
           />
         )}
-        {showsCharts && <Tally />}
         {card}
         {showsCharts && !awaitsRules && (
           <FrameCharts offered={offered} limit={isFull || card ? 1 : maxCharts} prefersCurve={isFull} />

@@ -1,6 +1,5 @@
 import { TriangleAlert, X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { editModeStore } from './editNetwork/store/editMode.ts';
 import { listAssumptions, listCaveats } from './store/caveats.ts';
@@ -157,21 +156,15 @@ function useOutcomeText(): string {
 }
 
 /** Takes the room of `RunStatus` until there is a run. */
-export const StartingStatus = ({ hasLine }: { hasLine: boolean }): ReactNode => (
+export const StartingStatus = (): ReactNode => (
   <div className="playground-status">
     <Caveats />
-    {hasLine && <p />}
+    <p />
   </div>
 );
 
-interface RunStatusProps {
-  hasCharts: boolean;
-  /** Where the status line goes, if not beside the caveats and warnings. */
-  lineTarget?: HTMLElement | null;
-}
-
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
-export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode {
+export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const { clock, background } = useController();
   const session = useSession();
   const { time } = useStore(clock.status);
@@ -192,19 +185,16 @@ export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode 
   const errors = runs.flatMap(({ error }, index) => (error ? [`${labels[index]}: ${error}`] : []));
   if (session.error) errors.unshift(session.error);
 
-  const line = (
-    <p title={lineTarget ? outcome : undefined}>
-      <span role="status" aria-label="Run status" aria-busy={isOutdated}>
-        {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
-        {outcome}
-      </span>{' '}
-      {progress}
-    </p>
-  );
   return (
     <div className="playground-status">
       <Caveats />
-      {lineTarget ? createPortal(line, lineTarget) : line}
+      <p>
+        <span role="status" aria-label="Run status" aria-busy={isOutdated}>
+          {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
+          {outcome}
+        </span>{' '}
+        {progress}
+      </p>
       {warnings.length > 0 && (
         <Menu
           className="playground-warning"

@@ -6,6 +6,7 @@ import { showError } from '../common/store/errors.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
 import type { RunData } from '../session/runData.ts';
+import type { PictureShape } from '../views/environment/draw/arrange.ts';
 import { hasEnvironment } from '../views/environment/draw/availability.ts';
 import { WholeRunContext } from '../views/drawing/wholeRun.ts';
 import { focusMainView } from '../common/focus.ts';
@@ -71,6 +72,8 @@ interface RunViewProps {
   toolbarTarget?: HTMLElement | null;
   /** Where a compact environment view puts its Edit button. Without it, there is none. */
   editTarget?: HTMLElement | null;
+  /** Learns the shape of an environment's picture. */
+  onShape?: (shape: PictureShape) => void;
 }
 
 function DoneEditing({ finish }: { finish(): void }): ReactNode {
@@ -95,6 +98,7 @@ export function RunView({
   run = 0,
   panel,
   editTarget,
+  onShape,
   ...appearance
 }: RunViewProps): ReactNode {
   const controller = useController();
@@ -134,7 +138,7 @@ export function RunView({
       <WholeRunContext key={picture} value={showsWholeRun}>
         <Lazy
           load={loadEnvironment}
-          props={{ ...shared, run, panel: chosen, onPanelChange, editTarget, editors }}
+          props={{ ...shared, run, panel: chosen, onPanelChange, editTarget, editors, onShape }}
         />
       </WholeRunContext>
     );

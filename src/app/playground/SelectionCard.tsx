@@ -3,6 +3,7 @@ import type { Value } from '../../engine/contract/params.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import { showError } from '../common/store/errors.ts';
 import { LastRule } from '../views/inspector/RuleList.tsx';
+import { commandsFor } from '../views/inspector/runActions.ts';
 import { RunInspector } from '../views/inspector/RunInspector.tsx';
 import {
   ActionsContext,
@@ -12,6 +13,7 @@ import {
   useRunLabels,
   useSession,
 } from './context.ts';
+import { ReachNote } from './ReachNote.tsx';
 import { isStaged } from './store/frame.ts';
 import { modulesOf, ownerOf, withValue } from './store/parameters.ts';
 import { sendToRun } from './store/pinning.ts';
@@ -42,6 +44,7 @@ export function SelectionCard({
   const restartWith = (path: string, value: Value): Promise<void> =>
     controller.restart((settings) => withValue(settings, path, value), { time: 0 }).catch(showError);
   if (!session) return null;
+  const action = commandsFor(session.data, clock.time, selection).at(0);
   return (
     <div className="inspector-card">
       {labels.length > 1 && <p className="inspector-run muted">{labels[run]}</p>}
@@ -58,6 +61,7 @@ export function SelectionCard({
         onCommand={use(ActionsContext) ? send : undefined}
         onRestartWith={use(FixedScenarioContext) || run > 0 ? undefined : restartWith}
       />
+      {action && <ReachNote run={run} command={action.command} className="inspector-run muted" />}
     </div>
   );
 }

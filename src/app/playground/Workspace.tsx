@@ -7,7 +7,12 @@ import { Lazy } from '../common/Lazy.tsx';
 import { useSlots } from '../common/useSlots.ts';
 import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
 import { useController, useOptionalSession, usePlayground } from './context.ts';
-import { type ColumnOptions, ControlColumn, useAllParameters } from './controls/ControlColumn.tsx';
+import {
+  type ColumnOptions,
+  closeAllParameters,
+  ControlColumn,
+  useAllParameters,
+} from './controls/ControlColumn.tsx';
 import { FrameCharts } from './FrameCharts.tsx';
 import { MainView, SidePanels, StateTile } from './MainView.tsx';
 import { CompareMenu } from './menus/CompareMenu.tsx';
@@ -20,7 +25,7 @@ import { Tally } from './result/Tally.tsx';
 import { EditReport, RunStatus, StartingStatus } from './RunStatus.tsx';
 import { comparedPicture } from './store/presentation.ts';
 import { firstRunView, isPicture, keepRun, tabOf } from './store/views.ts';
-import { type Panels, usePanels } from './usePanels.ts';
+import { type Panels, type Switch, usePanels } from './usePanels.ts';
 import { useViews, type Views } from './useViews.ts';
 import { ViewTabs } from './ViewTabs.tsx';
 
@@ -70,24 +75,31 @@ interface WorkspaceKeys {
   isEnabled: boolean;
   isEditor: boolean;
   toggleEnlarged: () => void;
-  /** Present while the sheet with all parameters covers a narrow screen. */
-  closeSheet?: () => void;
+  allParameters: Switch;
+  isNarrow: boolean;
 }
 
-/** F enlarges the picture, P pins the run, and Escape closes the sheet or else clears the selection. */
-function useWorkspaceKeys({ isEnabled, isEditor, toggleEnlarged, closeSheet }: WorkspaceKeys): void {
+/** F enlarges the picture, P pins the run, and Escape clears the selection or closes All parameters. */
+function useWorkspaceKeys({
+  isEnabled,
+  isEditor,
+  toggleEnlarged,
+  allParameters,
+  isNarrow,
+}: WorkspaceKeys): void {
   const controller = useController();
   const selection = usePlayground('selection');
   const keys: Record<string, () => void> = { f: toggleEnlarged };
   if (isEditor) keys.p = () => keepRun(controller);
-  if (closeSheet) keys.escape = closeSheet;
+  // On a narrow screen, All parameters covers the selection's card, and so goes first.
+  if (allParameters.isOn && (isNarrow || !selection)) keys.escape = () => closeAllParameters(allParameters);
   else if (selection) keys.escape = () => controller.select(null);
   useShortcuts(isEnabled ? keys : null);
 }
 
 type WorkspaceProps = WorkspaceOptions & {
   isNarrow: boolean;
-  /** A low window has its text beside the picture, and the chart under that text. */
+  /** A low window has its text beside the picture, and the chart under its controls. */
   isLow: boolean;
 };
 
@@ -101,8 +113,6 @@ interface Layout {
   hasPicture: boolean;
   /** A narrow screen has one chart under the picture, unless something else needs that space. */
   hasChartBelow: boolean;
-  /** The status line is in the tab row where charts under the picture leave no row for it. */
-  isStatusInBar: boolean;
   /** The example has a large figure that counts its agents. */
   hasTally: boolean;
   /** The switch between Live and Summary. */
@@ -121,7 +131,7 @@ function useLayout(
   const document = usePlayground('document');
   const selection = usePlayground('selection');
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
-  // The stage is the animated picture of a team. Like a comparison, it has its charts below it.
+  // The stage is the animated picture of a team.
   const isStage = picture === 'stage';
   const showsRules = rules?.isOn === true;
   // The seed's control is in the playback bar.
@@ -136,14 +146,13 @@ function useLayout(
     hasResult: (heading ?? document.view.question) !== undefined && tabOf(main) === 'run',
     hasPicture: isPicture(picture),
     hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken,
-    isStatusInBar: !isNarrow && (main === 'compare' || isStage),
     cardPlace: !isNarrow && hasTally && !enlarged.isOn ? 'side' : 'column',
   };
 }
 
 /**
- * Lays out the Playground: the left column of controls, the tab row, the main view, the right column of charts and the
- * playback bar. A narrow box stacks them.
+ * Lays out the Playground: the left column of controls, the headline and the tabs, the main view beside a column of
+ * charts, and the playback bar. A narrow box stacks them.
  */
 export function Workspace(props: WorkspaceProps): ReactNode {
   const { controls, heading, sidebar, isNarrow, isLow, shortcuts = true } = props;
@@ -159,16 +168,16 @@ export function Workspace(props: WorkspaceProps): ReactNode {
   // On a narrow screen, All parameters opens as a sheet over the page.
   const isSheetOpen = isNarrow && allParameters.isOn;
   const layout = useLayout(props, views, panels, isSheetOpen);
-  // Elements into which the views and the run's status render through portals.
+  // Elements into which the views render through portals.
   const [toolbar, setToolbar] = useState<HTMLElement | null>(null);
-  const [statusSlot, setStatusSlot] = useState<HTMLElement | null>(null);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
 
   useWorkspaceKeys({
     isEnabled: shortcuts,
     isEditor,
     toggleEnlarged: () => panels.enlarged.set(!panels.enlarged.isOn),
-    closeSheet: isSheetOpen ? () => allParameters.set(false) : undefined,
+    allParameters,
+    isNarrow,
   });
 
   const { offered, main } = views;
@@ -176,6 +185,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
   const allowsScenes = props.views?.includes('environment') ?? true;
   const text = heading ?? sidebar;
   const card = selection && tab !== 'scaling' && <Lazy load={loadCard} props={{ selection }} />;
+  const pictureSwitch = layout.hasSummary && <Lazy load={loadPictureSwitch} props={{ offered }} />;
   const chart = layout.hasChartBelow && (
     <div className="playground-curve">
       {layout.hasTally && <Tally />}
@@ -188,7 +198,6 @@ export function Workspace(props: WorkspaceProps): ReactNode {
         <div className="playground-intro">
           {text}
           {layout.hasResult && <ResultSentence />}
-          {isLow && sidebar === undefined && chart}
         </div>
       )}
       <div className="playground-column" data-all={allParameters.isOn}>
@@ -202,36 +211,38 @@ export function Workspace(props: WorkspaceProps): ReactNode {
       <div className="playground-bar">
         {!layout.hasColumn && text}
         <Tabs {...views} tabPerView={props.tabPerView} />
-        {layout.hasSummary && <Lazy load={loadPictureSwitch} props={{ offered }} />}
-        {layout.isStatusInBar && <div className="playground-status" ref={setStatusSlot} />}
+        {isNarrow && pictureSwitch}
         <div className="playground-toolbar" ref={setToolbar} />
         {!layout.hasColumn && <FaultsMenu canAddModules={false} />}
         <ViewMenu {...{ views, panels, isEditor, isNarrow }} slotRefs={menuSlotRefs} />
         {isEditor && !isNarrow && tab === 'run' && <CompareMenu main={main} />}
       </div>
       {!isNarrow && layout.hasResult && <FindingRow key={example} />}
-      <div className="playground-centre">
-        <EditReport />
-        <div className="playground-view" role="tabpanel" aria-label={capitalize(main)}>
-          <ErrorBoundary key={main} name={capitalize(main)}>
-            <MainView {...{ views, panels, isEditor, isNarrow, toolbar }} />
-          </ErrorBoundary>
-          {!session && <p className="playground-hint">Starting the simulation…</p>}
-          {layout.hasPicture && <HealButton />}
+      <div className="playground-frame">
+        <div className="playground-centre">
+          <EditReport />
+          {layout.hasTally && !isNarrow && <Tally />}
+          <div className="playground-view" role="tabpanel" aria-label={capitalize(main)}>
+            <ErrorBoundary key={main} name={capitalize(main)}>
+              <MainView {...{ views, panels, isEditor, isNarrow, toolbar }} />
+            </ErrorBoundary>
+            {!session && <p className="playground-hint">Starting the simulation…</p>}
+            {layout.hasPicture && <HealButton />}
+          </div>
+          {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
+          {!isLow && chart}
+          <div className="playground-foot">
+            {session ? <RunStatus hasCharts={offered.includes('charts')} /> : <StartingStatus />}
+            {!isNarrow && pictureSwitch}
+          </div>
         </div>
-        {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
-        {!isLow && chart}
-        {session ? (
-          <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
-        ) : (
-          <StartingStatus hasLine={!layout.isStatusInBar} />
-        )}
+        <SidePanels
+          {...{ views, panels, isNarrow }}
+          allowsScenes={allowsScenes}
+          card={layout.cardPlace === 'side' && card}
+        />
       </div>
-      <SidePanels
-        {...{ views, panels, isNarrow }}
-        allowsScenes={allowsScenes}
-        card={layout.cardPlace === 'side' && card}
-      />
+      {isLow && sidebar === undefined && chart}
       {tab !== 'scaling' && (
         <PlaybackBar shortcuts={shortcuts} showsSeed={controls?.includes('seed') ?? false} />
       )}

@@ -214,7 +214,6 @@ export const architectureExamples: Example[] = defineExamples([
       'architecture.failing': [0, 0.3],
       'network.meanSeconds': [0.001, 0.2],
     },
-    hidesLiveChart: true,
     keywords: 'p99, tail latency, service-oriented architecture, load, queueing',
     scenario: {
       agents: 6,

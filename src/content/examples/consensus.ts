@@ -63,7 +63,7 @@ export const consensusExamples: Example[] = defineExamples([
     suggestion: 'crash the leader.',
     action: { crash: { latest: 'elected' }, from: 0.5, pauseAt: 'elected' },
     menu: 'protocol',
-    panels: ['rules', 'state'],
+    panels: ['state'],
     sliderRanges: {
       agents: [3, 25],
       'protocol.electionTimeoutMax': [0.15, 1],
@@ -110,7 +110,6 @@ export const consensusExamples: Example[] = defineExamples([
     },
     suggestion: 'crash agent 2.',
     action: { crash: [2], from: 1.06, effect: 'one running server has the entry' },
-    hidesLiveChart: true,
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
     stillAt: 1.3,
     slidersReplayFrom: 0,

@@ -36,7 +36,7 @@ const liveAndSummary = ({ compared, main, panel }: ViewSettings, summaryPanel = 
 
 function defineExample(spec: ExampleSpec): Example {
   const { id, listing, title, question, description, summary, keywords, ...behaviour } = spec;
-  const { answer, suggestion, action, nameRun, hidesLiveChart, ...content } = behaviour;
+  const { answer, suggestion, action, nameRun, ...content } = behaviour;
   const {
     scenario: overrides,
     commands = [],
@@ -58,7 +58,7 @@ function defineExample(spec: ExampleSpec): Example {
   const viewWithCurve = { ...view, scaling: { tile: true, ...view.scaling } };
   return {
     ...{ id, listing, title, question, description, summary, keywords },
-    ...{ answer, suggestion, action, nameRun, hidesLiveChart },
+    ...{ answer, suggestion, action, nameRun },
     document: {
       example: id,
       scenario,

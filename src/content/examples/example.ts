@@ -66,8 +66,6 @@ export interface Example {
    * here, a run keeps its own until a setting changes that sets it apart and is not a main slider.
    */
   nameRun?: (setting: ReadSetting, others: readonly ReadSetting[]) => string | undefined;
-  /** Its picture already shows the run over time, so only a scaling curve accompanies it. */
-  hidesLiveChart?: boolean;
   /** Extra search terms, separated by commas. */
   keywords: string;
   document: PlaygroundDocument;

@@ -71,7 +71,6 @@ export const robustnessExamples: Example[] = defineExamples([
         ? 'Independent errors (correlation 0%)'
         : `Correlated errors (${correlation})`;
     },
-    hidesLiveChart: true,
     keywords:
       'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors, robustness',
     scenario: {

@@ -49,7 +49,6 @@ export const scalingExamples: Example[] = defineExamples([
       'Nothing shared': 'no server waits for another',
       'Shared lock': 'servers queue for the lock',
     },
-    hidesLiveChart: true,
     slidersReplayFrom: 0,
     keywords: 'Amdahl, Universal Scalability Law, USL, contention, coherency, plateau, peak, speed-up',
     scenario: {
@@ -67,7 +66,7 @@ export const scalingExamples: Example[] = defineExamples([
       main: 'compare',
       compared: 'environment',
       panel: 'Workers',
-      scaling: { from: 1, to: 48, steps: 8, axes: 'log-log', breakdown: 'none' },
+      scaling: { from: 1, to: 48, steps: 8, breakdown: 'none' },
       charts: ['environment.throughput'],
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
       window: 0,

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { arrangePanes } from '../../../src/app/playground/compare/draw/arrangement.ts';
+import { growsLinearly, limitForPeak } from '../../../src/app/playground/scaling/draw/axisShape.ts';
 import { fitFrame, MAX_CHARTS, planFrame } from '../../../src/app/playground/store/frame.ts';
 import type { PlaygroundDocument, ViewSettings } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -28,10 +30,9 @@ describe('the charts beside a picture', () => {
       expect(fitFrame(planFrame(catalog, open(id), true), 1, false), id).toEqual({ live: 1, curves: 0 });
   });
 
-  it('leave out a live chart that would repeat the picture, until the user chooses charts', () => {
-    expect(planFrame(catalog, open('majority-vote'), true)).toEqual({ live: 0, curves: 1 });
-    expect(planFrame(catalog, open('raft-figure-8'), true)).toEqual({ live: 0, curves: 0 });
-    expect(planFrame(catalog, open('raft-figure-8', { charts: ['world.sent'] }), true).live).toBe(Infinity);
+  it('are a live chart and a curve, or all the charts that the user chose', () => {
+    expect(planFrame(catalog, open('majority-vote'), true)).toEqual({ live: 1, curves: 1 });
+    expect(planFrame(catalog, open('majority-vote', { charts: ['world.sent'] }), true).live).toBe(Infinity);
   });
 
   it('are two curves in place of a mean that has settled during the warm-up', () => {
@@ -41,7 +42,7 @@ describe('the charts beside a picture', () => {
     expect(plan({ start: 5, window: 2 })).toEqual({ live: 1, curves: 1 });
   });
 
-  it('are curves under the stage, unless those are turned off', () => {
+  it('are curves beside the stage, unless those are turned off', () => {
     const plan = (view: ViewSettings) => planFrame(catalog, open('team-designs', view), true);
     const charts = ['environment.allRight', 'environment.tokens'];
     expect(plan({ charts, scaling: undefined })).toEqual({ live: 0, curves: 2 });
@@ -64,5 +65,57 @@ describe('the charts beside a picture', () => {
       fitFrame(planFrame(catalog, document, true), 1, true);
     expect(besideRules(open('microservices'))).toEqual({ live: 0, curves: 1 });
     expect(besideRules(open('microservices', { charts: ['world.sent'] }))).toEqual({ live: 1, curves: 0 });
+  });
+});
+
+describe('compared pictures', () => {
+  const laptop = { width: 640, height: 547 };
+  const phone = { width: 358, height: 440 };
+  const arrange = (count: number, aspect: number, room = laptop, minHeight = 0) =>
+    arrangePanes(count, { aspect, minHeight }, room);
+
+  it('stand side by side if square, beside their titles if wide, and under them if very wide', () => {
+    expect(arrange(2, 1)).toMatchObject({ columns: 2, legend: 'below' });
+    expect(arrange(2, 1.5)).toMatchObject({ columns: 1, title: 'gutter', legend: 'gutter' });
+    expect(arrange(2, 3)).toMatchObject({ columns: 1, title: 'line' });
+  });
+
+  it('stand side by side if they need more height than a stack leaves', () => {
+    expect(arrange(2, 1.5, laptop, 420).columns).toBe(2);
+  });
+
+  it('fill two rows if there are three or four, and leave a spare cell to the legend or a chart', () => {
+    expect(arrange(4, 1.2)).toMatchObject({ columns: 2, legend: 'below' });
+    expect(arrange(3, 1)).toMatchObject({ columns: 2, legend: 'cell' });
+    expect(arrangePanes(3, { aspect: 1, minHeight: 0 }, { ...laptop, width: 960 }, true)).toMatchObject({
+      columns: 2,
+      legend: 'gutter',
+    });
+  });
+
+  it('have no gutter on a phone', () => {
+    expect(arrange(2, 1.5, phone)).toMatchObject({ columns: 1, title: 'line' });
+    expect(arrange(4, 1.2, phone)).toMatchObject({ columns: 2, title: 'lines' });
+  });
+});
+
+describe('the axes of a curve', () => {
+  const x = [2, 4, 8, 16, 32, 64];
+
+  it('tell linear and faster growth from logarithmic growth, a plateau and a fall', () => {
+    const grows = (valueAt: (n: number) => number) => growsLinearly({ x, y: x.map(valueAt) });
+    expect([(n: number) => 10 + 3 * n, (n: number) => n * n].map(grows)).toEqual([true, true]);
+    expect([Math.log2, (n: number) => Math.min(n, 8), (n: number) => 1 / n].map(grows)).toEqual([
+      false,
+      false,
+      false,
+    ]);
+  });
+
+  it('end above a peak that another line would flatten, and otherwise show everything', () => {
+    const peaked = { y: [10, 40, 80, 60, 40] };
+    expect(limitForPeak([peaked, { y: [10, 40, 160, 320, 640] }])).toBe(200);
+    expect(limitForPeak([peaked, { y: [10, 40, 90, 100, 100] }])).toBeUndefined();
+    expect(limitForPeak([{ y: [10, 40, 80, 80, 79] }, { y: [10, 40, 160, 320, 640] }])).toBeUndefined();
   });
 });

@@ -10,6 +10,7 @@ export const palette: Palette = {
   grid: 'gainsboro',
   live: 'deeppink',
   series: ['blue', 'brown', 'green', 'purple', 'teal', 'orange', 'navy'],
+  runs: ['darkcyan', 'violet', 'black', 'gold', 'maroon', 'steelblue', 'olive'],
 };
 
 export const size = { width: 720, height: 480 };

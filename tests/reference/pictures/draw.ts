@@ -34,19 +34,16 @@ const PANE_GAP = 16;
 /** Typical sizes of a pane in windows of 1280×720 and 390×844: alone, as one of two, and as one of more. */
 const PANES: Record<Screen, Record<string, string[]>> = {
   desktop: {
-    environment: ['596×493', '462×300', '300×260'],
-    network: ['596×493', '462×300', '300×260'],
-    stage: ['948×300'],
+    environment: ['640×526', '484×272', '312×230'],
+    network: ['640×526', '484×265', '312×230'],
+    stage: ['640×500'],
   },
   phone: {
-    environment: ['358×254', '312×200', '312×176'],
+    environment: ['358×254', '358×176', '171×158'],
     network: ['358×254', '171×200'],
     stage: ['358×270'],
   },
 };
-
-/** What compared panes gain where no chart is under them. */
-const CHART_HEIGHTS = { desktop: 180, phone: 65 };
 
 const palette: Palette = {
   paper: '#fff',
@@ -56,6 +53,7 @@ const palette: Palette = {
   grid: '#eee',
   live: '#d16',
   series: ['#24d', '#961', '#076', '#83c', '#18c', '#c40', '#112'],
+  runs: ['#077', '#83c', '#112', '#860', '#935', '#369', '#571'],
 };
 const catalog = describe();
 
@@ -69,7 +67,6 @@ type Screen = 'desktop' | 'phone';
 
 interface Still {
   picture: string;
-  isTall: boolean;
   view: ViewSettings;
   clock: PlaybackClock;
   sessions: Session[];
@@ -90,7 +87,7 @@ function runUntil({ scenario, commands }: RunSpec, time: number) {
   return { session, data };
 }
 
-export function runExample({ document, hidesLiveChart = false }: Example): Still {
+export function runExample({ document }: Example): Still {
   const { stillAt } = document.display ?? {};
   const { view, scenario, pinned } = document;
   const isCompared = view.main === 'compare';
@@ -102,7 +99,6 @@ export function runExample({ document, hidesLiveChart = false }: Example): Still
   });
   return {
     picture: isCompared ? comparedPicture(catalog, document) : (view.main ?? 'network'),
-    isTall: isCompared && hidesLiveChart && Boolean(view.scaling?.sizeless),
     view,
     clock,
     sessions: runs.map(({ session }) => session),
@@ -162,7 +158,7 @@ export function drawStill(still: Still, screen: Screen): { svg: string; lostLabe
   const { picture, peers } = still;
   const sizes = PANES[screen][picture];
   const [width, height] = sizes[Math.min(peers.length, sizes.length) - 1].split('×').map(Number);
-  const size = { width, height: height + (still.isTall ? CHART_HEIGHTS[screen] : 0) };
+  const size = { width, height };
   const panes = picture === 'stage' ? peers.slice(0, 1) : peers;
   const pitch = size.width + PANE_GAP;
   const svg = new SvgWriter({ x: 0, y: 0, width: panes.length * pitch - PANE_GAP, height: size.height });

@@ -7,6 +7,7 @@ import { comparedPicture, headingOf } from '../store/presentation.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
+import type { PictureShape } from '../../views/environment/draw/arrange.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import {
@@ -28,7 +29,11 @@ const loadStage = async () => (await import('../stage/Stage.tsx')).Stage;
 const loadPanelPicker = async () => (await import('./PanelPicker.tsx')).PanelPicker;
 const loadPinnedRun = async () => (await import('./PinnedRuns.tsx')).PinnedRun;
 
-const MAX_COMPARED_RUNS = 5;
+const MAX_PANES = 4;
+const SQUARE: PictureShape = { aspect: 1, minHeight: 0 };
+const WIDE: PictureShape = { aspect: 1.5, minHeight: 0 };
+/** A network of up to this many agents writes beside its nodes, which makes it wide. */
+const MAX_NAMED_AGENTS = 12;
 
 interface PaneProps {
   /** 0 is the current run. */
@@ -42,8 +47,7 @@ interface PaneProps {
   /** The session is of an earlier setting. */
   isOutdated?: boolean;
   editable?: boolean;
-  /** Whether the heading shows the run's main result. False if `Summary` does. */
-  hasNumber: boolean;
+  onShape?: (shape: PictureShape) => void;
 }
 
 const topologyOf = ({ recording }: RunData): string | undefined => recording.scenario?.topology.id;
@@ -56,7 +60,7 @@ function RunPane({
   error,
   isOutdated,
   editable,
-  hasNumber,
+  onShape,
 }: PaneProps): ReactNode {
   const controller = useController();
   const label = useRunLabels()[index];
@@ -86,7 +90,7 @@ function RunPane({
       ) : (
         <h2 className="playground-run-name">{label}</h2>
       )}
-      {hasNumber && <LiveNumber run={index} />}
+      <LiveNumber run={index} />
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
         {followedChanges.length > 0 && (
@@ -97,7 +101,7 @@ function RunPane({
     </>
   );
   return (
-    <Pane label={label} header={header} error={failure} isOutdated={isOutdated}>
+    <Pane label={label} run={index} header={header} error={failure} isOutdated={isOutdated}>
       {session && (
         <RunView
           // A graph of another kind must not inherit the positions of the last one.
@@ -111,6 +115,7 @@ function RunPane({
           hasPickers={index === 0}
           panel={panel}
           editTarget={editTarget}
+          onShape={onShape}
           compact
         />
       )}
@@ -131,43 +136,43 @@ function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
   return <RunPane {...pane} session={session} error={error} isOutdated={isOutdated} />;
 }
 
-/** Every run's main result, for a narrow screen on which only the first panes are visible without scrolling. */
-function Summary({ runs }: { runs: readonly number[] }): ReactNode {
-  const labels = useRunLabels();
-  return (
-    <ul className="playground-summary" aria-label="Results">
-      {runs.map((run) => (
-        <li key={run}>
-          <b>{labels[run]}</b>
-          <LiveNumber run={run} />
-        </li>
-      ))}
-    </ul>
-  );
-}
-
 interface CompareViewProps {
   toolbarTarget: HTMLElement | null;
   editable: boolean;
-  /** The runs to picture, in order. The others appear only in the charts. */
-  panes?: readonly number[];
-  isNarrow?: boolean;
-  /** The charts under the runs. */
-  children?: ReactNode;
+  /** The right column has a single chart, which can take a spare cell among the pictures. */
+  hasLoneChart?: boolean;
 }
 
-/** The Stage view, which draws all runs in one picture, above its charts. */
-export function StageFrame({
-  children,
-  ...props
-}: Omit<CompareViewProps, 'isNarrow'> & { isCompared: boolean }): ReactNode {
+/** The Stage view, which draws all runs in one picture. */
+export function StageFrame(props: CompareViewProps & { panes?: readonly number[] }): ReactNode {
   const session = useOptionalSession();
-  return (
-    <div className="playground-staged" data-compared={props.isCompared}>
-      {session && <Lazy load={loadStage} props={props} />}
-      {children}
-    </div>
+  return <div className="playground-staged">{session && <Lazy load={loadStage} props={props} />}</div>;
+}
+
+/** The runs that get a pane. If there are too many, the user chooses the last one, and the charts show all. */
+function usePanes(): { panes: readonly number[]; chooser: ReactNode } {
+  const labels = useRunLabels();
+  const count = labels.length;
+  const last = MAX_PANES - 1;
+  const [choice, setChoice] = useState(last);
+  const chosen = choice < count ? choice : last;
+  const panes = useMemo(
+    () => Array.from({ length: Math.min(count, MAX_PANES) }, (_, run) => (run === last ? chosen : run)),
+    [count, last, chosen],
   );
+  const chooser = count > MAX_PANES && (
+    <label className="playground-pane-chooser">
+      The charts show all {count} runs. Fourth picture:{' '}
+      <select className="select" value={chosen} onChange={({ target }) => setChoice(Number(target.value))}>
+        {labels.slice(last).map((label, i) => (
+          <option key={i} value={last + i}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+  return { panes, chooser };
 }
 
 /** The data of the current run, followed by that of the pinned runs whose panes have added theirs. */
@@ -182,56 +187,50 @@ function usePeers(session: LiveSession | null): Pick<PinnedPaneProps, 'peers' | 
 }
 
 /** The current run and the pinned runs side by side, with one clock, legend and colour scale. */
-export function CompareView({
-  toolbarTarget,
-  editable,
-  panes,
-  isNarrow = false,
-  children,
-}: CompareViewProps): ReactNode {
+export function CompareView({ toolbarTarget, editable, hasLoneChart }: CompareViewProps): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const { pinned } = document;
   const session = useOptionalSession();
-
   const { peers, addPeer } = usePeers(session);
+  const { panes, chooser } = usePanes();
+  const [sceneShape, setSceneShape] = useState(WIDE);
+  // The opened scenario decides, so that the pictures stay in place while the Agents slider moves.
+  const isCrowd = usePlayground('opened').scenario.agents > MAX_NAMED_AGENTS;
+  const shapes = { environment: sceneShape, network: isCrowd ? SQUARE : WIDE, sequence: WIDE };
   const picture = comparedPicture(catalog, document);
-  const shown = panes ?? [document, ...pinned].slice(0, MAX_COMPARED_RUNS).map((_, run) => run);
-  if (picture === 'stage') return <StageFrame isCompared {...{ toolbarTarget, editable, panes, children }} />;
   if (picture === 'rows')
     return (
       <div className="playground-compare">
         {session && <Lazy load={loadRows} props={{ toolbarTarget }} />}
       </div>
     );
-  const paneCount = shown.length;
-  const panesPerRow = picture === 'network' ? 2 : 1;
-  const hasSummary = isNarrow && paneCount > panesPerRow;
-  const pane = { picture, peers, hasNumber: !hasSummary };
   return (
-    <div className="playground-compare">
-      {session && hasSummary && <Summary runs={shown} />}
+    <div className="playground-comparison">
       {session && picture === 'environment' && <Lazy load={loadPanelPicker} props={{}} />}
-      <SideBySide
-        count={paneCount}
-        picture={picture}
-        caption={`${headingOf(catalog, document).title}. Simulated.`}
-        note={
-          !panes &&
-          pinned.length >= paneCount &&
-          `Showing the first ${paneCount} runs. The charts show all ${pinned.length + 1}.`
-        }
-      >
-        {session &&
-          shown.map((index) =>
-            index === 0 ? (
-              <RunPane key={index} index={0} {...pane} session={session} />
-            ) : (
-              <PinnedPane key={index} run={pinned[index - 1]} {...pane} {...{ index, editable, addPeer }} />
-            ),
-          )}
-      </SideBySide>
-      {children}
+      {picture === 'stage' ? (
+        <StageFrame {...{ toolbarTarget, editable, panes }} />
+      ) : (
+        <SideBySide
+          runs={panes}
+          picture={picture}
+          shape={shapes[picture]}
+          hasChartCell={hasLoneChart && panes.length === 3}
+          caption={`${headingOf(catalog, document).title}. Simulated.`}
+        >
+          {session && <RunPane index={0} {...{ picture, peers, session }} onShape={setSceneShape} />}
+          {session &&
+            panes
+              .slice(1)
+              .map((index) => (
+                <PinnedPane
+                  key={index}
+                  run={document.pinned[index - 1]}
+                  {...{ index, picture, peers, editable, addPeer }}
+                />
+              ))}
+        </SideBySide>
+      )}
+      {chooser}
     </div>
   );
 }

@@ -2,9 +2,8 @@ import type { ReactNode } from 'react';
 import { runDifferences } from '../store/differences.ts';
 import { showError } from '../../common/store/errors.ts';
 import { editPin, removePin, updatePin } from '../store/pinning.ts';
-import { resolveColour, runColour } from '../../views/drawing/draw/palette.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
-import { usePalette } from '../../views/drawing/usePalette.ts';
+import { runStyle } from '../../views/drawing/draw/runStyle.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
 import { showAlone } from '../store/views.ts';
 
@@ -16,7 +15,6 @@ export function PinnedRun({ index }: { index: number }): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const label = useRunLabels()[index + 1];
-  const colour = resolveColour(usePalette(), runColour(index + 1));
   const run = document.pinned[index];
   function rename(name: string): void {
     if (name.length > MAX_NAME_LENGTH)
@@ -29,7 +27,7 @@ export function PinnedRun({ index }: { index: number }): ReactNode {
       className="playground-pin"
       role="group"
       aria-label={`Settings of ${label}`}
-      style={{ borderColor: colour }}
+      style={runStyle(index + 1)}
     >
       <DraftInput name="Name of the run" className="input control-wide" text={label} onCommit={rename} />
       <p className="muted">

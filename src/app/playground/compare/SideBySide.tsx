@@ -1,18 +1,21 @@
 /** Runs side by side under one legend. */
-import { type ReactNode, useState } from 'react';
-import { Lazy } from '../../common/Lazy.tsx';
-import { MenuGroup } from '../../common/MenuItems.tsx';
+import { type CSSProperties, type ReactNode, useMemo, useState } from 'react';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import { createLegendStore, LegendStoreContext, SharedLegend } from '../../views/drawing/SharedLegend.tsx';
+import { runStyle } from '../../views/drawing/draw/runStyle.ts';
+import { usePlotSize } from '../../views/drawing/usePlotSize.ts';
+import type { PictureShape } from '../../views/environment/draw/arrange.ts';
+import { GroupExport } from '../../views/export/ExportMenu.tsx';
 import { type FigureGroup, FigureGroupContext } from '../../views/export/figureGroup.ts';
 import type { Picture } from '../store/views.ts';
+import { arrangePanes } from './draw/arrangement.ts';
 import './compare.css';
-
-const loadExport = async () => (await import('../../views/export/GroupExportItems.tsx')).GroupExportItems;
 
 interface PaneProps {
   /** The accessible name. */
   label: string;
+  /** 0 is the current run. */
+  run: number;
   /** The run's name and its number. */
   header: ReactNode;
   error?: string | null;
@@ -22,11 +25,13 @@ interface PaneProps {
   children: ReactNode;
 }
 
-export function Pane({ label, header, error, isOutdated, children }: PaneProps): ReactNode {
+export function Pane({ label, run, header, error, isOutdated, children }: PaneProps): ReactNode {
   return (
-    <section className="playground-pane" aria-label={label}>
-      <header>{header}</header>
-      {error && <p className="control-error">{error}</p>}
+    <section className="playground-pane" style={runStyle(run)} aria-label={label}>
+      <header>
+        {header}
+        {error && <p className="control-error">{error}</p>}
+      </header>
       <div className="playground-pane-picture" data-stale={isOutdated}>
         {children || (!error && <p className="playground-hint">Starting…</p>)}
       </div>
@@ -35,37 +40,50 @@ export function Pane({ label, header, error, isOutdated, children }: PaneProps):
 }
 
 interface SideBySideProps {
-  count: number;
+  /** The runs that have a pane, in order. */
+  runs: readonly number[];
   picture: Picture;
-  /** Shown under the legend. */
-  note?: ReactNode;
+  shape: PictureShape;
+  hasChartCell?: boolean;
   /** Printed under the exported comparison. */
-  caption?: string;
+  caption: string;
   /** A `Pane` for each run. */
   children: ReactNode;
 }
 
-export function SideBySide({ count, picture, note, caption = '', children }: SideBySideProps): ReactNode {
+export function SideBySide({
+  runs,
+  picture,
+  shape,
+  hasChartCell,
+  caption,
+  children,
+}: SideBySideProps): ReactNode {
   const [legends] = useState(createLegendStore);
-  const [group] = useState((): FigureGroup => new Map());
+  const [figures] = useState((): FigureGroup['figures'] => new Map());
+  const group = useMemo(() => ({ figures, runs, caption }), [figures, runs, caption]);
+  const [box, room] = usePlotSize(true);
+  const { columns, title, legend } = arrangePanes(runs.length, shape, room, hasChartCell);
   return (
-    <>
-      <div className="playground-panes" data-runs={count} data-picture={picture}>
-        <LegendStoreContext value={legends}>
-          <FigureGroupContext value={group}>{children}</FigureGroupContext>
-        </LegendStoreContext>
-      </div>
+    <div
+      ref={box}
+      className="playground-compare"
+      style={{ '--columns': columns } as CSSProperties}
+      data-chart-cell={hasChartCell}
+      data-title={title}
+      data-legend={legend}
+    >
+      <FigureGroupContext value={group}>
+        <div className="playground-panes" data-runs={runs.length} data-picture={picture}>
+          <LegendStoreContext value={legends}>{children}</LegendStoreContext>
+        </div>
+        <ViewMenuItems slot="exports">
+          <GroupExport />
+        </ViewMenuItems>
+      </FigureGroupContext>
       <div className="playground-legend">
         <SharedLegend store={legends} />
-        {note && <p className="muted">{note}</p>}
       </div>
-      {count > 1 && (
-        <ViewMenuItems slot="exports">
-          <MenuGroup label="All runs in one figure">
-            <Lazy load={loadExport} props={{ group, caption }} />
-          </MenuGroup>
-        </ViewMenuItems>
-      )}
-    </>
+    </div>
   );
 }

@@ -172,7 +172,7 @@ function FoldingGroup({
 }
 
 /** Every module and parameter of the scenario, in groups, with a filter. */
-export function AllParameters(): ReactNode {
+export function AllParameters({ onClose }: { onClose(): void }): ReactNode {
   const controller = useController();
   const { store } = controller;
   const state = useStore(store);
@@ -237,6 +237,8 @@ export function AllParameters(): ReactNode {
         placeholder="Find a parameter"
         value={query}
         onChange={(event) => setQuery(event.target.value)}
+        // The browser's Escape first clears the field.
+        onKeyDown={({ key }) => key === 'Escape' && query === '' && onClose()}
       />
       {showsAgents && <NamedControl path="agents" />}
       {filtered.map((group) => {

@@ -40,6 +40,13 @@ export function useAllParameters(isNarrow: boolean, isEditor: boolean): Switch {
   };
 }
 
+/** Closes the panel from the keyboard. A focus that was inside it moves to the button that opens it again. */
+export function closeAllParameters({ set }: Switch): void {
+  const column = document.activeElement?.closest('.playground-controls');
+  column?.querySelector<HTMLElement>('.playground-done')?.focus();
+  set(false);
+}
+
 export interface ColumnOptions {
   /** Parameter paths, family names (for pickers) and "seed". Default: the full editor, with Compare. */
   controls?: readonly string[];
@@ -100,7 +107,13 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
         )}
         <FaultsMenu canAddModules={isEditor} />
       </div>
-      {showsAll && <Lazy key={demoModuleId} load={loadAllParameters} props={{}} />}
+      {showsAll && (
+        <Lazy
+          key={demoModuleId}
+          load={loadAllParameters}
+          props={{ onClose: () => closeAllParameters(allParameters) }}
+        />
+      )}
       {!isOpen && !isNarrow && props.footer}
     </section>
   );

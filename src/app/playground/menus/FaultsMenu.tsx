@@ -9,6 +9,7 @@ import { showError } from '../../common/store/errors.ts';
 import { canTakeEffect, partitionFrom } from '../../session/genericCommands.ts';
 import { ActionsContext, EditableContext, useController, useOptionalSession } from '../context.ts';
 import { editModeStore } from '../editNetwork/store/editMode.ts';
+import { ReachNote } from '../ReachNote.tsx';
 
 const loadModuleList = async () => (await import('./ModuleList.tsx')).ModuleList;
 const loadSchedule = async () => (await import('../schedule/ScheduleDialog.tsx')).ScheduleDialog;
@@ -71,6 +72,9 @@ export function FaultsMenu({ canAddModules }: { canAddModules: boolean }): React
             keywords="fault, split, cut"
             onSelect={() => partition(data.n)}
           />
+        )}
+        {canPartition && (
+          <ReachNote run={0} command={{ do: 'partition' }} className="playground-menu-note muted" />
         )}
         {heal && <MenuItem label="Heal the network" help={HEAL_HELP} onSelect={heal} />}
         {canSchedule && (

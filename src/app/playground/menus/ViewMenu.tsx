@@ -147,7 +147,6 @@ export function ViewMenu({ views, panels, isEditor, isNarrow, slotRefs }: ViewMe
   const document = usePlayground('document');
   const isRun = tabOf(main) === 'run';
   const current = main === 'compare' ? comparedPicture(catalog, document) : main;
-  const choice = runChoices.find((name) => name === current);
   const rows = (
     <>
       <div className="menu-section">{isRun && <ChoiceItems offered={offered} current={current} />}</div>
@@ -158,8 +157,7 @@ export function ViewMenu({ views, panels, isEditor, isNarrow, slotRefs }: ViewMe
   );
   const label = (
     <>
-      <span>View{choice && <span className="playground-view-choice">: {runChoiceLabels[choice]}</span>}</span>{' '}
-      <ChevronDown />
+      View <ChevronDown />
     </>
   );
   return <Menu label={label} className="text-button playground-view-menu" rows={rows} />;

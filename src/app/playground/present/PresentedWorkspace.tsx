@@ -7,13 +7,12 @@ import { ChartList } from '../ChartList.tsx';
 import { CompareView, StageFrame } from '../compare/CompareView.tsx';
 import { NamedControls } from '../controls/MainControls.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
-import { FrameCharts } from '../FrameCharts.tsx';
 import { SidePanels, StateTile } from '../MainView.tsx';
 import { FaultsMenu } from '../menus/FaultsMenu.tsx';
 import { FindingRow } from '../result/FindingRow.tsx';
 import { SelectionCard } from '../SelectionCard.tsx';
 import { MAX_CHARTS } from '../store/frame.ts';
-import { isPicture, tabOf } from '../store/views.ts';
+import { tabOf } from '../store/views.ts';
 import { usePanels } from '../usePanels.ts';
 import { useViews } from '../useViews.ts';
 import { PlaybackBar } from '../PlaybackBar.tsx';
@@ -41,23 +40,14 @@ function CodeSlide(): ReactNode {
   );
 }
 
-/** The slide's picture. `children` are charts for the Stage view, which lays them out itself. */
-function MainView({ view, children }: { view: ViewName; children: ReactNode }): ReactNode {
+/** The slide's picture. */
+function MainView({ view }: { view: ViewName }): ReactNode {
   if (view === 'charts') return <ChartList limit={1} />;
   if (view === 'scaling') return <Lazy load={loadScaling} props={{ editable: false }} />;
   if (view === 'code') return <CodeSlide />;
-  if (view === 'stage')
-    return (
-      <StageFrame isCompared={false} toolbarTarget={null} editable={false}>
-        {children}
-      </StageFrame>
-    );
-  if (view !== 'compare') return <RunView picture={view} />;
-  return (
-    <CompareView toolbarTarget={null} editable={false}>
-      {children}
-    </CompareView>
-  );
+  if (view === 'stage') return <StageFrame toolbarTarget={null} editable={false} />;
+  if (view === 'compare') return <CompareView toolbarTarget={null} editable={false} />;
+  return <RunView picture={view} />;
 }
 
 interface ViewSelectProps {
@@ -92,7 +82,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   const selection = usePlayground('selection');
   const { offered: views, main } = useViews({ allowed: props.views, canWriteCode: false, shortcuts });
   const panels = usePanels(sidebar === undefined);
-  // An inspector that was open while the slide was prepared would take width from the picture.
+  // An inspector that was open while the slide was prepared would take the place of a chart.
   useEffect(() => controller.select(null), [controller]);
 
   const show = (name: ViewName): void => controller.setView({ main: name });
@@ -101,15 +91,14 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
     ...switchPaths(document.display),
   ];
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
-  const isChart = picture === 'charts' || picture === 'scaling' || picture === 'rows';
-  // The inspector takes the place of the side column.
-  const hasSide = isPicture(main) && !selection;
-  const hasChartsBelow = views.includes('charts') && !isChart && main !== 'code' && !hasSide;
-  // The Stage view lays out its own charts and legend. Under any other picture, the slide does.
-  const hasChartsInStage = hasChartsBelow && picture === 'stage';
   const allowsScenes = props.views?.includes('environment') ?? true;
   const layout = { views: { offered: views, main }, panels, isNarrow: false };
-  const charts = <FrameCharts offered={views} limit={MAX_CHARTS} />;
+  const card = selection && (
+    <div className="present-inspector">
+      <SelectionCard selection={selection} />
+      <FaultsMenu canAddModules={false} />
+    </div>
+  );
   return (
     <EditableContext value={false}>
       <section className="present-column" aria-label="Controls">
@@ -129,24 +118,17 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
           <div className="present-frame">
             <section className="present-picture" aria-label={capitalize(main)}>
               <ErrorBoundary name={capitalize(main)}>
-                <MainView view={main}>
-                  {hasChartsInStage && <div className="playground-compare-charts">{charts}</div>}
-                </MainView>
+                <MainView view={main} />
               </ErrorBoundary>
             </section>
             <SlideLegend />
-            {hasSide && allowsScenes && panels.isStateBelow && <StateTile {...layout} />}
-            {hasSide && <SidePanels {...layout} allowsScenes={allowsScenes} maxCharts={MAX_CHARTS} />}
-            {hasChartsBelow && !hasChartsInStage && <div className="present-charts">{charts}</div>}
+            {allowsScenes && panels.isStateBelow && <StateTile {...layout} />}
+            {tabOf(main) === 'run' && (
+              <SidePanels {...layout} {...{ allowsScenes, card }} maxCharts={MAX_CHARTS} />
+            )}
           </div>
         </SlideLegendScope>
       </div>
-      {selection && (
-        <section className="playground-side present-inspector" aria-label="Details">
-          <SelectionCard selection={selection} />
-          <FaultsMenu canAddModules={false} />
-        </section>
-      )}
       <PlaybackBar shortcuts={shortcuts} showsSeed={controls.includes('seed')}>
         {views.length > 1 && <ViewSelect views={views} current={main} onChange={show} />}
       </PlaybackBar>

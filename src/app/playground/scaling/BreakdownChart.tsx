@@ -6,6 +6,7 @@ import type { Colour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import type { PartLooks } from './draw/partColours.ts';
 import { partSeries } from './draw/series.ts';
+import type { Stack } from './LawChart.tsx';
 
 /** Totals that differ by more than this factor are drawn as shares, because the small bars would vanish. */
 const MAX_SPREAD = 20;
@@ -15,6 +16,7 @@ interface BreakdownChartProps {
   /** The breakdowns among which the user can choose. */
   options?: readonly Parts[];
   x: ChartAxis;
+  stack: Stack;
   /** The plotted measure. Without it, the bars show shares. */
   value?: { label: string; unit: string };
   /** The colours of the curves, which the parts must not use. */
@@ -40,15 +42,9 @@ function chooseYAxis(
   return { y: { label: `Share of ${total}`, unit: '%', domain: [0, 100] }, showsShares: true };
 }
 
-/** Unevenly spaced sizes get a logarithmic axis, so that the bars are about evenly spaced. */
-function needsLogAxis(sizes: readonly number[]): boolean {
-  const gaps = sizes.slice(1).map((size, i) => size - sizes[i]);
-  return sizes[0] > 0 && Math.max(...gaps) > 2 * Math.min(...gaps);
-}
-
 /** Stacked bars that show what a total consists of at each axis value, with a line for the busiest agent if known. */
 export function BreakdownChart(props: BreakdownChartProps): ReactNode {
-  const { breakdown, options = [], x, value, taken, looks, design, caption, onChoose } = props;
+  const { breakdown, options = [], x, stack, value, taken, looks, design, caption, onChoose } = props;
   const { busiest, sizes } = breakdown;
   const { y, showsShares } = chooseYAxis(breakdown, value);
   const totals = totalsOf(breakdown);
@@ -79,7 +75,8 @@ export function BreakdownChart(props: BreakdownChartProps): ReactNode {
   return (
     <Chart
       subtitle={design}
-      x={{ ...x, log: needsLogAxis(sizes), ticks: sizes, include: undefined }}
+      {...stack}
+      x={x}
       y={y}
       series={[...lines, ...partSeries({ sizes, parts }, taken, looks)]}
       labels="direct"

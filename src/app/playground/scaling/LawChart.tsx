@@ -5,6 +5,7 @@ import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../views/charts/draw/types.ts';
 import type { Colour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
+import { limitForPeak } from './draw/axisShape.ts';
 import {
   type ColouredCurve,
   type CurveStyle,
@@ -23,12 +24,15 @@ import {
 import { type Axes, isLogX, isLogY } from './store/axis.ts';
 
 /** Room for the law's parameters beside the curves. */
-const LABEL_WIDTH = 205;
+export const LABEL_WIDTH = 205;
 
 export function sizeAxis(label: string, sizes: readonly number[], axes: Axes): ChartAxis {
   const ticks = [...new Set(sizes)].toSorted((a, b) => a - b);
   return { label, log: isLogX(axes) && ticks[0] > 0, ticks };
 }
+
+/** What charts above one another have in common, so that their x-axes line up. */
+export type Stack = Pick<ChartSpec, 'isStacked' | 'labelWidth'>;
 
 /** A closed form that is drawn for comparison, with a note on what it is. */
 export interface ReferenceLine extends FormulaLine {
@@ -49,6 +53,7 @@ interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
   peak?: Peak;
   /** By a curve's label, a few words to write under it in place of its law. */
   notes?: Readonly<Record<string, string>>;
+  stack?: Stack;
   caption: string;
   actions?: ReactNode;
   /** `n` is absent if the curve's label was clicked. */
@@ -134,6 +139,7 @@ export function LawChart(props: LawChartProps): ReactNode {
   const highest = Math.max(...measured.flatMap(({ y }) => Array.from(y)));
   const comparisons = comparisonSeries(props, { smallest, largest, highest });
   const peaks = peak ? [peakSeries(peak)] : [];
+  const isPlainRate = props.kind === 'rate' && show === 'value' && !isLogY(axes);
   const lawNames = nameLaws(props);
   // The measured series come first, so they have the indices of their curves. Only they can be selected.
   const isCurve = (series: number): boolean => series < curves.length;
@@ -145,10 +151,12 @@ export function LawChart(props: LawChartProps): ReactNode {
           ...valueAxis(show, subject.label, unit, subject.formatSize(smallest)),
           log: isLogY(axes),
           include: listPredictions(laws, axes, highest),
+          limit: isPlainRate ? limitForPeak(measured.map(({ y }) => ({ y: Array.from(y) }))) : undefined,
         }}
         series={[...measured, ...comparisons, ...laws, ...peaks]}
         markers={markers}
         labelWidth={LABEL_WIDTH}
+        {...props.stack}
         labels="direct"
         intervalInLegend={false}
         caption={caption}

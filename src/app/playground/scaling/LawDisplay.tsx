@@ -1,8 +1,10 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { MenuGroup } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
+import { DIRECT_LABEL_FONT } from '../../views/charts/draw/layout.ts';
+import { textWidth } from '../../views/drawing/draw/text.ts';
 import { BreakdownChart } from './BreakdownChart.tsx';
-import { LawChart } from './LawChart.tsx';
+import { LABEL_WIDTH, LawChart } from './LawChart.tsx';
 import { LawTable } from './LawTable.tsx';
 import { QuantityChart } from './QuantityChart.tsx';
 
@@ -10,7 +12,7 @@ export interface SecondChart {
   /** A second quantity of the runs. It takes the place of the `parts`. */
   beside?: Pick<ComponentProps<typeof QuantityChart>, 'quantity' | 'designs'>;
   /** The measure split into its parts. */
-  parts?: Omit<ComponentProps<typeof BreakdownChart>, 'x' | 'taken' | 'caption'>;
+  parts?: Omit<ComponentProps<typeof BreakdownChart>, 'x' | 'stack' | 'taken' | 'caption'>;
 }
 
 interface LawDisplayProps extends ComponentProps<typeof LawChart>, SecondChart {
@@ -23,13 +25,16 @@ interface LawDisplayProps extends ComponentProps<typeof LawChart>, SecondChart {
 export function LawDisplay({ beside, parts, method, isBusy, ...chart }: LawDisplayProps): ReactNode {
   const { curves, failing = [], x, subject } = chart;
   const caption = method ?? chart.caption;
+  const nameWidths = parts?.breakdown.parts.map(({ label }) => textWidth(label, DIRECT_LABEL_FONT)) ?? [];
+  const stack = { isStacked: Boolean(beside ?? parts), labelWidth: Math.max(LABEL_WIDTH, ...nameWidths) };
+  const below = { x, stack, caption };
   return (
     <>
       <div className="scaling-charts" aria-busy={isBusy}>
-        {curves.length + failing.length > 0 && <LawChart {...chart} />}
-        {beside && beside.designs.length > 0 && <QuantityChart {...beside} x={x} caption={caption} />}
+        {curves.length + failing.length > 0 && <LawChart {...chart} stack={stack} />}
+        {beside && beside.designs.length > 0 && <QuantityChart {...beside} {...below} />}
         {!beside && parts && (
-          <BreakdownChart {...parts} x={x} taken={curves.map(({ colour }) => colour)} caption={caption} />
+          <BreakdownChart {...parts} {...below} taken={curves.map(({ colour }) => colour)} />
         )}
       </div>
       {curves.some(({ fit }) => fit) && (

@@ -5,16 +5,19 @@ import { type MeasuredSample, meanOfQuantity } from '../../../analysis/studies/s
 import type { ChartAxis, ChartSeries } from '../../views/charts/draw/types.ts';
 import type { Colour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
+import { growsLinearly } from './draw/axisShape.ts';
+import type { Stack } from './LawChart.tsx';
 
 interface QuantityChartProps {
   quantity: Quantity;
   designs: readonly { label: string; colour: Colour; samples: readonly MeasuredSample[] }[];
   x: ChartAxis;
+  stack: Stack;
   caption: string;
 }
 
 /** A second quantity of the runs behind the curves: what shows their cause, or what the added agents cost. */
-export function QuantityChart({ quantity, designs, x, caption }: QuantityChartProps): ReactNode {
+export function QuantityChart({ quantity, designs, x, stack, caption }: QuantityChartProps): ReactNode {
   const series = designs
     .map(({ label, colour, samples }) => {
       const finished = finishedSamples(samples);
@@ -28,16 +31,15 @@ export function QuantityChart({ quantity, designs, x, caption }: QuantityChartPr
       } satisfies ChartSeries;
     })
     .filter(({ y }) => y.some(Number.isFinite));
+  const isPositive = series.every(({ y }) => y.every((value) => value > 0));
+  const log = x.log && quantity.unit !== '%' && isPositive && series.some(growsLinearly);
   return (
     <Chart
-      x={{
-        ...x,
-        ticks: [...new Set(series.flatMap((one) => one.x))].sort((a, b) => a - b),
-        include: undefined,
-      }}
-      y={{ label: quantity.label, unit: quantity.unit, include: quantity.unit === '%' ? [100] : [] }}
+      {...stack}
+      x={x}
+      y={{ label: quantity.label, unit: quantity.unit, log, include: quantity.unit === '%' ? [100] : [] }}
       series={series}
-      labels={series.length > 1 ? 'direct' : 'none'}
+      labels="direct"
       caption={caption}
     />
   );

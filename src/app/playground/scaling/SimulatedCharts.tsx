@@ -40,9 +40,9 @@ function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Pe
   return { n, value, label: `Peak near ${formatSize(isAgainstSize ? Math.round(n) : n)}` };
 }
 
-/** Makes the chosen curve bold, and the others grey. */
+/** Makes the chosen curve bold. */
 const emphasize = (curves: readonly SimulatedCurve[], chosen: SimulatedCurve): ColouredCurve[] =>
-  curves.map((curve) => (curve === chosen ? { ...curve, isBold: true } : { ...curve, colour: 'soft' }));
+  curves.map((curve) => (curve === chosen ? { ...curve, isBold: true } : curve));
 
 /** The horizontal axis, wide enough for the predictions and the user's own measurements. */
 function chartAxis(
@@ -153,7 +153,7 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
       x={chartAxis(scaling, axes, drawn, ownCurve?.points ?? [])}
       kind={measure.kind}
       unit={measure.unit}
-      caption={`${method} Dashes in a curve’s colour are predicted.`}
+      caption={`${method} Thin dashes in a curve’s colour are predicted.`}
       hidesParameters={isPresenting || isBrief}
       notes={isBrief ? document.display?.runNotes : undefined}
       peak={peak}

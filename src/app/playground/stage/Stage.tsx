@@ -23,9 +23,7 @@ import './stage.css';
 const loadPinnedRun = async () => (await import('../compare/PinnedRuns.tsx')).PinnedRun;
 
 interface StageProps {
-  /** Shows the pinned runs too. */
-  isCompared: boolean;
-  /** The runs that get a row, starting with 0. Default: all. */
+  /** The runs that get a row, starting with 0. Default: the current run alone. */
   panes?: readonly number[];
   editable: boolean;
   toolbarTarget: HTMLElement | null;
@@ -77,7 +75,7 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
  * Connects the stage, the animated picture of teams at work, to the Playground's runs. The figures are those of its
  * first two charts.
  */
-export function Stage({ isCompared, panes, editable, toolbarTarget }: StageProps): ReactNode {
+export function Stage({ panes, editable, toolbarTarget }: StageProps): ReactNode {
   const { clock, select } = useController();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
@@ -87,7 +85,7 @@ export function Stage({ isCompared, panes, editable, toolbarTarget }: StageProps
   const { minSamples, means } = use(ChartOverridesContext);
   const labels = useRunLabels();
   const charts = useCharts().slice(0, 2);
-  const pinned = isCompared ? document.pinned : [];
+  const pinned = panes ? document.pinned : [];
   // Each `PinnedSource` below simulates one pinned run, and reports its session or error here, by its index.
   const [results, setResults] = useState<Record<number, PinnedResult | undefined>>({});
   const setResult = useCallback(
@@ -99,7 +97,7 @@ export function Stage({ isCompared, panes, editable, toolbarTarget }: StageProps
   const designs = catalog.find(({ family }) => family === 'architecture')?.parts ?? [];
   const hasRunNames = document.pinned.length > 0 || Boolean(document.label);
 
-  const rows = panes ?? scenarios.map((_, run) => run);
+  const rows = panes ?? [0];
   const runs = rows.map((run): StageRun => {
     const scenario = scenarios[run];
     const design = designs.find(({ id }) => id === scenario.architecture?.id);
@@ -108,6 +106,7 @@ export function Stage({ isCompared, panes, editable, toolbarTarget }: StageProps
     const agents = sessions[run]?.data.n ?? scenario.agents;
     const isStaged = hasStage(catalog, scenario);
     return {
+      run,
       name,
       agents,
       source: isStaged ? sessions[run] : undefined,

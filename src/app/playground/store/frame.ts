@@ -4,7 +4,6 @@
  */
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import type { Example } from '../../../content/examples/example.ts';
 import type { Catalog } from './parameters.ts';
 import { comparedPicture, exampleOfCharts } from './presentation.ts';
 
@@ -31,18 +30,14 @@ export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
   !document.scenario.learner && originalOf(document)?.view.window === SINCE_START;
 
 /** The stage has curves in place of live charts. A second one shows the tokens, if they are the second chart. */
-function planForStage({ view, scenario }: PlaygroundDocument): FramePlan {
-  const chartsTokens = view.charts?.[1] === 'environment.tokens';
-  // A pipeline divides the same work among its agents, so its curve of tokens says little.
-  const isPipeline = scenario.architecture?.id === 'chain';
-  return { live: 0, curves: chartsTokens && !isPipeline ? 2 : 1 };
-}
+const planForStage = ({ view }: PlaygroundDocument): FramePlan => ({
+  live: 0,
+  curves: view.charts?.[1] === 'environment.tokens' ? 2 : 1,
+});
 
-/** An example has one live chart and one curve, unless the live chart would repeat the picture or be flat. */
-function planForExample(example: Example, document: PlaygroundDocument): FramePlan {
-  const { scaling, window, start = 0 } = document.view;
-  const dependsOnAgents = !scaling?.sizeless;
-  if (example.hidesLiveChart) return { live: 0, curves: dependsOnAgents ? 1 : 0 };
+/** An example has one live chart and one curve, unless the live chart would be flat. */
+function planForExample(document: PlaygroundDocument): FramePlan {
+  const { window, start = 0 } = document.view;
   const skipsWarmUp = start > 0;
   const isLiveChartFlat = hasSettledMeans(document) && window === SINCE_START && skipsWarmUp;
   return isLiveChartFlat ? { live: 0, curves: 2 } : { live: 1, curves: 1 };
@@ -54,8 +49,7 @@ export function planFrame(catalog: Catalog, document: PlaygroundDocument, allows
   const wantsCurve = document.view.scaling?.tile ?? hasStage;
   if (!allowsCurve || !wantsCurve) return { live: hasStage ? MAX_CHARTS : ALL, curves: 0 };
   if (hasStage) return planForStage(document);
-  const example = exampleOfCharts(document);
-  return example ? planForExample(example, document) : { live: ALL, curves: 1 };
+  return exampleOfCharts(document) ? planForExample(document) : { live: ALL, curves: 1 };
 }
 
 /** Cuts a plan down to `limit` charts. Live charts come first. `prefersCurve` reverses that, except for chosen ones. */

@@ -36,6 +36,20 @@ function isShared({ state }: PlaygroundController, index: number, command: LiveC
   );
 }
 
+/** The other runs that an action on this one would reach. */
+export function listReachedRuns(
+  controller: PlaygroundController,
+  run: number,
+  command: LiveCommand,
+): number[] {
+  if (run > 0 && !isShared(controller, run - 1, command)) return [];
+  const { catalog, document } = controller.state;
+  const followers = document.pinned.flatMap(({ linked, scenario }, index) =>
+    linked && appliesTo(catalog, scenario, document.scenario, { ...command, time: 0 }) ? index + 1 : [],
+  );
+  return [0, ...followers].filter((other) => other !== run);
+}
+
 /** Acts on one of the compared runs, of which 0 is the current one. Linked runs share the action if they can. */
 export function sendToRun(
   controller: PlaygroundController,

@@ -63,8 +63,8 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   // Figures of runs that are shown side by side register with a group, so that they can be exported together.
   const group = use(FigureGroupContext);
   const joinGroup = (element: HTMLElement): (() => void) => {
-    if (runName !== undefined) group?.set(element, { runName, figure });
-    return () => group?.delete(element);
+    if (runName !== undefined) group?.figures.set(element, { runName, figure });
+    return () => group?.figures.delete(element);
   };
   const [corner, setCorner] = useState<HTMLElement | null>(null);
   // If a View menu also offers zoom and export, their buttons move from the toolbar to the picture's corner.
@@ -82,8 +82,8 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
       <div className="viz-header">
         {heading && (
           <span className="viz-heading">
-            {heading}
-            {props.subheading && <small className="muted"> {props.subheading}</small>}
+            {props.subheading ? `${heading} ` : heading}
+            {props.subheading && <small className="muted">{props.subheading}</small>}
           </span>
         )}
         {toolbarTarget ? createPortal(toolbar, toolbarTarget) : toolbar}

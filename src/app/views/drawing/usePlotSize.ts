@@ -10,20 +10,25 @@ export interface PlotSize extends Size {
   scale: number;
 }
 
-/** Returns a ref for an element, and that element's current size. The size is zero until it is first measured. */
-export function usePlotSize(): [RefObject<HTMLDivElement | null>, PlotSize] {
+/**
+ * Returns a ref for an element, and that element's current size. The size is zero until it is first measured, which
+ * with `isUrgent` is before anything is painted.
+ */
+export function usePlotSize(isUrgent = false): [RefObject<HTMLDivElement | null>, PlotSize] {
   const ref = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<PlotSize>({ width: 0, height: 0, scale: 1 });
   useLayoutEffect(() => {
     const element = ref.current;
     if (!element) return;
-    const observer = new ResizeObserver(() => {
+    const measure = (): void => {
       const scale = Number.parseFloat(getComputedStyle(element).fontSize) / BASE_FONT_SIZE || 1;
       setSize({ width: element.clientWidth / scale, height: element.clientHeight / scale, scale });
-    });
+    };
+    if (isUrgent) measure();
+    const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
-  }, []);
+  }, [isUrgent]);
   return [ref, size];
 }
 

@@ -9,7 +9,7 @@ import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import type { PictureSummary } from '../drawing/draw/legend.ts';
 import { Memo } from '../drawing/draw/memo.ts';
 import { blankSurface, type Size } from '../drawing/draw/surface.ts';
-import { measureMinHeight } from './draw/arrange.ts';
+import { measureMinHeight, measureShape, type PictureShape } from './draw/arrange.ts';
 import { dropGenericTitle } from './draw/heading.ts';
 import { alignWithFigures, HeldScenes } from './draw/heldScenes.ts';
 import { choosePanels, drawPanels } from './draw/layout.ts';
@@ -40,6 +40,8 @@ import { useSceneEditor } from './useSceneEditor.tsx';
 const OVERVIEW = 'Overview';
 /** On a phone, the view grows up to this height to hold its main panels. */
 const MAX_PHONE_HEIGHT = 380;
+/** The room in which the picture's shape is measured: about that of one of two compared runs on a laptop. */
+const USUAL_ROOM = { width: 460, height: 290 };
 
 interface EnvironmentViewProps extends RunViewProps {
   /** The title of the one panel to show, where the run has it. It replaces the view's own choice. */
@@ -52,6 +54,8 @@ interface EnvironmentViewProps extends RunViewProps {
   editors?: SceneEditors;
   /** Where a compact view puts the Edit button. */
   editTarget?: HTMLElement | null;
+  /** Called when other panels are shown, and not while they change, so that a layout that follows it holds still. */
+  onShape?: (shape: PictureShape) => void;
 }
 
 /** Sets a CSS variable to the height that some panels need, by which the style sheets size the view. */
@@ -83,7 +87,7 @@ function useKept<T>(keys: readonly unknown[], create: () => T): T {
 }
 
 export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
-  const { data, peers, figures, clock, compact, title = 'Environment' } = props;
+  const { data, peers, figures, clock, compact, onShape, title = 'Environment' } = props;
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -148,6 +152,14 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
 
   const available = allPanels();
   const titles = available.map((panel) => panel.title);
+  const shape = useKept([choice, Boolean(failure), titles.join()], () =>
+    failure || available.length === 0
+      ? null
+      : measureShape(choosePanels(available, USUAL_ROOM, choice), USUAL_ROOM),
+  );
+  useLayoutEffect(() => {
+    if (shape) onShape?.(shape);
+  }, [shape, onShape]);
   const options = [OVERVIEW, ...titles].map((label) => ({ id: label, label }));
   const showsMainScenes = shownPanels(available).some(({ main }) => main);
   const modifiers = [compact && 'compact', failure && 'explaining', showsMainScenes && 'main-scenes'];

@@ -1,13 +1,26 @@
 import { CircleStop, Download } from 'lucide-react';
-import { memo, type ReactNode, useEffect, useState } from 'react';
+import { memo, type ReactNode, use, useEffect, useState } from 'react';
 import type { VideoRecording } from './draw/video.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { MenuGroup } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { ExportMenuProps } from './ExportItems.tsx';
+import { FigureGroupContext } from './figureGroup.ts';
 
 const loadItems = async () => (await import('./ExportItems.tsx')).ExportItems;
+const loadGroupItems = async () => (await import('./GroupExportItems.tsx')).GroupExportItems;
+
+/** Among compared pictures, the formats of all of them together. */
+export function GroupExport(): ReactNode {
+  const group = use(FigureGroupContext);
+  if (!group || group.runs.length < 2) return null;
+  return (
+    <MenuGroup label="All runs in one figure">
+      <Lazy load={loadGroupItems} props={group} />
+    </MenuGroup>
+  );
+}
 
 /**
  * A figure's export button and its entry in the View menu. While a video records, it is the button that stops it.
@@ -35,6 +48,7 @@ export const ExportMenu = memo(function ExportMenu({
         label={<Download size="1.15em" aria-hidden="true" />}
       >
         {items}
+        <GroupExport />
       </Menu>
       <ViewMenuItems slot="exports">
         <MenuGroup label={runName ? `${props.name}: ${runName}` : props.name}>{items}</MenuGroup>

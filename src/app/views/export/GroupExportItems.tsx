@@ -8,12 +8,12 @@ const inPageOrder = (a: Element, b: Element): number =>
   a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1;
 
 /** The formats of all compared pictures as one image. */
-export function GroupExportItems({ group, caption }: { group: FigureGroup; caption: string }): ReactNode {
+export function GroupExportItems({ figures, runs, caption }: FigureGroup): ReactNode {
   const joined = useLatest(() => {
-    const runs = [...group]
+    const named = [...figures]
       .sort(([a], [b]) => inPageOrder(a, b))
-      .map(([, { runName, figure }]) => ({ runName, figure: figure.current() }));
-    return joinFigures(runs, caption);
+      .map(([, { runName, figure }], i) => ({ run: runs[i], runName, figure: figure.current() }));
+    return joinFigures(named, caption);
   });
-  return group.size > 0 && <ExportItems name="Comparison" figure={joined} />;
+  return figures.size > 0 && <ExportItems name="Comparison" figure={joined} />;
 }

@@ -1,7 +1,12 @@
 import { createContext, type RefObject } from 'react';
 import type { ExportableFigure } from './draw/figure.ts';
 
-/** The picture of each compared run, by its element, so that all can be exported as one figure. */
-export type FigureGroup = Map<Element, { runName: string; figure: RefObject<() => ExportableFigure> }>;
+/** The pictures of compared runs, which can be exported as one figure. */
+export interface FigureGroup {
+  figures: Map<Element, { runName: string; figure: RefObject<() => ExportableFigure> }>;
+  /** The index of each picture's run, in the order of the page. */
+  runs: readonly number[];
+  caption: string;
+}
 
 export const FigureGroupContext = createContext<FigureGroup | null>(null);

@@ -6,6 +6,7 @@ import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { PlaybackClock } from '../../session/clock.ts';
 import { type Failure, findFailureOfTask } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
+import { runStyle } from '../drawing/draw/runStyle.ts';
 import type { Rect } from '../drawing/draw/surface.ts';
 import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
@@ -18,7 +19,7 @@ import { describeFailure } from '../failure/sentences.ts';
 import { attemptTable, describeReplay, nameTasks } from './draw/describe.ts';
 import { PAINTED_FIGURES_HEIGHT, paintFigures, type StageFigure } from './draw/figures.ts';
 import { stageLegend } from './draw/paint.ts';
-import { isNarrowStage, minStageHeight } from './draw/rows.ts';
+import { minStageHeight } from './draw/rows.ts';
 import { paintStage, planStage, type RowStatus, type StagePlan } from './draw/stage.ts';
 import { RunFigures } from './RunFigures.tsx';
 import { explainInRow } from './store/failures.ts';
@@ -31,10 +32,14 @@ import { useStageCursor } from './useStageCursor.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
+/** Below this width, the task's outcome goes under its name. */
+const MIN_TITLE_WIDTH = 620;
 /** From these heights, a row's figures have room for larger type, and for a bar of cost. */
 const [MEDIUM_ROW, TALL_ROW] = [108, 160];
 
 export interface StageRun {
+  /** Its index among the compared runs, which gives it its colour. */
+  run: number;
   name: string;
   agents: number;
   /** Undefined while the run starts, and if it cannot be shown. */
@@ -74,7 +79,7 @@ export function StageView({
   const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
   // The last task stays until a team of a new size has finished one.
   const isOutdated = runs.some(({ agents }, row) => (replays[row]?.agents ?? agents) !== agents);
-  const isNarrow = isNarrowStage(size.width);
+  const [{ isStacked: isNarrow, isFramed }] = plan.rows;
   const shownTasks = isEmpty ? [] : listShownTasks(runs, replays);
   // Seconds into the replay. A negative time draws the teams without a task.
   const readTime = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
@@ -153,7 +158,7 @@ export function StageView({
       draw(surface) {
         paintStage(surface, palette, exported, readTime(), readStatuses());
         for (const [i, row] of exported.rows.entries())
-          paintFigures(surface, palette, row, runs[i].name, figures[i]);
+          paintFigures(surface, palette, row, runs[i], figures[i]);
       },
       tables: { Attempts: () => attemptTable(shownTasks) },
     };
@@ -162,7 +167,7 @@ export function StageView({
   const explainedData = explained && data[explained.row];
   const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
   const banner = (
-    <div className="stage-titles">
+    <div className="stage-titles" data-wrapped={size.width < MIN_TITLE_WIDTH}>
       <p role={explained ? 'status' : undefined}>
         {explainedData ? (
           <FailureTitle
@@ -182,7 +187,7 @@ export function StageView({
         )}
       </p>
       {!(isNarrow && explained) && (
-        <p style={isNarrow ? undefined : { minWidth: plan.rows[0].figures.width * size.scale }}>
+        <p style={isNarrow || isFramed ? undefined : { minWidth: plan.rows[0].figures.width * size.scale }}>
           {figuresTitle}
         </p>
       )}
@@ -318,17 +323,19 @@ interface RowOverlaysProps {
 /** Each run's heading and figures, as HTML over the areas that the canvas leaves free for them. */
 function RowOverlays({ runs, figures: values, plan, size, onReplay }: RowOverlaysProps): ReactNode {
   const lowestHeight = min(plan.rows, ({ figures }) => figures.height) ?? 0;
-  const room = isNarrowStage(size.width) ? 'low' : classifyRowHeight(lowestHeight);
+  const room = classifyRowHeight(lowestHeight);
   const toBox = ({ x, y, width, height }: Rect): CSSProperties => ({
     left: x * size.scale,
     top: y * size.scale,
     width: width * size.scale,
     height: height * size.scale,
   });
-  return plan.rows.map(({ name, figures, hasReasons, isNameAbove, isNarrow }, row) => (
+  return plan.rows.map(({ name, figures, hasReasons, isNameAbove, isNarrow, isFramed }, row) => (
     <section
       key={row}
       className="stage-row"
+      style={runStyle(runs[row].run)}
+      data-framed={isFramed}
       data-reasons={hasReasons}
       data-name-above={isNameAbove}
       data-narrow={isNarrow}

@@ -161,7 +161,7 @@ function forecastSeries(
   };
 }
 
-/** A dashed line from the last point to a prediction, in a band that widens to the prediction's interval. */
+/** A thin, dashed line from the last point to a prediction, in a band that widens to the prediction's interval. */
 function predictionSeries(curve: ColouredCurve, prediction: Prediction, convert: Convert): ChartSeries {
   const last = curve.points[curve.points.length - 1];
   const pairs = modelPoints(curve, last.n, prediction.n) ?? [
@@ -174,13 +174,14 @@ function predictionSeries(curve: ColouredCurve, prediction: Prediction, convert:
   return {
     ...modelLine(curve, 'predicted', pairs, convert),
     dashed: true,
+    faint: true,
     intervalX: [last.n, prediction.n],
     low: [start, Math.min(...ends)],
     high: [start, Math.max(...ends)],
   };
 }
 
-/** The formula or law: solid over the simulated values, and dashed up to a prediction, with its interval. */
+/** The formula or law: over the simulated values, and thin up to a prediction, with its interval. */
 export function lawSeries(curve: ColouredCurve, { show, kind }: CurveStyle): ChartSeries[] {
   const { points, formula, prediction, forecast } = curve;
   const convert = present(show, kind, points[0]);

@@ -19,6 +19,7 @@ import { currentSettings, type PlaygroundState } from '../../store/state.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
 import { type SimulatedCurve, subjectOf } from '../store/reading.ts';
 import { costAxisOf, type ScalingSetup } from '../store/setup.ts';
+import { growsLinearly, limitForPeak } from './axisShape.ts';
 
 /** The axis of a percentage starts at 0 unless it can start at this or more. */
 const MIN_RAISED_FLOOR = 30;
@@ -64,7 +65,7 @@ interface Plotted extends Quantity {
   marginOfRun?(run: number): number;
 }
 
-/** The x-axis that the charts share. `x` is `swept` itself, unless the user plots against a cost. */
+/** A chart's x-axis. `x` is `swept` itself, unless the user plots against a cost. */
 interface Horizontal {
   swept: Quantity;
   x: Quantity;
@@ -85,13 +86,19 @@ export const isAgainstSteps = ({ axis }: ScalingSetup): boolean => axis.path ===
 export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
   const { settings, measure, range, axis, variants, plottedCost } = inputs.setup;
   const { axes } = presentationFor(settings, measure, range);
-  const isLog = isLogX(axes) && axis.values[0] > 0;
-  const swept = sweptQuantity(inputs, isLog);
+  const prefersLog = isLogX(axes) && axis.values[0] > 0;
   const price = costAxisOf(variants[0]);
-  const x = price && settings.against === price.id ? costQuantity(inputs, price) : swept;
+  const cost = price && settings.against === price.id ? costQuantity(inputs, price) : undefined;
   const plotted = [measureQuantity(inputs, isLogY(axes))];
   if (plottedCost) plotted.push(costQuantity(inputs, plottedCost));
-  return plotted.map((y) => buildChart(inputs, { swept, x, isLog }, y));
+  return plotted.map((y) => {
+    const lines = inputs.curves.map((curve) => ({ x: curve.points.map(({ n }) => n), y: y.ofCurve(curve) }));
+    // A share levels off at 100%, and so is never mistaken for exponential growth.
+    const wouldBend = !settings.axes && !y.axis.log && y.axis.unit !== '%' && lines.some(growsLinearly);
+    const isLog = prefersLog && !wouldBend;
+    const swept = sweptQuantity(inputs, isLog);
+    return buildChart(inputs, { swept, x: cost ?? swept, isLog }, y);
+  });
 }
 
 const isCurrentRun = (run: number): boolean => run === 0;
@@ -105,8 +112,8 @@ function sweptChartAxis({ axis, own }: ScalingSetup, isLog: boolean): ChartAxis 
   const { label } = axis;
   const values = axis.values.filter((at) => !own.includes(at));
   if (axis.path !== 'agents') return { label, include: values, format: (at) => formatTick(axis, at) };
-  // Sizes that are evenly spaced on a logarithmic axis, such as 131 and 214, make poor ticks.
-  const sizesAreTicks = !isLog || values.every((n) => n <= MAX_ODD_TICK || Number.isInteger(Math.log2(n)));
+  // Sizes that are evenly spaced on a logarithmic axis, such as 131 and 214, make poor ticks, as do all on a linear one.
+  const sizesAreTicks = values.every((n) => n <= MAX_ODD_TICK || (isLog && Number.isInteger(Math.log2(n))));
   return sizesAreTicks ? { label, ticks: values } : { label, include: values };
 }
 
@@ -172,7 +179,9 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
   const isSuccessRate = unit === '%' && kind === 'score' && better === 'more';
   if (!isSuccessRate) {
     const log = prefersLog && lowest > 0 && highest > LOG_RATIO * lowest;
-    return { ...common, axis: { label, unit, log }, isLabelled: isCurrentRun };
+    const limit =
+      !log && kind === 'rate' ? limitForPeak(curves.map((curve) => ({ y: ofCurve(curve) }))) : undefined;
+    return { ...common, axis: { label, unit, log, limit }, isLabelled: isCurrentRun };
   }
 
   const liveValues = hasStage ? curves.map(({ variant }) => ofRun(variant.index)) : [];
@@ -223,7 +232,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     const isShown = (_: number, i: number): boolean => !(xs[i] > cutOff);
     return {
       label: curve.label,
-      colour: curve.variant.choice ? 'muted' : curve.colour,
+      colour: curve.colour,
       x: xs.filter(isShown),
       y: y.ofCurve(curve).filter(isShown),
     };
@@ -242,9 +251,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     })
     .filter((dot) => Number.isFinite(dot.y[0]));
   const setting = swept.ofRun(0);
-  const comparesAlternatives = curves.some(({ variant }) => variant.choice) && setup.axis.path === 'agents';
   return {
-    title: comparesAlternatives ? 'Do more agents help?' : undefined,
     x: { ...x.axis, log: isLog },
     y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
     subtitle: subtitleOf(inputs, y),

@@ -1,5 +1,5 @@
 /** Draws a chart's axes and series, on screen and in exports. `drawChart`, at the end, is the entry point. */
-import { area, curveLinear, curveStepAfter, line, pairs, range } from 'd3';
+import { area, curveLinear, curveStepAfter, line, range } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
@@ -172,10 +172,12 @@ function listUnbrokenPoints(layout: ChartLayout, series: ChartSeries): Point[] {
 
 function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, colour: string): void {
   const centres = Array.from(series.x, (at) => layout.x.scale(at));
-  const width = Math.min(MAX_BAR_WIDTH, ...pairs(centres, (left, right) => BAR_SHARE * (right - left)));
   surface.path({ fill: colour, opacity: series.faint ? 0.45 : undefined }, (path) => {
     for (const [i, centre] of centres.entries()) {
       const [top, bottom] = [layout.y.scale(series.y[i]), layout.y.scale(series.base?.[i] ?? 0)];
+      // Bars are narrower where the axis crowds them.
+      const room = Math.min(centre - (centres[i - 1] ?? -Infinity), (centres[i + 1] ?? Infinity) - centre);
+      const width = Math.min(MAX_BAR_WIDTH, BAR_SHARE * room);
       // The gap separates neighbouring parts without relying on their colours.
       if (bottom - top > 1) path.rect(centre - width / 2, top + 0.5, width, bottom - top - 1);
     }

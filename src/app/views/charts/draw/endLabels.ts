@@ -2,7 +2,7 @@
  * Names the lines of a chart where they end, in place of a legend. A name goes just right of its line's last point. If
  * that place is taken, it goes above or below the line, as near to its end as possible.
  */
-import { sum } from 'd3';
+import { interpolateObject, sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import {
   clamp,
@@ -35,21 +35,34 @@ const SEARCH_STEP = 12;
 /** The room that a name keeps from other lines and from later labels. */
 const CLEARANCE = 5;
 /** Vertical offsets from a line at which its name may stand, in order of preference. */
-const LABEL_OFFSETS = [-10, 10, -17, 17];
+const LABEL_OFFSETS = [-12, 12, -19, 19];
+/** Half the width of a line, and a space. */
+const LINE_GAP = 3;
+/** A name stands this far from other lines if it can, so that it is plain which line it names. */
+const AMPLE_CLEARANCE = 20;
 
-/** Points just above and below a line, from its end backwards. */
-function listPointsAlong(layout: ChartLayout, series: number): Point[] {
+/** Points on a line, `SEARCH_STEP` apart, from its end backwards. A curve has few points, so some lie between them. */
+function sampleLine(layout: ChartLayout, series: number): Point[] {
   const points: Point[] = [];
-  let previousX = Infinity;
+  let previous: Point | undefined;
   for (let index = layout.series[series].y.length - 1; index >= 0; index--) {
-    const onLine = positionOf(layout, { series, index });
-    if (onLine && onLine.x <= previousX - SEARCH_STEP) {
-      points.push(...LABEL_OFFSETS.map((dy) => ({ x: onLine.x, y: onLine.y + dy })));
-      previousX = onLine.x;
-    }
+    const to = positionOf(layout, { series, index });
+    if (!to || (previous && to.x > previous.x - SEARCH_STEP)) continue;
+    const from = previous ?? to;
+    const steps = Math.max(1, Math.floor((from.x - to.x) / SEARCH_STEP));
+    const between = interpolateObject(from, to);
+    for (let step = 1; step <= steps; step++) points.push({ ...between(step / steps) });
+    previous = to;
   }
   return points;
 }
+
+/** Points just above, below and left of a line, from its end backwards. */
+const listPointsAlong = (layout: ChartLayout, series: number): Point[] =>
+  sampleLine(layout, series).flatMap(({ x, y }) => [
+    ...LABEL_OFFSETS.map((dy) => ({ x, y: y + dy })),
+    { x: x - SEARCH_STEP, y },
+  ]);
 
 /** A line's name in its preferred place. `x` is its left edge, and `y` the middle of its first row. */
 interface EndLabel extends Point {
@@ -96,9 +109,9 @@ function writeAfterEnd({ rows, x, y, style }: EndLabel, { placer, crossesLine }:
   return isFree;
 }
 
-/** Whether the vertical line of a marker passes through an area. */
-const crossesMarker = ({ spec: { markers = [] }, x: { scale } }: ChartLayout, area: Rect): boolean =>
-  markers.some(({ x }) => Math.abs(scale(x) - area.x - area.width / 2) < area.width / 2);
+/** Whether a vertical line at one of these x values passes through an area. */
+const crossesVertical = ({ x: { scale } }: ChartLayout, xs: readonly number[], area: Rect): boolean =>
+  xs.some((x) => Math.abs(scale(x) - area.x - area.width / 2) < area.width / 2);
 
 /** Writes a name in one row beside its line, clear of all lines and if possible of markers. Returns whether it did. */
 function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesLine }: Obstacles): boolean {
@@ -109,16 +122,25 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   // Under a rising line, there is room only for a name that starts at the line.
   const startingAtLine = endingAtLine.map(({ x, y }) => ({ x: x + textWidth(text, style), y }));
 
+  const avoids =
+    (isBlocked: (area: Rect) => boolean) =>
+    ({ x, y }: Point): boolean =>
+      placer.fits(text, x, y, style, isBlocked);
   // A name just above or below another line would be mistaken for that line's name.
-  const isNearOtherLine = (area: Rect): boolean =>
-    crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, label.series);
-  const isBlockedByLine = (area: Rect): boolean => crossesLine(area) || isNearOtherLine(area);
-  const isBlockedByMarker = (area: Rect): boolean => crossesMarker(layout, area);
-  const avoidsLines = ({ x, y }: Point): boolean => placer.fits(text, x, y, style, isBlockedByLine);
-  const avoidsMarkers = ({ x, y }: Point): boolean => placer.fits(text, x, y, style, isBlockedByMarker);
+  const isNearOtherLine = (area: Rect, distance: number): boolean =>
+    crossesLine({ ...area, y: area.y - distance, height: area.height + 2 * distance }, label.series);
+  const { markers = [], setting = NaN } = layout.spec;
+  const verticals = markers.map(({ x }) => x);
+  const avoidsMarkers = avoids((area) => crossesVertical(layout, verticals, area));
+  const avoidsSetting = avoids((area) => crossesVertical(layout, [setting], area));
+  const isFarFromOthers = avoids((area) => isNearOtherLine(area, AMPLE_CLEARANCE));
 
-  const places = [...endingAtLine, ...startingAtLine].filter(avoidsLines);
-  const best = places.find(avoidsMarkers) ?? places.at(0);
+  const places = [...endingAtLine, ...startingAtLine].filter(
+    avoids((area) => crossesLine(padRect(area, LINE_GAP)) || isNearOtherLine(area, CLEARANCE)),
+  );
+  const unmarked = places.filter(avoidsMarkers);
+  const apart = unmarked.filter(isFarFromOthers);
+  const best = apart.find(avoidsSetting) ?? apart.at(0) ?? unmarked.at(0) ?? places.at(0);
   if (best) placer.write(text, best.x, best.y, style);
   return best !== undefined;
 }

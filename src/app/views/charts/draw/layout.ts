@@ -21,8 +21,11 @@ export const END_LABEL_HEIGHT = 14;
 const WRAP_SHARE = 0.185;
 /** A name is wrapped only if that brings it below this share of its width. */
 const MAX_WRAPPED_SHARE = 0.8;
-/** More labels than this would hide the lines of a chart that has no margin for them. */
-const MAX_INSIDE_LABELS = 3;
+/** Only a chart that is this many times as wide as high has width to spare for the names at its lines' ends. */
+const MIN_MARGIN_ASPECT = 2;
+/** A name inside the plot needs this much of its height, or the names would hide the lines. Three always may. */
+const HEIGHT_PER_INSIDE_LABEL = 40;
+const MIN_INSIDE_LABELS = 3;
 
 /** The share of a chart's width that the names of its lines may take. */
 const MARGIN_SHARE = 0.32;
@@ -30,12 +33,14 @@ const MARGIN_SHARE = 0.32;
 const WIDE_MARGIN_SHARE = 0.42;
 
 /** The share of the plot's width that a name inside it may take. */
-const MAX_INSIDE_SHARE = 0.75;
+const MAX_INSIDE_SHARE = 0.9;
+/** The share of the chart's width from which such a name drops its remark. */
+const MAX_INSIDE_NAME_SHARE = 0.6;
 
 /** A chart with a title of its own has the y-axis title above the plot. */
 const TOP_MARGIN = { plain: 8, withYTitle: 28 };
-const MIN_RIGHT_MARGIN = 16;
-const MIN_Y_LABEL_WIDTH = 24;
+const MIN_RIGHT_MARGIN = 13;
+const MIN_Y_LABEL_WIDTH = { alone: 24, stacked: 44 };
 const POINT_INSET = 10;
 export const MAX_BAR_WIDTH = 30;
 
@@ -115,9 +120,13 @@ const hasEndLabels = (spec: ChartSpec): boolean => spec.labels === 'ends' && cou
  * set to 'direct' the names stand in a column, and with 'ends' each stands where its line ends. Only 'ends' may also
  * move the title there.
  */
-function planRightMargin(spec: ChartSpec, xTitle: string, width: number, plotHeight: number) {
+function planRightMargin(spec: ChartSpec, xTitle: string, { width, height }: Size, plotHeight: number) {
   const isAtEnds = hasEndLabels(spec);
   const labels = spec.series.map(({ label, decoration }) => (decoration ? '' : label));
+  if (spec.labels === 'ends' && width < MIN_MARGIN_ASPECT * height) {
+    const names = shortenNames(labels, MAX_INSIDE_NAME_SHARE * width).map((name) => [name]);
+    return { names, hasNames: false, hasXTitle: false, width: 0 };
+  }
   const titleWidth = textWidth(xTitle) + X_TITLE_GAP;
   const titleFits = titleWidth < MARGIN_SHARE * width;
   const roomAboveTitle = titleFits ? titleWidth - END_LABEL_GAP : 0;
@@ -138,15 +147,16 @@ function planRightMargin(spec: ChartSpec, xTitle: string, width: number, plotHei
 }
 
 /** Whether names for which the margin has no room can stand on the plot instead, each in one row. */
-function namesFitInPlot(spec: ChartSpec, names: string[][], plotWidth: number): boolean {
-  if (!hasEndLabels(spec) || countDataSeries(spec) > MAX_INSIDE_LABELS) return false;
-  return widthOfRows(names.map((rows) => rows.join(' '))) < MAX_INSIDE_SHARE * plotWidth;
+function namesFitInPlot(spec: ChartSpec, names: string[][], plot: Size): boolean {
+  const maxLabels = Math.max(MIN_INSIDE_LABELS, plot.height / HEIGHT_PER_INSIDE_LABEL);
+  if (!hasEndLabels(spec) || countDataSeries(spec) > maxLabels) return false;
+  return widthOfRows(names.map((rows) => rows.join(' '))) < MAX_INSIDE_SHARE * plot.width;
 }
 
 /** The pixel range of the x scale. It is inset so that the outermost bars and points stay off the plot's edges. */
 function insetXRange(spec: ChartSpec, left: number, right: number): [number, number] {
   const barInset = MAX_BAR_WIDTH / 2 + 2;
-  if (hasBars(spec)) return [left + barInset, right - barInset];
+  if (hasBars(spec) || spec.isStacked) return [left + barInset, right - barInset];
   const hasPoints = spec.series.some(({ mark }) => mark?.endsWith('points'));
   return [hasPoints ? left + POINT_INSET : left, right];
 }
@@ -159,10 +169,11 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
 
   // Each of the plot's edges depends on the one before: top, bottom, left, right.
   const top = spec.title ? TOP_MARGIN.withYTitle : TOP_MARGIN.plain;
-  const margin = planRightMargin(spec, shortTitleOf(x), width, height - X_AXIS_HEIGHT - top);
+  const margin = planRightMargin(spec, shortTitleOf(x), { width, height }, height - X_AXIS_HEIGHT - top);
   const bottom = Math.max(top + 1, height - (margin.hasXTitle ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
   const yTicks = layOutTicks(y, [bottom, top], 'y');
-  const yLabelWidth = Math.max(MIN_Y_LABEL_WIDTH, ...yTicks.labels.map((label) => textWidth(label)));
+  const minLabelWidth = MIN_Y_LABEL_WIDTH[spec.isStacked ? 'stacked' : 'alone'];
+  const yLabelWidth = Math.max(minLabelWidth, ...yTicks.labels.map((label) => textWidth(label)));
   const left = Math.ceil(yLabelWidth) + TICK_PADDING + 1;
   // The last tick's label is centred on the plot's right edge.
   const overhang = Math.max(MIN_RIGHT_MARGIN, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
@@ -176,7 +187,8 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
     width,
     hasTitleInMargin: margin.hasXTitle,
     names: margin.names,
-    hasDirectLabels: margin.hasNames || namesFitInPlot(spec, margin.names, width - left),
+    hasDirectLabels:
+      margin.hasNames || namesFitInPlot(spec, margin.names, { width: width - left, height: bottom - top }),
   };
 }
 

@@ -1,9 +1,7 @@
 /** Prepares a chart's series for drawing: their styles, their smoothing, and which of their points are drawn. */
-import { type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { DASHES, isRunColour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { type SymbolName, symbols } from '../../drawing/draw/shapes.ts';
 import type { ChartSeries } from './types.ts';
-
-const DASHES = [undefined, [7, 3], [2, 2.5], [9, 3, 2, 3], [4, 4], [14, 3], [6, 2, 2, 2, 2, 2]];
 
 export interface SeriesStyle {
   colour: string;
@@ -14,9 +12,12 @@ export interface SeriesStyle {
 /** Lines differ by dash pattern and points by symbol, so that colour is never the only cue. */
 export function seriesStyle(series: ChartSeries, position: number, palette: Palette): SeriesStyle {
   const colour = series.colour ?? position;
-  const variant = (typeof colour === 'number' ? colour : position) % DASHES.length;
+  const run = isRunColour(colour) ? colour.run : undefined;
+  const variant = run ?? (typeof colour === 'number' ? colour : position) % DASHES.length;
   const hasPoints = series.mark === 'points' || series.mark === 'line+points';
-  const defaultDash = hasPoints || series.dashed === false ? undefined : DASHES[variant];
+  // A run keeps its dashes in every chart.
+  const isSolid = run === undefined && (hasPoints || series.dashed === false);
+  const defaultDash = isSolid ? undefined : DASHES[variant];
   return {
     colour: resolveColour(palette, colour),
     dash: series.dashed ? [5, 4] : defaultDash,

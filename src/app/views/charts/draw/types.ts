@@ -87,6 +87,8 @@ export interface ChartSpec {
   intervalInLegend?: boolean;
   /** The width of the direct labels, if they have notes. Longer texts are cut. */
   labelWidth?: number;
+  /** Stacked charts with the same x-axis and `labelWidth` put each value at the same place. */
+  isStacked?: boolean;
   /**
    * 'direct' writes names in the right margin, and 'ends' where each growing line ends. Both fall back to a
    * legend in narrow charts. Default: 'legend'.

@@ -16,10 +16,20 @@ export interface Palette {
   live: string;
   /** Seven categorical colours. */
   series: readonly string[];
+  /** One for each run that can be compared. They are for names and lines, and never appear inside a picture. */
+  runs: readonly string[];
 }
 
-/** An index into the categorical colours, a named colour, or a tint of a categorical colour. */
-export type Colour = number | 'ink' | 'soft' | 'muted' | 'grid' | 'live' | { readonly tintOf: number };
+/** An index into the categorical colours, a named colour, a tint of a categorical colour, or a run's colour. */
+export type Colour =
+  | number
+  | 'ink'
+  | 'soft'
+  | 'muted'
+  | 'grid'
+  | 'live'
+  | { readonly tintOf: number }
+  | { readonly run: number };
 
 const TINT_SHARE = 0.4;
 
@@ -48,11 +58,16 @@ export const hueColours: Readonly<Record<Hue, Colour>> = {
   paleWrong: { tintOf: ORANGE },
 };
 
-/** The first two runs are neutral, because the pictures above their charts use the hues for states. */
-const RUN_COLOURS: readonly Colour[] = ['ink', 'soft', PURPLE, GREEN, CYAN, OCHRE, BLUE];
+/** The dash patterns of lines, by run or by position. The first line is solid. */
+export const DASHES = [undefined, [7, 3], [2, 2.5], [9, 3, 2, 3], [4, 4], [14, 3], [6, 2, 2, 2, 2, 2]];
 
-/** The colour of the current run (0) or a pinned run, in every view. */
-export const runColour = (index: number): Colour => RUN_COLOURS[index % RUN_COLOURS.length];
+const RUN_COLOURS = DASHES.map((_, run) => ({ run }));
+
+/** The colour of the current run (0) or a pinned run, in every view. A line in it also takes the run's dashes. */
+export const runColour = (index: number): { readonly run: number } => RUN_COLOURS[index % RUN_COLOURS.length];
+
+export const isRunColour = (colour: Colour): colour is { readonly run: number } =>
+  typeof colour === 'object' && 'run' in colour;
 
 export const FONT_FAMILY = "'Instrument Sans', Arial, sans-serif";
 
@@ -63,6 +78,7 @@ export const mix = (from: string, to: string, share: number): string =>
   lastMix.get([from, to, share], () => interpolateRgb(from, to)(share));
 
 export function resolveColour(palette: Palette, colour: Colour): string {
+  if (isRunColour(colour)) return palette.runs[colour.run];
   if (typeof colour === 'object') return mix(palette.paper, palette.series[colour.tintOf], TINT_SHARE);
   return typeof colour === 'number' ? palette.series[colour % palette.series.length] : palette[colour];
 }
@@ -79,5 +95,6 @@ export function readPalette(element: Element): Palette {
     live: read('live'),
     // The CSS variables in the order of the indices `BLUE` to `ORANGE`: "first" is blue, "third" ochre, "second" green.
     series: ['first', 'third', 'second', 'purple', 'cyan', 'orange', 'ink'].map(read),
+    runs: RUN_COLOURS.map(({ run }) => read(`run-${run}`)),
   };
 }

@@ -144,3 +144,20 @@ export function canFit(panels: readonly Panel[], size: Size): boolean {
   // Panels in a single row are accepted at any height, since dropping one would give the others no more of it.
   return !panels.at(-1)?.isFooter && placeSideBySide(panels, size) !== null;
 }
+
+/** A picture's proportions, by which compared pictures are arranged. */
+export interface PictureShape {
+  /** Width over height. */
+  aspect: number;
+  minHeight: number;
+}
+
+/** The shape that some panels take in a room of this size, which is made higher if they need that. */
+export function measureShape(panels: readonly Panel[], room: Size): PictureShape {
+  const minHeight = measureMinHeight(panels, room.width);
+  const [rows, heights] = sizeRows(panels, { ...room, height: Math.max(room.height, minHeight) });
+  const measureWidth = (row: Row, index: number): number =>
+    sum(row.panels, (panel, i) => coveredSize(panel, { width: row.widths[i], height: heights[index] }).width);
+  const height = sum(heights) + sum(rows, (row) => row.headingHeight);
+  return { aspect: (max(rows, measureWidth) ?? room.width) / height, minHeight };
+}

@@ -28,7 +28,8 @@ const MIN_LINKED_PITCH = 16;
 const MIN_DISC_LINE_HEIGHT = 20;
 const MIN_TILE_HEIGHT = 22;
 /** With this height, the labels stand above their lines and the results below, which leaves the items the whole width. */
-const STACKED = { height: 200, label: 26, result: 34 };
+const STACKED = { height: 170, label: 22, result: 28 };
+const MAX_STACKED_HEIGHT = 208;
 
 interface RowLayout {
   isStacked: boolean;
@@ -203,7 +204,7 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
 export const rowPanel = (context: PanelContext, scene: RowScene): Panel => ({
   title: scene.label,
   minHeight: SPAN_HEIGHT + 40,
-  maxHeight: scene.results ? STACKED.height + GAP : SPAN_HEIGHT + 80,
+  maxHeight: scene.results ? MAX_STACKED_HEIGHT : SPAN_HEIGHT + 80,
   draw: (surface, rect) => drawRow(surface, rect, context, scene),
   table: () => ({
     headers: ['Name', scene.aboveLabel, scene.belowLabel],

@@ -1,5 +1,6 @@
 import { groups, max } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
+import { drawRunLine } from '../../drawing/draw/runStyle.ts';
 import type { Surface } from '../../drawing/draw/surface.ts';
 import { truncate } from '../../drawing/draw/text.ts';
 import type { ExportableFigure } from './figure.ts';
@@ -10,6 +11,8 @@ const NAME_FONT = { size: 15, bold: true };
 const MAX_COLUMNS = 3;
 
 export interface NamedFigure {
+  /** 0 is the current run. */
+  run: number;
   runName: string;
   figure: ExportableFigure;
 }
@@ -37,11 +40,12 @@ export function joinFigures(runs: readonly NamedFigure[], caption: string): Expo
     height: (max(runs, ({ figure }) => figure.size.height) ?? 0) + NAME_HEIGHT + GAP,
   };
   const draw = (surface: Surface): void => {
-    for (const [index, { runName, figure }] of runs.entries()) {
+    for (const [index, { run, runName, figure }] of runs.entries()) {
       const x = (index % columns) * cell.width;
       const y = Math.floor(index / columns) * cell.height;
       const name = truncate(runName, figure.size.width, NAME_FONT);
-      surface.text(name, x, y + NAME_HEIGHT / 2, { ...NAME_FONT, fill: palette.ink });
+      const fill = drawRunLine(surface, palette, run, { x, y: y + 2 });
+      surface.text(name, x, y + NAME_HEIGHT / 2 + 2, { ...NAME_FONT, fill });
       surface.clip({ x, y: y + NAME_HEIGHT, ...figure.size }, () => figure.draw(surface), { x: 0, y: 0 });
     }
   };

@@ -78,7 +78,7 @@ export function categoryColour({ categories = [], colours }: ChannelInfo, index:
 /** Each series colour, and its tint, has a shape of its own, so that colour is not the only cue. */
 function categoryShape(name: string, colour: Colour): SymbolName {
   if (isByzantine(name)) return 'triangle';
-  const hue = typeof colour === 'object' ? colour.tintOf : colour;
+  const hue = typeof colour === 'object' && 'tintOf' in colour ? colour.tintOf : colour;
   return SHAPES[typeof hue === 'number' ? hue % SHAPES.length : 0];
 }
 

@@ -1,6 +1,7 @@
 /** A run's figures and their bars. The page shows them as elements, and an exported picture paints them. */
 import type { OutcomeFilter } from '../../../../engine/contract/replay.ts';
 import { BLUE, GREEN, mix, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
+import { drawRunLine } from '../../drawing/draw/runStyle.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';
 import type { Surface } from '../../drawing/draw/surface.ts';
 import { wrapText } from '../../drawing/draw/text.ts';
@@ -60,12 +61,13 @@ export function paintFigures(
   surface: Surface,
   palette: Palette,
   row: StageRow,
-  name: string,
+  { run, name }: { run: number; name: string },
   figures: readonly StageFigure[],
 ): void {
   const font = { size: 14, bold: true, fill: palette.ink };
+  const colour = drawRunLine(surface, palette, run, { x: 0, y: row.name.y + 2 });
   for (const [line, text] of wrapText(name, row.name.width, font).entries())
-    surface.text(text, 0, row.name.y + 16 + 17 * line, font);
+    surface.text(text, 0, row.name.y + 16 + 17 * line, { ...font, fill: colour });
   const { x, width } = row.figures;
   let y = row.figures.y + 18;
   for (const { value, noun, parts } of figures) {

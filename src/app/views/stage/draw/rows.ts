@@ -22,10 +22,16 @@ const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
 const REASONS = { minWidth: 680, minHeight: 94 };
 /** If such rows are low and wide, the name takes a column. */
 const LOW_ROW = { maxHeight: 125, minWidth: 880 };
+/** A stage of at least this size has each run's figures and their reasons above a scene of the full width. */
+const FRAMED = { minWidth: 430, minHeight: 300, minRowHeight: 112, header: 50, nameShare: 0.36 };
+/** Unless it is this wide and its rows are this low, as in an export, when they stand beside the scene. */
+const FLAT = { minWidth: 900, maxRowHeight: 200 };
 
 export interface StageRow extends StageRoom {
   /** The name and the figures are above the scene. */
   isStacked: boolean;
+  /** So they are here, but in a header that has room for the reasons. */
+  isFramed?: boolean;
   /** The figures have room for the reasons for the score. */
   hasReasons: boolean;
   isNameAbove: boolean;
@@ -40,7 +46,7 @@ function preferredHeight(agents: number): number {
   return agents > 9 ? 150 : 120 + 10 * Math.min(agents, 4);
 }
 
-export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
+const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
 
 export function minStageHeight(agents: readonly number[], width: number): number {
   if (!isNarrowStage(width)) return sum(agents, (n) => preferredHeight(n) * MIN_HEIGHT_SHARE.wide);
@@ -51,6 +57,11 @@ export function minStageHeight(agents: readonly number[], width: number): number
 /** `agents` has each run's number of agents. */
 export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {
   const meanHeight = height / agents.length;
+  const isFlat = width >= FLAT.minWidth && meanHeight <= FLAT.maxRowHeight;
+  const fitsFrames =
+    width >= FRAMED.minWidth && height >= FRAMED.minHeight && meanHeight >= FRAMED.minRowHeight;
+  if (fitsFrames && !isFlat)
+    return agents.map((_, row) => layOutFramed({ x: 0, y: row * meanHeight, width, height: meanHeight }));
   const hasReasons = width >= REASONS.minWidth && meanHeight >= REASONS.minHeight;
   const isNameAbove = hasReasons && (meanHeight > LOW_ROW.maxHeight || width < LOW_ROW.minWidth);
   const isStacked = isNarrowStage(width);
@@ -66,13 +77,27 @@ export function layOutRows(agents: readonly number[], { width, height }: Size): 
   });
 }
 
-function layOutStacked(bounds: Rect): StageRow {
-  const header = { ...bounds, height: NARROW_HEADER };
+function layOutFramed(bounds: Rect): StageRow {
+  const row = layOutStacked(bounds, FRAMED.header);
+  const nameWidth = FRAMED.nameShare * bounds.width;
+  return {
+    ...row,
+    isNarrow: bounds.width < MIN_WIDE_SCENE,
+    isStacked: false,
+    isFramed: true,
+    hasReasons: true,
+    name: { ...row.name, width: nameWidth },
+    figures: { ...row.figures, x: nameWidth, width: bounds.width - nameWidth },
+  };
+}
+
+function layOutStacked(bounds: Rect, headerHeight = NARROW_HEADER): StageRow {
+  const header = { ...bounds, height: headerHeight };
   const area = {
     x: 1,
-    y: bounds.y + NARROW_HEADER + PADDING,
+    y: bounds.y + headerHeight + PADDING,
     width: bounds.width - 2,
-    height: bounds.height - NARROW_HEADER - 2 * PADDING,
+    height: bounds.height - headerHeight - 2 * PADDING,
   };
   return {
     bounds,

@@ -57,11 +57,12 @@ export function paintStage(
   time: number,
   statuses: readonly RowStatus[] = [],
 ): void {
-  for (const [i, { script, bounds, area, figures, isStacked }] of rows.entries()) {
+  for (const [i, { script, bounds, area, figures, isStacked, isFramed }] of rows.entries()) {
+    const isOneColumn = isStacked || isFramed;
     surface.path({ stroke: mix(palette.paper, palette.soft, i === 0 ? 0.38 : 0.2) }, (path) => {
       const y = Math.round(bounds.y) + 0.5;
-      segment(path, 0, y, isStacked ? bounds.width : area.x + area.width, y);
-      if (!isStacked) segment(path, figures.x, y, bounds.width, y);
+      segment(path, 0, y, isOneColumn ? bounds.width : area.x + area.width, y);
+      if (!isOneColumn) segment(path, figures.x, y, bounds.width, y);
     });
     const { notice, isIdle, ...live } = statuses[i] ?? {};
     if (script) paintScript(surface, palette, script, isIdle ? -1 : time, live);
