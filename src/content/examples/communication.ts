@@ -7,6 +7,7 @@ import { contrast, count, numberOf, YES_IF_LOWER } from './resultPhrases.ts';
 
 const SENT = 'world.sent';
 const TIME_TO_ALL = 'environment.allKnow';
+const ELAPSED = 'environment.elapsed';
 const COVERAGE = 'environment.spread';
 
 const SMALL_GROUP = 8;
@@ -60,8 +61,13 @@ export const communicationExamples: Example[] = defineExamples([
     suggestion: 'double Agents to 32.',
     action: { set: { agents: 32 } },
     figures: ['world.bytes', 'world.busiest'],
+    labels: {
+      'environment.own': 'Agents with news',
+      'world.bytes': 'Data',
+      'world.busiest': 'Busiest agent',
+    },
     sliderRanges: { agents: [4, 64], 'environment.own': [0.25, 1], 'network.loss': [0, 0.3] },
-    stillAt: 1.6,
+    stillAt: 5,
     slidersReplayFrom: 0,
     keywords:
       'message complexity, communication overhead, quadratic, exponential growth, Brooks, star, leader, broadcast',
@@ -89,7 +95,7 @@ export const communicationExamples: Example[] = defineExamples([
       },
       controls: ['agents', 'environment.own', 'network.loss'],
       pace: 0.4,
-      duration: 7,
+      duration: 9,
     },
   },
   {
@@ -108,10 +114,11 @@ export const communicationExamples: Example[] = defineExamples([
     },
     suggestion: 'lower Agents to 8.',
     action: { set: { agents: 8 } },
-    mainFigure: TIME_TO_ALL,
-    figures: [SENT],
+    mainFigure: ELAPSED,
+    figures: [COVERAGE, SENT],
+    labels: { [ELAPSED]: 'Time taken', [COVERAGE]: 'Agents reached' },
     sliderRanges: { agents: [8, 1000], 'network.meanSeconds': [0.01, 0.5], 'network.loss': [0, 0.5] },
-    stillAt: 3,
+    stillAt: 2,
     slidersReplayFrom: 0,
     keywords: 'epidemic, rumour spreading, dissemination, fanout, packet loss, bandwidth, one-to-all',
     scenario: {

@@ -45,9 +45,10 @@ export const doctorExamples: Example[] = defineExamples([
       'A diagnosis helps if it is correct and in time. Extra opinions take time, and are assumed to be independent.',
     summary: 'With 8 clinicians one opinion wins, because five fill the waiting room. With 16, five win.',
     answer: { source: 'curve', state: unlessMissing(HELPED, 'Patients are not diagnosed', compareOpinions) },
-    suggestion: 'raise Agents (the clinicians) to 16.',
+    suggestion: 'raise Clinicians to 16.',
     action: { set: { agents: 16 } },
     sliderRanges: { agents: [6, 20], [OPINIONS]: [2, 6], 'environment.perHour': [5, 25] },
+    labels: { agents: 'Clinicians', [HELPED]: 'Patients helped', 'environment.in-time': 'Seen in time' },
     nameRun: (setting) =>
       nameOpinions(Number(setting(OPINIONS))).replace(/^./, (first) => first.toUpperCase()),
     slidersReplayFrom: 0,

@@ -21,6 +21,10 @@ const STEPS_RIGHT = 'environment.stepsRight';
 const SOLVED = 'environment.allRight';
 
 const SMALL_CLUSTER = 3;
+const CRASH_LABELS = {
+  'faults.0.betweenSeconds': 'Time between crashes',
+  'faults.0.lastsSeconds': 'Time to restart',
+};
 
 function compareClusters(all: Reading, majority: Reading, small: Reading): string {
   const agents = numberOf(all, 'agents');
@@ -41,8 +45,8 @@ function compareOutages(monolith: Reading, services: Reading): string {
 /** `contained` is the talking team, if no message could compromise its reader. */
 function compareInjections(talking: Reading, voting: Reading, contained: Reading): string {
   const spreads = relationOf(STEPS_RIGHT, talking, contained) === 'behind';
-  const instead = spreads ? ` instead of ${contained.text(STEPS_RIGHT)}` : '';
-  const facts = `a team that talks gets ${talking.text(STEPS_RIGHT)} of steps right${instead}. One that only votes gets ${voting.text(STEPS_RIGHT)}`;
+  const instead = spreads ? `, not ${contained.text(STEPS_RIGHT)}` : '';
+  const facts = `over ${talking.time}, a team that talks gets ${talking.text(STEPS_RIGHT)} of steps right${instead}. One that only votes gets ${voting.text(STEPS_RIGHT)}`;
   return conclude(talking, STEPS_RIGHT, spreads ? 'Yes' : undefined, facts);
 }
 
@@ -80,6 +84,7 @@ export const failureExamples: Example[] = defineExamples([
     suggestion: 'raise Agents to 25.',
     action: { set: { agents: 25 } },
     runNotes: { 'All needed': 'two-phase commit', 'Majority needed': 'Multi-Paxos' },
+    labels: CRASH_LABELS,
     sliderRanges: { agents: [3, 25], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [0.1, 4] },
     slidersReplayFrom: 0,
     keywords:
@@ -127,7 +132,7 @@ export const failureExamples: Example[] = defineExamples([
       metrics: [DEGRADED],
       state: unlessMissing(MISSED, 'Requests do not finish', compareOutages),
     },
-    suggestion: 'lower Crash bug rate to 0%.',
+    suggestion: 'lower Calls that crash to 0%.',
     action: { set: { 'architecture.crashing': 0 } },
     sliderRanges: {
       agents: [3, 24],
@@ -135,6 +140,12 @@ export const failureExamples: Example[] = defineExamples([
       'architecture.deploySeconds': [0.5, 10],
     },
     figures: [DEGRADED],
+    labels: {
+      agents: 'Machines',
+      'architecture.crashing': 'Calls that crash',
+      [MISSED]: 'Requests missed',
+      [DEGRADED]: 'Answers without Reviews',
+    },
     keywords: 'monolith, microservices, fault isolation, blast radius, graceful degradation, bulkhead, bug',
     scenario: {
       agents: 6,
@@ -187,6 +198,7 @@ export const failureExamples: Example[] = defineExamples([
     },
     suggestion: 'lower Compromise probability to 0%.',
     action: { set: { 'faults.0.turning': 0 } },
+    labels: { 'faults.0.liars': 'Compromised at first' },
     runNotes: { Talking: 'agents read each other', Voting: 'agents work alone' },
     sliderRanges: { agents: [5, 15], 'faults.0.turning': [0, 0.1], 'faults.0.liars': [1, 4] },
     stillAt: 60,
@@ -233,7 +245,8 @@ export const failureExamples: Example[] = defineExamples([
         ),
       ),
     },
-    suggestion: 'raise Fault interval to 200 s.',
+    suggestion: 'raise Time between crashes to 200 s.',
+    labels: CRASH_LABELS,
     action: { set: { 'faults.0.betweenSeconds': 200 } },
     sliderRanges: { agents: [2, 12], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [1, 16] },
     slidersReplayFrom: 0,

@@ -18,6 +18,8 @@ export const questionEffects: Record<string, (read: ReadMetric) => void> = {
   gossip(read) {
     const time = (pinned?: string, set = {}) => read('environment.allKnow', { pinned, set });
     expect(time()).toBeLessThan(2);
+    expect(read('environment.elapsed')).toBe(time());
+    expect(read('environment.elapsed', { pinned: 'Broadcast', at: 10 })).toBeCloseTo(10, 0);
     expect(time('Broadcast')).toBeCloseTo(50, 0);
     expect(read(SENT, { pinned: 'Broadcast' })).toBe(999);
     expect(read(SENT)).toBeGreaterThan(7 * 999);
@@ -26,10 +28,9 @@ export const questionEffects: Record<string, (read: ReadMetric) => void> = {
   'larger-world'(read) {
     const steps = 'environment.stepsToKnow';
     expect(read(steps)).toBeGreaterThan(50 * read(steps, { pinned: '4 × 4 grid', at: 200 }));
-    const small = { 'environment.side': 8 };
-    expect(read(steps, { set: { ...small, agents: 8 }, at: 200 })).toBeLessThan(
-      read(steps, { set: small, at: 600 }) / 2,
-    );
+    const onHalf = (agents: number) => read(steps, { set: { 'environment.side': 8, agents }, at: 600 });
+    expect(onHalf(1)).toBeLessThan(read(steps) / 4);
+    expect(onHalf(4)).toBeLessThan(onHalf(1));
   },
   'more-failures'(read) {
     const inTime = (agents: number, pinned?: string) =>

@@ -108,6 +108,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     lastCompletionSeconds: 0,
     // The time that the newest update took to reach half of the agents, or -1 until it has.
     halfSeconds: -1,
+    fullSeconds: -1,
   }),
 
   *begin(state, host, values) {
@@ -213,6 +214,7 @@ function recordFullCoverage(state: FactsState, host: Host, lastAgent: number, sl
   const age = host.now - host.items.bornAt[slot];
   state.completed += 1;
   state.lastCompletionSeconds = age;
+  if (slot === state.newestSlot) state.fullSeconds = age;
   const text = `${nameItem(host, serial + 1)} reached all agents after ${formatQuantity(age, 's')}.`;
   host.note('known to all', text, lastAgent, host.isEpidemic ? 'neutral' : 'good');
 }
@@ -222,6 +224,7 @@ function* createUpdate(state: FactsState, host: Host, values: Values, agent: num
   const slot = host.items.create(agent, null, values.bytes);
   state.newestSlot = slot;
   state.halfSeconds = -1;
+  state.fullSeconds = -1;
   if (state.created > 1) resetArrivalTimes(state);
   if (state.spreadTree) clearSpreadTree(state.spreadTree);
   // `witnesses` is the share of agents that are informed from the outset. The source counts as one of them.

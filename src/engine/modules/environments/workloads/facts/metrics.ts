@@ -80,4 +80,15 @@ export const metrics: readonly Metric<FactsState>[] = [
     better: 'less',
     read: ({ completed, lastCompletionSeconds }) => (completed === 0 ? Number.NaN : lastCompletionSeconds),
   },
+  {
+    id: 'elapsed',
+    label: 'Time spent spreading',
+    unit: 's',
+    help: 'Age of the latest update, which stops counting once every agent has it.',
+    better: 'less',
+    read({ newestSlot, fullSeconds }, { items, now }) {
+      if (newestSlot < 0) return Number.NaN;
+      return fullSeconds >= 0 ? fullSeconds : now - items.bornAt[newestSlot];
+    },
+  },
 ];

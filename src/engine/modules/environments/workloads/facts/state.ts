@@ -19,4 +19,6 @@ export interface FactsState extends ArrivalTimes {
   lastCompletionSeconds: number;
   /** How long the newest update took to reach half of the agents, or -1 if it has not. */
   halfSeconds: number;
+  /** The same for all of them. */
+  fullSeconds: number;
 }
