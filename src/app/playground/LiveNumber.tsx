@@ -80,7 +80,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
 export function LiveFigures({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
-  const { figures = [], runNotes = {} } = usePlayground('document').display ?? {};
+  const { figures = [], runNotes = {}, labels = {} } = usePlayground('document').display ?? {};
   const runLabel = useRunLabels()[run];
   const { notes } = use(ChartOverridesContext);
   const note = Object.hasOwn(runNotes, runLabel) ? runNotes[runLabel] : notes?.[run];
@@ -90,7 +90,7 @@ export function LiveFigures({ run }: LiveNumberProps): ReactNode {
       const { value = NaN, isStale } = snapshot?.read(run, id) ?? {};
       return (
         <p key={id} title={help}>
-          {label} <strong data-stale={isStale}>{formatQuantity(value, unit, 2)}</strong>
+          {labels[id] ?? label} <strong data-stale={isStale}>{formatQuantity(value, unit, 2)}</strong>
         </p>
       );
     });

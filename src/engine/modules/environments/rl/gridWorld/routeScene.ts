@@ -50,7 +50,7 @@ function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly nu
 
 /** The caption of the values. It says that they rise along the route only if they do, which estimates need not. */
 function explainValues(values: Float32Array, route?: readonly number[]): string {
-  if (!route) return 'The agent is learning what each cell is worth';
+  if (!route) return 'Learning what each cell is worth';
   const passed = route.slice(0, -1).map((cell) => values[cell]);
   const isRising = passed.every((value, step) => step === 0 || value > passed[step - 1]);
   return isRising
