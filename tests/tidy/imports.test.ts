@@ -27,8 +27,8 @@ const features = [
   'traces',
   'questions',
   'share',
-  'lessons',
   'overview',
+  'lessons',
   'shell',
 ];
 

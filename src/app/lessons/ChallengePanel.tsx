@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import type { RunSpec } from '../../content/documents/document.ts';
 import type { Challenge } from '../../content/lessons/lesson.ts';
 import { formatQuantity } from '../common/format.ts';
@@ -12,12 +12,17 @@ interface ChallengePanelProps extends ChallengeState {
   challenge: Challenge;
   wasSolved: boolean;
   ownSolution?: RunSpec;
+  showsSolution?: boolean;
   onWork(event: WorkEvent): void;
 }
 
 /** A lesson challenge's goals and latest result, with the buttons for Check, the hint and the solutions. */
 export function ChallengePanel(props: ChallengePanelProps): ReactNode {
-  const { challenge, result, isChecking, hasTried, wasSolved, ownSolution } = props;
+  const { challenge, result, isChecking, hasTried, wasSolved, ownSolution, showsSolution } = props;
+  const showSolution = useEffectEvent(() => props.showSolution(challenge));
+  useEffect(() => {
+    if (showsSolution) showSolution();
+  }, [showsSolution]);
   const [showsHint, setShowsHint] = useState(false);
   const needsHelp = !result?.isSolved;
   return (

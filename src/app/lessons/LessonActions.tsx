@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { type Lesson, toStudentCopy } from '../../content/lessons/lesson.ts';
+import { type Lesson, notesLabel, toStudentCopy } from '../../content/lessons/lesson.ts';
 import { editorLink, lessonLink, packLesson, toStudentId } from '../../content/lessons/links.ts';
 import { draftOf } from './store/drafts.ts';
 import { findSourceDraft } from './store/openLesson.ts';
@@ -42,7 +42,7 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
     <>
       {lesson.teacherNotes !== false && (
         <MainMenuItems>
-          <MenuItem label="Teacher’s notes" onSelect={() => navigate(lessonLink(id, 'notes'))} />
+          <MenuItem label={notesLabel(lesson)} onSelect={() => navigate(lessonLink(id, 'notes'))} />
           <MenuItem label="Edit" help="Edit this lesson" keywords="lesson" onSelect={edit} />
         </MainMenuItems>
       )}

@@ -2,9 +2,9 @@ import { Check, Trash2 } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { describeLesson } from '../../content/gallery/chapters.ts';
-import type { BuiltInLesson } from '../../content/lessons/lesson.ts';
+import { type BuiltInLesson, notesLabel } from '../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../content/lessons/library/index.ts';
-import { editorLink, lessonLink, packLesson, RESULTS_ID } from '../../content/lessons/links.ts';
+import { editorLink, lessonLink, packLesson, RESULTS_ID, TOUR_ID } from '../../content/lessons/links.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { deleteDraft, draftOf, draftStore, emptyLesson } from './store/drafts.ts';
 import { openLessonFile } from './store/openLesson.ts';
@@ -14,7 +14,8 @@ import { formatCount } from '../common/format.ts';
 import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 
-function LessonCard({ id, lesson: { title, goal, minutes, steps } }: BuiltInLesson): ReactNode {
+function LessonCard({ id, lesson }: BuiltInLesson): ReactNode {
+  const { title, goal, minutes, steps } = lesson;
   const step = useStore(progressStore, (all) => all.get(id)?.step ?? 0);
   const isFinished = step >= steps.length;
   const { chapter, picture } = describeLesson(id);
@@ -23,7 +24,7 @@ function LessonCard({ id, lesson: { title, goal, minutes, steps } }: BuiltInLess
   return (
     <li className="lesson-card">
       <Thumbnail example={picture} />
-      <small className="muted">{chapter}</small>
+      <small className="muted">{lesson.tour ? 'Start here' : chapter}</small>
       <h2>
         <a href={`#${lessonLink(id, isFinished ? 1 : undefined)}`}>{title}</a>
       </h2>
@@ -36,8 +37,8 @@ function LessonCard({ id, lesson: { title, goal, minutes, steps } }: BuiltInLess
         ) : (
           progress
         )}
-        <a href={`#${lessonLink(id, 'notes')}`} aria-label={`Teacher’s notes: ${title}`}>
-          Teacher’s notes
+        <a href={`#${lessonLink(id, 'notes')}`} aria-label={`${notesLabel(lesson)}: ${title}`}>
+          {notesLabel(lesson)}
         </a>
       </p>
     </li>
@@ -101,6 +102,9 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
             Predict what a system will do, watch it run, then solve a challenge that the simulation checks.
           </p>
         </div>
+        <a className="button primary" href={`#${lessonLink(TOUR_ID, 1)}`}>
+          Take the tour
+        </a>
         <a className="button" href={`#${lessonLink(RESULTS_ID)}`}>
           Class results
         </a>

@@ -13,6 +13,7 @@ import { TeacherNotes } from './TeacherNotes.tsx';
 import './lessons.css';
 
 const loadPlayer = async () => (await import('./Player.tsx')).Player;
+const loadTour = async () => (await import('./tour/Tour.tsx')).Tour;
 const loadEditor = async () => (await import('./editor/LessonEditor.tsx')).LessonEditor;
 const loadResults = async () => (await import('./results/ResultsPage.tsx')).ResultsPage;
 
@@ -28,7 +29,7 @@ function OpenedLesson({ id, page }: { id: string; page?: string }): ReactNode {
   return page === 'notes' && lesson.teacherNotes !== false ? (
     <TeacherNotes id={id} lesson={lesson} />
   ) : (
-    <Lazy load={loadPlayer} props={{ id, lesson, page }} />
+    <Lazy load={lesson.tour ? loadTour : loadPlayer} props={{ id, lesson, page }} />
   );
 }
 

@@ -1,10 +1,9 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../content/documents/document.ts';
 import type { Lesson } from '../../content/lessons/lesson.ts';
-import { lessonLink, originalId, PACKED_PREFIX } from '../../content/lessons/links.ts';
-import { type Direction, listenToClicker } from '../common/store/clicker.ts';
+import { originalId, PACKED_PREFIX } from '../../content/lessons/links.ts';
 import type { CheckedAttempt } from './store/attempts.ts';
 import { noProgress, type Progress, progressKey, SKIPPED, withSolution } from './store/progress.ts';
 import { progressStore, updateProgress } from './store/storedProgress.ts';
@@ -12,61 +11,25 @@ import { withEvent, type WorkEvent, workOf } from './store/work.ts';
 import { PlaygroundController } from '../playground/store/controller.ts';
 import { isEmbedded } from '../common/store/embed.ts';
 import { presentingStore } from '../common/store/presentation.ts';
-import { showNotice } from '../common/store/notices.ts';
-import { isProjectorMode, navigate, replaceHash } from '../common/store/route.ts';
+import { isProjectorMode } from '../common/store/route.ts';
 import { CaveatOnce } from '../evidence/Caveat.tsx';
 import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 import { turnSlide } from '../share/store/slideDeck.ts';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { MeasuredContext } from '../views/sweep/measuredSignal.ts';
+import { ActionPanel } from './ActionPanel.tsx';
 import { HandIn } from './HandIn.tsx';
 import { LessonActions } from './LessonActions.tsx';
+import { OverviewStep } from './OverviewStep.tsx';
 import { PlaygroundStep } from './PlaygroundStep.tsx';
 import { type PendingGuess, QuestionStep } from './QuestionStep.tsx';
 import { StepText } from './StepText.tsx';
 import { Summary } from './Summary.tsx';
+import { type PlayerProps, useClicker, usePosition } from './usePosition.ts';
+import { useStepAction } from './useStepAction.ts';
 import { useVerdict } from './useVerdict.ts';
 import './player.css';
-
-/** Moves between steps with a clicker or the arrow keys. */
-function useClicker(onPrevious: () => void, onNext: () => void): void {
-  const move = useEffectEvent((direction: Direction) => (direction === 'next' ? onNext() : onPrevious()));
-  // Listens before the first paint, so that a press on a step that has just appeared is not lost.
-  useLayoutEffect(() => listenToClicker((direction) => move(direction), { withArrows: true }), []);
-}
-
-interface PlayerProps {
-  id: string;
-  lesson: Lesson;
-  /** A step number or "summary". Without one the lesson resumes. */
-  page?: string;
-}
-
-/** The index of the page on screen, kept in the URL and in the reader's progress. The summary follows the last step. */
-function usePosition(
-  { id, lesson: { steps }, page }: PlayerProps,
-  storageKey: string,
-): [number, (index: number) => void] {
-  const pages = [...steps.map((_, index) => index + 1), 'summary' as const];
-  const [saved] = useState(() => progressStore.getState().get(storageKey)?.step ?? 0);
-  const namedIndex = pages.findIndex((name) => String(name) === page);
-  const isNamed = namedIndex >= 0;
-  // A finished lesson starts again.
-  const resumedIndex = saved < steps.length ? saved : 0;
-  const index = isNamed ? namedIndex : resumedIndex;
-  const link = lessonLink(id, pages[index]);
-  useEffect(() => updateProgress(storageKey, () => ({ step: index })), [storageKey, index]);
-  useEffect(() => {
-    if (isNamed) return;
-    replaceHash(link);
-    if (page) showNotice({ id: 'lesson-step', text: `This lesson has no step “${page.slice(0, 20)}”.` });
-  }, [isNamed, link, page]);
-  const goTo = (target: number): void => {
-    if (target >= 0 && target < pages.length) navigate(lessonLink(id, pages[target]));
-  };
-  return [index, goTo];
-}
 
 type Update = (change: (progress: Progress) => Partial<Progress>) => void;
 
@@ -170,10 +133,22 @@ export function Player(props: PlayerProps): ReactNode {
   const visitKey = `${index} ${isPresenting}`;
   const verdict = useVerdict(controller, step, visitKey);
   const isWaiting = answer !== undefined && verdict.isPending;
+  // An action would give a prediction's answer away, so it waits for the verdict.
+  const action = useStepAction(controller, step, `${index} ${isConcealed}`);
+  const offersAction = !isConcealed && !isWaiting;
+  // The visit during which Next has shown the challenge's solution.
+  const [solvedVisit, setSolvedVisit] = useState<string | null>(null);
+  if (solvedVisit !== null && solvedVisit !== visitKey) setSolvedVisit(null);
+  const solvesOnNext =
+    isPresenting && offersAction && step?.challenge?.solution && !progress.solved[index] && !solvedVisit;
 
   // These store what the reader does on the current step. `work` is the part that is handed in.
-  const record = (event: WorkEvent): void =>
-    update((current) => ({ work: withEvent(workOf(lesson, current), index, event) }));
+  function record(event: WorkEvent): void {
+    const change = (current: Progress) => ({ work: withEvent(workOf(lesson, current), index, event) });
+    // A solution counts as seen even if it was shown in a presentation.
+    if (event.kind === 'sawSolution') updateProgress(storageKey, change);
+    else update(change);
+  }
   function setAnswer(choice: number | undefined): void {
     if (choice !== undefined) verdict.withhold();
     update((current) => {
@@ -196,6 +171,8 @@ export function Player(props: PlayerProps): ReactNode {
   function next(): void {
     if (revealsOnNext) setAnswer(SKIPPED);
     else if (pendingGuess || isWaiting) skip();
+    else if (offersAction && action.isDue) action.perform();
+    else if (solvesOnNext) setSolvedVisit(visitKey);
     else if (step) goTo(index + 1);
     else turnSlide('next');
   }
@@ -212,20 +189,24 @@ export function Player(props: PlayerProps): ReactNode {
   const isStepDone = !isConcealed && !isWaiting && !revealsOnNext && !pendingGuess;
   let nextLabel = isWaiting ? 'Skip ahead' : 'Next';
   if (revealsOnNext || pendingGuess) nextLabel = 'Reveal';
+  if (solvesOnNext) nextLabel = 'Solve';
   let waitingText = isWaiting ? verdict.waitingText : undefined;
   if (pendingGuess) waitingText = 'The answer follows your guess.';
   // A new key restarts a challenge or question when a presentation begins. Other steps keep their sliders.
   const stepKey = step?.challenge || step?.question ? visitKey : index;
   const text = step && (
-    <StepText
-      step={step}
-      goal={index === 0 ? lesson.goal : undefined}
-      answer={answer}
-      waitingText={waitingText}
-      offersReveal={!revealsOnNext}
-      onAnswer={setAnswer}
-      onSkip={skip}
-    />
+    <>
+      <StepText
+        step={step}
+        goal={index === 0 ? lesson.goal : undefined}
+        answer={answer}
+        waitingText={waitingText}
+        offersReveal={!revealsOnNext}
+        onAnswer={setAnswer}
+        onSkip={skip}
+      />
+      {offersAction && <ActionPanel step={step} state={action} />}
+    </>
   );
   return (
     <div className="lesson-player">
@@ -246,6 +227,7 @@ export function Player(props: PlayerProps): ReactNode {
                   )}
                 </Summary>
               )}
+              {step?.overview && <OverviewStep settings={action.overview}>{text}</OverviewStep>}
               {step?.playground && (
                 <PlaygroundStep
                   controller={controller}
@@ -260,6 +242,7 @@ export function Player(props: PlayerProps): ReactNode {
                   ownSolution={progress.solutions?.[index]}
                   onSolved={markSolved}
                   onWork={record}
+                  showsSolution={solvedVisit === visitKey}
                 >
                   {text}
                 </PlaygroundStep>

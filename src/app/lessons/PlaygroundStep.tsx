@@ -40,6 +40,8 @@ interface PlaygroundStepProps {
   ownSolution?: RunSpec;
   onSolved(run: RunSpec): void;
   onWork(event: WorkEvent): void;
+  /** Shows the challenge's solution when it becomes true. */
+  showsSolution?: boolean;
   /** The step's text. */
   children: ReactNode;
 }
@@ -120,6 +122,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
           challenge={step.challenge}
           wasSolved={wasSolved}
           ownSolution={props.ownSolution}
+          showsSolution={props.showsSolution}
           onWork={onWork}
         />
       )}

@@ -49,7 +49,8 @@ function Outcome({ prediction, answer, waitingText }: OutcomeProps): ReactNode {
   // It replaces the button that had the focus.
   useEffect(() => {
     if (document.activeElement === document.body) box.current?.focus({ preventScroll: true });
-  }, []);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Skip disappears when the wait ends
+  }, [waitingText]);
   return (
     <div ref={box} className="lesson-outcome" tabIndex={-1} aria-live="polite">
       {waitingText === undefined && <Verdict prediction={prediction} answer={answer} />}
@@ -93,9 +94,16 @@ export function StepText({
           {isAnswered ? (
             <>
               <Outcome prediction={prediction} answer={answer} waitingText={waitingText} />
-              <button type="button" className="link" onClick={isWaiting ? onSkip : () => onAnswer(undefined)}>
-                {isWaiting ? 'Skip to the result' : 'Ask again'}
-              </button>
+              {isWaiting && (
+                <button type="button" className="link" onClick={onSkip}>
+                  Skip to the result
+                </button>
+              )}
+              {!isWaiting && (
+                <button type="button" className="link lesson-ask-again" onClick={() => onAnswer(undefined)}>
+                  Ask again
+                </button>
+              )}
             </>
           ) : (
             prediction.options.map((option, index) => (

@@ -1,6 +1,6 @@
 import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Lesson, Step } from '../../content/lessons/lesson.ts';
+import { type Lesson, notesLabel, type Step } from '../../content/lessons/lesson.ts';
 import { lessonLink } from '../../content/lessons/links.ts';
 import { formatQuantity } from '../common/format.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
@@ -9,7 +9,7 @@ import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
 import { Sources } from './Sources.tsx';
 
-function StepNotes({ text, prediction, challenge, exercise, notes }: Step): ReactNode {
+function StepNotes({ text, prediction, challenge, exercise, action, notes }: Step): ReactNode {
   const goals = challenge?.goals.map(
     (goal) => `${goal.label}: ${describeBounds({ ...goal, secret: false })}.`,
   );
@@ -41,6 +41,8 @@ function StepNotes({ text, prediction, challenge, exercise, notes }: Step): Reac
       )}
       <Passage label="Hint" text={exercise?.hint} />
       <Passage label="Why it works" text={exercise?.explanation} />
+      <Passage label="Action" text={action?.label} />
+      <Passage label="Then" text={action?.outcome} />
       <Passage label="In class" text={notes} />
     </>
   );
@@ -48,13 +50,16 @@ function StepNotes({ text, prediction, challenge, exercise, notes }: Step): Reac
 
 /** The whole lesson with its answers, laid out for printing. */
 export function TeacherNotes({ id, lesson }: { id: string; lesson: Lesson }): ReactNode {
-  usePageTitle(`Teacher’s notes: ${lesson.title}`);
+  usePageTitle(`${notesLabel(lesson)}: ${lesson.title}`);
   return (
     <article className="lesson-page lesson-document">
       <div className="lesson-page-heading">
         <div>
           <PageHeading>{lesson.title}</PageHeading>
-          <p className="muted">Teacher’s notes{lesson.minutes && ` · about ${lesson.minutes} minutes`}</p>
+          <p className="muted">
+            {notesLabel(lesson)}
+            {lesson.minutes && ` · about ${lesson.minutes} minutes`}
+          </p>
         </div>
         <a className="button" href={`#${lessonLink(id)}`}>
           Open lesson

@@ -5,6 +5,7 @@ import { questionControls } from '../../content/lessons/questionControls.ts';
 import { findVerdictTime, isResultMeasured, skipToTime, watchForTime } from './store/verdict.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
 import { showError } from '../common/store/errors.ts';
+import { prefersReducedMotion } from '../common/store/motion.ts';
 
 export interface Verdict {
   /** True from the reader's answer until the picture shows the result. */
@@ -46,10 +47,12 @@ export function useVerdict(controller: PlaygroundController, step: Step | undefi
     withhold: () => setPendingKey(isImmediate ? null : key),
     skip() {
       if (seconds === undefined) return release();
-      skipToTime(controller, seconds).then(
-        () => setPendingKey((current) => (current === key ? null : current)),
-        showError,
-      );
+      const { session } = controller.state;
+      skipToTime(controller, seconds).then(() => {
+        setPendingKey((current) => (current === key ? null : current));
+        const playsOn = controller.state.session === session && !controller.isAtEnd;
+        if (playsOn && !prefersReducedMotion()) controller.clock.play();
+      }, showError);
     },
     onMeasured: isPending && isMeasured ? release : null,
   };

@@ -32,6 +32,8 @@ interface PlaygroundProps extends WorkspaceOptions {
   actions?: boolean;
   /** Hides the controller's run, because another is about to replace it. */
   isStarting?: boolean;
+  /** The page has its own column of text, so the window's width decides the layout, and Present adds no column. */
+  isBesideText?: boolean;
 }
 
 /** The whole Playground in a box that fills its parent. It does not read or write the URL. */
@@ -39,6 +41,7 @@ export function Playground({
   controller,
   actions = true,
   isStarting,
+  isBesideText,
   ...options
 }: PlaygroundProps): ReactNode {
   const session = useStore(controller.store, (state) => (isStarting ? null : state.session));
@@ -51,16 +54,18 @@ export function Playground({
   const box = useRef<HTMLDivElement>(null);
   const [layout, setLayout] = useState(chooseLayout(innerWidth));
   const isNarrow = layout !== 'wide';
-  const isSlide = useStore(presentingStore) && !isNarrow;
+  const isSlide = useStore(presentingStore) && !isNarrow && !isBesideText;
   const hasHeading = options.heading !== undefined && !options.controls && !isSlide && !isStarting;
   const preview = usePreview(controller, hasHeading);
   useEffect(() => announcePlayground(controller), [controller]);
   useSearchableAgents(controller);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([{ contentRect }]) => setLayout(chooseLayout(contentRect.width)));
+    const observer = new ResizeObserver(([{ contentRect }]) =>
+      setLayout(chooseLayout(isBesideText ? innerWidth : contentRect.width)),
+    );
     if (box.current) observer.observe(box.current);
     return () => observer.disconnect();
-  }, []);
+  }, [isBesideText]);
   return (
     <div
       ref={box}

@@ -1,6 +1,7 @@
 import type { PlaygroundDocument } from '../documents/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
+import type { TryAction } from '../examples/example.ts';
 
 export const LESSON_FORMAT = 'murmuration-lesson';
 
@@ -97,8 +98,25 @@ export interface Exercise {
   solution?: string;
 }
 
+/** The one change that a step asks for. Next makes it if the reader has not. It has either `set` or `crash`. */
+export interface StepAction extends Pick<TryAction, 'set' | 'crash' | 'from'> {
+  /** Names its button. In a tour, one number gets a slider, and other values a switch. */
+  label: string;
+  /** Sets the values in the running simulation, no earlier than `from`. Default: the run replays with them. */
+  live?: boolean;
+  /** The simulated seconds that the effect takes to show. */
+  after?: number;
+  /** The closing sentence, which appears then. */
+  outcome?: string;
+}
+
 export interface Step extends Stage {
   title: string;
+  /** In a tour, starts a chapter of this name. */
+  chapter?: string;
+  /** Shows the Overview at this size, in place of a Playground or question. */
+  overview?: { agents: number };
+  action?: StepAction;
   text?: string;
   /** Appears only in the teacher's notes. */
   notes?: string;
@@ -112,6 +130,8 @@ export interface Lesson {
   title: string;
   goal?: string;
   minutes?: number;
+  /** A tour has large text, few controls and no marks. */
+  tour?: boolean;
   steps: readonly Step[];
   takeaway?: string;
   sources?: readonly string[];
@@ -133,6 +153,8 @@ export interface BuiltInLesson {
 export function toStudentCopy({ notes: _notes, steps, ...lesson }: Lesson): Lesson {
   return { ...lesson, teacherNotes: false, steps: steps.map(({ notes: _stepNotes, ...step }) => step) };
 }
+
+export const notesLabel = ({ tour }: Lesson): string => (tour ? 'Speaker’s notes' : 'Teacher’s notes');
 
 export const hasBound = ({ atLeast, atMost }: Goal): boolean => (atLeast ?? atMost) !== undefined;
 

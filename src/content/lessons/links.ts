@@ -44,6 +44,8 @@ export function toStudentId(id: string, lesson: Lesson): string {
 export const lessonLink = (id: string, page?: number | 'summary' | 'notes'): string =>
   page === undefined ? `lessons/${id}` : `lessons/${id}/${page}`;
 
+export const TOUR_ID = 'tour';
+
 export const editorLink = (draftId: string): string => `lessons/edit/${draftId}`;
 
 /** In place of a lesson's id, it names the page of a class's result files. */

@@ -14,11 +14,11 @@ import { normalizeScenario } from '../../input/scenario.ts';
 import { metricsOf } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import { questionEntries } from '../questions/index.ts';
-import { actionLabels, type Challenge, type Lesson, type Step } from './lesson.ts';
+import { actionLabels, type Challenge, type Lesson, type Solution, type Step } from './lesson.ts';
 import { PACKED_PREFIX } from './links.ts';
 import { findQuestion } from '../documents/questionLookup.ts';
 import { questionControls, questionViews } from './questionControls.ts';
-import { readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
+import { checkTourStep, readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
 
 export interface LoadedLesson {
   lesson: Lesson;
@@ -53,6 +53,12 @@ function parameterPaths(complete: Scenario): string[] {
   return ['agents', 'seed', ...paths];
 }
 
+function checkValues(path: string, values: Solution['set'], complete: Scenario): void {
+  if (!values) return;
+  requireKnown(path, Object.keys(values), parameterPaths(complete));
+  withContext(path, () => completeScenario(patched(complete, values)));
+}
+
 function checkChallenge({ goals, solution }: Challenge, complete: Scenario): void {
   const paths = parameterPaths(complete);
   const known = {
@@ -62,10 +68,7 @@ function checkChallenge({ goals, solution }: Challenge, complete: Scenario): voi
   };
   for (const [index, { kind, id }] of goals.entries())
     requireKnown(`challenge.goals.${index}.id`, [id], known[kind]);
-  const values = solution?.set;
-  if (!values) return;
-  requireKnown('challenge.solution.set', Object.keys(values), paths);
-  withContext('challenge.solution.set', () => completeScenario(patched(complete, values)));
+  checkValues('challenge.solution.set', solution?.set, complete);
 }
 
 function checkExercise({ exercise, views }: WrittenStep, scenario: Scenario): void {
@@ -93,6 +96,7 @@ function loadPlayground(
   const complete = completeScenario(normalizeScenario(document.scenario).scenario);
   requireKnown('views', step.views, viewNames);
   requireKnown('controls', step.controls, [...single, ...several, ...parameterPaths(complete)]);
+  checkValues('action.set', step.action?.set, complete);
   if (step.challenge) checkChallenge(step.challenge, complete);
   if (step.exercise) checkExercise(step, complete);
   return document;
@@ -120,8 +124,8 @@ function checkQuestion(step: WrittenStep, link: string): void {
   );
 }
 
-function loadStep(json: unknown, revision: number, report: (notice: string) => void): Step {
-  const step = readStepFields(json);
+function loadStep(step: WrittenStep, revision: number, report: (notice: string) => void): Step {
+  if (step.overview) return { ...step, playground: undefined };
   if (step.question === undefined) return { ...step, playground: loadPlayground(step, revision, report) };
   checkQuestion(step, step.question);
   return { ...step, playground: undefined, question: fragmentOf(step.question) };
@@ -130,9 +134,13 @@ function loadStep(json: unknown, revision: number, report: (notice: string) => v
 export function loadLesson(json: unknown): LoadedLesson {
   const { models: revision = 1, ...fields } = readLessonFields(json);
   const notices: string[] = [];
-  const steps = fields.steps.map((step, index) => {
+  const steps = fields.steps.map((written, index) => {
     const name = `Step ${index + 1}`;
-    return withContext(name, () => loadStep(step, revision, (notice) => notices.push(`${name}: ${notice}`)));
+    return withContext(name, () => {
+      const step = readStepFields(written);
+      if (fields.tour) checkTourStep(step);
+      return loadStep(step, revision, (notice) => notices.push(`${name}: ${notice}`));
+    });
   });
   return { lesson: { ...fields, steps }, notices };
 }

@@ -12,6 +12,7 @@ import {
   wholeNumber,
 } from '../documents/fields.ts';
 import { isObject, type JsonObject, show } from '../../engine/contract/values.ts';
+import { MAX_AGENTS } from '../overview/systems.ts';
 import {
   type Challenge,
   type Exercise,
@@ -28,6 +29,7 @@ import {
   type Prediction,
   type Solution,
   type Step,
+  type StepAction,
   setupPictures,
 } from './lesson.ts';
 
@@ -53,6 +55,13 @@ const texts = optional(listOf(shortText, 'a list of short texts'));
 export const flag = optional(oneOf([true, false]));
 export const object = optional({ accepts: isObject, expected: 'an object' });
 const bound = optional({ accepts: Number.isFinite, expected: 'a number' });
+
+const overviewRules = {
+  agents: {
+    accepts: (value: unknown) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= MAX_AGENTS,
+    expected: `a whole number from 1 to ${MAX_AGENTS}`,
+  },
+};
 
 /**
  * Returns `json` if it has only the fields of `rules`, and each is valid. Errors put `prefix` before a field's
@@ -142,9 +151,42 @@ function checkExercise({ exercise, challenge, question }: WrittenStep): void {
     );
 }
 
+const agentList = listOf(wholeNumber, 'a list of agents');
+
+function checkAction({ action, challenge, exercise, overview, playground }: WrittenStep): void {
+  const { set, crash } = readObject<StepAction>(action, 'action', {
+    label: title,
+    set: object,
+    crash: optional({
+      accepts: (value) => (isObject(value) ? title.accepts(value.latest) : agentList.accepts(value)),
+      expected: 'a list of agents, or the latest event of a kind, such as { "latest": "elected" }',
+    }),
+    live: flag,
+    from: optional(nonNegative),
+    after: optional(nonNegative),
+    outcome: prose,
+  });
+  const changes = [set, crash].filter((change) => Object.keys(change ?? {}).length > 0);
+  if (changes.length !== 1 || (set && crash))
+    throw new RangeError('action.set, action.crash: expected exactly one of the two, and not empty');
+  if (challenge || exercise || !(playground ?? overview))
+    throw new RangeError(
+      'action: found beside a challenge, exercise or question; expected a playground or the overview',
+    );
+  if (overview) readObject(set, 'action.set', overviewRules);
+}
+
+/** Throws if a step has what a tour leaves out. */
+export function checkTourStep(step: WrittenStep): void {
+  for (const field of ['prediction', 'challenge', 'exercise', 'question'] as const)
+    if (step[field] !== undefined)
+      throw new RangeError(`${field}: found in a tour; expected only text, an action and what it shows`);
+}
+
 export function readStepFields(json: unknown): WrittenStep {
   const step = readFields<WrittenStep>(requireObject(json, 'step'), '', {
     title,
+    chapter: optional(title),
     text: prose,
     notes: prose,
     playground: optional({
@@ -156,12 +198,18 @@ export function readStepFields(json: unknown): WrittenStep {
     views: texts,
     controls: texts,
     actions: flag,
+    overview: object,
+    action: object,
     prediction: object,
     challenge: object,
     exercise: object,
   });
-  if ((step.playground === undefined) === (step.question === undefined))
-    throw new RangeError('playground, question: expected exactly one of the two');
+  if ([step.playground, step.question, step.overview].filter((shown) => shown !== undefined).length !== 1)
+    throw new RangeError('playground, question, overview: expected exactly one of the three');
+  if (step.overview) readObject(step.overview, 'overview', overviewRules);
+  if (step.overview && (step.prediction ?? step.challenge ?? step.exercise))
+    throw new RangeError('overview: found beside a prediction, challenge or exercise; expected an action');
+  if (step.action) checkAction(step);
   if (step.design !== undefined && step.question === undefined)
     throw new RangeError('design: found beside a playground; expected a step with a question');
   if (step.prediction) checkPrediction(step.prediction);
@@ -180,6 +228,7 @@ export function readLessonFields(json: unknown): Omit<Lesson, 'steps'> & { steps
     title,
     goal: prose,
     minutes: optional(positive),
+    tour: flag,
     steps: list(1, MAX_STEPS, 'steps'),
     takeaway: prose,
     sources: texts,

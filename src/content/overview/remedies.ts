@@ -45,19 +45,19 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     },
   },
   talk: {
-    action: 'Bundle the news, and tell two',
-    drawback: 'Copies are stale. The gain comes from bundling, not from telling fewer.',
+    action: 'Send updates in batches',
+    drawback: 'Each agent passes them to two others, so they arrive later.',
     assumption: {
       label: 'assumed',
-      text: 'A bundle is assumed to cost as much as one message, however many writes it carries. Any cost per write reduces the gain.',
+      text: 'A batch is assumed to cost as much as one message, however many writes it carries. Any cost per write reduces the gain.',
     },
     settings: { peers: 2 },
     picture: 'bundles',
-    question: 'Does bundling the news help?',
-    runLabels: { before: 'Tell everyone', after: 'Bundled news' },
+    question: 'Does sending updates in batches help?',
+    runLabels: { before: 'Tell everyone', after: 'Batches' },
     view: {
       description:
-        'Agents tell everyone of each write, or pass bundles to a few peers. Bundles help only while an entry costs far less than a message.',
+        'Agents tell everyone of each write, or pass batches to a few peers. Batches help only while an entry costs far less than a message.',
       compared: 'environment',
       panel: 'Workers',
       charts: ['environment.throughput', 'architecture.staleness'],

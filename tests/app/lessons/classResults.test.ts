@@ -49,7 +49,7 @@ it.each([
 });
 
 it('adds files to the class, and keeps verifications while the lesson is the same', async () => {
-  const [{ lesson }] = builtInLessons;
+  const [{ lesson }] = builtInLessons.filter(({ id }) => id === 'more-agents');
   const steps = lesson.steps.map(({ challenge }) => (challenge ? { isSolved: true as const } : {}));
   const fileOf = (name: string) => new File([encodeResultFile(name, lesson, { steps, restarts: 0 })], name);
   classStore.setState({ verifications: new Map([['other lesson', { outcome: 'verified' }]]) });

@@ -11,13 +11,16 @@ import { expectSlide, PROJECTOR } from './slide.ts';
 /** The time limit of a test grows by this much with each page that it opens. */
 const MS_PER_PAGE = 15_000;
 
-const steps = builtInLessons.flatMap(({ id, lesson }) =>
-  lesson.steps.map((step, index) => ({
-    step,
-    link: lessonLink(id, index + 1),
-    nextTitle: lesson.steps.at(index + 1)?.title ?? 'Takeaway',
-  })),
-);
+// tour.spec.ts walks the tour.
+const steps = builtInLessons
+  .filter(({ lesson }) => !lesson.tour)
+  .flatMap(({ id, lesson }) =>
+    lesson.steps.map((step, index) => ({
+      step,
+      link: lessonLink(id, index + 1),
+      nextTitle: lesson.steps.at(index + 1)?.title ?? 'Takeaway',
+    })),
+  );
 
 /** Follows a link without loading the app again. */
 const goTo = (page: Page, link: string) => page.evaluate((hash) => location.assign(`#${hash}`), link);
@@ -40,7 +43,7 @@ function waitForText(page: Page, text: string, needsPicture = true): Promise<unk
 /** Takes a step to its result, and calls `inspect` in each state that has a picture. */
 async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<void>): Promise<void> {
   const { page } = app;
-  const { title, prediction, challenge, playground } = step;
+  const { title, prediction, challenge, playground, action } = step;
   const hasSetupPicture = playground !== undefined || !prediction;
   await waitForText(page, title, hasSetupPicture);
   if (hasSetupPicture) await inspect();
@@ -52,6 +55,11 @@ async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<vo
     await page.getByRole('button', { name: /^Reveal( without answering)?$/ }).press('Enter');
     if (playground && playground.view.main !== 'scaling') await app.press('Skip to the result');
     await waitForText(page, `Answer: ${prediction.options[prediction.answer]}`);
+    await inspect();
+  }
+  if (action) {
+    await page.keyboard.press('PageDown');
+    await waitForText(page, action.outcome ?? action.label);
     await inspect();
   }
   if (challenge) {

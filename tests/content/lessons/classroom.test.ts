@@ -21,7 +21,7 @@ const setLoss = (time: number, value: number): Command => ({ time, do: 'set', pa
 it('scores only the predictions that were answered', () => {
   expect(describeScore(lesson, { step: 3, solved: {}, answers: { 0: -1 } })).toBe('');
   expect(describeScore(lesson, { step: 3, solved: {}, answers: { 0: -1, 1: 0, 2: 1 } })).toBe(
-    'Correct predictions: 1 of 2 answered.',
+    'You predicted 1 of 2 correctly.',
   );
 });
 

@@ -22,7 +22,15 @@ it.each<[object, string]>([
   [{ title: ' ' }, 'title: " "; expected text of 1 to 200'],
   [{ text: 5 }, 'text: 5; expected text'],
   [{ txet: '' }, '"txet": unknown field'],
-  [{ question: 'gossip' }, 'playground, question: expected exactly one'],
+  [{ question: 'gossip' }, 'playground, question, overview: expected exactly one'],
+  [
+    { playground: undefined, overview: { agents: 49 } },
+    'overview.agents: 49; expected a whole number from 1 to 48',
+  ],
+  [{ action: { label: 'Go' } }, 'action.set, action.crash: expected exactly one'],
+  [{ action: { label: 'Go', crash: ['leader'] } }, 'action.crash: '],
+  [{ action: { label: 'Go', set: { 'network.loss': 7 } } }, 'action.set: network.loss: 7'],
+  [{ action: { label: 'Go', crash: [0] }, ...withGoal({}) }, 'action: found beside a challenge'],
   [{ playground: 'rafting' }, 'playground: link: "rafting"'],
   [{ playground: { ...examples[0].document.scenario, agents: -1 } }, 'playground: agents: -1'],
   [{ views: ['curve'] }, 'views: "curve"; expected one of network'],
@@ -42,6 +50,12 @@ it.each<[object, string]>([
 ])('names the step and the field (%#)', (changes, message) => {
   expect(() => loadLesson({ ...valid, steps: [step, { ...step, ...changes }] })).toThrow(
     `Step 2: ${message}`,
+  );
+});
+
+it('refuses a step that is marked in a tour', () => {
+  expect(() => loadLesson({ ...valid, tour: true, steps: [{ ...step, ...withGoal({}) }] })).toThrow(
+    'Step 1: challenge: found in a tour',
   );
 });
 

@@ -72,7 +72,7 @@ describe('a student’s work', () => {
   it('keeps the first answer, whatever is answered later', () => {
     const work = workAfter(answered(0), answered(1));
     expect(describeScore(lesson, { ...noProgress, answers: { 0: 1 }, work })).toBe(
-      'Correct predictions: 0 of 1 answered.',
+      'You predicted 0 of 1 correctly.',
     );
   });
 

@@ -5,6 +5,8 @@ import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { packLesson } from '../../../src/content/lessons/links.ts';
 import { loadPackedLesson } from '../../../src/content/lessons/load.ts';
 
+const countWords = (...texts: (string | undefined)[]): number => texts.join(' ').match(/\S+/g)?.length ?? 0;
+
 describe.each(builtInLessons)('lesson $id', ({ lesson }) => {
   it('is valid and survives a link unchanged', () => {
     expect(loadPackedLesson(packLesson(lesson))).toEqual({ lesson, notices: [] });
@@ -22,7 +24,16 @@ describe.each(builtInLessons)('lesson $id', ({ lesson }) => {
         expect([...metricsOf(scenario).keys()]).toContain(chart.replace('rate:', ''));
   });
 
-  it('has a challenge or an exercise', () => {
-    expect(lesson.steps.some(({ challenge, exercise }) => challenge ?? exercise)).toBe(true);
+  it('has a challenge or an exercise, unless it is a tour', () => {
+    expect(lesson.steps.some(({ challenge, exercise }) => challenge ?? exercise)).toBe(!lesson.tour);
+  });
+
+  it('says little at a time', () => {
+    for (const { title, text, prediction, action } of lesson.steps) {
+      // An explanation takes the place of the text.
+      const afterwards = [prediction?.explanation ?? text, action?.outcome];
+      const words = Math.max(countWords(text), countWords(...afterwards));
+      expect(words, title).toBeLessThanOrEqual(lesson.tour ? 35 : 60);
+    }
   });
 });

@@ -33,9 +33,19 @@ function labelsOnScreen({ playground, question = '', controls = [] }: Step): str
   return labels.map((label) => label.split(' (')[0]);
 }
 
-function textOf({ text, prediction, challenge, exercise }: Step): string {
+function textOf({ text, prediction, challenge, exercise, action }: Step): string {
   const help = [challenge, exercise].flatMap((task) => [task?.hint, task?.explanation]);
-  return [text, prediction?.prompt, prediction?.options, prediction?.explanation, help].flat().join('\n');
+  return [
+    text,
+    prediction?.prompt,
+    prediction?.options,
+    prediction?.explanation,
+    help,
+    action?.label,
+    action?.outcome,
+  ]
+    .flat()
+    .join('\n');
 }
 
 const quotedNames = (step: Step): string[] =>

@@ -269,6 +269,8 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   'Redundancy: ask seven'({ read }) {
     above(read(correct), read(correct, single) + 10);
     between(read(correct, single), 45, 60);
+    between(read(correct, { set: { agents: 3 } }), read(correct, single), read(correct));
+    below(read(tokens, { set: { agents: 3 } }), read(tokens) / 2);
     between(read(tokens) / read(tokens, single), 6.5, 7.5);
   },
   'Seven copies of one mind'({ read }) {
@@ -376,8 +378,10 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   },
 };
 
-// tests/programs/check.test.ts checks what the exercises state.
-const lessons = builtInLessons.filter(({ lesson }) => !lesson.steps.some((step) => step.exercise));
+// tests/programs/check.test.ts checks what the exercises state, and tour.slow.test.ts what the tour does.
+const lessons = builtInLessons.filter(
+  ({ lesson }) => !lesson.tour && !lesson.steps.some((step) => step.exercise),
+);
 
 describe.each(lessons)('the results stated in lesson $id', ({ lesson }) => {
   it.each(lesson.steps)('hold in step $title', (step) => {

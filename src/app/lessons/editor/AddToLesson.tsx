@@ -26,12 +26,13 @@ function stepFrom({ title, stage }: Capture, catalog: Catalog, replaced?: Step):
   const choices = stageChoices(stage, catalog);
   const fresh = newStep(title, stage, catalog);
   if (!replaced) return fresh;
-  const { playground, question: _question, design: _design, views, controls, challenge, ...texts } = replaced;
+  const { playground, question: _question, design: _design, overview: _overview, ...rest } = replaced;
+  const { views, controls, challenge, action, ...texts } = rest;
   // A step shows either a Playground or a question, whose views and controls differ.
   const isSameKind = Boolean(playground) === Boolean(stage.playground);
   if (!choices || !isSameKind) return { ...fresh, ...texts };
   const kept = controls?.filter((path) => choices.controls.some(({ id }) => id === path));
-  return { ...fresh, ...texts, views, controls: kept, challenge };
+  return { ...fresh, ...texts, views, controls: kept, challenge, action };
 }
 
 function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalog }): ReactNode {

@@ -8,6 +8,7 @@ import { publishDraft } from '../store/openLesson.ts';
 import { dismissNotice } from '../../common/store/notices.ts';
 import { navigate } from '../../common/store/route.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
+import { Checkbox } from '../../share/Checkbox.tsx';
 import { LessonList } from '../LessonList.tsx';
 import { PageHeading } from '../PageHeading.tsx';
 import { ShareLesson, saveLesson } from '../ShareLesson.tsx';
@@ -43,6 +44,11 @@ function Details({
         value={lesson.minutes}
         onChange={(minutes) => onChange({ minutes })}
       />
+      <Checkbox
+        label="A tour: large text, one action per step and no marks"
+        checked={lesson.tour === true}
+        onChange={(tour) => onChange({ tour: tour || undefined })}
+      />
     </div>
   );
 }
@@ -71,7 +77,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   const update = (patch: Partial<Lesson>): void => saveDraft(id, { ...lesson, ...patch });
   const changeStep = (next: Step): void => update({ steps: lesson.steps.with(selected, next) });
   // The preview restarts when what the step runs changes, but not while its texts are edited.
-  const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question)}`;
+  const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question ?? step?.overview)}`;
   /** Validates the draft, and packs it into the text that stands for it in links. */
   const publish = (onValid: (packedId: string) => void): void => {
     setError('');
@@ -119,7 +125,12 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
       <div className="lesson-editor-columns">
         <Outline id={id} lesson={lesson} selected={selected} onSelect={setSelected} />
         {step ? (
-          <StepEditor key={`${selected} of ${lesson.steps.length}`} step={step} onChange={changeStep} />
+          <StepEditor
+            key={`${selected} of ${lesson.steps.length}`}
+            step={step}
+            isTour={lesson.tour === true}
+            onChange={changeStep}
+          />
         ) : (
           <Details lesson={lesson} onChange={update} />
         )}

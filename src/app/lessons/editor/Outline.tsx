@@ -44,6 +44,8 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
     const added = newStep(title, { playground: { ...document, example } }, catalog);
     saveAndSelect({ steps: [...steps, added] }, steps.length);
   }
+  const addOverview = (): void =>
+    saveAndSelect({ steps: [...steps, { title: 'Six systems', overview: { agents: 1 } }] }, steps.length);
   return (
     <div className="share-form">
       <div className="share-row" role="group" aria-label="Selected step">
@@ -86,9 +88,12 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
       <SelectField
         label="Add a step from an example"
         value=""
-        onChange={(index) => addExample(examples[Number(index)])}
+        onChange={(index) => (index === 'overview' ? addOverview() : addExample(examples[Number(index)]))}
       >
         <option value="">Choose an example</option>
+        <option value="overview" disabled={steps.length >= MAX_STEPS}>
+          The Overview’s six systems
+        </option>
         {examples.map((example, index) => (
           <option key={example.id} value={index} disabled={!catalog || steps.length >= MAX_STEPS}>
             {example.title}

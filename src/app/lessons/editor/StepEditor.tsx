@@ -1,13 +1,14 @@
 import type { ReactNode } from 'react';
 import { programsOf } from '../../../engine/contract/program.ts';
 import { setupPictures, type Step } from '../../../content/lessons/lesson.ts';
-import { newPrediction } from '../store/newParts.ts';
+import { newAction, newPrediction } from '../store/newParts.ts';
 import { isResultMeasured } from '../store/verdict.ts';
 import { hasStage } from '../../playground/store/presentation.ts';
 import { stageLink } from '../../share/store/links.ts';
 import { navigate } from '../../common/store/route.ts';
 import { StageOptions } from '../../share/StageOptions.tsx';
 import { useCatalog } from '../../share/useCatalog.ts';
+import { ActionEditor, OverviewSize } from './ActionEditor.tsx';
 import { ChallengeEditor } from './ChallengeEditor.tsx';
 import { ExerciseEditor } from './ExerciseEditor.tsx';
 import { LineField, TextField } from './fields.tsx';
@@ -15,12 +16,17 @@ import { PredictionEditor } from './PredictionEditor.tsx';
 
 const DEFAULT_CHALLENGE_SECONDS = 30;
 
-/**
- * The form for one step of a draft lesson: its text, views and controls, and any prediction, challenge or
- * exercise.
- */
-export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step): void }): ReactNode {
-  const { playground, prediction, challenge, exercise } = step;
+interface StepEditorProps {
+  step: Step;
+  /** A tour has chapters, and nothing that is marked. */
+  isTour: boolean;
+  onChange(step: Step): void;
+}
+
+/** The form for one step of a draft: its text, views and controls, and any action, prediction, challenge or exercise. */
+export function StepEditor({ step, isTour, onChange }: StepEditorProps): ReactNode {
+  const { playground, prediction, challenge, exercise, action, overview } = step;
+  const hasRoomForTask = !action && !challenge && !exercise;
   const hasProgram = playground !== undefined && programsOf(playground.scenario).length === 1;
   const catalog = useCatalog();
   const isStaged = playground && catalog && hasStage(catalog, playground.scenario);
@@ -35,14 +41,32 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
     <div className="share-form">
       <LineField label="Step title" value={step.title} onChange={(title) => update({ title })} />
       <TextField label="Text" value={step.text} onChange={(text) => update({ text })} />
-      <StageOptions stage={step} time={playground?.view.time} onChange={update} />
-      <p className="muted">
-        To change what runs,{' '}
-        <button type="button" className="link" onClick={() => navigate(stageLink(step))}>
-          {playground ? 'open it in the Playground' : 'open the question'}
-        </button>
-        , press Add to lesson and choose this step as the position.
-      </p>
+      {isTour && (
+        <TextField
+          label="Starts a chapter named"
+          rows={1}
+          value={step.chapter}
+          onChange={(chapter) => update({ chapter: chapter || undefined })}
+        />
+      )}
+      {overview ? (
+        <OverviewSize
+          label="Agents"
+          value={overview.agents}
+          onChange={(agents) => update({ overview: { agents } })}
+        />
+      ) : (
+        <>
+          <StageOptions stage={step} time={playground?.view.time} onChange={update} />
+          <p className="muted">
+            To change what runs,{' '}
+            <button type="button" className="link" onClick={() => navigate(stageLink(step))}>
+              {playground ? 'open it in the Playground' : 'open the question'}
+            </button>
+            , press Add to lesson and choose this step as the position.
+          </p>
+        </>
+      )}
       {prediction && (
         <PredictionEditor
           isTimed={!isResultMeasured(step)}
@@ -61,8 +85,16 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
         />
       )}
       {exercise && <ExerciseEditor exercise={exercise} onChange={(next) => update({ exercise: next })} />}
+      {action && catalog && (
+        <ActionEditor {...{ step, action, catalog }} onChange={(next) => update({ action: next })} />
+      )}
       <div className="share-row">
-        {!prediction && catalog && (
+        {hasRoomForTask && (playground ?? overview) && (
+          <button type="button" className="button" onClick={() => update({ action: newAction(step) })}>
+            Add action
+          </button>
+        )}
+        {!prediction && !isTour && !overview && catalog && (
           <button
             type="button"
             className="button"
@@ -71,12 +103,12 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
             Add prediction
           </button>
         )}
-        {!challenge && !exercise && hasProgram && (
+        {hasRoomForTask && !isTour && hasProgram && (
           <button type="button" className="button" onClick={() => update({ exercise: {} })}>
             Add exercise
           </button>
         )}
-        {!challenge && !exercise && playground && (
+        {hasRoomForTask && !isTour && playground && (
           <button type="button" className="button" onClick={addChallenge}>
             Add challenge
           </button>

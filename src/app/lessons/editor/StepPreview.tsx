@@ -3,12 +3,15 @@ import { type Challenge, hasBound, type Solution, type Step } from '../../../con
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { MeasuredContext } from '../../views/sweep/measuredSignal.ts';
+import { ActionPanel } from '../ActionPanel.tsx';
+import { OverviewStep } from '../OverviewStep.tsx';
 import { PlaygroundStep } from '../PlaygroundStep.tsx';
 import { QuestionStep } from '../QuestionStep.tsx';
 import { StepText } from '../StepText.tsx';
 import type { CheckedAttempt } from '../store/attempts.ts';
 import { toSolution } from '../store/changes.ts';
 import type { WorkEvent } from '../store/work.ts';
+import { useStepAction } from '../useStepAction.ts';
 import { useVerdict } from '../useVerdict.ts';
 import '../player.css';
 
@@ -38,6 +41,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
   const verdict = useVerdict(controller, step, PREVIEW_ID);
   const isConcealed = prediction !== undefined && answer === undefined;
   const isWaiting = prediction !== undefined && !isConcealed && verdict.isPending;
+  const action = useStepAction(controller, step, String(isConcealed));
   const shown = { ...step, challenge: completePart(challenge) };
 
   function choose(choice: number | undefined): void {
@@ -48,13 +52,16 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
     if (event.kind === 'checked') setSolution(event.result.isSolved ? toSolution(event.changes) : undefined);
   }
   const text = (
-    <StepText
-      step={step}
-      answer={answer}
-      waitingText={isWaiting ? verdict.waitingText : undefined}
-      onAnswer={choose}
-      onSkip={verdict.skip}
-    />
+    <>
+      <StepText
+        step={step}
+        answer={answer}
+        waitingText={isWaiting ? verdict.waitingText : undefined}
+        onAnswer={choose}
+        onSkip={verdict.skip}
+      />
+      {!isConcealed && !isWaiting && <ActionPanel step={step} state={action} />}
+    </>
   );
   return (
     <section className="lesson-preview" aria-label="Preview">
@@ -77,7 +84,8 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
       <div className="lesson-body" data-concealed={isConcealed} data-waiting={isWaiting}>
         <ErrorBoundary name="This step">
           <MeasuredContext value={verdict.onMeasured}>
-            {playground ? (
+            {step.overview && <OverviewStep settings={action.overview}>{text}</OverviewStep>}
+            {playground && (
               <PlaygroundStep
                 {...{ controller, isConcealed, isWaiting, attempts }}
                 step={shown}
@@ -90,7 +98,8 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
               >
                 {text}
               </PlaygroundStep>
-            ) : (
+            )}
+            {step.question !== undefined && (
               <QuestionStep step={step} isConcealed={isConcealed} onPendingGuess={ignore}>
                 {text}
               </QuestionStep>

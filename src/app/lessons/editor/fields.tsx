@@ -38,7 +38,12 @@ export function LineField({ label, value = '', onChange }: FieldProps<string>): 
   );
 }
 
-export function TextField({ label, value = '', onChange }: FieldProps<string>): ReactNode {
+export function TextField({
+  label,
+  value = '',
+  rows = 3,
+  onChange,
+}: FieldProps<string> & { rows?: number }): ReactNode {
   return (
     <Labelled
       label={label}
@@ -46,7 +51,7 @@ export function TextField({ label, value = '', onChange }: FieldProps<string>): 
         <textarea
           id={id}
           className="input"
-          rows={3}
+          rows={rows}
           maxLength={MAX_TEXT_LENGTH}
           value={value}
           onChange={(event) => onChange(event.target.value)}

@@ -8,7 +8,9 @@ import {
   type Prediction,
   type Stage,
   type Step,
+  type StepAction,
 } from '../../../content/lessons/lesson.ts';
+import { MAX_AGENTS } from '../../../content/overview/systems.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
 import { chartsOf, comparedPicture, controlsOf, metricOfChart } from '../../playground/store/presentation.ts';
@@ -34,6 +36,11 @@ function suggestVerdictTime({ view }: PlaygroundDocument): number | undefined {
   const seconds = Number(timeAfter(view, VERDICT_WAIT_SECONDS * speed, opensAt).toPrecision(2));
   return seconds && seconds < duration ? seconds : undefined;
 }
+
+export const newAction = ({ playground }: Step): StepAction => ({
+  label: 'Agents',
+  set: { agents: playground ? 2 * playground.scenario.agents : MAX_AGENTS },
+});
 
 /** A prediction that opens on the scenario's own picture. */
 export function newPrediction({ playground }: Step, catalog: Catalog): Prediction {

@@ -21,7 +21,7 @@ export function describeScore(lesson: Lesson, progress: Progress): string {
     }
   }
   const sentences: string[] = [];
-  if (answered > 0) sentences.push(`Correct predictions: ${correct} of ${answered} answered.`);
+  if (answered > 0) sentences.push(`You predicted ${correct} of ${answered} correctly.`);
   if (solved > 0) sentences.push(`Challenges solved: ${solved} of ${tasks}.`);
   return sentences.join(' ');
 }

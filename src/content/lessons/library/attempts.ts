@@ -32,7 +32,7 @@ export const attempts: BuiltInLesson = {
           picture: 'stage',
           verdictAt,
           explanation:
-            'Where the right answer is the model’s most common one, the vote finds it. But on about a quarter of the questions a wrong answer is more common, and more voters only confirm it. The agents answer one question at a time, and the score counts all of them.',
+            'Where the right answer is the model’s most common one, the vote finds it. But on about a quarter of the questions a wrong answer is more common, and more voters only confirm it.',
         },
         notes:
           'Switch on Independent errors: with the same accuracy on every question, the vote approaches 100%. Under Scaling, the real model’s recorded votes are drawn beside the simulated ones.',
@@ -55,7 +55,14 @@ export const attempts: BuiltInLesson = {
           picture: 'compare',
           verdictAt,
           explanation:
-            'Some attempt is correct on nearly every question, so “Vote” mostly fails by choosing badly. But the checker must be good: set “Checker detection rate” to 50%, and most of the gain is lost.',
+            'Some attempt is correct on nearly every question, so “Vote” mostly fails by choosing badly. But the checker must be good.',
+        },
+        action: {
+          label: 'Set “Checker detection rate” to 50%',
+          set: { 'architecture.testCatches': 0.5 },
+          from: 750,
+          after: 200,
+          outcome: 'A checker that misses half of the mistakes loses most of the gain.',
         },
         notes:
           'On multiple-choice questions many of the finds are lucky guesses, which only a checker that knows the answer could recognize.',

@@ -22,7 +22,7 @@ export const consensus: BuiltInLesson = {
     steps: [
       {
         title: 'Electing a leader',
-        text: 'Five agents are Raft servers, which must store the same commands in the same order. Each waits a random time. The first to time out asks for votes, becomes leader and starts copying its log to the others.\n\nCount the replies that reach the candidate before it leads. With its own vote, how many of the five did it need?',
+        text: 'Five Raft servers must store the same commands in the same order. Each waits a random time, and the first to time out asks for votes.\n\nCount the replies that reach it before it leads. With its own vote, how many did it need?',
         ...fromExample('raft', {
           views: ['sequence', 'network', 'environment', 'charts'],
           controls: [],
@@ -51,7 +51,14 @@ export const consensus: BuiltInLesson = {
           answer: 1,
           verdictAt: 1.3,
           explanation:
-            'The heartbeats stop, a follower times out, and it wins an election for a new term. That takes about 0.2 seconds, and as long again each time the vote splits. Select the new leader and crash it too.',
+            'The heartbeats stop, a follower times out, and it wins an election for a new term. That takes about 0.2 seconds, and as long again each time the vote splits.',
+        },
+        action: {
+          label: 'Crash the new leader too',
+          crash: { latest: 'elected' },
+          from: 1.3,
+          after: 0.6,
+          outcome: 'Three of the five are still a majority, so they can elect another.',
         },
         notes:
           'Silence is the only sign of a crash, so a slow leader looks just like a dead one. Ask what a much shorter election timeout would risk.',

@@ -74,3 +74,10 @@ export function fromExample(id: string, variation: Variation): Stage {
   const display = displayOfStep(document, controls);
   return { playground: { label, scenario, commands, pinned, view, display }, views, controls, actions };
 }
+
+/** A tour's step, which offers only its action. Whoever leaves the tour there gets the example's text and controls. */
+export function playableExample(id: string, variation: Omit<Variation, 'controls'>): Stage {
+  const { controls } = examples.find((candidate) => candidate.id === id)?.document.view ?? {};
+  const stage = fromExample(id, { ...variation, controls: [], view: { controls, ...variation.view } });
+  return { ...stage, playground: stage.playground && { ...stage.playground, example: id } };
+}

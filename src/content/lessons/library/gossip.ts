@@ -32,7 +32,7 @@ export const gossip: BuiltInLesson = {
           answer: 0,
           verdictAt: 21,
           explanation:
-            'At first the number of informed agents nearly doubles each round, so the time grows with the logarithm of the group size. The three curves are only seconds apart: the last of “200 agents” knows after 11 to 16, depending on the seed, and the last of “2,000 agents” after 18 to 21.',
+            'At first the number of informed agents nearly doubles each round, so the time grows with the logarithm of the group size. “2,000 agents” take only seconds longer than “200 agents”.',
         },
         notes:
           'Ask why the curve flattens at the top: late in the run, most messages go to agents that already know.',
@@ -78,12 +78,12 @@ export const gossip: BuiltInLesson = {
       },
       {
         title: 'Does gossip beat broadcast?',
-        text: 'In a broadcast, the source sends one message to each node. Nothing is wasted. Acknowledgements (ACKs) add no time here, so the two broadcasts share one curve. With 8 nodes they tie for best, just ahead of gossip.\n\nBut one node can only send so fast, and its work grows with the group. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.\n\nChange “Send rate per node” and see where the curves cross.',
+        text: 'In a broadcast, the source sends one message to each node, and nothing is wasted. With 8 nodes, that is just ahead of gossip.\n\nBut one node can send only so fast. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.',
         question: 'gossip?agents=64&side=gossip&lost=0&rate=20000',
         views: ['run', 'curve'],
         controls: ['agents', 'network.bandwidth'],
         notes:
-          'Each point is a mean over many seeds, with a 95% confidence interval. Ask which design students would choose for a five-node cluster.',
+          'Each point is a mean over many seeds, with a 95% confidence interval. Ask which design students would choose for a five-node cluster. Change Send rate per node to move the crossing.',
       },
       {
         title: 'Fast and frugal',

@@ -9,13 +9,16 @@ import { robustness } from './robustness.ts';
 import { scaling } from './scaling.ts';
 import { services } from './services.ts';
 import { teams } from './teams.ts';
+import { tour } from './tour.ts';
 import { trust } from './trust.ts';
 import { wholeSystem } from './wholeSystem.ts';
 
 /** In teaching order. `tests/content/lessons/results.slow.test.ts` checks every result that they state. */
 export const builtInLessons: readonly BuiltInLesson[] = [
-  teams,
+  tour,
+  wholeSystem,
   attempts,
+  teams,
   scaling,
   services,
   gossip,
@@ -23,7 +26,6 @@ export const builtInLessons: readonly BuiltInLesson[] = [
   learning,
   trust,
   robustness,
-  wholeSystem,
   industries,
   programming,
 ];

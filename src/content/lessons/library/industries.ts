@@ -17,7 +17,7 @@ export const industries: BuiltInLesson = {
     steps: [
       {
         title: 'Healthcare: how many clinicians?',
-        text: 'Patients reach an emergency department at random, 17 an hour. Each agent is a clinician. Six cannot keep up: the queue keeps growing, and over three days only about a third of the patients are seen within the target time.',
+        text: 'Patients reach an emergency department at random, 17 an hour. Each agent is a clinician. Six cannot keep up, and see only about a third of the patients on time.',
         ...fromExample('healthcare', {
           changes: { agents: 6 },
           views,
@@ -85,7 +85,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Entertainment: more moderators',
-        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. Each agent is a moderator. With one, who reviews the oldest flagged post first, nearly all views in this run are harmful. The mean of several runs is about 75%.',
+        text: 'A feed promotes whatever gets clicks, and harmful posts get the most. One moderator reviews the oldest flagged post first, and most views are of harmful posts.',
         ...fromExample('entertainment', {
           changes: { agents: 1, ...oldestFirst },
           label: 'Oldest first',
@@ -112,10 +112,10 @@ export const industries: BuiltInLesson = {
           answer: 2,
           picture: 'environment',
           explanation:
-            'Harmful posts get their views in the queue, which eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove over 20 harmless posts by mistake. One moderator with “Most harmful first” beats sixteen with “Oldest first”.',
+            'Harmful posts get their views in the queue, which eight cannot clear. Order matters more: one moderator with “Most harmful first” beats sixteen with “Oldest first”.',
         },
         notes:
-          'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral.',
+          'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral. Thirty-two moderators cut harmful views by over two thirds, but remove over 20 harmless posts.',
       },
       {
         title: 'Finance: more with fewer',

@@ -13,18 +13,25 @@ export const learning: BuiltInLesson = {
     steps: [
       {
         title: 'One agent in a maze',
-        text: 'This agent has no map, and gets a reward of −1 for every step until it reaches the goal. Q-learning estimates each cell’s value: the reward still to come. The first episodes take hundreds of steps.\n\nWatch until an episode takes about 20. Then set “Exploration rate ε” to 0.5 and reset. Do episodes get as short?',
+        text: 'This agent has no map, and loses a point for every step until it reaches the goal. Q-learning estimates the reward still to come from each cell. Trips shrink from hundreds of steps to about 20. What if it explores more?',
         ...fromExample('q-learning', {
           views: ['environment', 'charts'],
           controls: ['learner.epsilon'],
           view: { panel: 'Gridworld' },
         }),
+        action: {
+          label: 'Set “Exploration rate ε” to 0.5',
+          set: { 'learner.epsilon': 0.5 },
+          from: 600,
+          after: 20,
+          outcome: 'Half of its moves are now random, so its trips stay longer.',
+        },
         notes:
           'Ask why the agent still takes detours at the end: with ε = 0.1, one move in ten is random. With ε = 0.5, episodes stay over 1.5 times as long.',
       },
       {
         title: 'Sixteen agents compare notes',
-        text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal, and exchange Q-values every 20 steps. A number counts the agents in one cell. Without sharing, each reaches the goal fewer than six times in 200 s.',
+        text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal. One group shares its Q-values every 20 steps. Without sharing, each agent reaches the goal fewer than six times in 200 s.',
         ...fromExample('shared-q-learning', {
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['agents'],
@@ -65,7 +72,7 @@ export const learning: BuiltInLesson = {
       },
       {
         title: 'Learning to coordinate',
-        text: 'Two agents choose between a safe game that pays 7, and a risky one that pays 8 only if both commit. Untrained, they take the safe one. They train on random play. Independent learners each judge their own move, VDN adds the two values, and QMIX mixes them nonlinearly.',
+        text: 'Two agents choose between a safe game that pays 7, and a risky one that pays 8 only if both commit. They learn from random play. IQL judges each move separately, VDN adds the two values, and QMIX mixes them.',
         ...fromExample('value-factorization', {
           views: ['compare', 'charts'],
           controls: ['learner.epsilon'],
@@ -77,14 +84,14 @@ export const learning: BuiltInLesson = {
           answer: 2,
           picture: 'compare',
           explanation:
-            'While its partner explores, the risky game often fails, so an independent learner takes the safe one. VDN’s sum cannot express a payoff that needs both moves, so it expects too little as well. QMIX’s nonlinear mix can express it.',
+            'While the partner explores, the risky game often fails, so separate values favour the safe one. A sum cannot express a payoff that needs both moves. QMIX’s nonlinear mix can.',
         },
         notes:
           'In the maze, other agents were a source of data. Here they are part of the environment. The ranking depends on exploration: with ε = 0.5, VDN also learns to earn 8.',
       },
       {
         title: 'Sharing models, not data',
-        text: 'In federated learning, 12 clients train on private data and a server averages their models. Either each client holds all ten classes (IID), or mostly a few (non-IID).',
+        text: 'In federated learning, 12 clients train on private data and a server averages their models. With “Even data”, each client holds all ten classes. With “Uneven data”, it holds mostly a few.',
         ...fromExample('fedavg', {
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['learner.participation'],
@@ -92,19 +99,21 @@ export const learning: BuiltInLesson = {
         }),
         prediction: {
           prompt: 'Which split learns faster?',
-          options: [
-            'IID: every client sees every class',
-            'Non-IID: clients specialize',
-            'Averaging makes them equal',
-          ],
+          options: ['Even data', 'Uneven data', 'Averaging makes them equal'],
           answer: 0,
           picture: 'compare',
           verdictAt: 16,
           explanation:
-            'After the first few rounds, IID leads. A non-IID client pulls the model towards its own classes, and only two take part in a round. Raise “Client participation” to 100% and reset: the pulls balance, and learning speeds up.',
+            'A client with uneven data pulls the model towards its own classes, and only two take part in a round.',
+        },
+        action: {
+          label: 'Raise “Client participation” to 100%',
+          set: { 'learner.participation': 1 },
+          after: 10,
+          outcome: 'The pulls balance, and learning from uneven data speeds up.',
         },
         notes:
-          'Ask for real data that is non-IID, such as the patients of different hospitals or the words typed on different phones.',
+          'Ask for real data that is uneven, such as the patients of different hospitals or the words typed on different phones. The literature calls even data IID, and uneven data non-IID.',
       },
     ],
     takeaway:

@@ -21,7 +21,7 @@ export const robustness: BuiltInLesson = {
     steps: [
       {
         title: 'Redundancy: ask seven',
-        text: 'Seven agents solve each step of a task separately, and the most common answer wins. Each column is one vote. Mistakes mostly differ, so wrong answers scatter while right ones agree.\n\n“Vote” beats “Single agent” by over 10 points, for about seven times the tokens. Set “Agents” to 3. How much of the gain remains?',
+        text: 'Seven agents solve each step separately, and the most common answer wins. Wrong answers scatter while right ones agree, so “Vote” beats “Single agent” by over 10 points, for about seven times the tokens.',
         ...fromExample('majority-vote', {
           changes: mixedTasks,
           label: 'Vote',
@@ -30,6 +30,13 @@ export const robustness: BuiltInLesson = {
           controls: ['agents'],
           view: { ...voteView, start: 1500, pace: 20 },
         }),
+        action: {
+          label: 'Set “Agents” to 3',
+          set: { agents: 3 },
+          from: 2800,
+          after: 60,
+          outcome: 'Three voters keep part of the gain, for under half of the tokens.',
+        },
         notes:
           'Ask how a vote can help when each voter is right only about half of the time. There are many wrong answers and only one right one.',
       },
@@ -50,7 +57,14 @@ export const robustness: BuiltInLesson = {
           answer: 2,
           picture: 'environment',
           explanation:
-            'Voters that make the same mistake cannot outvote it, so “Vote” does no better than “Single agent”, at seven times the cost. Redundancy assumes that failures are independent: set “Error correlation” to 0 and reset, and the gain returns.',
+            'Voters that make the same mistake cannot outvote it, so “Vote” does no better than “Single agent”, at seven times the cost.',
+        },
+        action: {
+          label: 'Set “Error correlation” to 0',
+          set: { 'architecture.correlation': 0 },
+          from: 2400,
+          after: 600,
+          outcome: 'The gain returns: redundancy needs failures that are independent.',
         },
         notes:
           'Collect other common causes: a shared power supply, the same software bug, the same training data.',
@@ -72,7 +86,7 @@ export const robustness: BuiltInLesson = {
           answer: 2,
           picture: 'compare',
           explanation:
-            'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends four data and five parity fragments, of which any four rebuild the message. Then most of the 20 updates reach everyone. The trees show the last one: with the code, a cross is only one lost fragment of nine.',
+            'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends nine fragments, of which any four rebuild the message. Then most of the 20 updates reach everyone.',
         },
         notes:
           'Let students compute 0.8 to the power of 30. As an analogy for the code, any two points of a line determine it.',

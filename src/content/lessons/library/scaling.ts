@@ -49,10 +49,10 @@ export const scaling: BuiltInLesson = {
           answer: 0,
           picture: 'environment',
           explanation:
-            'The lock is held for 10 ms per request, so it passes at most 100 a second. By 16 agents it is always busy, and each new one only waits for it. The line of “Shared lock” is the machine-repair formula, from queueing theory.',
+            'The lock is held for 10 ms per request, so it passes at most 100 a second. By 16 agents it is always busy, and each new one only waits for it.',
         },
         notes:
-          'Point at the bars: the share of time spent waiting for the lock is the gap between the two curves.',
+          'Point at the bars: the share of time spent waiting for the lock is the gap between the two curves. The line is the machine-repair formula, from queueing theory.',
       },
       {
         title: 'Keeping everyone up to date',
@@ -71,7 +71,7 @@ export const scaling: BuiltInLesson = {
           answer: 2,
           picture: 'environment',
           explanation:
-            'It falls by about 40%, because every added agent makes the lock slower for all. Waiting gives a plateau; a cost that grows with the group gives a peak. The points are simulated, and the lines are the machine-repair formula for taking turns at a lock.',
+            'It falls by about 40%, because every added agent makes the lock slower for all. Waiting gives a plateau; a cost that grows with the group gives a peak.',
         },
         notes:
           'These are the contention and coherency terms of the Universal Scalability Law. Ask where a team of people or of LLM agents pays each.',

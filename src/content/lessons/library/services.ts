@@ -30,13 +30,20 @@ export const services: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 24,
           explanation:
-            'The microservices add network calls, and a request can wait at one service while machines of another stand idle. Cut the slider “Latency”, the delay of one network call, to 1 ms and reset: a gap remains, and that part is queueing.',
+            'The microservices add network calls, and a request can wait at one service while machines of another stand idle.',
+        },
+        action: {
+          label: 'Cut the network’s “Latency” to 1 ms',
+          set: { 'network.meanSeconds': 0.001 },
+          from: 20,
+          after: 8,
+          outcome: 'A gap remains, and that part is queueing.',
         },
         notes: 'Compare one supermarket queue for six tills with a separate queue at each till.',
       },
       {
         title: 'A hot service',
-        text: 'Now 12 requests arrive each second, and the second stage, Inventory, has four times the work of each of the others. Each agent is a machine. With two per service, requests pile up at Inventory while other machines are often free.\n\nSet “Replica allocation” to “By load”. The hot service gets four of the six machines, and latency falls by over three quarters.',
+        text: 'The second stage, Inventory, now has four times the work of each of the others. With two machines per service, requests pile up there while other machines are often free.',
         ...fromExample('microservices', {
           changes: {
             environment: { rate: 12, services: [[0.05, 0.2, 0.05]] },
@@ -47,13 +54,20 @@ export const services: BuiltInLesson = {
           controls: ['architecture.allocation', 'agents'],
           view: { start: 5, pace: 2, charts: ['environment.sojourn'] },
         }),
+        action: {
+          label: 'Set “Replica allocation” to “By load”',
+          set: { 'architecture.allocation': 'load' },
+          from: 20,
+          after: 8,
+          outcome: 'The hot service gets four of the six machines, and its queue stays short.',
+        },
         notes:
           'Let students work out the load: 12 requests a second, 0.2 s each, on two machines is 120%. A monolith needs no such tuning, but it can only add copies of everything, which the next step makes expensive.',
       },
       {
         title: 'Where each design wins',
-        text: 'Each machine has four cores, and each core needs its own copy of the code: 3.5 GB for the monolith, or 1.5 GB for one service. Both designs deploy a change every minute. We vary the number of machines, and their memory from 8 to 16 GB.',
-        question: 'services?agents=6&side=three&memory=16&scale=map',
+        text: 'Each of a machine’s four cores needs its own copy of the code: 3.5 GB for the monolith, or 1.5 GB for one service. We vary the number of machines, and their memory from 8 to 16 GB.',
+        question: 'services?agents=6&side=three&memory=8&scale=map',
         views: ['map', 'curve', 'run'],
         controls: ['agents', 'architecture.machineMemory'],
         prediction: {
@@ -61,10 +75,10 @@ export const services: BuiltInLesson = {
           options: ['Everywhere', 'Where memory is short', 'Only where machines are many'],
           answer: 1,
           explanation:
-            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and any lead is small. With 16 GB the monolith wins or ties, because a restart costs it less capacity. The headline describes only the selected row; select a cell of the 8 GB row to compare.',
+            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 16 GB the monolith wins or ties, because a restart costs it less capacity.',
         },
         notes:
-          'Ask which row a small team starts in, and what moves it to another as its code grows. Under All at once, both designs get worse, so a comparison is only fair if they deploy in the same way.',
+          'Ask which row a small team starts in, and what moves it to another as its code grows. Under All at once, both designs get worse, so a comparison is only fair if they deploy in the same way. Both designs deploy a change every minute.',
       },
       {
         title: 'A bug in optional code',

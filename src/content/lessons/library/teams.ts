@@ -34,7 +34,14 @@ export const teams: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 1200,
           explanation:
-            'One task can go either way, so compare the totals. One agent sometimes overlooks a part, and four rarely all miss the same one. This assumption, fitted to one study, is the whole gain: set “Overlooked subtasks” to 0 and reset, and the team only costs more.',
+            'Compare the totals, since one task can go either way. One agent sometimes overlooks a part, and four rarely all miss the same one. How often it does is fitted to one study.',
+        },
+        action: {
+          label: 'Set “Overlooked subtasks” to 0',
+          set: { 'architecture.overlook': 0 },
+          from: 2000,
+          after: 160,
+          outcome: 'If nothing is overlooked, the team only costs more.',
         },
         notes:
           'In the Environment view, pause and read one task in the Gantt chart: the orchestrator plans, the workers run in parallel, the orchestrator reviews. Ask what would remain of the gain if agents overlooked nothing, then try it: nothing does. Ask whether one pass is a fair rival: with three times the team’s tokens, a single agent could afford fresh passes, which the model treats like colleagues.',
@@ -61,7 +68,14 @@ export const teams: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 1200,
           explanation:
-            'Compare the totals. Both make ordinary mistakes, but “Team” also fails when state is lost at a handoff. That rate is fitted to one planning benchmark: set “State loss per handoff” to 0 and reset, and most of the gap closes.',
+            'Both make ordinary mistakes, but “Team” also fails when details are lost at a handoff. That rate is fitted to one planning benchmark.',
+        },
+        action: {
+          label: 'Set “State loss per handoff” to 0',
+          set: { 'architecture.stateLoss': 0 },
+          from: 2000,
+          after: 160,
+          outcome: 'With perfect handoffs, most of the gap closes.',
         },
         notes:
           'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click an orange part of the team’s bar to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
@@ -92,7 +106,7 @@ export const teams: BuiltInLesson = {
           options: ['keeps rising', 'rises, then stays level', 'rises, then falls'],
           answer: 2,
           explanation:
-            'The first few agents get the work done before the deadline. After that, the shared budget runs out, because each new agent spends tokens on reading the task and the others’ messages. The dashed line is one agent, which runs out of time.',
+            'The first few agents beat the deadline. After that, the shared budget runs out, because each new agent spends tokens on reading the task and the others’ messages.',
         },
         notes:
           'Remove the deadline: a single agent that uses the full budget now does about as well as six. What the team bought was time. The question “How many agents does it take?” adds a centralized team, which stays within the budget and levels off.',

@@ -74,14 +74,21 @@ export const trust: BuiltInLesson = {
           answer: 1,
           picture: 'stage',
           explanation:
-            'A few results reveal each worker’s specialty, so “Skills unknown” ends level with “Skills known”, far above “First free”, which ignores skill. Set “Task allocation” to “Best bid”, which asks the workers themselves, and reset: that does better still.',
+            'A few results reveal each worker’s specialty, so “Skills unknown” ends level with “Skills known”, far above “First free”, which ignores skill.',
+        },
+        action: {
+          label: 'Set “Task allocation” to “Best bid”',
+          set: { 'architecture.giving': 'bids' },
+          from: 3000,
+          after: 600,
+          outcome: 'Asking the workers themselves does better still.',
         },
         notes:
           'Bidding relies on workers reporting honestly. Ask what happens if they have interests of their own.',
       },
       {
         title: 'Different interests',
-        text: 'Six selfish workers learn how hard to work, and effort costs them something. With a “Shared reward”, the team splits its pay equally, with a share for the orchestrator. With its “Own reward”, each agent is paid the difference that it made.',
+        text: 'Six selfish workers learn how hard to work, and effort costs them something. With a “Shared reward”, the team splits its pay equally. With its “Own reward”, each is paid the difference that it made.',
         ...fromExample('incentives', {
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['architecture.effortCost'],
@@ -94,7 +101,7 @@ export const trust: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 900,
           explanation:
-            'With a shared reward, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With its own reward, also called a difference reward, hard work pays more than it costs, and effort stays high.',
+            'With a shared reward, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With its own reward, hard work pays.',
         },
         notes: 'Students know this from group projects. No agent is malicious; each responds to its reward.',
       },

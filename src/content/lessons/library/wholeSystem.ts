@@ -1,29 +1,19 @@
-import type { Command } from '../../../engine/contract/command.ts';
-import type { Choice } from '../../../engine/contract/scenario.ts';
 import type { ViewSettings } from '../../documents/document.ts';
-import { hiddenPictureScenario } from '../../examples/hiddenPictureScenario.ts';
 import type { BuiltInLesson, Stage } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
+import { firstAgentCrashes, liarsAppear, serverAndPeers, withFaults } from './hiddenPictureSteps.ts';
 
-const { faults = [] } = hiddenPictureScenario;
-const onePicture = { environment: { holdSeconds: 0 } };
 const afterFirstStep = { time: 1.5 };
 const views = ['network', 'charts'] as const;
-
-const enableFaults = (...ids: string[]): Choice[] =>
-  faults.map((fault) => ({ ...fault, enabled: ids.includes(fault.id) }));
 
 /** One obstacle from the start, with the switch of its remedy. */
 const withObstacle = (fault: string, remedyPath: string, view: ViewSettings = {}): Stage =>
   fromExample('hidden-picture', {
-    changes: { ...onePicture, faults: enableFaults(fault) },
+    changes: withFaults(fault),
     views,
     controls: [remedyPath],
     view,
   });
-
-const liarsAppear: Command = { time: 30, do: 'set', path: 'faults.1.enabled', value: true };
-const firstAgentCrashes = { id: 'crash', who: 'first', law: 'once', atSeconds: 4, lastsSeconds: 0 };
 
 export const wholeSystem: BuiltInLesson = {
   id: 'whole-system',
@@ -38,8 +28,14 @@ export const wholeSystem: BuiltInLesson = {
     steps: [
       {
         title: 'What nobody knows alone',
-        text: 'Each agent sees 7 of a picture’s 49 pixels, and shows its guess at the whole. In each round it averages its guess with its neighbours’, and corrects the pixels that it sees.\n\nWatch the picture emerge. Then try “Nobody” and “Everyone”. Why is telling everyone slower?',
-        ...fromExample('hidden-picture', { changes: onePicture, views, controls: ['topology.links'] }),
+        text: 'Each agent sees 7 of a picture’s 49 pixels, and shows its guess at the whole. In each round it averages its guess with its neighbours’, and corrects the pixels that it sees. Would telling everyone be faster?',
+        ...fromExample('hidden-picture', { changes: withFaults(), views, controls: ['topology.links'] }),
+        action: {
+          label: 'Share with everyone',
+          set: { 'topology.links': 'all' },
+          after: 16,
+          outcome: 'No. Sending 47 messages each makes a round four times as long.',
+        },
         notes:
           'This is decentralized SGD. Alone, an agent stays at a match of 14%. Bandwidth is limited, so sending 47 messages makes a round four times as long.',
       },
@@ -52,8 +48,14 @@ export const wholeSystem: BuiltInLesson = {
           options: ['All but the three', 'About half', 'None'],
           answer: 2,
           verdictAt: 30,
-          explanation:
-            'The slowest agent sets the pace of every round. Switch on “Don’t wait”: the others go ahead, and the slow agents add their clues when they can.',
+          explanation: 'The slowest agent sets the pace of every round.',
+        },
+        action: {
+          label: 'Switch on “Don’t wait”',
+          set: { 'learner.waits': false },
+          live: true,
+          after: 15,
+          outcome: 'The others go ahead, and the slow agents add their clues when they can.',
         },
         notes:
           'Ask what is lost by not waiting. The clues of slow agents count less, which matters if nobody else has them.',
@@ -62,7 +64,7 @@ export const wholeSystem: BuiltInLesson = {
         title: 'Two liars',
         text: 'Everyone has the picture. At 30 s, two agents start to send a cross instead, exaggerated to twice the contrast.',
         ...fromExample('hidden-picture', {
-          changes: onePicture,
+          changes: withFaults(),
           commands: [liarsAppear],
           views,
           controls: ['learner.screens'],
@@ -73,8 +75,15 @@ export const wholeSystem: BuiltInLesson = {
           options: ['Nobody: 46 outweigh 2', 'Only the liars’ neighbours', 'Agents further away too'],
           answer: 2,
           verdictAt: 60,
-          explanation:
-            'Honest agents compromise and liars never do, so their neighbours pass the lie on. Switch on “Drop outliers”, a heuristic that ignores unusually distant guesses.',
+          explanation: 'Honest agents compromise and liars never do, so their neighbours pass the lie on.',
+        },
+        action: {
+          label: 'Switch on “Drop outliers”',
+          set: { 'learner.screens': true },
+          live: true,
+          from: 60,
+          after: 15,
+          outcome: 'Agents now ignore unusually distant guesses, and the picture returns.',
         },
         notes: 'Ask when the remedy must fail. An agent that hears mostly from liars takes them for normal.',
       },
@@ -87,16 +96,30 @@ export const wholeSystem: BuiltInLesson = {
           options: ['Almost as before', 'Half as fast', 'Hardly better than alone'],
           answer: 2,
           verdictAt: 20,
-          explanation:
-            'A message has 3,136 bits, so almost none arrives intact. Switch on “Correct bits”: for 16% more bytes, a Reed–Solomon code lets the receiver repair them.',
+          explanation: 'A message has 3,136 bits, so almost none arrives intact.',
+        },
+        action: {
+          label: 'Switch on “Correct bits”',
+          set: { 'remedies.1.enabled': true },
+          live: true,
+          after: 15,
+          outcome: 'For 16% more bytes, a Reed–Solomon code lets the receiver repair them.',
         },
         notes:
           'Let students compute 0.998 to the power of 3,136, which is about 0.002. Would sending twice help?',
       },
       {
         title: 'Half of them crash',
-        text: 'Half of the agents are down. Together, the survivors still see nearly every pixel, but few paths join them, so they learn slowly.\n\nSwitch on “Reconnect”, which links the survivors across the gaps.',
+        text: 'Half of the agents are down. Together, the survivors still see nearly every pixel, but few paths join them, so they learn slowly.',
         ...withObstacle('crash', 'remedies.0.enabled'),
+        action: {
+          label: 'Switch on “Reconnect”',
+          set: { 'remedies.0.enabled': true },
+          live: true,
+          from: 15,
+          after: 15,
+          outcome: 'New links cross the gaps, and the clues spread.',
+        },
         notes:
           'A crash removes both data and paths. Repair restores only the paths: a pixel that no survivor sees stays unknown.',
       },
@@ -104,14 +127,7 @@ export const wholeSystem: BuiltInLesson = {
         title: 'A server or peers',
         text: 'In “Central server”, agent 0 merges everyone’s updates. It needs far fewer messages than “Peers”. At 4 s, agent 0 crashes in both.',
         ...fromExample('hidden-picture', {
-          changes: { ...onePicture, faults: [firstAgentCrashes], remedies: [] },
-          label: 'Peers',
-          pinned: {
-            'Central server': {
-              topology: { id: 'star' },
-              learner: { id: 'parameter-server', rate: 0.05, localSteps: 1, stepSeconds: 0.75 },
-            },
-          },
+          ...serverAndPeers(firstAgentCrashes),
           views: ['compare', 'charts'],
           controls: ['faults.0.atSeconds'],
           view: { ...afterFirstStep, duration: 40, compared: 'network' },
@@ -122,8 +138,13 @@ export const wholeSystem: BuiltInLesson = {
           answer: 1,
           verdictAt: 30,
           picture: 'compare',
-          explanation:
-            'The server is a single point of failure, while peers lose only one agent’s clues. Set “Start time” to 20 s, and the server finishes first.',
+          explanation: 'The server is a single point of failure, while peers lose only one agent’s clues.',
+        },
+        action: {
+          label: 'Set “Start time” of the crash to 20 s',
+          set: { 'faults.0.atSeconds': 20 },
+          after: 17,
+          outcome: 'Given time, the server finishes first.',
         },
         notes:
           'Neither design is always better: with more agents, the server’s bandwidth becomes the limit. Ask how a server could survive a crash, which leads to replication and consensus.',
@@ -132,7 +153,7 @@ export const wholeSystem: BuiltInLesson = {
         title: 'Everything at once',
         text: 'All four obstacles are on. Find the picture within 50 s, with little overhead in each message.',
         ...fromExample('hidden-picture', {
-          changes: { ...onePicture, faults: enableFaults('slow', 'byzantine', 'garbled', 'crash') },
+          changes: withFaults('slow', 'byzantine', 'garbled', 'crash'),
           views,
           controls: [
             'learner.waits',

@@ -25,8 +25,10 @@ async function advance() {
       if (canvas.width * canvas.height > 0) probe?.drawImage(canvas, 0, 0, 64, 64);
     return probe?.getImageData(0, 0, 64, 64).data.some(Boolean);
   }
-  // Skipping to a verdict keeps the picture that is already there.
-  const skips = document.querySelector('.lesson-next')?.textContent.includes('Skip');
+  // Skipping to a verdict and performing an action keep the picture that is already there.
+  const skips =
+    document.querySelector('.lesson-next')?.textContent.includes('Skip') ||
+    document.querySelector('.lesson-action[data-due=true]');
   const reveal = document.querySelector('.lesson-prediction > p > button');
   const start = performance.now();
   if (reveal instanceof HTMLElement) reveal.click();
@@ -47,7 +49,7 @@ const browser = await chromium.launch({ executablePath: chromiumOrInstall(), arg
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' });
   await page.goto(`${server.address}#lessons`);
-  const titles = page.locator('.lesson-card h2 a');
+  const titles = page.locator('.lesson-card h2 a:not([href*="/tour"])');
   await titles.first().waitFor();
   const links = await titles.evaluateAll((anchors) => anchors.map((anchor) => anchor.getAttribute('href')));
   /** @type {{ ms: number, step: string }[]} */

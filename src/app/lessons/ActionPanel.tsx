@@ -1,0 +1,47 @@
+import { Check, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Step, StepAction } from '../../content/lessons/lesson.ts';
+import { WithTerms } from '../help/WithTerms.tsx';
+import { OverviewControls } from '../overview/Systems.tsx';
+import { bringIntoView } from './Passage.tsx';
+import type { ActionState } from './useStepAction.ts';
+
+export function ActionButton({ action, state }: { action: StepAction; state: ActionState }): ReactNode {
+  const { isApplied } = state;
+  // It stays a button, so that it keeps the focus.
+  return (
+    <button type="button" aria-disabled={isApplied} onClick={isApplied ? undefined : () => state.perform()}>
+      {isApplied ? <Check /> : <Play />} {action.label}
+    </button>
+  );
+}
+
+interface ActionPanelProps {
+  step: Step;
+  state: ActionState;
+  /** The action's control. Default: a button. */
+  children?: ReactNode;
+}
+
+/** The control of a step's action, ringed until it is used, and then the closing sentence. */
+export function ActionPanel({ step: { action, overview }, state, children }: ActionPanelProps): ReactNode {
+  if (!action && !overview) return null;
+  return (
+    <>
+      <div className="lesson-action" data-due={state.isDue} role="group" aria-label="Action">
+        {overview ? (
+          <OverviewControls settings={state.overview} onChange={state.setOverview} />
+        ) : (
+          (children ?? (action && <ActionButton action={action} state={state} />))
+        )}
+      </div>
+      <div className="lesson-effect" aria-live="polite">
+        {state.hasEffect && action?.outcome && (
+          <p ref={bringIntoView} className="lesson-text">
+            <WithTerms text={action.outcome} />
+          </p>
+        )}
+      </div>
+    </>
+  );
+}

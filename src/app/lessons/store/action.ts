@@ -1,0 +1,83 @@
+/** Performs a step's action, and tells from the run on screen whether and since when it has been performed. */
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { StepAction } from '../../../content/lessons/lesson.ts';
+import { prefersReducedMotion } from '../../common/store/motion.ts';
+import type { PlaygroundController } from '../../playground/store/controller.ts';
+import { commandsWithout } from '../../playground/store/differences.ts';
+import { findParameter, isSameValue } from '../../playground/store/parameters.ts';
+import { applySettings } from '../../playground/store/presentation.ts';
+import { currentSettings, isReplacingRun, type PlaygroundState } from '../../playground/store/state.ts';
+import { isApplied, tryAction } from '../../playground/store/tryAction.ts';
+
+const isOnScreen = (state: PlaygroundState, document: PlaygroundDocument): boolean =>
+  state.opened === document && !isReplacingRun(state);
+
+/** False if the action replays the run. */
+const isMidRun = ({ live, crash }: StepAction): boolean => live === true || crash !== undefined;
+
+/** The simulated second from which an action replays the run, or the earliest at which it applies in mid-run. */
+export const startOfAction = ({ view }: PlaygroundDocument, { from }: StepAction): number =>
+  from ?? view.time ?? view.start ?? 0;
+
+/** The moment that shows how things stand without the action. A replay with it is compared at the same moment. */
+export const timeBeforeAction = (document: PlaygroundDocument, action: StepAction): number =>
+  startOfAction(document, action) + (isMidRun(action) ? 0 : (action.after ?? 0));
+
+/** The simulated second since which the step's run has had the action. Undefined if it has not, at the playhead. */
+export function findActionTime(
+  state: PlaygroundState,
+  document: PlaygroundDocument,
+  action: StepAction,
+): number | undefined {
+  if (!isOnScreen(state, document) || state.edits.length > 0) return undefined;
+  const added = commandsWithout(state.document.commands.slice(0, state.appliedCommands), document.commands);
+  if (action.crash) return added.find((command) => command.do === 'crash')?.time;
+  if (!isApplied(state, action)) return undefined;
+  const change = added.findLast(({ path = '' }) => path in (action.set ?? {}));
+  return change?.time ?? startOfAction(document, action);
+}
+
+/** Whether the reader has moved any of `controls` apart from the action's, which its closing sentence may not survive. */
+export function hasOtherChanges(
+  state: PlaygroundState,
+  { set = {} }: StepAction,
+  controls: readonly string[] = [],
+): boolean {
+  const [own, current] = [state.opened.scenario, currentSettings(state)];
+  const isMoved = (path: string): boolean =>
+    !isSameValue(
+      findParameter(state.catalog, own, path)?.value,
+      findParameter(state.catalog, current, path)?.value,
+    );
+  return controls.some((path) => !(path in set) && isMoved(path));
+}
+
+/** Performs an action and plays on. With reduced motion it skips to the effect. It stops if the step is left. */
+export async function performAction(
+  controller: PlaygroundController,
+  document: PlaygroundDocument,
+  action: StepAction,
+): Promise<void> {
+  const { clock, store } = controller;
+  const { set, crash, after = 0 } = action;
+  const from = startOfAction(document, action);
+  const isLeft = (): boolean => !isOnScreen(controller.state, document);
+  await new Promise<void>((resolve) => controller.afterEdits(resolve));
+  if (isLeft()) return;
+  if (isMidRun(action)) {
+    if (clock.time < from) await clock.seek(from);
+    if (isLeft()) return;
+    // Otherwise a change at the end of the timeline would restart the run, and one near it would never show.
+    const { horizon } = controller.state;
+    if (clock.time + after >= horizon) store.setState({ horizon: 2 * horizon, reachedDuration: false });
+    await (crash ? tryAction(controller, { crash }) : controller.apply({ set }));
+  } else if (document.pinned.length === 0) await tryAction(controller, { set, from });
+  else {
+    // The compared runs are the contrast here, and a curve of the run before would crowd them.
+    await controller.restart((settings) => applySettings(settings, action), { time: from });
+    store.setState({ previousRun: null });
+  }
+  if (isLeft()) return;
+  if (prefersReducedMotion()) await clock.seek(clock.time + after);
+  else clock.play();
+}

@@ -1,0 +1,253 @@
+import type { BuiltInLesson, Step } from '../lesson.ts';
+import { TOUR_ID } from '../links.ts';
+import { fromExample, playableExample } from './fromExample.ts';
+import { firstAgentCrashes, liarsAppear, serverAndPeers, withFaults } from './hiddenPictureSteps.ts';
+
+const withChart = ['network', 'charts'] as const;
+const compared = ['compare', 'charts'] as const;
+const pictureView = { pace: 4, duration: 60 };
+
+/** The hidden picture, with one of its faults from the start. */
+const pictureWith = (...faults: string[]) =>
+  playableExample('hidden-picture', { changes: withFaults(...faults), views: withChart, view: pictureView });
+
+/** `tests/content/lessons/tour.slow.test.ts` checks each sentence and figure against the engine. */
+const steps: readonly Step[] = [
+  {
+    chapter: 'AI agents',
+    title: 'One agent is not enough',
+    text: 'Each agent sees only a few pixels of this picture, and trades guesses with its neighbours. Raise their number to 8.',
+    ...playableExample('hidden-picture', {
+      changes: { ...withFaults(), agents: 1 },
+      views: withChart,
+      view: pictureView,
+    }),
+    action: {
+      label: 'Agents',
+      set: { agents: 8 },
+      after: 28,
+      outcome: 'Together they find what none could alone. So do more agents always help?',
+    },
+    notes:
+      'An agent is any program that acts on its own: a server, a robot or a language model. After 30 s, the match is 14% with one agent, and about 90% with 8 or with 48. Ask the room what 48 would add.',
+  },
+  {
+    title: 'A team of language models',
+    text: 'Simulated AI agents share a task. If its parts are independent, the team beats one agent. Slide to 0%, so each needs the last.',
+    ...playableExample('team-designs', {
+      views: ['compare'],
+      view: { start: 1200, duration: 3600, window: 0 },
+    }),
+    action: {
+      label: 'Independent parts',
+      set: { 'environment.parallelShare': 0 },
+      after: 60,
+      outcome: 'Now the team loses: details go missing at each handoff.',
+    },
+    notes:
+      'The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The team also spends more tokens.',
+  },
+  //SERVICES
+  {
+    title: 'A server or peers?',
+    text: 'While it runs, a central server finds the picture sooner than peers do. Now crash it early, and one peer too.',
+    ...fromExample('hidden-picture', {
+      ...serverAndPeers({ ...firstAgentCrashes, enabled: false }),
+      views: compared,
+      controls: [],
+      view: { pace: 4, duration: 40, compared: 'network' },
+    }),
+    action: {
+      label: 'Crash both at 4 s',
+      set: { 'faults.0.enabled': true },
+      after: 28,
+      outcome: 'The server’s whole group stops learning. The peers carry on.',
+    },
+    notes:
+      'The server also needs far fewer messages. It is a single point of failure, like an orchestrator in a team of language models.',
+  },
+  {
+    chapter: 'Communication',
+    title: 'Why not tell everyone?',
+    text: 'Between neighbours, a guess travels one link at a time. Surely telling everyone would be faster?',
+    ...playableExample('hidden-picture', {
+      changes: withFaults(),
+      views: withChart,
+      view: { pace: 4, duration: 40 },
+    }),
+    action: {
+      label: 'Tell everyone',
+      set: { 'topology.links': 'all' },
+      after: 28,
+      outcome: 'It is slower. Each round now waits for 2,256 messages to be sent, instead of 234.',
+    },
+    notes:
+      'Messages grow with the square of the group (48 × 47), and each agent can send only 6 kB a second. With 8 agents, telling everyone wins.',
+  },
+  {
+    title: 'Gossip',
+    text: 'Each round, whoever knows tells two others. A hundred times the crowd takes only about twice as long. Now lose half the messages.',
+    ...playableExample('large-gossip', { views: ['compare'], view: { pace: 7, duration: 60 } }),
+    action: {
+      label: 'Messages lost',
+      set: { 'network.loss': 0.5 },
+      after: 52,
+      outcome: 'The news comes later, but everyone still hears it.',
+    },
+    notes:
+      'The number who know multiplies each round, so the time grows with the logarithm of the crowd. The price is many duplicate messages, which is also why a lost one does not matter.',
+  },
+  {
+    title: 'Agreeing',
+    text: 'Spreading news is not agreeing. To agree, these five servers follow an elected leader. Crash it.',
+    ...playableExample('raft', { views: ['network'], view: { start: 0.5, pace: 0.12 } }),
+    action: {
+      label: 'Crash the leader',
+      crash: { latest: 'elected' },
+      after: 0.5,
+      outcome: 'The others notice the silence and elect another. Any three of the five are enough.',
+    },
+    notes:
+      'This is Raft, in slow motion. Any two majorities share a server, so two leaders cannot both decide. Five servers survive two crashes.',
+  },
+  {
+    chapter: 'Learning',
+    title: 'Learning from each other',
+    text: 'Agents learn a maze by trial and error. If they share often, one discovery teaches them all. Slide to 1,000, so they rarely share.',
+    ...playableExample('shared-q-learning', {
+      views: compared,
+      view: { charts: ['environment.episodes'], start: 30, pace: 10, duration: 120 },
+    }),
+    action: {
+      label: 'Share every',
+      set: { 'learner.shareEvery': 1000 },
+      after: 60,
+      outcome: 'Now they do little better than agents that learn alone.',
+    },
+    notes:
+      'This is reinforcement learning. The slow part is finding the goal by chance, and sixteen agents have sixteen chances, provided that they tell each other.',
+  },
+  //CHANGING
+  {
+    chapter: 'Heterogeneity',
+    title: 'Different goals',
+    text: 'Agents can be selfish. If their reward is split equally, they learn to let the others work. Change how they are paid.',
+    ...playableExample('incentives', {
+      pinned: {},
+      views: ['environment', 'charts'],
+      view: { charts: ['architecture.effort'], pace: 80, duration: 1200 },
+    }),
+    action: {
+      label: 'Pay for own work',
+      set: { 'architecture.incentive': 'difference' },
+      live: true,
+      from: 400,
+      after: 500,
+      outcome: 'Hard work now pays, and their effort climbs back.',
+    },
+    notes:
+      'No agent is malicious. With an equal split, each bears the whole cost of its effort and gets a seventh of the benefit. A difference reward pays it what it adds.',
+  },
+  {
+    title: 'Different speeds',
+    text: 'Three agents, marked with a clock, are ten times slower. If the others wait for them, nobody gets far.',
+    ...pictureWith('slow'),
+    action: {
+      label: 'Don’t wait',
+      set: { 'learner.waits': false },
+      live: true,
+      from: 15,
+      after: 28,
+      outcome: 'The group finds the picture, and the slow agents contribute when they can.',
+    },
+    notes:
+      'This is synchronous against asynchronous training. Not waiting has a price: the clues of slow agents count less.',
+  },
+  {
+    title: 'Liars',
+    text: 'Two agents start to lie, and trusting neighbours pass the lie on. Have everyone ignore guesses that are far from the rest.',
+    ...playableExample('hidden-picture', {
+      changes: withFaults(),
+      commands: [liarsAppear],
+      views: withChart,
+      view: { start: 27, pace: 4, duration: 90 },
+    }),
+    action: {
+      label: 'Drop outliers',
+      set: { 'learner.screens': true },
+      live: true,
+      from: 50,
+      after: 28,
+      outcome: 'The heart returns, because most of each agent’s neighbours are honest.',
+    },
+    notes:
+      'Honest agents compromise and liars never do, so two can sway dozens. Ask when the remedy must fail: an agent that hears mostly from liars takes them for normal.',
+  },
+  {
+    chapter: 'Robustness',
+    title: 'A noisy network',
+    text: 'The network flips one bit in 500. Without an error-correcting code, that ruins nearly every message.',
+    ...pictureWith('garbled'),
+    action: {
+      label: 'Correct bits',
+      set: { 'remedies.1.enabled': true },
+      live: true,
+      from: 15,
+      after: 28,
+      outcome: 'For 16% more bytes, the messages get through, and the group finds the picture.',
+    },
+    notes:
+      'A guess has 3,136 bits, so only one in 500 arrives intact. A Reed–Solomon code adds 64 bytes to its 392.',
+  },
+  {
+    title: 'Half of them crash',
+    text: 'Half the agents have crashed. The survivors still hold nearly every clue, but the gaps keep them apart.',
+    ...pictureWith('crash'),
+    action: {
+      label: 'Reconnect',
+      set: { 'remedies.0.enabled': true },
+      live: true,
+      from: 20,
+      after: 24,
+      outcome: 'They find the picture. Spare clues saved the knowledge, and new links let it spread.',
+    },
+    notes:
+      'Redundancy and adaptation do different jobs. Repair restores only paths: a pixel that no survivor sees stays unknown.',
+  },
+  //DOCTORS
+  {
+    chapter: 'Conclusion',
+    title: 'When and why',
+    text: 'Here are six simulated systems. Grow them all to 48 agents.',
+    overview: { agents: 1 },
+    action: {
+      label: 'Grow to 48 agents',
+      set: { agents: 48 },
+      outcome:
+        'Two improve, two level off, two get worse. More agents help while each adds more than it costs to coordinate.',
+    },
+    notes:
+      'The same holds for AI agents: ask what each one brings, and what it costs to coordinate. Switch on Show what helps for the remedies and their prices.',
+  },
+];
+
+export const tour: BuiltInLesson = {
+  id: TOUR_ID,
+  keywords: 'tour, introduction, start here, lecture, talk, keynote, presentation, slides, AI agents',
+  lesson: {
+    title: 'The tour: when and why agents scale',
+    goal: 'See what helps a group of agents and what hurts it, from language models to hospitals.',
+    minutes: 10,
+    tour: true,
+    notes:
+      'As a talk it takes about 20 minutes. Press Present, then Page Down twice per step: once for the action and once to move on. Everything is simulated.',
+    steps,
+    takeaway: 'More agents help while each one adds more than it costs to coordinate.',
+    sources: [
+      'Kim et al., Towards a Science of Scaling Agent Systems, arXiv:2512.08296v2.',
+      'Lian et al., Can decentralized algorithms outperform centralized algorithms?, NeurIPS 2017.',
+      'Demers et al., PODC 1987 (epidemic algorithms).',
+      'Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm, 2014.',
+    ],
+  },
+};

@@ -1,0 +1,141 @@
+import type { Page } from '@playwright/test';
+import { tour } from '../../../src/content/lessons/library/tour.ts';
+import { findings } from '../axe.ts';
+import { expect, sidewaysOverflow, test } from './fixture.ts';
+import { PROJECTOR } from './slide.ts';
+
+const { steps } = tour.lesson;
+const WALK_MS = 120_000;
+
+const controlOf = (page: Page) => page.getByRole('group', { name: 'Action' });
+const effectOf = (page: Page) => page.locator('.lesson-effect');
+const fontSizeOf = (page: Page) =>
+  effectOf(page).evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
+
+/** Runs in the page. A hash of what the pictures and their figures show. */
+function readStage(): string {
+  const stage = document.querySelector('.tour-stage');
+  const canvases = [...(stage?.querySelectorAll('canvas') ?? [])];
+  return stage?.textContent + canvases.map((canvas) => canvas.toDataURL().length).join();
+}
+
+/** Takes every step. With reduced motion, an action skips to its effect. */
+async function walk(page: Page, act: () => Promise<void>, moveOn: () => Promise<void>): Promise<void> {
+  for (const [index, { title, action }] of steps.entries()) {
+    if (index > 0) await moveOn();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
+    await expect(controlOf(page)).toHaveAttribute('data-due', 'true');
+    await expect(page.locator('.tour-stage [aria-busy=true]')).toHaveCount(0);
+    await expect(effectOf(page)).toBeEmpty();
+    const before = await page.evaluate(readStage);
+    await act();
+    await expect(effectOf(page)).toHaveText(action?.outcome ?? 'a closing sentence');
+    await expect(effectOf(page), title).toBeInViewport({ ratio: 0.95 });
+    await expect(controlOf(page)).toHaveAttribute('data-due', 'false');
+    await expect.poll(() => page.evaluate(readStage), title).not.toBe(before);
+    expect(await sidewaysOverflow(page), title).toBe(0);
+  }
+  await expect(page.getByRole('link', { name: 'Draw your own picture' })).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+}
+
+test('Page Down alone presents the tour', async ({ app, lab, page }) => {
+  test.setTimeout(WALK_MS);
+  await page.setViewportSize(PROJECTOR);
+  await lab.open('lessons/tour/1');
+  await app.press('Present');
+  expect(await fontSizeOf(page)).toBeGreaterThanOrEqual(28);
+  const press = () => page.keyboard.press('PageDown');
+  await walk(page, press, press);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test('touch alone takes the tour from the start page', async ({ playground, page }) => {
+    test.setTimeout(WALK_MS);
+    await playground.open();
+    await page.getByRole('link', { name: /^Take the tour/ }).tap();
+    expect(await fontSizeOf(page)).toBeGreaterThanOrEqual(20);
+    async function useControl(): Promise<void> {
+      const slider = controlOf(page).getByRole('slider');
+      await controlOf(page).locator('input, button').first().waitFor();
+      if ((await slider.count()) === 0) return controlOf(page).locator('label, button').tap();
+      // The action's value is at the other end.
+      const { width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
+      const x = (await slider.inputValue()) === '0' ? width - 1 : 1;
+      await slider.tap({ position: { x, y: height / 2 } });
+    }
+    await walk(page, useControl, () => playground.button('Next').tap());
+  });
+});
+
+test('the closing sentence waits for the effect, and leaving keeps the system', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await lab.open(`lessons/tour/${steps.findIndex(({ title }) => title === 'Liars') + 1}`);
+  const remedy = page.getByRole('switch', { name: 'Drop outliers' });
+  await remedy.click();
+  await expect(remedy).toBeChecked();
+  await expect(effectOf(page)).toBeEmpty();
+  await app.seek(0.95);
+  await expect(effectOf(page)).toContainText('The heart returns');
+  expect(await findings(page)).toEqual([]);
+  await remedy.click();
+  await expect(remedy).not.toBeChecked();
+  await expect(effectOf(page)).toBeEmpty();
+  await app.press('Leave the tour');
+  await expect(app.title).toHaveText('Can they find the hidden picture?');
+  await expect(page.getByRole('slider', { name: 'Liars on' })).toBeVisible();
+});
+
+test('the tour runs offline from one file', async ({ app, lab, openOffline }) => {
+  await lab.open('lessons/tour/1');
+  await app.press('Share');
+  const { page } = await openOffline(await app.save('Download HTML file'));
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(effectOf(page)).toHaveText(steps[0].action?.outcome ?? 'a closing sentence');
+  await page.getByRole('button', { name: /^Step 16/ }).click();
+  await expect(page.locator('.overview-system[data-agents]')).toHaveCount(6);
+});
+
+test('a teacher writes a tour with an action and the Overview', async ({ app, lab, page }) => {
+  await lab.open('lessons');
+  await app.press('New lesson');
+  await page.getByLabel(/^A tour/).check();
+  await app.input('Add a step from an example').selectOption('overview');
+  await app.input('Add a step from an example').selectOption({ label: 'Raft leader election' });
+  await app.press('Add action');
+  await app.input('Change').selectOption('leader');
+  await app.input('No earlier than (simulated seconds)').fill('0.5');
+  await app.input('Closing sentence').fill('The leader is down.');
+  await page.locator('.lesson-page-heading').getByRole('button', { name: 'Play' }).click();
+  await page.locator('.tour').getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(effectOf(page)).toHaveText('The leader is down.');
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.overview-system')).toHaveCount(6);
+});
+
+test('in Present, Page Down shows a remedy after the answer, and a solution that counts as seen', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await page.setViewportSize(PROJECTOR);
+  await lab.open('lessons/whole-system/6');
+  await app.press('Present');
+  for (const expected of ['Press Play to find out', 'Answer: Only the peers', 'the server finishes first']) {
+    await expect(app.picture).toBeVisible();
+    await expect(controlOf(page)).toHaveCount(expected.startsWith('the server') ? 1 : 0);
+    await page.keyboard.press('PageDown');
+    await expect(page.getByText(expected)).toBeVisible();
+  }
+  await page.keyboard.press('PageDown');
+  await expect(app.group('Challenge')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(app.group('Challenge')).toContainText('Solved.');
+  const stored = await page.evaluate(() => localStorage.getItem('murmuration.lesson-progress.whole-system'));
+  expect(stored).toContain('"sawSolution":"before solving"');
+});
