@@ -29,7 +29,7 @@ function keepForGrading(step: Step): Step {
 
 const toGraded = ({ title, steps }: Lesson): Lesson => ({ title, steps: steps.map(keepForGrading) });
 const keyOf = (lesson: Lesson): string => JSON.stringify(identifyLesson(lesson));
-const current = builtInLessons.map(({ lesson }) => lesson);
+const current = builtInLessons.map(({ lesson }) => lesson).filter(({ tour }) => !tour);
 
 describe('the versions of built-in lessons that are kept for grading', () => {
   it('include the present ones (npm run reference adds them)', async () => {

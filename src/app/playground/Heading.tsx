@@ -17,6 +17,7 @@ import { changesBeyondControls, scenarioDifferences } from './store/differences.
 import { headingOf } from './store/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from './store/tryAction.ts';
 import { ForQuestion } from './question/ForQuestion.tsx';
+import { TourLink } from './TourLink.tsx';
 
 /** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
 function History(): ReactNode {
@@ -70,6 +71,7 @@ export function Heading(): ReactNode {
   usePageTitle(title);
   return (
     <div className="playground-heading">
+      {!isPresenting && <TourLink example={document.example} />}
       {!isPresenting && <BrowseExamples current={document.example} />}
       {!isPresenting && <History />}
       <h1>

@@ -17,6 +17,8 @@ export interface NamedSwitch {
 
 export interface Obstacle extends NamedSwitch {
   remedy: NamedSwitch;
+  /** A slider that is shown while the obstacle is on. */
+  amount?: { label: string; path: string };
 }
 
 /** A parameter whose few options are shown side by side, and get a scaling curve each. */

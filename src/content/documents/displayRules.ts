@@ -40,7 +40,8 @@ export function displayRules(scenario: Scenario): Record<keyof DisplaySettings, 
     effect: shortText,
     action: optional(objectOf({ do: oneOf(['act']), action: shortText, agent: wholeNumber })),
   };
-  const obstacle = objectOf({ ...switchFields, remedy: objectOf(switchFields) });
+  const amount = optional(objectOf({ label: shortText, path }));
+  const obstacle = objectOf({ ...switchFields, amount, remedy: objectOf(switchFields) });
   const picture = objectOf({
     label: shortText,
     picture: oneOf(['network', 'environment']),

@@ -27,6 +27,7 @@ const obstacles: readonly Obstacle[] = [
     path: 'faults.1.enabled',
     help: 'Byzantine agents send a false picture. They exaggerate: it has twice the true contrast.',
     effect: 'sharing spreads lies too',
+    amount: { label: 'Number of liars', path: 'faults.1.liars' },
     remedy: {
       label: 'Drop outliers',
       path: 'learner.screens',
@@ -52,7 +53,7 @@ const obstacles: readonly Obstacle[] = [
     path: 'faults.3.enabled',
     action: newPicture,
     help: 'Half of the agents stop. The rest start again.',
-    effect: 'crashed agents take their clues with them',
+    effect: 'crashes break the paths between the survivors',
     remedy: {
       label: 'Reconnect',
       path: 'remedies.0.enabled',
@@ -68,14 +69,14 @@ export const [hiddenPicture] = defineExamples([
     listing: { lesson: 'whole-system' },
     title: 'The hidden picture',
     question: 'Can they find the hidden picture?',
-    description: 'Each agent sees a few of these 49 pixels, and shows its guess at the whole.',
+    description: 'Like AI agents that split a task, each sees only a part, and must guess the whole.',
     summary: 'A group learns a picture that no member could. Break it in four ways, and repair it.',
     answer: answerHiddenPicture(obstacles),
     suggestion: 'switch on Liars.',
     action: { set: { 'faults.1.enabled': true } },
     keywords:
       'start page, decentralized SGD, distributed learning, Byzantine, stragglers, draw, whole system',
-    sliderRanges: { agents: [1, 128] },
+    sliderRanges: { agents: [1, 128], 'faults.1.liars': [1, 24] },
     drawing: 'environment.drawing',
     tally: { count: 'environment.have', of: 'environment.honest', text: 'have the picture' },
     alternatives: {
@@ -97,7 +98,7 @@ export const [hiddenPicture] = defineExamples([
       // The match rises once a round, which would show as stairs.
       smoothing: 3,
       pace: 2.5,
-      duration: 140,
+      duration: 70,
     },
   },
 ]);

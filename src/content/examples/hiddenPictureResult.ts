@@ -4,8 +4,11 @@ import type { Answer, Reading } from './answer.ts';
 import type { NamedSwitch, Obstacle } from '../documents/display.ts';
 import { asSentence, listOf } from './resultPhrases.ts';
 
-/** From this size on, sharing with everyone learns more slowly than sharing with neighbours. */
-export const CROWDED_AGENTS = 32;
+const LIARS = 'faults.1.enabled';
+const CRASHES = 'faults.3.enabled';
+
+/** From this size on, an agent cannot send to all the others within a round of one second. */
+export const CROWDED_AGENTS = 17;
 
 /** With fewer spare clues per pixel than this, losing agents tends to leave pixels that nobody sees. */
 const FEW_SPARE_CLUES = 0.75;
@@ -13,50 +16,65 @@ const FEW_SPARE_CLUES = 0.75;
 /** The match, in percent, from which the picture counts as found. */
 const RECOGNIZABLE_MATCH = 80;
 
-function describeObstacles(run: Reading, obstacles: readonly Obstacle[]): string | undefined {
-  const isOn = ({ path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
-  const present = obstacles.filter(isOn);
-  const unchecked = present.filter(({ remedy }) => !isOn(remedy));
-  const names = (some: readonly NamedSwitch[]): string =>
-    listOf(some.map(({ label }) => label.toLowerCase()));
-  if (unchecked.length === 1) return unchecked[0].effect;
-  if (unchecked.length > 1) return `there is no remedy for ${names(unchecked)}`;
-  if (present.length > 1) return 'each obstacle has its remedy';
-  return present.at(0)?.remedy.effect;
+/** A clause, and whether it tells what helps the agents or what holds them back. */
+interface Reason {
+  text: string;
+  helps?: boolean;
 }
 
-function explain(run: Reading, obstacles: readonly Obstacle[]): string | undefined {
+function describeObstacles(
+  present: readonly Obstacle[],
+  isOn: (one: NamedSwitch) => boolean,
+): Reason | undefined {
+  const unchecked = present.filter(({ remedy }) => !isOn(remedy));
+  if (unchecked.length === 1) return { text: unchecked[0].effect };
+  if (unchecked.length > 1)
+    return { text: `there is no remedy for ${listOf(unchecked.map(({ label }) => label.toLowerCase()))}` };
+  if (present.length === 0) return undefined;
+  return {
+    text: present.length > 1 ? 'each obstacle has its remedy' : present[0].remedy.effect,
+    helps: true,
+  };
+}
+
+function explain(run: Reading, obstacles: readonly Obstacle[]): Reason | undefined {
   // The wording holds for the example's own controls.
   if (run.hasOtherSettings) return undefined;
   const agents = Number(run.setting('agents'));
   const links = run.setting('topology.links');
-  if (agents === 1 || links === 'none') return 'alone, an agent has too few clues';
+  if (agents === 1 || links === 'none') return { text: 'alone, an agent has too few clues' };
   const seen = agents * Number(run.setting('environment.clues'));
-  if (seen < PIXEL_COUNT) return `${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels`;
-  const [hasLiars, hasCrashes] = ['faults.1.enabled', 'faults.3.enabled'].map((path) => run.setting(path));
-  const spareClues = (hasCrashes ? seen / 2 : seen) / PIXEL_COUNT - 1;
-  if ((hasLiars || hasCrashes) && spareClues < FEW_SPARE_CLUES)
-    return `so small a group has few clues to spare for ${hasCrashes ? 'crashes' : 'liars'}`;
-  if (hasCrashes && links === 'all' && run.setting('remedies.0.enabled'))
-    return 'with everyone linked, there is nothing to reconnect';
-  const effect = describeObstacles(run, obstacles);
-  if (effect) return effect;
-  return links === 'all' && agents >= CROWDED_AGENTS
-    ? `telling everyone takes ${agents - 1} messages each`
-    : 'each has too few clues alone, so they share their guesses';
+  if (seen < PIXEL_COUNT) return { text: `${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels` };
+  const isOn = ({ path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
+  const [hasLiars, hasCrashes] = [LIARS, CRASHES].map((path) => run.setting(path) === true);
+  // Crashes break no path where everyone is linked, and zero liars tell no lie.
+  const isHarmless = ({ path, amount }: Obstacle): boolean =>
+    (path === CRASHES && links === 'all') || (amount !== undefined && run.setting(amount.path) === 0);
+  const reason = describeObstacles(
+    obstacles.filter((one) => isOn(one) && !isHarmless(one)),
+    isOn,
+  );
+  if (reason && !reason.helps) return reason;
+  const running = hasCrashes ? Math.ceil(agents / 2) : agents;
+  if ((hasLiars || hasCrashes) && (seen * running) / agents / PIXEL_COUNT - 1 < FEW_SPARE_CLUES)
+    return { text: `so small a group has few clues to spare for ${hasCrashes ? 'crashes' : 'liars'}` };
+  if (links === 'all' && agents >= CROWDED_AGENTS) return { text: 'sending to everyone takes so long' };
+  return reason ?? { text: 'they share their guesses', helps: true };
 }
 
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({
   source: 'point',
+  // It names its time first, because the count of agents beside it is that of the playhead.
   state(run) {
-    const reason = explain(run, obstacles);
-    const match = run.value('environment.match');
-    const subject = match >= RECOGNIZABLE_MATCH ? 'Yes, they find' : 'They find';
-    return `${subject} ${run.text('environment.match')} of it in ${run.time}${reason ? `: ${reason}` : ''}.`;
+    const { text, helps = false } = explain(run, obstacles) ?? {};
+    const isFound = run.value('environment.match') >= RECOGNIZABLE_MATCH;
+    const verdict = isFound ? `Yes, given ${run.time}` : `Not in ${run.time}`;
+    const reason = text ? `, ${isFound === helps ? 'because' : 'although'} ${text}` : '';
+    return `${verdict}: the match reaches ${run.text('environment.match')}${reason}.`;
   },
   // The timeline may end just after a new picture has begun, so its last match says nothing.
   inThisRun(run) {
     const reason = explain(run, obstacles);
-    return reason && asSentence(reason);
+    return reason && asSentence(reason.text);
   },
 });

@@ -21,7 +21,7 @@ export const hiddenPictureScenario: Scenario = {
   // Six guesses, even with parity bytes, just arrive within a round of one second.
   network: { id: 'constant', meanSeconds: 0.54, bandwidth: 6000 },
   protocol: { id: 'broadcast' },
-  environment: { id: 'hidden-picture', clues: 7, drawing: '', holdSeconds: 25 },
+  environment: { id: 'hidden-picture', clues: 7, drawing: '', holdSeconds: 0 },
   learner: {
     id: 'decentralized-sgd',
     rate: 0.65,

@@ -16,16 +16,17 @@ const scenarioWith = (settings: Record<string, Value>) =>
 const liars = { 'faults.1.enabled': true };
 const reconnected = { 'faults.3.enabled': true, 'remedies.0.enabled': true };
 
-it.each<[Record<string, Value>, string]>([
+it.each<[Record<string, Value>, string | undefined]>([
   [{}, 'Liars'],
   [liars, 'Drop outliers'],
   [{ ...liars, 'learner.screens': true }, 'Stragglers'],
-  [{ 'faults.0.enabled': true, 'learner.waits': false }, 'Liars'],
+  [{ 'faults.0.enabled': true, 'learner.waits': false }, 'Bit errors'],
+  [reconnected, undefined],
 ])('with %o, Try suggests %s', (settings, label) => {
   const scenario = scenarioWith(settings);
   expect(
     nextSwitch(catalog, scenario, hiddenPicture.document.display?.obstacles ?? [], hiddenPicture.action?.set)
-      ?.label,
+      ?.one.label,
   ).toBe(label);
 });
 
@@ -45,7 +46,11 @@ it.each<[Record<string, Value>, string]>([
   [liars, 'spreads lies'],
   [reconnected, 'link up across the gaps'],
   [{ ...reconnected, agents: 16 }, 'few clues to spare'],
-  [{ ...reconnected, 'topology.links': 'all' }, 'nothing to reconnect'],
+  [{ 'faults.3.enabled': true }, 'break the paths'],
+  [{ 'faults.3.enabled': true, agents: 16 }, 'break the paths'],
+  [{ 'topology.links': 'all', agents: 17 }, 'sending to everyone'],
+  [{ ...liars, 'faults.1.liars': 0 }, 'share their guesses'],
+  [{ ...reconnected, 'topology.links': 'all', agents: 16 }, 'few clues to spare'],
 ])('with %o, the start page says "%s"', async (settings, phrase) => {
   const document = { ...hiddenPicture.document, scenario: scenarioWith(settings) };
   expect((await thisRunOf(document, 2)).text).toMatch(new RegExp(phrase, 'i'));

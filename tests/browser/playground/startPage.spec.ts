@@ -13,22 +13,24 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
 }) => {
   await playground.open();
   await expect(playground.clock).toHaveText('19.0 s');
-  await playground.seek(0.2);
+  await playground.seek(0.4);
   await expect(tallyOf(page)).toHaveText('48 of 48');
   await playground.click('Try: switch on Liars');
-  await playground.seek(0.4);
+  await expect(page.getByRole('slider', { name: 'Number of liars' })).toBeVisible();
+  await playground.seek(0.7);
   await expect(tallyOf(page)).toHaveText(/ of 46$/);
   await expect.poll(() => countOf(page)).toBeLessThan(23);
   await playground.click('Try: switch on Drop outliers');
-  await playground.seek(0.65);
+  await playground.seek(0.99);
   await expect.poll(() => countOf(page)).toBeGreaterThan(40);
   await expect(page.getByRole('slider', { name: 'Liars on' })).toBeVisible();
 
-  await playground.seek(0.3);
+  await playground.seek(0.6);
   await expect(switchOf(page, 'Drop outliers')).not.toBeChecked();
-  await playground.seek(0.65);
+  await playground.seek(0.99);
   await switchOf(page, 'Crashes').check();
   await expect(tallyOf(page)).toHaveText(/^0 of 2\d$/);
+  await expect(page.getByText('a new start, to show crashes')).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(switchOf(page, 'Crashes')).not.toBeChecked();
   await expect.poll(() => countOf(page)).toBeGreaterThan(40);
@@ -41,6 +43,24 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   for (const name of ['Liars', 'Drop outliers']) await expect(switchOf(page, name)).toBeChecked();
 });
 
+test('Try shows one obstacle at a time, and ends at the tour', async ({ playground, page }) => {
+  await playground.open();
+  for (const change of [
+    'switch on Liars',
+    'switch on Drop outliers',
+    'start again with Stragglers',
+    'switch on Don’t wait',
+    'start again with Bit errors',
+    'switch on Correct bits',
+    'start again with Crashes',
+    'switch on Reconnect',
+  ])
+    await playground.click(`Try: ${change}`);
+  await expect(page.getByRole('switch', { checked: true })).toHaveCount(2);
+  await playground.click('Next: take the tour');
+  await expect(playground.title).toHaveText('One agent is not enough');
+});
+
 test('a picture drawn by pointer and keyboard is learned, and outlasts an obstacle and a restart', async ({
   playground,
   page,
@@ -50,8 +70,10 @@ test('a picture drawn by pointer and keyboard is learned, and outlasts an obstac
   const drawing = `${topRow}M0 1h1v1h-1z`;
   await playground.open();
   await playground.click('Draw the hidden picture');
+  const gridBox = await playground.button('Row 1, column 1').boundingBox();
   await playground.button('Row 1, column 1').dragTo(playground.button('Row 1, column 7'));
   await expect(target).toHaveAttribute('d', topRow);
+  expect(await playground.button('Row 1, column 1').boundingBox()).toEqual(gridBox);
   await playground.button('Row 1, column 1').press('ArrowDown');
   await page.keyboard.press('Space');
   await expect(target).toHaveAttribute('d', drawing);

@@ -25,8 +25,11 @@ export const learningEffects: Record<string, (read: ReadMetric) => void> = {
     expect(have({ 'topology.links': 'none' })).toBe(0);
     expect(have({ 'faults.1.enabled': true })).toBeLessThan(30);
     const match = (links: string) =>
-      read('environment.match', { at: 30, set: { agents: CROWDED_AGENTS, 'topology.links': links } });
+      read('environment.match', { at: 30, set: { agents: 32, 'topology.links': links } });
     expect(match('all')).toBeLessThan(match('neighbours') - 10);
+    const rounds = (agents: number) =>
+      read('learner.rounds', { at: 10, set: { agents, 'topology.links': 'all' } });
+    expect([rounds(CROWDED_AGENTS - 1), rounds(CROWDED_AGENTS)]).toEqual([10, 5]);
   },
   cliff(read) {
     const pinned = 'Q-learning: assumes best moves';

@@ -151,7 +151,7 @@ const simulated = steps.flatMap(({ title, playground, action }) =>
 );
 
 it('has an action with a closing sentence on every step, and no further control', () => {
-  expect(steps).toHaveLength(16);
+  expect(steps).toHaveLength(13);
   expect(simulated.map(({ title }) => title)).toEqual(Object.keys(claims));
   for (const { action, controls = [] } of steps)
     expect([Boolean(action?.outcome), controls]).toEqual([true, []]);

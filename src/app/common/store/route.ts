@@ -11,6 +11,9 @@ export interface Route {
   visit: number;
 }
 
+/** The tour's first step. `lessonLink` would bring the code of lesson links into the start page. */
+export const TOUR_HASH = '#lessons/tour/1';
+
 export const routeStore = createStore<Route>(() => ({ hash: '', visit: 0 }));
 
 /** The Playground's latest fragment, so that leaving the section loses no work. */

@@ -9,8 +9,9 @@ import { prefersReducedMotion } from '../../common/store/motion.ts';
 import { navigate } from '../../common/store/route.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
 import { WithTerms } from '../../help/WithTerms.tsx';
-import { ChartOverridesContext, ControllerContext } from '../../playground/context.ts';
+import { ChartOverridesContext, ControllerContext, SessionContext } from '../../playground/context.ts';
 import { NamedControls } from '../../playground/controls/MainControls.tsx';
+import { TargetPicture } from '../../playground/drawing/TargetPicture.tsx';
 import { Playground } from '../../playground/Playground.tsx';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { turnSlide } from '../../share/store/slideDeck.ts';
@@ -57,6 +58,19 @@ function TourStage({
         actions={actions !== false}
       />
     </ChartOverridesContext>
+  );
+}
+
+/** The hidden picture, if there is one, and the controls that a step offers apart from its action. */
+function StepExtras({ controller, paths }: { controller: PlaygroundController; paths: string[] }): ReactNode {
+  const session = useStore(controller.store, (state) => state.session);
+  return (
+    <ControllerContext value={controller}>
+      <SessionContext value={session}>
+        <NamedControls paths={paths} />
+        <TargetPicture controls={paths} />
+      </SessionContext>
+    </ControllerContext>
   );
 }
 
@@ -110,11 +124,7 @@ export function Tour(props: PlayerProps): ReactNode {
             />
           )}
         </ActionPanel>
-        {otherControls.length > 0 && (
-          <ControllerContext value={controller}>
-            <NamedControls paths={otherControls} />
-          </ControllerContext>
-        )}
+        {playground && <StepExtras controller={controller} paths={otherControls} />}
       </section>
       <div className="tour-stage">
         <ErrorBoundary name="This step" resetKey={index}>

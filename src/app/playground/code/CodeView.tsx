@@ -93,12 +93,10 @@ function describeStatus(
   { family, source }: Program,
   running: Program | undefined,
 ): string {
-  if (!running) {
-    const effect = editor.findNeededStarter()
-      ? 'opens a scenario with this program as'
-      : 'makes this program';
-    return `Not running yet. Run ${effect} the ${family}.`;
-  }
+  if (!running)
+    return editor.findNeededStarter()
+      ? `A separate starter, not this system’s code. Run opens its own scenario, with it as the ${family}.`
+      : `Not running yet. Run makes this program the ${family}.`;
   if (running.source !== source) return 'Edited and saved in this browser. Run or Check starts it.';
   return editor.isReplaying ? 'This run has the faults of the counterexample.' : `Running as the ${family}.`;
 }

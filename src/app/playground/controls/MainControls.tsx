@@ -141,7 +141,9 @@ export function MainControls({
   const source = customWorkflowOf(state.document.scenario);
   const nodeKinds = source && <Lazy load={loadNodeKinds} props={{ source, isBrief }} />;
   if (isBrief) {
-    const sliders = paths.filter((path) => findParameter(catalog, scenario, path)?.param.kind === 'number');
+    const isSlider = (path: string): boolean =>
+      findParameter(catalog, scenario, path)?.param.kind === 'number';
+    const sliders = paths.filter((path) => isSlider(path) || path === document.display?.alternatives?.path);
     const few = fewControls(document, sliders.length < PHONE_CONTROLS ? paths : sliders, PHONE_CONTROLS);
     return (
       <>

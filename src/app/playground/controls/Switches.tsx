@@ -1,16 +1,19 @@
 /** The controls that a document declares: its alternatives, and its obstacles with their remedies. */
-import { Check, Play } from 'lucide-react';
+import { Play } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { useStore } from 'zustand';
 import type { Alternatives, NamedSwitch, Obstacle } from '../../../content/documents/display.ts';
 import type { TryAction } from '../../../content/examples/example.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { showError } from '../../common/store/errors.ts';
+import { navigate, TOUR_HASH } from '../../common/store/route.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
 import { useController } from '../context.ts';
 import type { PlaygroundController } from '../store/controller.ts';
+import { findParameter } from '../store/parameters.ts';
 import { currentSettings } from '../store/state.ts';
-import { isSwitchedOn, nextSwitch, switchValue } from '../store/switches.ts';
+import { isSwitchedOn, nextSwitch, switchValue, withOnly } from '../store/switches.ts';
+import { ParameterField } from './ParameterField.tsx';
 import './switches.css';
 
 function flip(controller: PlaygroundController, one: NamedSwitch, isOn: boolean): void {
@@ -44,6 +47,17 @@ function Switch({ one, kind }: { one: NamedSwitch; kind: 'obstacle' | 'remedy' }
   );
 }
 
+/** The slider of an obstacle that is on, if it has one. */
+function Amount({ obstacle }: { obstacle: Obstacle }): ReactNode {
+  const state = useStore(useController().store);
+  const settings = currentSettings(state);
+  const { label = '', path = '' } = obstacle.amount ?? {};
+  const parameter =
+    isSwitchedOn(state.catalog, settings, obstacle) && findParameter(state.catalog, settings, path);
+  const range = state.document.display?.sliderRanges?.[path];
+  return parameter && <ParameterField {...parameter} param={{ ...parameter.param, label }} range={range} />;
+}
+
 interface ObstacleTableProps {
   obstacles: readonly Obstacle[];
   /** The switches to show, since a lesson may offer only some. */
@@ -55,18 +69,21 @@ export function ObstacleTable({ obstacles, paths }: ObstacleTableProps): ReactNo
   const rows = obstacles.filter((obstacle) => isOffered(obstacle) || isOffered(obstacle.remedy));
   if (rows.length === 0) return null;
   return (
-    <div className="switches" role="group" aria-label="Obstacles and remedies">
-      <div className="switches-head" aria-hidden>
-        <span>Obstacle</span>
-        <span>Remedy</span>
-      </div>
-      {rows.map((obstacle) => (
-        <div key={obstacle.path}>
-          {isOffered(obstacle) ? <Switch one={obstacle} kind="obstacle" /> : <span>{obstacle.label}</span>}
-          {isOffered(obstacle.remedy) && <Switch one={obstacle.remedy} kind="remedy" />}
+    <>
+      <div className="switches" role="group" aria-label="Obstacles and remedies">
+        <div className="switches-head" aria-hidden>
+          <span>Obstacle</span>
+          <span>Remedy</span>
         </div>
-      ))}
-    </div>
+        {rows.map((obstacle) => (
+          <div key={obstacle.path}>
+            {isOffered(obstacle) ? <Switch one={obstacle} kind="obstacle" /> : <span>{obstacle.label}</span>}
+            {isOffered(obstacle.remedy) && <Switch one={obstacle.remedy} kind="remedy" />}
+          </div>
+        ))}
+      </div>
+      {rows.map((one) => one.amount && isOffered(one) && <Amount key={one.path} obstacle={one} />)}
+    </>
   );
 }
 
@@ -97,7 +114,7 @@ export function AlternativePicker({
   );
 }
 
-/** A Try button that leads through the obstacles and their remedies. */
+/** A Try button that leads through the obstacles and their remedies, one at a time, and on to the tour. */
 export function SwitchSuggestion({
   obstacles,
   action,
@@ -106,17 +123,17 @@ export function SwitchSuggestion({
   action?: TryAction;
 }): ReactNode {
   const controller = useController();
-  const next = useStore(controller.store, (state) =>
-    nextSwitch(state.catalog, currentSettings(state), obstacles, action?.set),
-  );
+  const state = useStore(controller.store);
+  const next = nextSwitch(state.catalog, currentSettings(state), obstacles, action?.set);
+  function tryNext(): void {
+    if (!next) navigate(TOUR_HASH);
+    else if (!next.replaces) flip(controller, next.one, true);
+    else controller.restart((settings) => withOnly(settings, obstacles, next.one)).catch(showError);
+  }
+  const change = next?.replaces ? `start again with ${next.one.label}` : `switch on ${next?.one.label}`;
   return (
-    <button
-      type="button"
-      className="playground-try"
-      aria-disabled={!next}
-      onClick={next && (() => flip(controller, next, true))}
-    >
-      {next ? <Play /> : <Check />} {next ? `Try: switch on ${next.label}` : 'Every obstacle has its remedy'}
+    <button type="button" className="playground-try" aria-disabled={false} onClick={tryNext}>
+      <Play /> {next ? `Try: ${change}` : 'Next: take the tour'}
     </button>
   );
 }

@@ -115,11 +115,9 @@ export function PixelEditor({ path }: { path: string }): ReactNode {
         <button type="button" className="text-button" onClick={() => setUnsaved(BLANK)}>
           Clear
         </button>
-        {saved !== '' && (
-          <button type="button" className="menu-item" onClick={() => save('')}>
-            Built-in pictures
-          </button>
-        )}
+        <button type="button" className="menu-item" disabled={saved === ''} onClick={() => save('')}>
+          Built-in picture
+        </button>
         <button type="button" className="menu-item">
           Done
         </button>

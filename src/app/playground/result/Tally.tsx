@@ -1,10 +1,16 @@
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { useOptionalSession, usePlayground } from '../context.ts';
+import { followsSwitch } from '../store/switches.ts';
 
 /** The large figure of an example that counts agents, read from the same update as the picture. */
 export function Tally(): ReactNode {
   const session = useOptionalSession();
-  const tally = usePlayground('document').display?.tally;
+  const { display, commands } = usePlayground('document');
+  const tally = display?.tally;
+  // A switch that has made the agents start again, which would otherwise look like its effect.
+  const applied = commands.slice(0, usePlayground('appliedCommands'));
+  const latest = applied.findLast((one, at) => followsSwitch(display, applied[at + 1] ?? one, one));
+  const cause = display?.obstacles?.find(({ path }) => path === latest?.path);
   const subscribe = useCallback(
     (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
     [session],
@@ -19,6 +25,7 @@ export function Tally(): ReactNode {
   return (
     <p className="playground-tally" title={total?.help}>
       <strong>{figure}</strong> {tally.text}
+      {cause && <small className="muted"> (a new start, to show {cause.label.toLowerCase()})</small>}
     </p>
   );
 }

@@ -91,7 +91,8 @@ export function changesBeyondControls(
 ): Difference[] {
   if (!original) return [];
   const { view, display } = original;
-  const own = ['seed', display?.drawing, ...(view.controls ?? []), ...switchPaths(display)];
+  const amounts = display?.obstacles?.map(({ amount }) => amount?.path) ?? [];
+  const own = ['seed', display?.drawing, ...amounts, ...(view.controls ?? []), ...switchPaths(display)];
   return scenarioDifferences(catalog, scenario, original.scenario).filter(({ path }) => !own.includes(path));
 }
 

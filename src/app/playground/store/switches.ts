@@ -61,15 +61,28 @@ export function withoutSwitches(document: PlaygroundDocument): PlaygroundDocumen
   return { ...document, scenario, commands: [] };
 }
 
-/** What to try next: the remedy of an obstacle that is on, or else another obstacle, a `suggested` one first. */
+/** The scenario with this obstacle on, and every other switch off. */
+export const withOnly = (scenario: Scenario, obstacles: readonly Obstacle[], only: NamedSwitch): Scenario =>
+  switchesOf({ obstacles }).reduce(
+    (changed, one) => withValue(changed, one.path, switchValue(one, one === only)),
+    scenario,
+  );
+
+/**
+ * What to try next: the remedy of an obstacle that is on, or else the obstacle after it, which `replaces` it. A
+ * `suggested` one comes first. Undefined after the last.
+ */
 export function nextSwitch(
   catalog: Catalog,
   scenario: Scenario,
   obstacles: readonly Obstacle[],
   suggested: Readonly<Record<string, unknown>> = {},
-): NamedSwitch | undefined {
-  const isOff = (one: NamedSwitch): boolean => !isSwitchedOn(catalog, scenario, one);
-  const unchecked = obstacles.find((obstacle) => !isOff(obstacle) && isOff(obstacle.remedy));
-  const untried = obstacles.filter(isOff);
-  return unchecked?.remedy ?? untried.find(({ path }) => path in suggested) ?? untried.at(0);
+): { one: NamedSwitch; replaces?: boolean } | undefined {
+  const isOn = (one: NamedSwitch): boolean => isSwitchedOn(catalog, scenario, one);
+  const unchecked = obstacles.find((obstacle) => isOn(obstacle) && !isOn(obstacle.remedy));
+  if (unchecked) return { one: unchecked.remedy };
+  const ordered = obstacles.toSorted((a, b) => Number(b.path in suggested) - Number(a.path in suggested));
+  const latest = ordered.findLastIndex(isOn);
+  const one = ordered.at(latest + 1);
+  return one && { one, replaces: latest >= 0 };
 }

@@ -77,7 +77,11 @@ export function fromExample(id: string, variation: Variation): Stage {
 
 /** A tour's step, which offers only its action. Whoever leaves the tour there gets the example's text and controls. */
 export function playableExample(id: string, variation: Omit<Variation, 'controls'>): Stage {
-  const { controls } = examples.find((candidate) => candidate.id === id)?.document.view ?? {};
-  const stage = fromExample(id, { ...variation, controls: [], view: { controls, ...variation.view } });
-  return { ...stage, playground: stage.playground && { ...stage.playground, example: id } };
+  const { view, display } = examples.find((candidate) => candidate.id === id)?.document ?? {};
+  const stage = fromExample(id, {
+    ...variation,
+    controls: [],
+    view: { controls: view?.controls, ...variation.view },
+  });
+  return { ...stage, playground: stage.playground && { ...stage.playground, example: id, display } };
 }

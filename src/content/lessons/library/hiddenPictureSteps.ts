@@ -4,11 +4,9 @@ import type { Choice } from '../../../engine/contract/scenario.ts';
 import { hiddenPictureScenario } from '../../examples/hiddenPictureScenario.ts';
 
 const { faults = [] } = hiddenPictureScenario;
-const onePicture = { environment: { holdSeconds: 0 } };
 
-/** One picture, with the faults of these ids on from the start. */
+/** The faults of these ids are on from the start. */
 export const withFaults = (...ids: string[]) => ({
-  ...onePicture,
   faults: faults.map((fault) => ({ ...fault, enabled: ids.includes(fault.id) })),
 });
 
@@ -16,7 +14,7 @@ export const liarsAppear: Command = { time: 30, do: 'set', path: 'faults.1.enabl
 export const firstAgentCrashes = { id: 'crash', who: 'first', law: 'once', atSeconds: 4, lastsSeconds: 0 };
 
 export const serverAndPeers = (fault: Choice) => ({
-  changes: { ...onePicture, faults: [fault], remedies: [] },
+  changes: { faults: [fault], remedies: [] },
   label: 'Peers',
   pinned: {
     'Central server': {

@@ -135,14 +135,14 @@ const steps: readonly Step[] = [
     ...playableExample('incentives', {
       pinned: {},
       views: ['environment', 'charts'],
-      view: { charts: ['architecture.effort'], pace: 80, duration: 1200 },
+      view: { charts: ['architecture.effort'], pace: 80, duration: 600 },
     }),
     action: {
       label: 'Pay for own work',
       set: { 'architecture.incentive': 'difference' },
       live: true,
       from: 400,
-      after: 500,
+      after: 600,
       outcome: 'Hard work now pays, and their effort climbs back.',
     },
     notes:

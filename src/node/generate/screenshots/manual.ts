@@ -34,9 +34,9 @@ const pictures: Record<string, Arrange> = {
   'start-page': async (playground, page) => {
     await page.setViewportSize(README_WINDOW);
     await playground.open();
-    await playground.seek(0.2);
+    await playground.seek(0.4);
     await playground.click('Try: switch on Liars');
-    await playground.seek(0.31);
+    await playground.seek(0.62);
     await page.locator('.playground-tile').getByRole('button', { name: 'Why?' }).waitFor();
   },
   gallery: async (playground, page) => {
