@@ -11,7 +11,7 @@ test('the Overview follows its slider, fits a slide, and opens a system at that 
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open();
-  await page.getByRole('link', { name: 'See when and why they scale' }).click();
+  await page.getByRole('link', { name: 'Overview' }).click();
   await expect(page.locator(systemsWith(16))).toHaveCount(6);
   await expect(lab.button('Play')).toBeVisible();
   expect(await hiddenHeight()).toBe(0);

@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../content/documents/fragment.ts';
-import { defaultExample } from '../../content/examples/index.ts';
 import { PlaygroundController } from './store/controller.ts';
 import { showError } from '../common/store/errors.ts';
 import { headingOf } from './store/presentation.ts';
@@ -40,7 +39,6 @@ function useDroppedFile(): void {
 
 /** The Playground section: the full editor, connected to the address bar, dropped files and keyboard shortcuts. */
 export function PlaygroundPage({ hash, visit }: Route): ReactNode {
-  const isStartPage = useStore(controller.store, ({ document }) => document.example === defaultExample.id);
   useEffect(() => urlState.watch(), []);
   // A module's link first opens a scenario to add the module to, which nobody asked to see.
   const [isStarting, setStarting] = useState(() => splitFragment(hash).query?.has('module'));
@@ -55,11 +53,6 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
     'mod+s': () => saveDocument(controller),
     'mod+o': () => pickFile(controller),
   });
-  const footer = isStartPage && (
-    <p className="playground-welcome">
-      Murmuration simulates multi-agent systems live. <a href="#overview">See when and why they scale.</a>
-    </p>
-  );
   return (
     <EditableContext value>
       <DocumentItems controller={controller} />
@@ -67,7 +60,6 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
         controller={controller}
         heading={<Heading />}
         suggestion={<Suggestion />}
-        footer={footer}
         isStarting={isStarting}
       />
     </EditableContext>

@@ -98,7 +98,7 @@ export const listLessonExamples = (lesson: string): Entry[] =>
 const lessonPictures: Readonly<Record<string, string>> = {
   scaling: 'how-far',
   programming: 'scale-free-gossip',
-  tour: 'hidden-picture',
+  tour: 'large-gossip',
 };
 
 /** The id of the example that illustrates a built-in lesson, and the title of that example's chapter. */

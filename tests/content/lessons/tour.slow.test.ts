@@ -1,8 +1,8 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { patched } from '../../../src/analysis/studies/patched.ts';
 import { startOfAction, timeBeforeAction } from '../../../src/app/lessons/store/action.ts';
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
+import { applySettings } from '../../../src/app/playground/store/presentation.ts';
 import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import type { StepAction } from '../../../src/content/lessons/lesson.ts';
@@ -97,15 +97,13 @@ const claims: Record<string, Claims> = {
     before: (sharing, alone) => above(sharing[TRIPS], 10 * alone[TRIPS]),
     after: (sharing, alone) => below(sharing[TRIPS], alone[TRIPS] + 2),
   },
-  'The world changes': {
-    before: (run) => above(run['environment.tracking'], 50),
-    after: (run) => expect(run[HAVE]).toBe(0),
-  },
   'Different goals': { before: (run) => below(run[EFFORT], 55), after: (run) => above(run[EFFORT], 60) },
   'Different speeds': { before: (run) => below(run[MATCH], 55), after: allHavePicture },
   Liars: { before: (run) => below(run[HAVE], 46 - 12), after: (run) => above(run[HAVE], 43) },
   'A noisy network': { before: (run) => below(run[MATCH], 20), after: allHavePicture },
   'Half of them crash': { before: (run) => below(run[HAVE], 12), after: allHavePicture },
+  // Its moments without the action are those just before a change.
+  'The world changes': { before: (run) => above(run[HAVE], 12), after: (run) => expect(run[HAVE]).toBe(0) },
   'A hospital': {
     before: (five, one) => above(one[HELPED], five[HELPED] + 15),
     after: (five, one) => above(five[HELPED], one[HELPED] + 10),
@@ -135,7 +133,7 @@ function expectThroughout(
 /** The document after the action at a time, with the pinned runs following as they do in the page. */
 function withAction(document: PlaygroundDocument, action: StepAction, time: number): PlaygroundDocument {
   const { set = {}, crash, live } = action;
-  if (!live && !crash) return reviseDocument(catalog, document, patched(document.scenario, set));
+  if (!live && !crash) return reviseDocument(catalog, document, applySettings(document.scenario, action));
   const findLeader = () =>
     record(document.scenario, [], time).notes.findLast(({ kind }) => kind === 'elected');
   const added: Command[] = crash
@@ -151,7 +149,7 @@ const simulated = steps.flatMap(({ title, playground, action }) =>
 );
 
 it('has an action with a closing sentence on every step, and no further control', () => {
-  expect(steps).toHaveLength(13);
+  expect(steps).toHaveLength(16);
   expect(simulated.map(({ title }) => title)).toEqual(Object.keys(claims));
   for (const { action, controls = [] } of steps)
     expect([Boolean(action?.outcome), controls]).toEqual([true, []]);

@@ -18,7 +18,7 @@ import { controlsOf, fewControls, shownFamily, triedPath } from '../store/presen
 import { currentSettings, type PlaygroundState } from '../store/state.ts';
 import { switchPaths } from '../store/switches.ts';
 import { ParameterField } from './ParameterField.tsx';
-import { AlternativePicker, ObstacleTable } from './Switches.tsx';
+import { AlternativePicker, ObstacleAmount, ObstacleTable } from './Switches.tsx';
 import { ForQuestion } from '../question/ForQuestion.tsx';
 
 const loadNodeKinds = async () => (await import('../editScene/NodeKinds.tsx')).NodeKinds;
@@ -97,6 +97,10 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
       ))}
       {display?.obstacles && <ObstacleTable obstacles={display.obstacles} paths={paths} />}
       {tried === undefined && suggestion}
+      {/* After Try, which must not move away between two clicks. */}
+      {display?.obstacles?.map(
+        (one) => one.amount && paths.includes(one.path) && <ObstacleAmount key={one.path} obstacle={one} />,
+      )}
     </div>
   );
 }

@@ -48,14 +48,22 @@ function Switch({ one, kind }: { one: NamedSwitch; kind: 'obstacle' | 'remedy' }
 }
 
 /** The slider of an obstacle that is on, if it has one. */
-function Amount({ obstacle }: { obstacle: Obstacle }): ReactNode {
+export function ObstacleAmount({ obstacle }: { obstacle: Obstacle }): ReactNode {
   const state = useStore(useController().store);
   const settings = currentSettings(state);
   const { label = '', path = '' } = obstacle.amount ?? {};
   const parameter =
     isSwitchedOn(state.catalog, settings, obstacle) && findParameter(state.catalog, settings, path);
   const range = state.document.display?.sliderRanges?.[path];
-  return parameter && <ParameterField {...parameter} param={{ ...parameter.param, label }} range={range} />;
+  return (
+    parameter && (
+      <ParameterField
+        {...parameter}
+        param={{ ...parameter.param, label, help: obstacle.help }}
+        range={range}
+      />
+    )
+  );
 }
 
 interface ObstacleTableProps {
@@ -69,21 +77,18 @@ export function ObstacleTable({ obstacles, paths }: ObstacleTableProps): ReactNo
   const rows = obstacles.filter((obstacle) => isOffered(obstacle) || isOffered(obstacle.remedy));
   if (rows.length === 0) return null;
   return (
-    <>
-      <div className="switches" role="group" aria-label="Obstacles and remedies">
-        <div className="switches-head" aria-hidden>
-          <span>Obstacle</span>
-          <span>Remedy</span>
-        </div>
-        {rows.map((obstacle) => (
-          <div key={obstacle.path}>
-            {isOffered(obstacle) ? <Switch one={obstacle} kind="obstacle" /> : <span>{obstacle.label}</span>}
-            {isOffered(obstacle.remedy) && <Switch one={obstacle.remedy} kind="remedy" />}
-          </div>
-        ))}
+    <div className="switches" role="group" aria-label="Obstacles and remedies">
+      <div className="switches-head" aria-hidden>
+        <span>Obstacle</span>
+        <span>Remedy</span>
       </div>
-      {rows.map((one) => one.amount && isOffered(one) && <Amount key={one.path} obstacle={one} />)}
-    </>
+      {rows.map((obstacle) => (
+        <div key={obstacle.path}>
+          {isOffered(obstacle) ? <Switch one={obstacle} kind="obstacle" /> : <span>{obstacle.label}</span>}
+          {isOffered(obstacle.remedy) && <Switch one={obstacle.remedy} kind="remedy" />}
+        </div>
+      ))}
+    </div>
   );
 }
 

@@ -2,7 +2,7 @@ import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import './present.css';
 
 /** Font sizes in rem, from the preferred one down. Text that overflows at the last one scrolls. */
-const FONT_SIZES = [1.0625, 1, 0.9375, 0.875, 0.8125, 0.75];
+const FONT_SIZES = [1.25, 1.125, 1.0625, 1, 0.9375, 0.875, 0.8125, 0.75];
 
 function fitFont(box: HTMLElement): void {
   for (const size of FONT_SIZES) {

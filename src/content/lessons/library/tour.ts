@@ -1,8 +1,10 @@
-import type { BuiltInLesson, Step } from '../lesson.ts';
+import type { RunSpec } from '../../documents/document.ts';
+import type { BuiltInLesson, Stage, Step } from '../lesson.ts';
 import { TOUR_ID } from '../links.ts';
 import { fromExample, playableExample } from './fromExample.ts';
 import { firstAgentCrashes, liarsAppear, serverAndPeers, withFaults } from './hiddenPictureSteps.ts';
 
+const HOUR = 3600;
 const withChart = ['network', 'charts'] as const;
 const compared = ['compare', 'charts'] as const;
 const pictureView = { pace: 4, duration: 60 };
@@ -10,6 +12,20 @@ const pictureView = { pace: 4, duration: 60 };
 /** The hidden picture, with one of its faults from the start. */
 const pictureWith = (...faults: string[]) =>
   playableExample('hidden-picture', { changes: withFaults(...faults), views: withChart, view: pictureView });
+
+function withoutBug({ playground, ...stage }: Stage): Stage {
+  const repair = <Run extends RunSpec>(run: Run): Run => {
+    const { architecture } = run.scenario;
+    return {
+      ...run,
+      scenario: { ...run.scenario, architecture: architecture && { ...architecture, crashing: 0 } },
+    };
+  };
+  return {
+    ...stage,
+    playground: playground && { ...repair(playground), pinned: playground.pinned.map(repair) },
+  };
+}
 
 /** `tests/content/lessons/tour.slow.test.ts` checks each sentence and figure against the engine. */
 const steps: readonly Step[] = [
@@ -47,7 +63,25 @@ const steps: readonly Step[] = [
     notes:
       'The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The team also spends more tokens.',
   },
-  //SERVICES
+  {
+    chapter: 'Architecture',
+    title: 'One program or many?',
+    text: 'Six machines run a shop, as one program (a monolith) or as microservices. Add a bug: let Reviews crash on 5% of calls.',
+    ...withoutBug(
+      playableExample('services', {
+        views: compared,
+        view: { charts: ['environment.missed'], start: 30, pace: 2, window: 0 },
+      }),
+    ),
+    action: {
+      label: 'Bug in Reviews',
+      set: { 'architecture.crashing': 0.05 },
+      after: 12,
+      outcome: 'The monolith’s crashes take orders down too. Microservices lose only reviews.',
+    },
+    notes:
+      'Separate parts fail separately, if callers can do without them: microservices now answer many requests without reviews. Their price is a network call and a queue for each service.',
+  },
   {
     title: 'A server or peers?',
     text: 'While it runs, a central server finds the picture sooner than peers do. Now crash it early, and one peer too.',
@@ -127,7 +161,6 @@ const steps: readonly Step[] = [
     notes:
       'This is reinforcement learning. The slow part is finding the goal by chance, and sixteen agents have sixteen chances, provided that they tell each other.',
   },
-  //CHANGING
   {
     chapter: 'Heterogeneity',
     title: 'Different goals',
@@ -214,11 +247,46 @@ const steps: readonly Step[] = [
     notes:
       'Redundancy and adaptation do different jobs. Repair restores only paths: a pixel that no survivor sees stays unknown.',
   },
-  //DOCTORS
+  {
+    title: 'The world changes',
+    text: 'Now the picture changes, and nobody is told. Given 30 s, the group catches up. Give it only 5 s.',
+    ...playableExample('changing-picture', {
+      pinned: {},
+      views: withChart,
+      // It ends just before a change.
+      view: { start: 20, pace: 5, duration: 209 },
+    }),
+    action: {
+      label: 'Changes every',
+      set: { 'environment.changeSeconds': 5 },
+      from: 29,
+      after: 30,
+      outcome: 'It never catches up. A group must learn faster than its world changes.',
+    },
+    notes:
+      'The agents keep their old guesses, and their clues correct them. Learning one picture takes this group over 20 s.',
+  },
+  {
+    chapter: 'Industries',
+    title: 'A hospital',
+    text: 'Five opinions catch more mistakes than one. But with 8 clinicians, patients wait too long for them. Hire 16.',
+    ...playableExample('doctors', {
+      views: ['compare'],
+      view: { start: 20 * HOUR, duration: 30 * HOUR, window: 0 },
+    }),
+    action: {
+      label: 'Clinicians',
+      set: { agents: 16 },
+      after: HOUR / 6,
+      outcome: 'Now five opinions win. Consulting pays only when there is time for it.',
+    },
+    notes:
+      'Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
+  },
   {
     chapter: 'Conclusion',
     title: 'When and why',
-    text: 'Here are six simulated systems. Grow them all to 48 agents.',
+    text: 'Grow six simulated systems to 48 agents.',
     overview: { agents: 1 },
     action: {
       label: 'Grow to 48 agents',

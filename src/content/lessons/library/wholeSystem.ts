@@ -54,7 +54,7 @@ export const wholeSystem: BuiltInLesson = {
           label: 'Switch on “Don’t wait”',
           set: { 'learner.waits': false },
           live: true,
-          after: 15,
+          after: 22,
           outcome: 'The others go ahead, and the slow agents add their clues when they can.',
         },
         notes:
@@ -82,7 +82,7 @@ export const wholeSystem: BuiltInLesson = {
           set: { 'learner.screens': true },
           live: true,
           from: 60,
-          after: 15,
+          after: 22,
           outcome: 'Agents now ignore unusually distant guesses, and the picture returns.',
         },
         notes: 'Ask when the remedy must fail. An agent that hears mostly from liars takes them for normal.',
@@ -102,7 +102,7 @@ export const wholeSystem: BuiltInLesson = {
           label: 'Switch on “Correct bits”',
           set: { 'remedies.1.enabled': true },
           live: true,
-          after: 15,
+          after: 22,
           outcome: 'For 16% more bytes, a Reed–Solomon code lets the receiver repair them.',
         },
         notes:
@@ -117,7 +117,7 @@ export const wholeSystem: BuiltInLesson = {
           set: { 'remedies.0.enabled': true },
           live: true,
           from: 15,
-          after: 15,
+          after: 22,
           outcome: 'New links cross the gaps, and the clues spread.',
         },
         notes:
