@@ -60,6 +60,7 @@ test('a value beyond the presets is measured in the page, until a preset is chos
 }) => {
   await lab.open('one-point?many=10&scale=run&door=change');
   const before = await lab.answer.innerText();
+  await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('packet loss');
   const field = page.getByRole('textbox', { name: 'Packet loss value' });
   await field.fill('50%');
   await field.press('Enter');

@@ -22,8 +22,8 @@ const openPanels = storedRecords<object>('murmuration.open-panel.', () => true);
 export function useAllParameters(isNarrow: boolean, isEditor: boolean): Switch {
   const remembers = isEditor && !isNarrow;
   const isPreferred = useStore(openPanels.store, (panels) => panels.has(PREFERENCE));
-  const { example, view } = usePlayground('opened');
-  const hasOwnSliders = (example ?? view.subject ?? view.question) !== undefined;
+  const { example, view, display } = usePlayground('opened');
+  const hasOwnSliders = (example ?? view.subject ?? display) !== undefined;
   // A demo that is chosen while the panel is open leaves it open, for the next part of the system.
   const [wasOn, setWasOn] = useState(false);
   const staysOpen = usePlayground('chosen') !== null && wasOn;

@@ -1,14 +1,7 @@
 import type { ReactNode } from 'react';
 import { Lazy } from '../../common/Lazy.tsx';
 import { usePlayground } from '../context.ts';
-
-export interface ForQuestionProps {
-  part: 'method' | 'control' | 'headline' | 'curve' | 'scaling';
-  /** The parameter of a control. */
-  path?: string;
-  /** What any other document shows in this place. */
-  children?: ReactNode;
-}
+import type { ForQuestionProps } from './QuestionPart.tsx';
 
 const loadPart = async () => (await import('./QuestionPart.tsx')).QuestionPart;
 

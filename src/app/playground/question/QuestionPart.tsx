@@ -1,11 +1,18 @@
 import { type ReactNode, useMemo } from 'react';
 import { usePlayground } from '../context.ts';
-import type { ForQuestionProps } from './ForQuestion.tsx';
 import { QuestionMethod, PresetControl } from './QuestionControls.tsx';
 import { QuestionScaling, SmallQuestionCurve } from './QuestionCurves.tsx';
 import { QuestionHeadline } from './QuestionHeadline.tsx';
 import { readQuestion } from './store/experiment.ts';
 import './question.css';
+
+export interface ForQuestionProps {
+  part: 'method' | 'control' | 'headline' | 'curve' | 'scaling';
+  /** The parameter of a control. */
+  path?: string;
+  /** What any other document shows in this place. */
+  children?: ReactNode;
+}
 
 export function QuestionPart({ part, path = '', children }: ForQuestionProps): ReactNode {
   const catalog = usePlayground('catalog');
