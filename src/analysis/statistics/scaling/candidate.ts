@@ -237,11 +237,12 @@ export function fitLaw(sizes: readonly Size[], method: Method): Candidate | null
     predict,
   };
   const noise = Math.sqrt(variance);
+  // Fitting more closely than the noise gains nothing. Fewer repeats than sizes show the noise only in part.
+  const leastMeanSquare = variance * Math.min(1, countRepeats(sizes) / sizes.length);
   return {
     method,
     fit,
-    // Fitting more closely than the noise gains nothing.
-    score: scoreFit(law, data.length, Math.max(meanSquare, variance)),
+    score: scoreFit(law, data.length, Math.max(meanSquare, leastMeanSquare)),
     noise,
     isGenuine:
       (law.isGenuine?.(fitted, sizes[sizes.length - 1].n, sizes[0].n) ?? true) &&

@@ -218,6 +218,9 @@ function judgeBest(
   if (missesData || (!namedLaw && !best.isGenuine)) return { verdict: 'none', rivals: [] };
   const rivals = findRivals(ranked, sizes);
   if (rivals.length > 0) return { verdict: 'ambiguous', rivals };
+  // Noise that hides a trend does not show that there is none.
+  if (!namedLaw && shape.trend === 'unclear' && best.fit.error > MAX_ERROR)
+    return { verdict: others.length > 0 ? 'ambiguous' : 'none', rivals: others.slice(0, 1) };
   if (namedLaw || !hasUnseenPeak(best, sizes, shape)) return { verdict: 'clear', rivals: [] };
   // A peak that was not measured is only offered beside another law.
   const runnerUp = others.find(({ isGenuine }) => isGenuine);

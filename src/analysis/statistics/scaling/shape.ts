@@ -3,6 +3,7 @@ import { meanOf } from '../interval.ts';
 import { quantile95, studentQuantile } from '../tDistribution.ts';
 import {
   countRepeats,
+  logLogSlope,
   type Measurement,
   noiseScales,
   poolSizes,
@@ -103,6 +104,17 @@ function findLevelSize(points: readonly Point[]): number | undefined {
   return points.find(({ n }, i) => i > 0 && n <= latest && isLevelFrom(i))?.n;
 }
 
+/**
+ * A few repeats estimate the noise too poorly to show even a manifold change. Where some size has no repeat, the
+ * scatter about a line on logarithmic axes can show it instead. As this is a second test, its level is 1%.
+ */
+function hasLogarithmicTrend(sizes: readonly Size[]): boolean {
+  if (sizes.length < 3 || sizes.every(({ values }) => values.length > 1)) return false;
+  const all = sizes.flatMap(({ n, values }) => values.map((mean) => ({ n, mean })));
+  const { slope, error } = logLogSlope(all);
+  return Math.abs(slope) > studentQuantile(0.995, all.length - 2) * error;
+}
+
 export function shapeOfSizes(sizes: readonly Size[]): Shape {
   if (sizes.length < 2) return { trend: 'unclear' };
   const points = toPoints(sizes);
@@ -118,11 +130,11 @@ export function shapeOfSizes(sizes: readonly Size[]): Shape {
   const margin = quantile95(freedom) * error;
   const typical = meanOf(points.map(({ mean }) => Math.abs(mean)));
   const changeOfEnds = points[points.length - 1].mean - points[0].mean;
-  const isWithinNoise = Math.abs(change) <= margin;
+  const isSmall = Math.abs(change) + margin <= MAX_FLAT * typical;
+  const isWithinNoise = Math.abs(change) <= margin && (isSmall || !hasLogarithmicTrend(sizes));
   const areEndsLevel = Math.abs(changeOfEnds) <= LEVEL * typical;
   const doEndsDisagree = change * changeOfEnds < 0;
-  if (isWithinNoise || areEndsLevel || doEndsDisagree)
-    return { trend: Math.abs(change) + margin <= MAX_FLAT * typical ? 'flat' : 'unclear' };
+  if (isWithinNoise || areEndsLevel || doEndsDisagree) return { trend: isSmall ? 'flat' : 'unclear' };
   const levelFrom = findLevelSize(points);
   return { trend: change > 0 ? 'rises' : 'falls', ...(levelFrom !== undefined && { levelFrom }) };
 }
