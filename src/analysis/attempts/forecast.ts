@@ -43,6 +43,12 @@ const SIMULATED_TASKS = 40_000;
 const MIN_RUNS = 24;
 const MAX_RUNS = 400;
 
+/**
+ * The model's own error, which more tasks do not reduce, as a standard deviation: a share of the gain that it
+ * forecasts, and for a vote also a share of the tasks. They are set from synthetic tasks that break its assumptions.
+ */
+const MODEL_ERROR = { voteGain: 0.35, voteTasks: 0.005, passGain: 0.1 };
+
 const clampShare = (value: number): number => Math.min(1, Math.max(0, value));
 
 /**
@@ -59,7 +65,14 @@ function findInterval(share: number, shareVariance: number, minTrials = 1): { lo
   };
 }
 
-function toForecastValue(moments: Moments, tasks: number): ForecastValue {
+/** One attempt needs no model, a long pilot leaves little to it, and a vote near 0 or 100% is seldom close. */
+function estimateVoteError(share: number, accuracy: number, n: number, pilotSize: number): number {
+  const reliance = (n - 1) / (n - 1 + pilotSize);
+  const closeness = 2 * Math.sqrt(share * (1 - share));
+  return reliance * closeness * (MODEL_ERROR.voteGain * Math.abs(share - accuracy) + MODEL_ERROR.voteTasks);
+}
+
+function toForecastValue(moments: Moments, tasks: number, modelError: number): ForecastValue {
   const share = clampShare(moments.mean);
   // The pilot's tasks and the new ones are two samples. One success and one failure are added, as by Agresti and Coull.
   const adjusted = (share * tasks + 1) / (tasks + 2);
@@ -68,10 +81,15 @@ function toForecastValue(moments: Moments, tasks: number): ForecastValue {
   // The two samples count as half as many trials, also at a share of 100%, whose variance would imply none.
   const minTrials = moments.variance < sampling ? tasks / 2 : 1;
   const newTasks = findInterval(share, Math.max(moments.variance, sampling), minTrials);
+  const value = 100 * share;
+  const widen = (low: number, high: number): ForecastValue['newTasks'] => ({
+    low: Math.max(0, value - Math.hypot(value - low, 100 * Z_90 * modelError)),
+    high: Math.min(100, value + Math.hypot(high - value, 100 * Z_90 * modelError)),
+  });
   return {
-    value: 100 * share,
-    ...sameTasks,
-    newTasks: { low: Math.min(sameTasks.low, newTasks.low), high: Math.max(sameTasks.high, newTasks.high) },
+    value,
+    ...widen(sameTasks.low, sameTasks.high),
+    newTasks: widen(Math.min(sameTasks.low, newTasks.low), Math.max(sameTasks.high, newTasks.high)),
   };
 }
 
@@ -229,15 +247,21 @@ export function forecastAttempts(
       posterior,
       sizes.map((n) => solveWithChecker(checker, n)),
     );
+  const pilotSize = mean(tasks, ({ attempts }) => attempts) ?? 0;
+  const accuracy = mean(tasks, ({ correct, attempts }) => correct / attempts) ?? 0;
+  const solvedInPilot = mean(tasks, ({ correct }) => Number(correct > 0)) ?? 0;
+  const toSolvedValue = (solved: Moments): ForecastValue =>
+    toForecastValue(solved, tasks.length, MODEL_ERROR.passGain * Math.max(0, solved.mean - solvedInPilot));
   return forecastSolved(tasks, posterior, sizes.map(solveWithPerfectChecker)).map((pass, at) => {
     // Subtracting from the exact pass@n removes part of the simulation's noise, and keeps the vote below it.
     const outvoted = mean(runs, ({ found, won }) => found[at] - won[at]) ?? 0;
     const vote = { mean: pass.mean - outvoted, variance: variance(runs, ({ won }) => won[at]) ?? 0 };
+    const voteError = estimateVoteError(clampShare(vote.mean), accuracy, sizes[at], pilotSize);
     return {
       n: sizes[at],
-      vote: hasAnswers ? toForecastValue(vote, tasks.length) : null,
-      pass: toForecastValue(pass, tasks.length),
-      ...(checked && { checked: toForecastValue(checked[at], tasks.length) }),
+      vote: hasAnswers ? toForecastValue(vote, tasks.length, voteError) : null,
+      pass: toSolvedValue(pass),
+      ...(checked && { checked: toSolvedValue(checked[at]) }),
     };
   });
 }

@@ -1,0 +1,26 @@
+import { range } from 'd3';
+import { expect, it } from 'vitest';
+import { forecastAttempts } from '../../../src/analysis/attempts/forecast.ts';
+import { evaluate, generators } from './generators.ts';
+
+const EVALUATIONS = 10;
+
+// With this many tasks, the model's own error is as large as the noise or larger.
+it.each(Object.entries(generators))('the interval of a vote holds for %s', (_, generate) => {
+  const held = range(EVALUATIONS).filter((seed) => {
+    const { tallies, vote } = evaluate(generate, { tasks: 1000, pilot: 5, n: 32, seed });
+    const [forecast] = forecastAttempts(tallies, true, [32]);
+    return Number(forecast.vote?.low) <= vote && vote <= Number(forecast.vote?.high);
+  });
+  // An interval that holds 90% of the time has fewer hits than this in 1.3% of cases.
+  expect(held.length).toBeGreaterThanOrEqual(7);
+});
+
+it('the interval of a vote stays wide enough on 100,000 attempts with four options', () => {
+  const generate = generators['four options with equally likely wrong ones'];
+  const { tallies, vote } = evaluate(generate, { tasks: 20_000, pilot: 5, n: 64, seed: 1 });
+  const [one, many] = forecastAttempts(tallies, true, [1, 64]);
+  expect(vote - Number(many.vote?.value)).toBeGreaterThan(2);
+  expect(many.vote?.high).toBeGreaterThan(vote);
+  expect(Number(one.vote?.high) - Number(one.vote?.low)).toBeLessThan(2);
+});
