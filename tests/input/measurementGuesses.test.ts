@@ -25,6 +25,7 @@ describe('the size', () => {
     [{ user: other, threads }, 'threads', []],
     [{ concurrency: other }, 'concurrency', []],
     [{ nodes: '2 2 2', threads }, 'threads', []],
+    [{ 'Num MPI ranks': threads }, 'Num MPI ranks', []],
     [{ nodes: '1 1 2', n: threads }, 'n', []],
     [{ 'cpu (%)': '20 40 80', threads }, 'threads', []],
     [{ depth: other }, 'depth', []],
@@ -308,4 +309,9 @@ it.each<[string, (rows: number) => string]>([
 ])('counts %s before it parses them, with 1,000 to spare', (_, write) => {
   expect(() => checkTextRows(write(1010), 10)).not.toThrow();
   expect(() => checkTextRows(write(1011), 10)).toThrow('too many rows; expected at most 10');
+});
+
+it('takes the ranks for the size if several share a node, and offers the nodes', () => {
+  const table = csv({ nodes: '1 1 2 4', 'Num MPI ranks': '1 2 4 8', throughput: '10 19 35 60' });
+  expect(read(table)).toMatchObject({ x: 'Num MPI ranks', group: [], doubts: ['x: nodes'] });
 });

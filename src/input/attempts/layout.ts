@@ -16,7 +16,7 @@ import { createGrader, profileMarks } from './marks.ts';
 import { isRepeatName } from './columnKinds.ts';
 import { ADDED, ATTEMPT_ROLES, type AttemptColumns, findCandidates, NO_COLUMN, TASK_NAMES } from './names.ts';
 import { doubtPooling, numberTasks } from './pooled.ts';
-import { dropLaterRounds } from './repeats.ts';
+import { dropLaterRounds, withFirstMarks } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';
 
 /** A table under unknown names is taken for an evaluation only within these limits. */
@@ -53,12 +53,18 @@ export function findLayout(written: CellTable, given: AttemptColumns = {}): Atte
   const chosen = namePositions(written, given);
   const byAttempt = withTotalTokens(expandAttempts(written, chosen));
   // Marks may follow from counts of passed tests, and keys from the positions of multiple-choice options.
-  const expanded = withOptionKeys(withTestMarks(byAttempt, chosen), chosen);
+  const {
+    table: expanded,
+    mark,
+    doubt,
+  } = withFirstMarks(withOptionKeys(withTestMarks(byAttempt, chosen), chosen));
   const report = createReport();
   const rows = dropLaterRounds(expanded, report);
   const table = { ...expanded, rows, warnings: [...expanded.warnings, ...report.warnings] };
   const finder = new ColumnFinder(table, chosen);
-  const marking = chooseMarking(finder);
+  const isRetried = mark !== undefined && chosen.correct === undefined && chosen.key === undefined;
+  const marking = chooseMarking(isRetried ? new ColumnFinder(table, { correct: mark }) : finder);
+  if (isRetried && doubt) finder.doubts.push(doubt);
   const marked = [marking.correct, marking.answer, marking.key];
   // The columns of the task, of the system (`group`) and of the attempt's number (`repeat`).
   const design = findDesign(finder, marked);

@@ -33,6 +33,8 @@ export const ADDED = {
   series: 'file series',
   /** How many rows so far have the same text. */
   occurrence: 'occurrence',
+  /** The mark of a task that may have been retried, counting only its first attempt. */
+  firstMark: 'first attempt',
 };
 
 const TASK_NOUNS = ['task', 'question', 'problem', 'instance', 'doc', 'item', 'example', 'testcase', 'case'];

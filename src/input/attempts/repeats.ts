@@ -1,13 +1,19 @@
 /** Leaves out the rows that are no independent attempts: later rounds of a debate, reruns and retries. */
-import { group as groupBy } from 'd3';
+import { group as groupBy, max } from 'd3';
 import { columnKey, type TextRow } from '../delimited.ts';
 import { countOf, type ImportReport, quote, reportSkipped } from '../report.ts';
-import type { CellTable } from '../tables/cells.ts';
+import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
+import { gradesOf } from './columns.ts';
 import type { Design } from './design.ts';
-import { ADDED } from './names.ts';
+import { ColumnFinder, type Doubt, findRepeatColumns } from './finder.ts';
+import { profileMarks } from './marks.ts';
+import { ADDED, leafOf } from './names.ts';
 
 /** With fewer failed first attempts than this, the pattern of retries can arise by chance. */
 const MIN_RETRIED_TASKS = 3;
+
+/** As in "attempts", "num_retries" or "retry_count". */
+const TRY_COUNT_NAME = /^(?:n|num|total)?(?:attempts?|(?:re)?tr(?:y|ies))(?:count|used)?$/;
 
 const keyOf = ({ cells }: TextRow, columns: readonly number[]): string =>
   columns.map((column) => cells[column]).join('\n');
@@ -82,4 +88,38 @@ export function dropRetries<T extends { task: string; model?: string; correct: b
       `Tasks were only attempted again after a failure, so first attempts alone count. Left out ${countOf(retries.size, 'later attempts')}.`,
     );
   return attempts.filter((attempt) => !retries.has(attempt));
+}
+
+/**
+ * A row may sum up a task that was retried, with its last mark and the number of tries. If some passed only on a
+ * retry, adds the column `ADDED.firstMark`. `mark` names the likelier one of the two, and `doubt` offers the other.
+ */
+export function withFirstMarks(table: CellTable): { table: CellTable; mark?: string; doubt?: Doubt } {
+  const { names } = table;
+  const counter = names.findIndex((name) => TRY_COUNT_NAME.test(columnKey(leafOf(name))));
+  if (counter < 0 || names.includes(ADDED.firstMark)) return { table };
+  const finder = new ColumnFinder(table, {});
+  const last = finder.namedLike('correct').find((column) => profileMarks(cellsOf(table, column)).isBinary);
+  const runs = findRepeatColumns(finder).filter((column) => !/attempt|try/i.test(names[column]));
+  const identity = [...finder.namedLike('task').slice(0, 1), ...finder.namedLike('group'), ...runs];
+  if (last === undefined || !finder.tellsRowsApart(...identity)) return { table };
+
+  const tries = cellsOf(table, counter).map((cell) => Number(cell || Number.NaN));
+  const grades = gradesOf(table, last);
+  const countsFromZero = /retr/i.test(names[counter]) || tries.includes(0);
+  const passedLater = (row: number): boolean => grades[row] === 1 && tries[row] > (countsFromZero ? 0 : 1);
+  const count = tries.filter((_, row) => passedLater(row)).length;
+  if (count === 0 || finder.countDistinct(counter) < 2) return { table };
+  // Retries after an error of the API, unlike those until a pass, leave some failures with tries to spare.
+  const limit = max(tries);
+  const isUntilPassed = tries.every((used, row) => grades[row] !== 0 || used === limit);
+  const found = `${finder.quoted(counter)} shows that ${countOf(count, 'tasks')} passed only on a retry`;
+  const reason = `${found}, which was read as ${isUntilPassed ? 'a wrong' : 'a correct'} first attempt.`;
+  return {
+    table: withColumn(table, ADDED.firstMark, (row) =>
+      Number.isNaN(grades[row]) ? '' : String(passedLater(row) ? 0 : grades[row]),
+    ),
+    mark: isUntilPassed ? ADDED.firstMark : names[last],
+    doubt: { role: 'correct', reason, alternatives: [isUntilPassed ? names[last] : ADDED.firstMark] },
+  };
 }

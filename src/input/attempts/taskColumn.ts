@@ -10,6 +10,8 @@ import { countRows, variesWithin, isBalanced } from './levels.ts';
 import { isCollectionName, isRepeatName, isSettingName, isTaskTextName } from './columnKinds.ts';
 import { ADDED, wordsOf } from './names.ts';
 
+const isIdName = (name: string): boolean => /^(?:id|idx|index|uid)$/.test(wordsOf(name).at(-1) ?? '');
+
 /**
  * Takes the first column that is named like a task, unless it names a whole collection of tasks or each row. Returns
  * `ABSENT` for none. `models` are the columns that identify the model, and `taken` those of the mark, answer and key.
@@ -28,9 +30,10 @@ export function chooseTask(
   const named = free.every(holdsRunKeys) ? free : free.filter((column) => !holdsRunKeys(column));
   // A column "task" with one value names the benchmark.
   const varying = named.filter((column) => finder.countDistinct(column) > 1);
-  if (varying.length < 2) return varying.at(0) ?? named[0];
-  const [first, ...others] = varying;
+  const [first = named[0], ...others] = varying;
   const neverRepeats = finder.tellsRowsApart(first, ...models);
+  const numbered = neverRepeats ? findIdOfNumberedAttempts(finder, models, first, taken) : undefined;
+  if (numbered !== undefined || others.length === 0) return numbered ?? first;
   return neverRepeats
     ? preferRepeatedText(finder, models, first, others)
     : preferFinerTask(finder, models, first, others);
@@ -40,7 +43,7 @@ export function chooseTask(
 function findUnnamedTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
   const { names, rows } = finder.table;
   const free = listUndescribed(finder, [...taken, ...models]);
-  const ids = free.filter((column) => /^(?:id|idx|index|uid)$/.test(wordsOf(names[column]).at(-1) ?? ''));
+  const ids = free.filter((column) => isIdName(names[column]));
   const settings = [...names.keys()].filter((column) => isSettingName(names[column]));
   const runColumns = [...models, ...findRepeatColumns(finder), ...settings];
   const isUniqueText = (column: number): boolean =>
@@ -55,6 +58,29 @@ function findUnnamedTask(finder: ColumnFinder, models: readonly number[], taken:
       others,
     );
   return first;
+}
+
+/** `first` differs in every row of a system. An id whose rows are numbered as attempts, once each, is the task. */
+function findIdOfNumberedAttempts(
+  finder: ColumnFinder,
+  models: readonly number[],
+  first: number,
+  taken: readonly number[],
+): number | undefined {
+  const numbers = findRepeatColumns(finder).filter((column) => !finder.tellsRowsApart(column, ...models));
+  const id = listUndescribed(finder, [...taken, ...models]).find(
+    (column) =>
+      isIdName(finder.table.names[column]) &&
+      isBalanced(finder.levels(column, ...models), { minRows: 2 }) &&
+      finder.tellsRowsApart(column, ...models, ...numbers),
+  );
+  if (id !== undefined) doubtRowId(finder, id, first);
+  return id;
+}
+
+function doubtRowId(finder: ColumnFinder, task: number, rowId: number): void {
+  const reason = `${finder.quoted(task)} was read as the task, because ${finder.quoted(rowId)} differs in every row.`;
+  finder.doubt('task', reason, [rowId]);
 }
 
 /** `first` differs in every row of a system, so it may number the rows. A task's text that repeats evenly is better. */
@@ -73,9 +99,7 @@ function preferRepeatedText(
       finder.doubt('task', `${name} was read as the task, and never repeats.`, repeated);
     return first;
   }
-  finder.doubt('task', `${finder.quoted(text)} was read as the task, because ${name} differs in every row.`, [
-    first,
-  ]);
+  doubtRowId(finder, text, first);
   return text;
 }
 

@@ -120,12 +120,27 @@ function scoreAsValue(table: MeasurementTable, name: string, x: string): number 
   return kind ? VALUE_SCORE.named : VALUE_SCORE.unnamed;
 }
 
+/** Whether several values of `fine` share a value of `coarse`, but never the reverse, as ranks share a node. */
+function subdivides(table: MeasurementTable, fine: string, coarse: string): boolean {
+  const pairs = pairsOf(table, fine, coarse);
+  const coarseOf = new Map(pairs);
+  const isNested = pairs.every(([size, outer]) => coarseOf.get(size) === outer);
+  return isNested && coarseOf.size > new Set(coarseOf.values()).size;
+}
+
 function chooseSize(
   table: MeasurementTable,
   candidates: readonly string[],
   ambiguities: Ambiguity[],
 ): string {
-  const [best, ...others] = rank(candidates, (name) => scoreAsSize(table, name));
+  const ranked = rank(candidates, (name) => scoreAsSize(table, name));
+  const [first] = ranked;
+  const best =
+    ranked.find(
+      ({ name, score }) =>
+        score === first.score && score >= SIZE_SCORE.clearlyNamed && subdivides(table, name, first.name),
+    ) ?? first;
+  const others = ranked.filter((other) => other !== best);
   const doubt = (reason: string, rivals: readonly { name: string }[]): void => {
     ambiguities.push({
       option: 'x',

@@ -7,12 +7,12 @@ import type { MeasuredKind } from './table.ts';
 /** The things whose number can be the size of a system. */
 const COUNTED =
   'agent|user|client|thread|thd|processor|process|proc|core|cpu|gpu|node|worker|server|replica|machine|instance|connection|conn|vu|rank|task|job|shard|partition|pod|executor|consumer|producer|goroutine|session|peer|voter';
-/** What may stand before one of them, as in "num_threads" or "virtual users". */
+/** What may stand before one of them, as in "virtual users" or "Num MPI ranks". */
 const COUNT_PREFIX =
   'n|nb|nr|num|no|numberof|of|alloc|mpi|omp|ompnum|max|active|virtual|concurrent|parallel|worker|cpu';
 const CONCURRENCY = 'conc|concurrency|parallelism|np|gomaxprocs|(?:team|group|pool|cluster|world)size';
 /** Matches "threads", "numworkers", "gpucount" or "concurrency", as `keyOf` spells them. */
-const AGENTS_NAME = new RegExp(`^(?:${CONCURRENCY}|(?:${COUNT_PREFIX})?(?:${COUNTED})e?s?(?:count|n)?)$`);
+const AGENTS_NAME = new RegExp(`^(?:${CONCURRENCY}|(?:${COUNT_PREFIX}){0,2}(?:${COUNTED})e?s?(?:count|n)?)$`);
 const GENERIC_SIZE_NAME = /^(?:[npjcx]|size|load|scale|argument)$/;
 
 /** The lookbehinds keep "output" from counting as "tput", and "hops", "loops" and "drops" as "ops". */
