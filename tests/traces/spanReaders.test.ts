@@ -144,6 +144,14 @@ describe('Python span dumps', () => {
     ).toMatchObject(expected);
   });
 
+  it('reads a time of 0 as missing, and not as the year 1970', () => {
+    const spans = lines(
+      { span_id: 'a', start_time: Number(nanos(0)), end_time: Number(nanos(2)), attributes: agent('solver') },
+      { span_id: 'b', parent_span_id: 'a', start_time: 0, end_time: Number(nanos(1)), attributes: call() },
+    );
+    expect(read(spans).trace).toMatchObject({ length: 2, startedAt: Date.parse(iso(0)) / 1000 });
+  });
+
   it('reads flat spans, also beside a file of another format', () => {
     const times = { trace_id: 'f', start_time: Number(nanos(0)), end_time: Number(nanos(2)) };
     const flat = lines(

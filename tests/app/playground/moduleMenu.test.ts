@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { groupModules } from '../../../src/app/playground/store/moduleMenu.ts';
-import type { Family } from '../../../src/app/playground/store/parameters.ts';
+import { type Family, unavailableReason } from '../../../src/app/playground/store/parameters.ts';
 import type { DemoFamily } from '../../../src/engine/contract/demo.ts';
+import { finderOf } from '../../../src/engine/contract/description.ts';
 import { afterChoosing, catalog, stateOf } from '../../helpers/demos.ts';
 
 async function topicsAfter(chosen: [DemoFamily, string], family: Family): Promise<(string | undefined)[]> {
@@ -29,4 +30,16 @@ it('groups topologies, faults and mitigations, and leaves short menus whole', as
   expect(await topicsAfter(['protocol', 'raft'], 'faults')).toEqual(['Network faults', 'Agent faults']);
   expect(await topicsAfter(['protocol', 'raft'], 'remedies')).toHaveProperty('2', 'Redundant work');
   expect(await topicsAfter(['protocol', 'raft'], 'network')).toEqual([undefined]);
+});
+
+it('lists the modules that cannot be chosen last in their topic', async () => {
+  const { scenario } = (await afterChoosing(stateOf(), 'protocol', 'raft')).document;
+  const availability = catalog.flatMap((section) =>
+    groupModules(catalog, section, scenario).map(({ modules }) =>
+      modules.map(({ id }) => unavailableReason(finderOf(catalog), scenario, section.family, id) === null),
+    ),
+  );
+  const mixed = availability.filter((topic) => topic.includes(true) && topic.includes(false));
+  expect(mixed.length).toBeGreaterThan(0);
+  for (const topic of mixed) expect(topic.lastIndexOf(true)).toBeLessThan(topic.indexOf(false));
 });

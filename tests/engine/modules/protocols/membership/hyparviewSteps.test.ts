@@ -89,3 +89,12 @@ it('a shuffle walks on, and exchanges passive members where it ends', () => {
   expect(overlay.receive('shuffle', 2, 0, overlay.last('shuffle').payload)).toBe('shuffle-reply to 7 (40 B)');
   expect(viewsOf(overlay).passive).toEqual([7, 3]);
 });
+
+it('has converged only when every link is in the views of both its ends', () => {
+  const overlay = new Script<HyParViewState>({ id: 'hyparview' }, 3);
+  overlay.state.joined.fill(1);
+  overlay.state.active = [[1], [0, 2], []];
+  expect(overlay.verdict()).toBeUndefined();
+  overlay.state.active[2].push(1);
+  expect(overlay.verdict()).toMatch(/every link is symmetric/);
+});
