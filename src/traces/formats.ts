@@ -63,6 +63,7 @@ const KEY_SETS = [
   ['source', 'models_usage'],
   ['source', 'type', 'content'],
   ['source', 'timestamp', 'action'],
+  ['source', 'timestamp', 'llm_message'],
 ];
 
 /**

@@ -63,6 +63,8 @@ export interface Usage {
   cacheWriteHour?: number;
   /** The service tier, such as "priority", unless it is the standard one. */
   tier?: string;
+  /** Tokens that only the recorded total shows. A finished trace has them in `output`. */
+  unlisted?: number;
 }
 
 /** One task of a LangGraph run. The spans inside the node's own span carry it too. */

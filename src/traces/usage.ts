@@ -19,6 +19,7 @@ export function addUsage(sum: Usage, usage: Usage): void {
   sum.output = addKnown(sum.output, usage.output);
   sum.cacheRead = addKnown(sum.cacheRead, usage.cacheRead);
   sum.cacheWrite = addKnown(sum.cacheWrite, usage.cacheWrite);
+  if (usage.unlisted) sum.unlisted = (sum.unlisted ?? 0) + usage.unlisted;
 }
 
 /** No real call uses zero tokens, so counts that are all zero mean that usage was not recorded. */
@@ -44,6 +45,14 @@ export function withAudio(usage: Usage, input: unknown, output: unknown): Usage 
   return usage;
 }
 
+/** Notes in `usage` by how much the recorded total exceeds its input and output, if it does. */
+export function withTotal(usage: Usage | undefined, total: unknown): Usage | undefined {
+  if (!usage || usage.input === null || usage.output === null) return usage;
+  const unlisted = (asNumber(total) ?? 0) - usage.input - usage.output;
+  if (unlisted > 0) usage.unlisted = unlisted;
+  return usage;
+}
+
 /** Notes the service tier in `usage`, unless it is the standard one. */
 export function setTier(usage: Usage, tier: unknown): void {
   if (typeof tier === 'string' && /^(?:priority|fast|flex|batch|scale)$/.test(tier)) usage.tier = tier;
@@ -58,10 +67,14 @@ export function reportsCacheBeside(usage: Usage, total: number | null): boolean 
   return cached > 0 && (cached > (usage.input ?? 0) || total === (totalTokens(usage) ?? 0) + cached);
 }
 
-export const includeCache = (usage: Usage): Usage => ({
-  ...usage,
-  input: (usage.input ?? 0) + cachedTokens(usage),
-});
+export function includeCache({ unlisted = 0, ...usage }: Usage): Usage {
+  const cached = cachedTokens(usage);
+  return {
+    ...usage,
+    input: (usage.input ?? 0) + cached,
+    ...(unlisted > cached && { unlisted: unlisted - cached }),
+  };
+}
 
 /** Reads the usage object of a provider or framework. Anthropic's `input_tokens` never includes the cache. */
 export function readProviderUsage(value: unknown): Usage | undefined {
@@ -92,7 +105,8 @@ export function readProviderUsage(value: unknown): Usage | undefined {
   const writtenForHour = asNumber(asObject(counts.cache_creation ?? details).ephemeral_1h_input_tokens);
   if (writtenForHour) usage.cacheWriteHour = writtenForHour;
   setTier(usage, counts.speed === 'fast' ? counts.speed : counts.service_tier);
-  const total = asNumber(counts.total_tokens);
+  const total = asNumber(counts.total_tokens ?? counts.totalTokens);
+  withTotal(usage, total);
   // Other producers borrow Anthropic's names, but their total shows that the cache is inside the input.
   const isAnthropic =
     'input_tokens' in counts &&
@@ -121,5 +135,8 @@ export function readUsageBuckets(value: unknown): Usage | undefined {
     sum(/cache_read|cached/),
     sum(/cache_(?:creation|write)/),
   );
+  // Langfuse adds up all buckets, so its total says nothing if one has another name.
+  if (Object.keys(counts).every((key) => /^(?:input|output|total$)/.test(key)))
+    withTotal(usage, counts.total);
   return usage && withAudio(usage, sum(/^input_audio/), sum(/^output_audio/));
 }

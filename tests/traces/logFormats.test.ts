@@ -198,6 +198,14 @@ it('reads a Gemini CLI session in lines, with a subagent in a JSON file', () => 
   });
 });
 
+it.each([0, 2])('reads the exit code %d of a command of mini-swe-agent', (code) => {
+  const messages = [
+    { role: 'assistant', content: '```bash\nls\n```' },
+    { role: 'user', content: `<returncode>${code}</returncode>` },
+  ];
+  expect(read(messages).totals).toMatchObject({ toolCalls: 1, errors: Math.sign(code) });
+});
+
 it('reads mini-swe-agent’s commands in code blocks, and its cost', () => {
   const extra = { response: { usage: { prompt_tokens: 30, completion_tokens: 3 } } };
   const result = read({

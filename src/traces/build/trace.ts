@@ -17,7 +17,13 @@ import { assignParticipants } from './participants.ts';
 import { findSteps } from './steps.ts';
 import { trimStreams } from './streams.ts';
 import { buildTree, resolveTimes } from './tree.ts';
-import { addCacheToInput, dropRepeatedUsage, leaveOutEmbeddings, resolveCosts } from './usage.ts';
+import {
+  addCacheToInput,
+  addUnlistedToOutput,
+  dropRepeatedUsage,
+  leaveOutEmbeddings,
+  resolveCosts,
+} from './usage.ts';
 
 /** An error that the run recovered from is no failure, so only the outermost span that ends last is checked. */
 function endsInError(spans: readonly Span[]): boolean {
@@ -50,6 +56,7 @@ export function buildTrace(
   unwrapNestedCalls(tree);
   mergeTwinCalls(tree, byStart, agents.owners, warnings);
   dropRepeatedUsage(spans, warnings);
+  addUnlistedToOutput(spans, warnings);
   resolveCosts(spans, record.cost);
   for (const { usage } of spans)
     if (usage?.tier)

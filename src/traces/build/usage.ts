@@ -21,6 +21,21 @@ export function addCacheToInput({ spans, records }: SpanTree): void {
       span.usage = includeCache(span.usage);
 }
 
+/**
+ * Some providers report thinking tokens only in the total, and bill them as output. Claude's output includes them, so
+ * a larger total of its calls has another cause.
+ */
+export function addUnlistedToOutput(spans: readonly Span[], warnings: Warnings): void {
+  for (const span of spans) {
+    if (!span.usage?.unlisted) continue;
+    const { unlisted, ...usage } = span.usage;
+    const isThinking = !/claude/i.test(span.model ?? '');
+    span.usage = isThinking ? { ...usage, output: (usage.output ?? 0) + unlisted } : usage;
+    const reading = isThinking ? 'counted as thinking, in the output' : 'left out';
+    warnings.count(`Tokens that appear only in a call’s total, which are ${reading}`, unlisted);
+  }
+}
+
 export function leaveOutEmbeddings({ spans, records }: SpanTree, warnings: Warnings): void {
   for (const [index, span] of spans.entries()) {
     if (!records[index].isEmbedding) continue;

@@ -50,7 +50,12 @@ const readers = [
   whoAndWhen,
 ];
 
+/** Throws a RangeError for a format that is not read, but would pass for one that is. */
 export function detectReader(value: unknown): Reader | undefined {
   const sample = objectsOf(Array.isArray(value) ? value.slice(0, 100) : value);
+  if (sample.some(({ type, session_id }) => type === 'init' && session_id))
+    throw new RangeError(
+      'Gemini CLI’s stream-json output is not supported; expected its session file from ~/.gemini/tmp/PROJECT/chats',
+    );
   return readers.find((reader) => sample.some((object) => reader.matches(object)));
 }

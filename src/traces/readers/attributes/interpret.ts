@@ -12,6 +12,7 @@ import {
   reportsCacheBeside,
   setTier,
   withAudio,
+  withTotal,
 } from '../../usage.ts';
 import { asNumber, asObject, asString, parseEmbedded, shorten } from '../../values.ts';
 import { kindNamed, type SpanAttributes } from './collect.ts';
@@ -87,6 +88,7 @@ function readUsage(span: SpanRecord, attributes: SpanAttributes): void {
   const reasoning = asNumber(attributes.get('reasoningTokens'));
   if (reasoning && !span.cacheBeside && total === (usage.input ?? 0) + (usage.output ?? 0) + reasoning)
     usage.output = addKnown(usage.output, reasoning);
+  withTotal(usage, total);
 }
 
 function readCost(attributes: SpanAttributes): number | undefined {

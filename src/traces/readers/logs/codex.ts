@@ -1,44 +1,15 @@
 /**
  * Reads the session logs ("rollouts") of the Codex CLI: one file per thread, with lines of `{timestamp, type,
- * payload}`. A thread that was forked or spawned from another may start with a copy of its history, which is left
- * out. A model call has no line of its own: it is a series of items, with a count of tokens before or after them.
- *
- *   {"type": "response_item", "payload": {"type": "function_call", "call_id": "c1", "name": "shell", …}}
- *   {"type": "event_msg", "payload": {"type": "token_count", "info": {"total_token_usage": {"input_tokens": 90, …}}}}
+ * payload}`. A thread that was forked or spawned from another may start with a copy of its history, which is left out.
  */
 import { group } from 'd3';
-import { ALL_AGENTS, MAIN_AGENT as AGENT, type SpanRecord } from '../../model.ts';
-import { readProviderUsage, setTier } from '../../usage.ts';
-import {
-  asNumber,
-  asObject,
-  asString,
-  asTime,
-  contentText,
-  isObject,
-  type JsonObject,
-  parseEmbedded,
-} from '../../values.ts';
+import { MAIN_AGENT as AGENT, type SpanRecord } from '../../model.ts';
+import { asObject, asString, asTime, isObject, type JsonObject, parseEmbedded } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
 import { matchingObjects, type Reader } from '../reader.ts';
-import { describeEnd, describeRequest, describeResult, findError } from './codexTools.ts';
-import { Conversation } from './conversation.ts';
-import { isToolCallItem, isToolResultItem, toolCallOf } from './messageShapes.ts';
-import {
-  agentIdOf,
-  IDLE_SPAN_NAME,
-  joinThreads,
-  MISSING_SUBAGENTS,
-  type Thread,
-  WAIT_SPAN_NAME,
-} from './threads.ts';
-
-interface Log {
-  id: string;
-  file: string;
-  meta: JsonObject;
-  lines: JsonObject[];
-}
+import { hasUsage, isModelItem, type Log, Rollout, usageSignature } from './codexRollout.ts';
+import { waitForReviews } from './codexTools.ts';
+import { agentIdOf, joinThreads, MISSING_SUBAGENTS, type Thread } from './threads.ts';
 
 const LINE_TYPES = new Set<unknown>([
   'session_meta',
@@ -46,32 +17,11 @@ const LINE_TYPES = new Set<unknown>([
   'response_item',
   'event_msg',
   'compacted',
+  'token_usage_record',
   'inter_agent_communication',
 ]);
-/** Codex sends its own instructions as user messages too. They start with a tag or the heading of AGENTS.md. */
-const INJECTED_MESSAGE = /^(?:<[a-z_ ]+>|# AGENTS\.md)/;
-/** A nonzero exit code, as text or JSON. It is looked for only in the header of a tool's output. */
-const FAILED_OUTPUT = /^(?:Exit code:|Process exited with code) -?[1-9]|"exit_code":\s*-?[1-9]/m;
-const OUTPUT_HEADER_LENGTH = 300;
 /** Copied lines are written in one burst, and no model answers within this many seconds. */
 const MAX_BURST_GAP = 0.25;
-
-const totalUsage = ({ payload }: JsonObject): JsonObject =>
-  asObject(asObject(asObject(payload).info).total_token_usage);
-
-const joinCounts = (counts: JsonObject): string => Object.values(counts).map(asNumber).join();
-
-/** Identifies a `token_count` event, which is repeated with the same totals. Empty for other lines. */
-const usageSignature = (line: JsonObject): string => joinCounts(totalUsage(line));
-const hasUsage = (line: JsonObject): boolean => usageSignature(line) !== '';
-
-function isModelItem({ type, payload }: JsonObject): boolean {
-  const item = asObject(payload);
-  return (
-    type === 'response_item' &&
-    (item.role === 'assistant' || item.type === 'reasoning' || isToolCallItem(item))
-  );
-}
 
 /**
  * Counts the lines of a log's opening burst, up to its last model call. A copy has the fork's time or an
@@ -90,165 +40,14 @@ function countCopiedLines(lines: readonly JsonObject[]): number {
   return count;
 }
 
-/** Older versions write a call's usage before its items. In newer ones, only a compaction's usage comes first. */
-function writesUsageFirst(lines: readonly JsonObject[]): boolean {
-  const opening = lines.slice(0, Math.max(0, lines.findIndex(isModelItem)));
-  return opening.some(hasUsage) && !opening.some(({ type }) => type === 'compacted');
-}
-
-/** Turns the lines of one log into a conversation of model calls, tool calls and user messages. */
-class Rollout {
-  readonly conversation: Conversation;
-  private readonly recordsUsage: boolean;
-  private readonly usageComesFirst: boolean;
-  private readonly provider?: string;
-  private model?: string;
-  /** The model call whose items are being written. */
-  private call?: SpanRecord;
-  private previousTotal: JsonObject = {};
-  private tier: unknown;
-  private approvalPolicy: unknown;
-  /** A turn that has begun without a user's message so far, and the agents whose messages it answers. */
-  private turn?: { start: number; senders: string[] };
-  private readonly tools = new Map<unknown, SpanRecord>();
-  /** The latest tool since the model last began a reply. */
-  private lastTool?: SpanRecord;
-  /** The spans that wait for agents. They name them by path or by thread id. */
-  readonly waits: SpanRecord[] = [];
-
-  /** The first `inherited` lines repeat the history of another thread. */
-  constructor({ id, meta, lines }: Log, inherited: number) {
-    this.conversation = new Conversation(`${id} `);
-    this.recordsUsage = lines.some(hasUsage);
-    this.usageComesFirst = writesUsageFirst(lines);
-    this.provider = asString(meta.model_provider);
-    for (const [index, line] of lines.entries()) {
-      const payload = asObject(line.payload);
-      const time = asTime(line.timestamp);
-      if (line.type === 'turn_context') {
-        this.model = asString(payload.model);
-        this.approvalPolicy = payload.approval_policy;
-        if ('service_tier' in payload) this.tier = payload.service_tier;
-      } else if (payload.type === 'thread_settings_applied')
-        this.tier = asObject(payload.thread_settings).service_tier;
-      else if (index < inherited) {
-        if (hasUsage(line)) this.previousTotal = totalUsage(line);
-      } else if (hasUsage(line)) this.addUsage(line, asObject(payload.info));
-      else if (line.type === 'event_msg') this.addEvent(payload, time);
-      else if (typeof payload.author === 'string') this.addAgentMessage(payload.author, time);
-      else if (line.type === 'response_item') this.addItem(payload, time);
-    }
-  }
-
-  private addEvent(event: JsonObject, time: number): void {
-    if (event.type === 'task_started' || event.type === 'turn_started') {
-      this.call = undefined;
-      this.turn = { start: time, senders: [] };
-    }
-    const item = event.type === 'item_completed' ? asObject(event.item) : event;
-    const named = this.tools.get(item.call_id ?? item.id);
-    if (named) describeEnd(named, item);
-    // A command that a script runs has an id of its own.
-    const tool = named ?? this.lastTool;
-    if (tool) tool.error ??= findError(item);
-  }
-
-  /** Another agent's message begins a turn, or shows who ended a wait that names nobody. */
-  private addAgentMessage(author: string, time: number): void {
-    const { turn, lastTool } = this;
-    if (turn) this.turn = { start: time, senders: [...turn.senders, author] };
-    else if (lastTool?.awaits)
-      lastTool.awaits = [...lastTool.awaits.filter((id) => id !== ALL_AGENTS), author];
-  }
-
-  /** Accounts for the time before a turn that no user's message began. */
-  private beginTurn(): void {
-    const { conversation, turn } = this;
-    if (!turn) return;
-    this.turn = undefined;
-    conversation.advance(turn.start);
-    if (turn.senders.length > 0)
-      this.waits.push(
-        conversation.add({ kind: 'other', name: WAIT_SPAN_NAME, agent: AGENT, awaits: turn.senders }),
-      );
-    else conversation.add({ kind: 'human', name: IDLE_SPAN_NAME, agent: 'User', silent: true });
-  }
-
-  /** The model call in progress, or else a new one. */
-  private openCall(time: number): SpanRecord {
-    this.beginTurn();
-    if (!this.call) this.lastTool = undefined;
-    this.conversation.advance(time);
-    this.call ??= this.conversation.add({
-      kind: 'llm',
-      name: this.model ?? 'Model call',
-      agent: AGENT,
-      model: this.model,
-      provider: this.provider,
-    });
-    // Each item extends the call, unless its usage has already been written, which marks its end.
-    if (!this.call.usage) this.call.end = time;
-    return this.call;
-  }
-
-  /** The totals are cumulative, so a call's usage is their increase, unless the line also states it. */
-  private addUsage(line: JsonObject, info: JsonObject): void {
-    const total = totalUsage(line);
-    if (usageSignature(line) === joinCounts(this.previousTotal)) return;
-    const increase = Object.entries(total).map(([key, count]) => [
-      key,
-      (asNumber(count) ?? 0) - (asNumber(this.previousTotal[key]) ?? 0),
-    ]);
-    this.previousTotal = total;
-    const usage = readProviderUsage(info.last_token_usage ?? Object.fromEntries(increase));
-    if (!usage) return;
-    setTier(usage, this.tier);
-    // Usage separates two calls: it starts the next one if it comes first, and otherwise ends the current one.
-    if (this.usageComesFirst) this.call = undefined;
-    // A compaction is a call without items.
-    const call = this.call ?? this.openCall(asTime(line.timestamp));
-    call.usage = usage;
-    if (!this.usageComesFirst) this.call = undefined;
-  }
-
-  private addItem(item: JsonObject, time: number): void {
-    const { conversation } = this;
-    const text = contentText(item.content);
-    if (isToolResultItem(item)) {
-      const output = contentText(item.output);
-      conversation.advance(time);
-      conversation.finishTool(
-        toolCallOf(item).id,
-        output,
-        FAILED_OUTPUT.test(output.slice(0, OUTPUT_HEADER_LENGTH)),
-      );
-      const tool = this.tools.get(toolCallOf(item).id);
-      if (tool) describeResult(tool, output);
-      // Without usage, only a tool's result shows that a call has ended.
-      if (!this.recordsUsage) this.call = undefined;
-    } else if (isToolCallItem(item)) {
-      const { id, name, input } = toolCallOf(item);
-      this.openCall(time);
-      const tool = conversation.startTool(id, AGENT, name, input);
-      describeRequest(tool, this.approvalPolicy);
-      this.tools.set(id, tool);
-      this.lastTool = tool;
-      if (tool.awaits) this.waits.push(tool);
-    } else if (item.type === 'reasoning') this.openCall(time);
-    else if (item.role === 'assistant') this.openCall(time).output = text;
-    else if (item.role === 'user' && !INJECTED_MESSAGE.test(text)) {
-      this.call = undefined;
-      this.turn = undefined;
-      conversation.advance(time);
-      conversation.add({ kind: 'human', name: 'User message', agent: 'User', output: text });
-    }
-  }
-}
-
 function parentThreadId(meta: JsonObject): unknown {
   const { subagent } = asObject(meta.source);
   return subagent && (asObject(asObject(subagent).thread_spawn).parent_thread_id ?? meta.parent_thread_id);
 }
+
+/** Whether the thread approves its parent's commands in place of the user. */
+const isReviewer = ({ source }: JsonObject): boolean =>
+  asObject(asObject(source).subagent).other === 'guardian';
 
 /** The number of lines at the start that repeat another thread's history, whether or not its log is at hand. */
 function countInherited(
@@ -323,20 +122,23 @@ export const codex: Reader = {
       const { id, file, meta } = log;
       const { conversation, waits } = new Rollout(log, countInherited(log, logs, warnings));
       waitsByThread.push(waits);
-      threads.set(id, { id, file, conversation, name: asString(meta.agent_nickname ?? meta.agent_role) });
+      const role = isReviewer(meta) ? 'Approval reviewer' : meta.agent_role;
+      threads.set(id, { id, file, conversation, name: asString(meta.agent_nickname ?? role) });
     }
     const all = [...threads.values()];
     const metaOf = ({ id }: Thread): JsonObject => logs.get(id)?.meta ?? {};
     for (const thread of all) {
       const parent = threads.get(parentThreadId(metaOf(thread)));
       if (parent) linkToParent(thread, parent, agentPath(metaOf(thread)));
+      if (parent && isReviewer(metaOf(thread))) waitForReviews(parent, thread);
     }
     resolveWaits(
       waitsByThread.flat(),
       group(all, (thread) => agentPath(metaOf(thread))),
     );
     const spawned = all.flatMap(({ conversation }) => conversation.toolCalls().filter(startsAgent));
-    warnings.count(MISSING_SUBAGENTS, spawned.length - all.filter(({ parent }) => parent).length);
+    const found = all.filter((thread) => thread.parent && !isReviewer(metaOf(thread)));
+    warnings.count(MISSING_SUBAGENTS, spawned.length - found.length);
     return joinThreads(all);
   },
 };

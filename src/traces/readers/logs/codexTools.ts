@@ -1,6 +1,7 @@
 /** What the requests and results of Codex's tools say about waiting and failure. */
-import { ALL_AGENTS, type SpanRecord } from '../../model.ts';
+import { ALL_AGENTS, MAIN_AGENT, type SpanRecord } from '../../model.ts';
 import { asNumber, asObject, asString, type JsonObject, parseEmbedded } from '../../values.ts';
+import { type Thread, WAIT_SPAN_NAME } from './threads.ts';
 
 /** Tools whose output states their time without the approval. That of a script or an MCP tool includes it. */
 const TIMED_TOOL = /^(?:shell|shell_command|local_shell|exec_command|write_stdin|apply_patch)$/;
@@ -10,6 +11,8 @@ const POLLED_TOOLS = new Map([
   ['wait', 'exec'],
 ]);
 const WALL_TIME = /^Wall time: ([\d.]+) seconds|"duration_seconds":\s*([\d.]+)/m;
+/** A tool's stated time may overlap the review before it by this many seconds, since both are rounded. */
+const MAX_REVIEW_OVERLAP = 1;
 
 export function describeRequest(tool: SpanRecord, approvalPolicy: unknown): void {
   const { name, input } = tool;
@@ -49,4 +52,25 @@ export function describeResult(tool: SpanRecord, output: string): void {
   const stated = TIMED_TOOL.test(tool.name) && WALL_TIME.exec(output);
   // The time of an aborted call runs from its request.
   if (stated && !output.includes('aborted by user')) tool.workSeconds = Number(stated[1] ?? stated[2]) || 0;
+}
+
+/** A tool that a model reviewed for approval, in a thread of its own, waited for that thread and not for a person. */
+export function waitForReviews({ conversation }: Thread, reviewer: Thread): void {
+  const reviews = reviewer.conversation.modelCalls();
+  for (const tool of conversation.toolCalls()) {
+    if (!tool.mayNeedApproval) continue;
+    const startedBy = Math.min(tool.end, tool.end - (tool.workSeconds ?? 0) + MAX_REVIEW_OVERLAP);
+    const review = reviews.findLast(({ start, end }) => start >= tool.start && end <= startedBy);
+    if (!review) continue;
+    const wait = conversation.add({
+      kind: 'other',
+      name: WAIT_SPAN_NAME,
+      agent: MAIN_AGENT,
+      awaits: [reviewer.id],
+    });
+    wait.start = tool.start;
+    wait.end = review.end;
+    tool.start = review.end;
+    tool.mayNeedApproval = false;
+  }
 }

@@ -59,6 +59,10 @@ export class Conversation {
     return this.spans.filter(({ kind }) => kind === 'tool');
   }
 
+  modelCalls(): SpanRecord[] {
+    return this.spans.filter(({ kind }) => kind === 'llm');
+  }
+
   finishTool(callId: unknown, output: string, failed: boolean): void {
     this.lastOutput = output;
     const tool = this.openTools.get(callId);

@@ -5,8 +5,9 @@
  *   {"sessionId": "s1", "projectHash": "…"}
  *   {"id": "m2", "type": "gemini", "content": "…", "tokens": {"input": 90, "output": 5}, "toolCalls": […]}
  */
+import { group, max } from 'd3';
 import type { SpanRecord, Usage } from '../../model.ts';
-import { addKnown, createUsage } from '../../usage.ts';
+import { addKnown, createUsage, withTotal } from '../../usage.ts';
 import {
   asNumber,
   asObject,
@@ -16,18 +17,27 @@ import {
   contentText,
   type JsonObject,
 } from '../../values.ts';
+import type { Warnings } from '../../warnings.ts';
 import { type JsonFile, objectsOf, type Reader } from '../reader.ts';
 import { Conversation } from './conversation.ts';
+import { GEMINI_FAILED_COMMAND } from './messageShapes.ts';
 import { joinThreads, MISSING_SUBAGENTS, type Thread } from './threads.ts';
 
 const AGENT = 'main';
+/** The CLI sends its own context as user messages too. */
+const INJECTED_MESSAGE = /^\s*<(?:session|hook)_context>/;
+/** The tools of a batch get their time within this many seconds after the last one has ended. */
+const MAX_BATCH_DELAY = 1;
 
 /** Cached tokens are inside `input`, but tool prompts and thoughts are beside `input` and `output`. */
-const readTokens = ({ input, output, cached, thoughts, tool }: JsonObject): Usage | undefined =>
-  createUsage(
-    addKnown(asNumber(input), asNumber(tool)),
-    addKnown(asNumber(output), asNumber(thoughts)),
-    cached,
+const readTokens = ({ input, output, cached, thoughts, tool, total }: JsonObject): Usage | undefined =>
+  withTotal(
+    createUsage(
+      addKnown(asNumber(input), asNumber(tool)),
+      addKnown(asNumber(output), asNumber(thoughts)),
+      cached,
+    ),
+    total,
   );
 
 /** A message is written again whenever it changes. Rewound messages are kept, because their calls were made. */
@@ -38,10 +48,35 @@ function latestMessages(records: readonly JsonObject[]): JsonObject[] {
   return [...new Map(all.map((message) => [message.id ?? message, message])).values()];
 }
 
+/** A reply that the CLI wrote into the history itself, as when it copies what a compression keeps. */
+const isSynthetic = ({ type, model, tokens, content }: JsonObject = {}): boolean =>
+  type === 'gemini' && !model && !tokens && Array.isArray(content);
+
+/** The user's messages and the model's replies, each reply with its tool calls. */
+function listTurns(messages: readonly JsonObject[], warnings: Warnings): JsonObject[] {
+  const turns: JsonObject[] = [];
+  for (const [index, message] of messages.entries()) {
+    const { type, tokens, toolCalls, thoughts } = message;
+    const text = contentText(message.content);
+    const previous = turns.at(-1);
+    if (type === 'user' && isSynthetic(messages[index + 1])) {
+      if (text.includes('<state_snapshot>'))
+        warnings.count('Compressions of the history, whose model calls are not recorded');
+    } else if (type === 'user' && text && !INJECTED_MESSAGE.test(text)) turns.push(message);
+    else if (type === 'gemini' && !isSynthetic(message)) {
+      // After a notice, the tool calls of a reply get a record of their own.
+      const hasOnlyTools = toolCalls && !tokens && !text && asObjects(thoughts).length === 0;
+      if (hasOnlyTools && previous?.type === 'gemini' && !previous.toolCalls)
+        turns[turns.length - 1] = { ...previous, toolCalls };
+      else turns.push(message);
+    }
+  }
+  return turns;
+}
+
 /** Returns the tool calls that started subagents, by the subagent's session id. */
 function addMessage(conversation: Conversation, message: JsonObject): [unknown, SpanRecord][] {
   const output = contentText(message.content);
-  if (message.type !== 'gemini' && (message.type !== 'user' || !output)) return [];
   conversation.advance(asTime(message.timestamp));
   if (message.type === 'user') {
     conversation.add({ kind: 'human', name: 'User message', agent: 'User', output });
@@ -60,11 +95,36 @@ function addMessage(conversation: Conversation, message: JsonObject): [unknown, 
   }
   for (const { id, timestamp, result, status } of calls) {
     conversation.advance(asTime(timestamp ?? message.timestamp));
-    conversation.finishTool(id, result ? JSON.stringify(result) : '', status === 'error');
+    const text = result ? JSON.stringify(result) : '';
+    conversation.finishTool(id, text, status === 'error' || GEMINI_FAILED_COMMAND.test(text));
   }
   return calls.flatMap(({ agentId }, index): [unknown, SpanRecord][] =>
     agentId ? [[agentId, tools[index]]] : [],
   );
+}
+
+/**
+ * The tools of a batch all get the time at which the last one ended. A subagent's log shows when it really did. If
+ * that was last, the other tools ended at an unknown time before it.
+ */
+function endToolsBesideSubagents(
+  { conversation }: Thread,
+  ends: ReadonlyMap<unknown, number>,
+  warnings: Warnings,
+): void {
+  for (const batch of group(conversation.toolCalls(), ({ requestedBy }) => requestedBy).values()) {
+    const endOfSubagent = ({ awaits }: SpanRecord): number | undefined => ends.get(awaits?.[0]);
+    const last = max(batch, endOfSubagent) ?? Number.NaN;
+    for (const tool of batch) {
+      const own = endOfSubagent(tool);
+      const isHidden = !tool.awaits && Math.abs(tool.end - last) < MAX_BATCH_DELAY;
+      if (isHidden) {
+        warnings.count('Tools that ran beside a subagent, whose own time is not recorded');
+        tool.end = tool.start;
+      } else if (batch.length > 1 && own !== undefined && own > tool.start)
+        tool.end = Math.min(tool.end, own);
+    }
+  }
 }
 
 interface SessionLog {
@@ -95,15 +155,23 @@ export const geminiCli: Reader = {
   read(files, warnings) {
     const threads: Thread[] = [];
     const parents = new Map<unknown, Thread['parent']>();
+    const ends = new Map<unknown, number>();
     for (const { id, file, messages } of readSessions(files)) {
       const thread: Thread = { id, file, conversation: new Conversation(`${id} `) };
-      for (const message of messages)
+      for (const message of listTurns(messages, warnings))
         for (const [agentId, launch] of addMessage(thread.conversation, message))
           parents.set(agentId, { thread, launch });
       threads.push(thread);
+      const { conversation } = thread;
+      ends.set(id, max([...conversation.modelCalls(), ...conversation.toolCalls()], ({ end }) => end) ?? 0);
     }
+    const byId = new Map<unknown, Thread>(threads.map((thread) => [thread.id, thread]));
     for (const thread of threads) {
-      thread.parent = parents.get(thread.id);
+      endToolsBesideSubagents(thread, ends, warnings);
+      // A tool that never ended is not recorded, but a subagent's folder has the id of its parent.
+      const owner = byId.get(thread.file.split('/').at(-2));
+      const isInOwnersFolder = owner && owner.id !== thread.id;
+      thread.parent = parents.get(thread.id) ?? (isInOwnersFolder ? { thread: owner } : undefined);
       const launch = thread.parent?.launch;
       thread.name = asString(asObject(launch?.input).agent_name) ?? launch?.name;
       parents.delete(thread.id);

@@ -61,14 +61,18 @@ export function isMessageShape(value: JsonObject): boolean {
   return isToolItem && Boolean(toolCallOf(value).id);
 }
 
+/** A shell command with a nonzero exit code, in a result of Gemini CLI or Qwen Code as JSON. Its status is a success. */
+export const GEMINI_FAILED_COMMAND = /\\nExit Code: -?[1-9]\d*(?:"|\\n(?:Signal|Background|Process Group|<))/;
+
 /** Gemini's `parts` as content blocks. */
 function geminiBlock(part: JsonObject): JsonObject {
   const call = asObject(part.functionCall ?? part.function_call);
   const result = asObject(part.functionResponse ?? part.function_response);
   if (call.name) return { type: 'tool_use', id: call.id ?? call.name, name: call.name, input: call.args };
-  return result.name
-    ? { type: 'tool_result', tool_use_id: result.id ?? result.name, content: result.response }
-    : part;
+  if (!result.name) return part;
+  const content = result.response;
+  const is_error = GEMINI_FAILED_COMMAND.test(contentText(content));
+  return { type: 'tool_result', tool_use_id: result.id ?? result.name, content, is_error };
 }
 
 /** The Vercel AI SDK's content parts as content blocks. */

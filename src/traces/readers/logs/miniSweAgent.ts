@@ -20,7 +20,8 @@ function toChatMessages(messages: readonly JsonObject[]): JsonObject[] {
     const extra = asObject(message.extra);
     const response = asObject(extra.response);
     const timestamp = extra.timestamp ?? message.timestamp;
-    const common = { ...message, timestamp, created_at: undefined, cost: extra.cost };
+    const is_error = Boolean(extra.returncode) || /^<returncode>-?[1-9]/.test(contentText(message.content));
+    const common = { ...message, timestamp, created_at: undefined, cost: extra.cost, is_error };
     // After the first reply, a user message is a result. A code block's call id is the index of its message.
     if (message.role === 'user' && hasReplied) return { ...common, role: 'tool', tool_call_id: index - 1 };
     hasReplied ||= message.role === 'assistant' || message.object === 'response';

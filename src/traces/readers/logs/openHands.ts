@@ -6,9 +6,11 @@
  *   {"id": 4, "source": "agent", "timestamp": "…", "action": "run", "args": {"command": "ls"}}
  *   {"id": 5, "source": "agent", "timestamp": "…", "observation": "run", "cause": 4, "content": "…"}
  */
+import { group, sum } from 'd3';
 import type { TraceRecord } from '../../model.ts';
-import { readProviderUsage } from '../../usage.ts';
+import { addUsage, emptyUsage, readProviderUsage } from '../../usage.ts';
 import {
+  asNumber,
   asObject,
   asObjects,
   asString,
@@ -17,7 +19,15 @@ import {
   isObject,
   type JsonObject,
 } from '../../values.ts';
-import { Conversation } from './conversation.ts';
+import type { Warnings } from '../../warnings.ts';
+import { addRunUsage, Conversation } from './conversation.ts';
+import {
+  convertSdkEvents,
+  findMetrics,
+  isSdkEvent,
+  SUBAGENT_METRICS,
+  toProviderUsage,
+} from './openHandsSdk.ts';
 import { objectsOf, type Reader, toLabels } from '../reader.ts';
 
 /** Actions and observations that involve no work, and are skipped. */
@@ -33,7 +43,11 @@ const BOOKKEEPING = new Set<unknown>([
 const REPLIES = new Set<unknown>(['message', 'finish', 'reject']);
 
 const isEvent = (value: JsonObject): boolean =>
-  'source' in value && 'timestamp' in value && ('action' in value || 'observation' in value);
+  isSdkEvent(value) ||
+  ('source' in value && 'timestamp' in value && ('action' in value || 'observation' in value));
+
+/** The SDK's `base_state.json`. */
+const isState = ({ stats }: JsonObject): boolean => isObject(asObject(stats).usage_to_metrics);
 
 /** Evaluation output keeps each run's events under `history`. */
 const eventsIn = (value: unknown): JsonObject[] =>
@@ -62,7 +76,9 @@ class Run {
   private addObservation(event: JsonObject): void {
     const output = contentText(event.content);
     const failed = event.observation === 'error';
-    const answersAction = typeof event.cause === 'number';
+    const answersAction = asString(event.cause) !== undefined;
+    // The code is −1 while a command still runs.
+    const { metadata, exit_code = asObject(metadata).exit_code } = asObject(event.extras);
     // The observation 'delegate' is the result of a delegation, so control returns to the agent before.
     if (event.observation === 'delegate') {
       if (this.agents.length > 1) this.agents.pop();
@@ -73,7 +89,7 @@ class Run {
         agent: this.agents.at(-1),
         error: output || 'Error',
       });
-    else this.conversation.finishTool(event.cause, output, failed);
+    else this.conversation.finishTool(event.cause, output, failed || Boolean(asNumber(exit_code)));
   }
 
   private addAction(event: JsonObject): void {
@@ -109,39 +125,73 @@ class Run {
   }
 }
 
-function readRun(events: readonly JsonObject[], name: string): TraceRecord {
+/** Adds the SDK's recorded cost, and its total usage in case the calls have none. */
+function addMetrics(trace: TraceRecord, byUse: JsonObject, warnings: Warnings): void {
+  const metrics = Object.keys(byUse).flatMap((use) =>
+    SUBAGENT_METRICS.test(use) ? [] : [asObject(byUse[use])],
+  );
+  warnings.count(
+    'OpenHands subagents, which count only as traces of their own',
+    Object.keys(byUse).length - metrics.length,
+  );
+  trace.cost = sum(metrics, ({ accumulated_cost }) => asNumber(accumulated_cost)) || undefined;
+  const usages = metrics.flatMap(
+    (one) => readProviderUsage(toProviderUsage(asObject(one.accumulated_token_usage))) ?? [],
+  );
+  if (usages.length === 0 || trace.spans.some((span) => span.usage)) return;
+  const usage = emptyUsage();
+  for (const one of usages) addUsage(usage, one);
+  addRunUsage(trace, { agent: 'agent', usage, model: asString(metrics[0].model_name) });
+}
+
+/** `state` is what was saved beside the events. */
+function readRun(
+  events: readonly JsonObject[],
+  name: string,
+  state: JsonObject,
+  warnings: Warnings,
+): TraceRecord {
   const run = new Run();
   // An event that occurs twice counts once.
   const unique = new Map(
     events.map((event, index) => [`${asString(event.id) ?? index} ${asString(event.timestamp)}`, event]),
   );
-  for (const event of unique.values()) run.add(event);
-  return run.conversation.finish(name);
+  for (const event of convertSdkEvents([...unique.values()], state)) run.add(event);
+  const trace = run.conversation.finish(name);
+  if (events.some(isSdkEvent)) addMetrics(trace, findMetrics(events, state), warnings);
+  if (events.some(({ kind }) => kind === 'ACPToolCallEvent'))
+    warnings.count('OpenHands runs of an external agent (ACP), whose own calls are not read');
+  return trace;
 }
 
 /** A list of events, or an evaluation result with its task and score. Anything else gives an empty run. */
-function readNestedRun(item: unknown, fileName: string): TraceRecord {
+function readNestedRun(item: unknown, fileName: string, warnings: Warnings): TraceRecord {
   const { instance_id: task, report } = asObject(item);
   const labels = toLabels({ task, 'score.resolved': asObject(report).resolved });
-  return { ...readRun(eventsIn(item), asString(task) ?? fileName), labels };
+  return { ...readRun(eventsIn(item), asString(task) ?? fileName, asObject(item), warnings), labels };
 }
 
 export const openHands: Reader = {
   format: 'openhands',
-  matches: (value) => isEvent(value) || eventsIn(value).length > 0,
+  matches: (value) => isEvent(value) || isState(value) || eventsIn(value).length > 0,
   // Runs are yielded for every layout. Those of the layouts that a file does not have are empty, and are dropped later.
-  *read(files) {
-    // A session folder has one file per event.
-    const loneEvents: JsonObject[] = [];
+  *read(files, warnings) {
+    // A session's folder has one file per event in `events`, and may have its state beside that.
+    const loose: { folder: string; value: JsonObject }[] = [];
     for (const { name, path, values } of files) {
       // A list of events stays whole, and any other list, such as one of results, is flattened.
       const items = [...values].flatMap((value) => (eventsIn(value).length > 0 ? [value] : value));
       const topLevelEvents = asObjects(items).filter(isEvent);
-      if (topLevelEvents.length === 1) loneEvents.push(topLevelEvents[0]);
-      else yield { ...readRun(topLevelEvents, name), file: path };
-      for (const item of items) yield { ...readNestedRun(item, name), file: path };
+      const value = topLevelEvents.length === 1 ? topLevelEvents[0] : asObjects(items).find(isState);
+      if (value) loose.push({ folder: path.slice(0, -name.length).replace(/events\/$/, ''), value });
+      if (topLevelEvents.length > 1) yield { ...readRun(topLevelEvents, name, {}, warnings), file: path };
+      for (const item of items) yield { ...readNestedRun(item, name, warnings), file: path };
     }
-    loneEvents.sort((a, b) => asTime(a.timestamp) - asTime(b.timestamp));
-    yield readRun(loneEvents, 'OpenHands session');
+    for (const [folder, found] of group(loose, (one) => one.folder)) {
+      const values = found.map(({ value }) => value);
+      const events = values.filter(isEvent).sort((a, b) => asTime(a.timestamp) - asTime(b.timestamp));
+      const trace = readRun(events, 'OpenHands session', asObject(values.find(isState)), warnings);
+      yield { ...trace, id: folder || trace.id };
+    }
   },
 };

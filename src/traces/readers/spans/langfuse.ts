@@ -6,7 +6,7 @@
  * Observations come singly, as a page of the API (`data`), or as the `observations` of a trace.
  */
 import type { Label, SpanKind, SpanRecord, Usage } from '../../model.ts';
-import { createUsage, readUsageBuckets } from '../../usage.ts';
+import { createUsage, readUsageBuckets, withTotal } from '../../usage.ts';
 import {
   asNumber,
   asObject,
@@ -40,13 +40,12 @@ function observationsOf(value: JsonObject): JsonObject[] {
 
 function readUsage(observation: JsonObject): Usage | undefined {
   const legacy = asObject(observation.usage);
-  return (
-    readUsageBuckets(observation.usageDetails) ??
-    createUsage(
-      legacy.input ?? observation.inputUsage ?? observation.promptTokens,
-      legacy.output ?? observation.outputUsage ?? observation.completionTokens,
-    )
+  const usage = createUsage(
+    legacy.input ?? observation.inputUsage ?? observation.promptTokens,
+    legacy.output ?? observation.outputUsage ?? observation.completionTokens,
   );
+  const total = legacy.total ?? observation.totalUsage ?? observation.totalTokens;
+  return readUsageBuckets(observation.usageDetails) ?? withTotal(usage, total);
 }
 
 /** Undefined for a plain span, whose kind is then guessed from its attributes. */
