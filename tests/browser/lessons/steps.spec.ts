@@ -115,7 +115,7 @@ test('examples and questions fit a slide', async ({ app, page }) => {
   const slide = page.locator('.present-frame');
   await expect(slide.getByLabel(/Latest at Agent 0: .*Latest at Agent 4: /)).toBeInViewport({ ratio: 1 });
   await expect(slide.getByText('Log (pale: uncommitted)')).toBeInViewport({ ratio: 1 });
-  await expect(slide.getByRole('heading', { name: 'Rules' })).toBeVisible();
+  await expect(slide.locator('.viz-chart')).toHaveCount(2);
   for (const { title, link } of sample) {
     await goTo(page, link);
     await waitForText(page, title);

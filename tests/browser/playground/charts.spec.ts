@@ -27,14 +27,20 @@ test('an outage and a recovery show in full', async ({ playground }) => {
   expect(await playground.lastValue('p99 latency', 'Retry budget')).toBeLessThan(2);
 });
 
-test('a baseline plays side by side, and Try leaves the old run in grey', async ({ playground, page }) => {
+test('a baseline plays in a pane of its own colour, and Try leaves the old run in grey', async ({
+  playground,
+  page,
+}) => {
   await playground.openExample('retry-storm');
   await playground.seek(0.15);
   const panes = playground.view.getByRole('region');
   await expect(panes).toHaveText([/^No retry budget.*\d%/, /^Retry budget of 10%.*\d%/]);
-  const [left, right] = await Promise.all([panes.first().boundingBox(), panes.last().boundingBox()]);
-  expect([right?.y, right?.height]).toEqual([left?.y, left?.height]);
-  expect(right?.width).toBeCloseTo(left?.width ?? 0, 0);
+  const [first, second] = await Promise.all([panes.first().boundingBox(), panes.last().boundingBox()]);
+  expect([second?.x, second?.width]).toEqual([first?.x, first?.width]);
+  expect(second?.height).toBeCloseTo(first?.height ?? 0, 0);
+  const name = 'Retry budget of 10%';
+  const colour = await panes.getByRole('button', { name }).evaluate((one) => getComputedStyle(one).color);
+  await expect(playground.chart('Failed or late').getByText(name, { exact: true })).toHaveCSS('fill', colour);
   await expect(panes.getByRole('list', { name: 'Legend' })).toHaveCount(0);
   await expect(page.locator('.playground-legend').getByRole('listitem').first()).toBeVisible();
   await expect(playground.chart('Failed or late')).toBeInViewport({ ratio: 0.99 });

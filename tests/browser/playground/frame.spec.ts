@@ -51,7 +51,7 @@ test('after a change, the old curve is dimmed until the new one arrives', async 
   await expect(curve).toHaveAttribute('data-outdated', 'false', { timeout: 30_000 });
 });
 
-test('at 1024×768 the finding is below the tabs, and All parameters fits its button', async ({
+test('at 1024×768 the finding is beside the tabs, and All parameters fits its button', async ({
   playground,
   page,
 }) => {
@@ -59,8 +59,8 @@ test('at 1024×768 the finding is below the tabs, and All parameters fits its bu
   await playground.openExample('healthcare');
   const finding = page.locator('.playground-result');
   await expect(finding).toHaveText(/\d/);
-  const tabsBottom = await page.getByRole('tablist').evaluate((tabs) => tabs.getBoundingClientRect().bottom);
-  expect((await finding.boundingBox())?.y).toBeGreaterThanOrEqual(tabsBottom);
+  const findingRight = await finding.evaluate((sentence) => sentence.getBoundingClientRect().right);
+  expect((await page.getByRole('tablist').boundingBox())?.x).toBeGreaterThanOrEqual(findingRight);
   const button = playground.button('All parameters');
   expect(await button.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });

@@ -13,6 +13,12 @@ const countControls = (): number =>
       control.getBoundingClientRect().bottom > 0,
   ).length;
 
+/** Runs in the page: the area between the axes of each chart. Its lines are clipped 6 px outside that. */
+const measurePlots = (): { width: number; height: number }[] =>
+  [...document.querySelectorAll<SVGSVGElement>('.viz-chart .viz-layer > svg:last-of-type')].map(
+    ({ width, height }) => ({ width: width.baseVal.value - 12, height: height.baseVal.value - 12 }),
+  );
+
 async function search({ page }: PlaygroundDriver, command: string): Promise<void> {
   await page.getByRole('button', { name: 'Search' }).click();
   await page.keyboard.type(command);
@@ -44,7 +50,7 @@ test('the start page has few controls, a large picture and a readable curve', as
   await expect(exportButton).toHaveCSS('opacity', '1');
 });
 
-test('examples have at most 48 controls, and their left column needs no scrolling', async ({
+test('examples have large plots, at most 48 controls, and a left column that needs no scrolling', async ({
   playground,
   page,
 }) => {
@@ -55,10 +61,21 @@ test('examples have at most 48 controls, and their left column needs no scrollin
     await expect(page).toHaveTitle(`${examples.find((example) => example.id === id)?.title} · Murmuration`);
     expect.soft(await page.evaluate(countControls), id).toBeLessThanOrEqual(48);
     await expect.soft(playground.button('All parameters'), id).toBeInViewport(whole);
+
+    await expect(page.locator('.playground-side .playground-tile:not(:has(.x-axis))'), id).toHaveCount(0);
+    const plots = await page.evaluate(measurePlots);
+    expect.soft(plots.length, id).toBeGreaterThan(0);
+    expect
+      .soft(
+        plots.filter(({ width, height }) => width < 240 || height < 200),
+        id,
+      )
+      .toEqual([]);
+    await expect.soft(page.locator('.viz-chart').last(), id).toBeInViewport(whole);
   }
 });
 
-test('All parameters filters, is remembered, and adds what was changed to the sliders', async ({
+test('All parameters filters, is remembered, adds what was changed to the sliders, and closes on Escape', async ({
   playground,
   page,
 }) => {
@@ -75,7 +92,15 @@ test('All parameters filters, is remembered, and adds what was changed to the sl
   await expect(playground.picker('Mode')).toBeVisible();
   await expect(playground.button('All parameters')).toBeFocused();
   await playground.click('New scenario');
+  await filter.fill('loss');
+  await filter.press('Escape');
+  await expect(filter).toHaveValue('');
+  await filter.press('Escape');
+  await expect(playground.button('All parameters')).toBeFocused();
+  await playground.click('All parameters');
   await expect(filter).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(filter).toBeHidden();
 });
 
 test('Search runs the commands of the menus, or opens a menu at a setting', async ({ playground }) => {
@@ -146,35 +171,43 @@ test('a curve against steps marks the step that the runs have reached', async ({
   ).toBeVisible();
 });
 
-test('a phone shows the figures of all runs together with a chart', async ({ playground, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await playground.openExample('bandit-strategies');
-  const results = page.getByRole('list', { name: 'Results' });
-  await expect(results.getByRole('listitem')).toHaveText(
-    ['ε-greedy', 'Greedy', 'UCB1', 'Thompson'].map(
-      (name) => new RegExp(`^${name}\\d+% Optimal action rate now$`),
-    ),
-  );
-  await expect(results).toBeInViewport(whole);
-  await expect(page.locator('.playground-curve').getByRole('figure')).toBeInViewport(whole);
-});
-
-test('a phone has compared scenes in one row, with the edge of the next in view', async ({
+test('a phone and a tablet show all compared pictures at once, with their figures', async ({
   playground,
   page,
   lab,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await playground.openExample('finance');
-  const pictures = playground.view.locator('canvas');
-  await expect(pictures).toHaveCount(2);
-  await expect(pictures.first()).toBeInViewport(whole);
-  await expect(pictures.last()).toBeInViewport();
-  expect((await pictures.last().boundingBox())?.y).toBe((await pictures.first().boundingBox())?.y);
-  await pictures.first().hover();
-  await page.mouse.wheel(400, 0);
-  await expect(pictures.last()).toBeInViewport(whole);
-  expect(await lab.overflow()).toBe(0);
+  for (const [id, count] of Object.entries({ finance: 2, 'bandit-strategies': 4 })) {
+    await playground.openExample(id);
+    for (const size of [
+      { width: 390, height: 844 },
+      { width: 768, height: 1024 },
+    ]) {
+      await page.setViewportSize(size);
+      await expect(page.locator('.playground-curve').getByRole('figure')).toBeInViewport();
+      const pictures = playground.view.locator('canvas');
+      await expect(pictures).toHaveCount(count);
+      for (const picture of await pictures.all()) await expect(picture).toBeInViewport(whole);
+      expect(await lab.overflow()).toBe(0);
+    }
+  }
+  await expect(page.locator('.playground-pane header')).toHaveText(
+    ['ε-greedy', 'Greedy', 'UCB1', 'Thompson'].map(
+      (name) => new RegExp(`^${name}.*\\d+% Optimal action rate now`),
+    ),
+  );
+});
+
+test('at 200% zoom the headline is whole, and the page scrolls beside the picture', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await playground.open();
+  await expect(page.locator('.playground-result')).toBeInViewport(whole);
+  const chart = playground.chart('Match with the picture');
+  await chart.scrollIntoViewIfNeeded();
+  for (const part of [chart, playground.view.locator('canvas').first(), playground.button('Play')])
+    await expect(part).toBeInViewport(whole);
 });
 
 test('a low window shows the picture and Play together', async ({ playground, page, lab }) => {
@@ -200,7 +233,8 @@ test('an agent’s card is beside the picture, names its last rule, and shrinks 
 }) => {
   await playground.openExample('raft');
   await playground.seek(0.2);
-  const chart = page.getByRole('region', { name: 'Details' }).getByRole('figure');
+  const chart = page.getByRole('region', { name: 'Details' }).getByRole('figure').last();
+  await expect(chart).toHaveAccessibleName(/ against /);
   const before = await chart.boundingBox();
   await playground.view.getByRole('img').press('ArrowRight');
   await expect(playground.inspector).toContainText(/Last rule: .*AppendEntries/);

@@ -26,6 +26,7 @@ test('an agent of a compared run can be crashed, with the runs that are linked t
   const crashed = /Crashed agents: 1/;
   await clickAgent(second);
   await expect(page.locator('.inspector-card')).toContainText('last writer wins');
+  await expect(page.locator('.inspector-card')).toContainText('Actions also apply to');
   await playground.click('Crash');
   await expect(second).toHaveAccessibleName(crashed);
   await expect(first).toHaveAccessibleName(crashed);
@@ -41,6 +42,7 @@ test('an agent of a compared run can be crashed, with the runs that are linked t
   await page.keyboard.press('Escape');
   await playground.seek(0.3);
   await clickAgent(second);
+  await expect(page.locator('.inspector-card')).not.toContainText('Actions also apply to');
   await playground.click('Crash');
   await expect(second).toHaveAccessibleName(crashed);
   await expect(first).not.toHaveAccessibleName(crashed);
@@ -48,4 +50,21 @@ test('an agent of a compared run can be crashed, with the runs that are linked t
   await playground.click('Reset');
   await playground.seek(0.4);
   await expect(second).not.toHaveAccessibleName(crashed);
+});
+
+test('four runs have a pane, a fifth can take the last one, and the chart shows all', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('bandit-strategies');
+  await playground.click('Keep this run');
+  const panes = page.locator('.playground-pane');
+  const chooser = page.getByRole('combobox', { name: /all 5 runs\. Fourth picture/ });
+  const fifth = await chooser.getByRole('option').last().textContent();
+  await chooser.selectOption({ index: 1 });
+  await expect(panes).toHaveCount(4);
+  await expect(panes.last()).toHaveAccessibleName(fifth ?? '');
+  await expect(playground.chart('Optimal action rate').getByRole('img').first()).toHaveAccessibleName(
+    /Thompson/,
+  );
 });

@@ -6,6 +6,7 @@ test('the running algorithm is listed as rules, and the one that fires is highli
 }) => {
   await playground.openExample('raft');
   await playground.seek(0);
+  await playground.click('Show rules');
   const rules = page.getByRole('list', { name: 'Rules of Raft' });
   const highlighted = rules.locator('[aria-current="step"]');
   await expect(rules).toContainText('Election timer expires: Request votes.');
@@ -26,7 +27,7 @@ test('the running algorithm is listed as rules, and the one that fires is highli
   await expect(page.locator('.rules')).toContainText('does not happen for Agent 0');
   await expect(playground.clock).toHaveText(time);
 
-  // Most examples show their rules on request, and a comparison those of any run.
+  // A comparison shows the rules of any run.
   await playground.openExample('small-world-gossip');
   await playground.click('Show rules');
   const first = page

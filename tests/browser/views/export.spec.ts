@@ -128,8 +128,11 @@ test('compared pictures are exported as one figure, with its formats under their
   const names = await page.locator('.playground-pane .playground-run-name').allInnerTexts();
   expect(names).toHaveLength(2);
   await expect(page.locator('.playground-pane figure')).toHaveCount(2);
-  await page.getByRole('button', { name: /^View/ }).click();
-  await playground.button('Export').click();
+  await page
+    .locator('.playground-pane')
+    .last()
+    .getByRole('button', { name: /^Export/ })
+    .click();
   const row = playground.button('All runs in one figure');
   await row.click();
   const saved = page.waitForEvent('download');

@@ -11,7 +11,7 @@ import { allDesigns, type Axis, type Sample, type Sweep } from '../../../../anal
 import type { ChartAxis, ChartSeries } from '../../charts/draw/types.ts';
 import { type Colour, runColour } from '../../drawing/draw/palette.ts';
 
-/** Designs take the colours of compared runs. The second of those, grey, is left to a baseline. */
+/** Designs take the colours of compared runs. The second of those is left to a baseline. */
 export function lineColour({ designs, baselines = [] }: Sweep, id: string): Colour {
   const index = designs.findIndex((design) => design.id === id);
   if (index < 0) return baselines[0]?.id === id ? runColour(1) : 'muted';
