@@ -40,7 +40,7 @@ const PANES: Record<Screen, Record<string, string[]>> = {
   },
   phone: {
     environment: ['358×254', '358×176', '171×158'],
-    network: ['358×254', '171×200'],
+    network: ['358×254', '171×232'],
     stage: ['358×270'],
   },
 };

@@ -82,7 +82,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   // The titles span the whole panel, unless they must leave room for that of the steps.
   const titledArea = scene.steps ? grid : { ...rect, y: grid.y };
   drawTitles(surface, palette, scene, titledArea, titleFont);
-  drawValueCaption(surface, palette, scene, grid, titleFont);
+  drawValueCaption(surface, palette, scene, { ...titledArea, height: grid.height }, titleFont);
   const occupants = new Map(Array.from(scene.places, (cell, agent) => [cell, agent]));
   const occupiedCells = boxes.filter((_, cell) => occupants.has(cell)).length;
   const painter = new ScenePainter(surface, palette);

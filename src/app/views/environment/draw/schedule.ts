@@ -21,6 +21,8 @@ import { counterparts, keepNumber, MAX_TEXT_SIZE, ScenePainter } from './scenePa
 const HEADER_HEIGHT = 18;
 const MAX_LANE_HEIGHT = 64;
 const MIN_NAME_HEIGHT = 13;
+/** The width that the lanes' names may take even in a narrow picture. */
+const MIN_NAME_ROOM = 56;
 const HEADER_FONT = { size: 13, bold: true };
 const BAR_FONT = { size: 12, bold: true };
 const FLIGHT_FONT = { size: 15, bold: true };
@@ -212,7 +214,7 @@ function layOutPlot({ schedules }: ScheduleScene, rect: Rect): Rect {
   const allLanes = schedules.flatMap(({ lanes }) => lanes);
   const widestName =
     max(allLanes, ({ name, label = name, isSummary }) => textWidth(label, { bold: isSummary })) ?? 0;
-  const left = Math.min(widestName, 0.25 * rect.width) + 8;
+  const left = Math.min(widestName, Math.max(MIN_NAME_ROOM, 0.25 * rect.width)) + 8;
   return {
     x: rect.x + left,
     y: rect.y,
