@@ -43,4 +43,49 @@ test('the Examples page keeps the run, and opens an example, which leads to its 
   await link(RAFT_QUESTION).press('Enter');
   await expect(playground.title).toHaveText(RAFT_QUESTION);
   await expect(playground.title).toBeFocused();
+
+  const onward = page.getByRole('navigation', { name: 'Continue' });
+  await onward.getByRole('link', { name: /^Lesson/ }).click();
+  await expect(page).toHaveURL(/#lessons\/consensus/);
+  await page.goBack();
+  await onward.getByRole('link', { name: /^Next/ }).click();
+  await expect(page).toHaveURL(/example=large-gossip$/);
+});
+
+test('Back returns to the same place and filter', async ({ playground, page }) => {
+  await playground.open();
+  await page.getByRole('link', { name: 'Examples', exact: true }).click();
+  await page.getByRole('region', { name: 'Learning' }).getByRole('button', { name: /^More/ }).click();
+  const link = page.getByRole('link', { name: 'Is the shortest path the best one to learn?' });
+  await link.scrollIntoViewIfNeeded();
+  const box = await link.boundingBox();
+  await link.click();
+  await expect(playground.title).toHaveText(/shortest path/);
+  await page.goBack();
+  await expect(link).toBeFocused();
+  expect(await link.boundingBox()).toEqual(box);
+
+  await page.getByRole('searchbox').fill('cliff');
+  await link.click();
+  await expect(playground.title).toHaveText(/shortest path/);
+  await page.goBack();
+  await expect(page.getByRole('searchbox')).toHaveValue('cliff');
+});
+
+test('a link with trailing punctuation opens, and a mistyped id offers the nearest', async ({
+  playground,
+  page,
+}) => {
+  const follow = (hash: string) => page.evaluate((text) => location.assign(text), hash);
+  await playground.open();
+  await follow('#playground?example=raft).');
+  await expect(playground.title).toHaveText(RAFT_QUESTION);
+  await follow('#playground?example=retry-strom');
+  await playground.button('Open retry-storm').click();
+  await expect(playground.title).toHaveText(/overload/);
+  await follow('#herdng');
+  await page.getByRole('alert').getByRole('link').click();
+  await expect(page).toHaveURL(/example=herding$/);
+  await follow('#raft');
+  await expect(playground.title).toHaveText(RAFT_QUESTION);
 });

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../content/documents/fragment.ts';
+import { defaultExample } from '../../content/examples/index.ts';
 import { PlaygroundController } from './store/controller.ts';
 import { showError } from '../common/store/errors.ts';
 import { headingOf } from './store/presentation.ts';
@@ -9,12 +10,15 @@ import { pendingFileStore } from '../common/store/handover.ts';
 import type { Route } from '../common/store/route.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
+import { Lazy } from '../common/Lazy.tsx';
 import { EditableContext } from './context.ts';
 import { importFile, pickFile, saveDocument } from './files.ts';
 import { Playground } from './Playground.tsx';
 import { Heading, Suggestion } from './Heading.tsx';
 import { DocumentItems } from './menus/DocumentItems.tsx';
 import { useReplay } from './useReplay.ts';
+
+const loadWayOn = async () => (await import('../gallery/WayOn.tsx')).WayOn;
 
 // These outlive the component, so that the document and its undo history survive a visit to another section.
 const controller = new PlaygroundController();
@@ -39,6 +43,8 @@ function useDroppedFile(): void {
 
 /** The Playground section: the full editor, connected to the address bar, dropped files and keyboard shortcuts. */
 export function PlaygroundPage({ hash, visit }: Route): ReactNode {
+  // The start page leads to the tour instead.
+  const example = useStore(controller.store, ({ document }) => document.example === defaultExample.id ? undefined : document.example);
   useEffect(() => urlState.watch(), []);
   // A module's link first opens a scenario to add the module to, which nobody asked to see.
   const [isStarting, setStarting] = useState(() => splitFragment(hash).query?.has('module'));
@@ -60,6 +66,7 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
         controller={controller}
         heading={<Heading />}
         suggestion={<Suggestion />}
+        footer={example && <Lazy load={loadWayOn} props={{ example }} />}
         isStarting={isStarting}
       />
     </EditableContext>

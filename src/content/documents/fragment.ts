@@ -1,11 +1,21 @@
 /** Mail and chat programs may truncate longer links. They still open, but a file is safer. */
 export const MAX_LINK_LENGTH = 8000;
 
+/** What a sentence or a chat program leaves after a link. Browsers encode the last three. */
+const TRAILING_PUNCTUATION = /(?:[.,;:!?)\]>'"”]|%22|%3E|%E2%80%9D){1,8}$/;
+/** A text or table, whose own last character may be a full stop or a bracket. */
+const STRUCTURED_VALUE = /[+%["]/;
+
+export function trimPunctuation(fragment: string): string {
+  const trimmed = fragment.replace(TRAILING_PUNCTUATION, '');
+  return STRUCTURED_VALUE.test(trimmed.slice(trimmed.lastIndexOf('=') + 1)) ? fragment : trimmed;
+}
+
 /** The text after the "#" of a URL. Text that is already a fragment is returned as it is. */
 export function fragmentOf(link: string): string {
   const text = link.trim();
   const start = text.indexOf('#');
-  return start < 0 && /^https?:\/\//.test(text) ? '' : text.slice(start + 1);
+  return start < 0 && /^https?:\/\//.test(text) ? '' : trimPunctuation(text.slice(start + 1));
 }
 
 /** Splits the fragment of a link at its "?". `query` is null if there is none. */

@@ -31,6 +31,8 @@ export interface Searchable {
   description: string;
   /** Synonyms and abbreviations, separated by commas. */
   keywords: string;
+  /** Words that it shares with related items. */
+  subject?: string;
   /** Searched but not shown. */
   text?: string;
 }
@@ -69,11 +71,11 @@ function nameMatch({ titleWords, titles, keywords }: Names, words: readonly stri
 export function createSearch<Item extends Searchable>(items: readonly Item[]): (query: string) => Item[] {
   const names = items.map(namesOf);
   const index = new MiniSearch({
-    fields: ['title', 'otherTitle', 'keywords', 'description', 'text'],
+    fields: ['title', 'otherTitle', 'keywords', 'description', 'subject', 'text'],
     tokenize,
     processTerm: (word) => (isStopWord(word) ? null : stem(word)),
     searchOptions: {
-      boost: { title: 4, otherTitle: 4, keywords: 4, description: 1.5, text: 0.7 },
+      boost: { title: 4, otherTitle: 4, keywords: 4, description: 1.5, subject: 2, text: 0.7 },
       boostDocument: (id: number) => kindWeights[items[id].kind],
     },
   });

@@ -5,6 +5,7 @@ import type { PlaygroundDocument } from '../documents/document.ts';
 import { examples } from '../examples/index.ts';
 import { questionEntries } from '../questions/index.ts';
 import { chapterOf, entries, type Entry } from './chapters.ts';
+import { chapterWords, entryWords } from './everydayWords.ts';
 import type { Searchable } from './ranking.ts';
 
 /** By example, the unlisted questions that it comes nearest to. A listed question has an entry of its own id. */
@@ -59,6 +60,7 @@ function listModuleNames(document: PlaygroundDocument, catalog: readonly FamilyD
 export function searchableEntries(catalog: readonly FamilyDescription[]): (Searchable & { entry: Entry })[] {
   return entries.map((entry) => {
     const example = examples.find(({ id }) => id === entry.id);
+    const chapter = chapterOf(entry);
     const questionIds = [entry.id, ...(nearestQuestions[entry.id] ?? [])];
     const questions = questionEntries.filter(({ id }) => questionIds.includes(id));
     return {
@@ -67,15 +69,13 @@ export function searchableEntries(catalog: readonly FamilyDescription[]): (Searc
       title: entry.question,
       otherTitle: entry.title,
       description: entry.summary,
+      subject: chapter && `${chapter.title} ${chapterWords[chapter.id]}`,
       keywords: [
+        entryWords[entry.id],
         ...(example ? [example.keywords, ...listModuleNames(example.document, catalog)] : []),
         ...questions.flatMap(({ title, keywords }) => [title, keywords]),
       ].join(),
-      text: [
-        chapterOf(entry)?.title,
-        example?.description,
-        ...questions.map(({ subtitle }) => subtitle),
-      ].join(),
+      text: [example?.description, ...questions.map(({ subtitle }) => subtitle)].join(),
     };
   });
 }

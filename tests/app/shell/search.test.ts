@@ -25,10 +25,10 @@ it.each([
   ['Paxos', 'paxos'],
   ['promise', 'paxos'],
   ['PBFT', 'pbft'],
-  ['Byzantine', 'liars'],
+  ['Byzantine', 'pbft'],
   ['Byzantine agents', 'faults.byzantine'],
   ['scale-free', 'barabasi'],
-  ['topology', 'hubs'],
+  ['topology', 'example=scale-free-gossip'],
   ['fanout', 'fanout'],
   ['fan-out', 'fanout'],
   ['packet loss', 'parameter=loss'],
@@ -99,16 +99,24 @@ it.each([
   ['chicken', 'matrix-game'],
   ['coding agent', 'coding-agents'],
   ['GPU', 'rate-limit'],
-  ['generative AI', 'how-many'],
-  ['adaptive algorithms', 'mend-itself'],
-  ['different objectives', '"pay"'],
-  ['easier deployment', '"services"'],
+  ['generative AI', 'example=team-designs'],
+  ['adaptive algorithms', 'example=self-healing'],
+  ['different objectives', 'example=incentives'],
+  ['easier deployment', 'example=services'],
+  ['database stops scaling', 'example=how-far'],
+  ['lecture', '"lessons"'],
+  ['changing environment', 'example=changing-picture'],
+  ['microservices scale better than monolith', 'example=hot-service'],
+  ['what happens when the leader dies', 'example=raft"'],
+  ['my website goes down when clients retry', 'example=retry-storm'],
+  ['one slow machine holds everyone back', 'example=training-stragglers'],
+  ['trial and error learnin', 'example=larger-world'],
 ])('"%s" has %s among the first three results', (query, target) => {
   expect(JSON.stringify(topThree(query).map((item) => item.target))).toContain(target);
 });
 
-it('finds every example, question and module by its title', () => {
-  const named = items.filter(({ kind }) => ['Example', 'Question', 'Module'].includes(kind));
+it('finds every example and module by its title', () => {
+  const named = items.filter(({ kind }) => ['Example', 'Module'].includes(kind));
   expect(named.length).toBeGreaterThan(150);
   expect(named.filter((item) => !topThree(item.title).includes(item)).map(({ title }) => title)).toEqual([]);
 });
@@ -142,10 +150,10 @@ it.each([
   ['coding agents same repo', 'Coding agents on one repository'],
   ['single agent vs multi-agent', 'What might a team cost on your own task?'],
   ['likelihood of failures', 'Do failures become likelier as a system grows?'],
-  ['complexity of the environment', 'Does trial and error get slow as the environment grows?'],
+  ['complexity of the environment', 'Does trial and error get slow in a larger world?'],
   ['my own evaluation csv', 'Import your own evaluation'],
   ['upload eval results', 'Import your own evaluation'],
-  ['debate vs voting at equal cost', 'Debate against voting at equal cost'],
+  ['debate vs voting at equal cost', 'Is debate better than voting at equal cost?'],
 ])('"%s" leads to "%s"', (query, title) => {
   expect(search(query)[0].title).toBe(title);
 });

@@ -8,6 +8,7 @@ import { encodeFile } from '../../../src/content/documents/savedFile.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
+import { fragmentOf } from '../../../src/content/documents/fragment.ts';
 import { questionIds } from '../../../src/content/questions/ids.ts';
 import { defaultExample, examples } from '../../../src/content/examples/index.ts';
 import { run } from '../../../src/node/package/run.ts';
@@ -82,6 +83,20 @@ describe('examples', () => {
       expect(document.example, text).toBeUndefined();
     }
   });
+
+  it.each(['.', ').', '!', ',', '>', '%22.', '”'])('a link followed by %s opens', (punctuation) => {
+    expect(loadLink(`https://lab.example/#playground?example=raft${punctuation}`).document.example).toBe(
+      'raft',
+    );
+    expect(loadLink(`#gossip?network.loss=0.2${punctuation}`)).toEqual(loadLink('#gossip?network.loss=0.2'));
+  });
+
+  it.each(['a?text=It+ends.', 'a?table=[[0.1]]', 'a?text=%2212%22'])(
+    '%s keeps its last character',
+    (link) => {
+      expect(fragmentOf(link)).toBe(link);
+    },
+  );
 
   it.each(['', '#playground', 'https://example.org/lab/'])('"%s" opens the default example', (text) => {
     expect(loadLink(text).document.example).toBe(defaultExample.id);

@@ -1,5 +1,6 @@
 /** Routing by URL fragment: which section a fragment names, and how to navigate or rewrite the address. */
 import { createStore } from 'zustand/vanilla';
+import { trimPunctuation } from '../../../content/documents/fragment.ts';
 import { questionPageOf } from '../../../content/documents/questionPage.ts';
 
 export type SectionId = 'overview' | 'playground' | 'questions' | 'lessons' | 'traces' | 'evidence';
@@ -42,8 +43,9 @@ function rememberPlayground(hash: string): void {
 }
 
 function readLocation(): void {
+  const hash = trimPunctuation(withoutHashSign(location.hash));
+  if (hash !== withoutHashSign(location.hash)) history.replaceState(null, '', `#${hash}`);
   knownHash = location.hash;
-  const hash = withoutHashSign(location.hash);
   rememberPlayground(hash);
   routeStore.setState(({ visit }) => ({ hash, visit: visit + 1 }));
 }

@@ -52,6 +52,8 @@ export interface ColumnOptions {
   controls?: readonly string[];
   /** The change that an example suggests trying, shown under the slider that it changes. */
   suggestion?: ReactNode;
+  /** Shown at the foot of the column. */
+  footer?: ReactNode;
 }
 
 interface ControlColumnProps extends ColumnOptions {
@@ -112,6 +114,7 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
           props={{ onClose: () => closeAllParameters(allParameters) }}
         />
       )}
+      {!isOpen && !isNarrow && props.footer}
     </section>
   );
 }

@@ -4,8 +4,8 @@ import { MAX_LINK_LENGTH, splitFragment } from '../../../content/documents/fragm
 import { longTextsIn } from '../../../content/documents/longTexts.ts';
 import { defaultExample, examples } from '../../../content/examples/index.ts';
 import { errorText } from '../../../engine/contract/values.ts';
-import { dismissNotice, showNotice } from '../../common/store/notices.ts';
-import { replaceHash, sectionOf } from '../../common/store/route.ts';
+import { dismissNotice, type Notice, showNotice } from '../../common/store/notices.ts';
+import { navigate, replaceHash, sectionOf } from '../../common/store/route.ts';
 import type { PlaygroundController } from './controller.ts';
 import type { OpenOptions } from './turn.ts';
 import { openLink } from './editing.ts';
@@ -26,6 +26,13 @@ async function linkOf(document: PlaygroundDocument): Promise<string | null> {
   const { encodeLink } = await import('../../../content/documents/link.ts');
   const link = encodeLink(omitDefaultDisplay(document));
   return link.length > MAX_LINK_LENGTH ? null : link;
+}
+
+/** A notice's button that opens the example which a mistyped id comes nearest to. */
+async function offerNearest(id?: string | null): Promise<Notice['action']> {
+  const loaded = id ? await import('../../../content/documents/nearestId.ts').catch(() => null) : null;
+  const nearest = loaded?.findNearest(id ?? '', examples);
+  return nearest && { label: `Open ${nearest.id}`, run: () => navigate(exampleLink(nearest.id)) };
 }
 
 /** How a run stood when the user left for another section. */
@@ -106,7 +113,10 @@ export class UrlState {
       // The address of earlier work is written again, so that a reload does not lose it.
       const hasEarlierWork = this.hash !== null;
       this.writtenDocument = hasEarlierWork ? null : this.controller.state.document;
-      showError(`The link could not be opened. ${errorText(error)}`);
+      showError(
+        `The link could not be opened. ${errorText(error)}`,
+        await offerNearest(query?.get('example')),
+      );
     }
     // `opened` is the document as it was before any edit.
     this.entryOrigin = this.controller.state.opened;

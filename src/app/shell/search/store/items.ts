@@ -26,6 +26,28 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       keywords: 'when do agent systems work, when and why multi-agent systems scale, summary',
       target: 'overview',
     },
+    {
+      kind: 'Section',
+      title: 'Lessons',
+      description: 'Guided steps with predictions and challenges, to take, to present or to set as homework.',
+      keywords: 'lecture, teach, class, course, students, slides, projector, quiz, tutorial, beginner',
+      target: 'lessons',
+    },
+    {
+      kind: 'Section',
+      title: 'Traces',
+      description: 'Open the logs of a real agent system, and see what would speed it up.',
+      keywords:
+        'import, upload, analyse my own agent logs, debug, OpenTelemetry, LangSmith, Claude Code session',
+      target: 'traces',
+    },
+    {
+      kind: 'Section',
+      title: 'Evidence',
+      description: 'Published results beside the simulator’s, and what to trust.',
+      keywords: 'validation, validated, accurate, realistic, simulation correct, sources, papers, citations',
+      target: 'evidence',
+    },
     ...searchableEntries(catalog).map((item) => ({ ...item, target: item.entry.hash })),
     ...builtInLessons.map(
       ({ id, keywords, lesson: { title, goal = '' } }): SearchItem => ({
