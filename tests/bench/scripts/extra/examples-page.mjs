@@ -21,8 +21,9 @@ const LISTED = 5;
 async function listExamples(bench) {
   const page = await newPage(bench);
   await page.goto(`${bench.address}#examples`);
-  const links = page.locator('.gallery-card a[href*="example="]');
+  const links = page.locator('.gallery a[href*="example="]');
   await links.first().waitFor();
+  for (const more of await page.locator('.gallery-more').all()) await more.click();
   const ids = await links.evaluateAll((all) =>
     all.map((link) => link.getAttribute('href')?.split('=')[1] ?? ''),
   );

@@ -98,8 +98,9 @@ await withBrowser(async (bench) => {
     '≥ 50',
   );
   await page.getByRole('link', { name: 'Browse examples' }).click();
-  const links = page.locator('.gallery-card a');
+  const links = page.locator('.gallery a[href*="example="]');
   await links.first().waitFor();
+  for (const more of await page.locator('.gallery-more').all()) await more.click();
   const ids = await links.evaluateAll((anchors) =>
     anchors.map((anchor) => anchor.getAttribute('href')?.split('=')[1] ?? ''),
   );
