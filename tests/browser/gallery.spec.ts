@@ -45,10 +45,10 @@ test('the Examples page keeps the run, and opens an example, which leads to its 
   await expect(playground.title).toBeFocused();
 
   const onward = page.getByRole('navigation', { name: 'Continue' });
-  await onward.getByRole('link', { name: /^Lesson/ }).click();
+  await onward.getByRole('link', { name: 'take the lesson' }).click();
   await expect(page).toHaveURL(/#lessons\/consensus/);
   await page.goBack();
-  await onward.getByRole('link', { name: /^Next/ }).click();
+  await onward.getByRole('link', { name: /gossip take in a crowd/ }).click();
   await expect(page).toHaveURL(/example=large-gossip$/);
 });
 

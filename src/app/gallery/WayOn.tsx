@@ -1,27 +1,31 @@
 import type { ReactNode } from 'react';
 import { exampleEntries } from '../../content/gallery/chapters.ts';
-import { builtInLessons } from '../../content/lessons/library/index.ts';
 import { lessonLink } from '../../content/lessons/links.ts';
-import './wayOn.css';
+import { MainMenuItems } from '../common/HeaderActions.tsx';
+import { MenuItem } from '../common/MenuItems.tsx';
+import { navigate } from '../common/store/route.ts';
 
-/** Where to go from an example: the next one in the catalogue, and its lesson. */
-export function WayOn({ example }: { example: string }): ReactNode {
+/** Where to go from an example: the next one in the catalogue, and its lesson. A phone has room only in the menu. */
+export function WayOn({ example, isInMenu }: { example: string; isInMenu?: boolean }): ReactNode {
   const index = exampleEntries.findIndex(({ id }) => id === example);
   if (index < 0) return null;
   const next = exampleEntries.at(index + 1);
-  const taught = builtInLessons.find(({ id }) => id === exampleEntries[index].listing.lesson);
+  const lesson = lessonLink(exampleEntries[index].listing.lesson);
+  if (isInMenu)
+    return (
+      <MainMenuItems>
+        {next && <MenuItem label="Next example" help={next.question} onSelect={() => navigate(next.hash)} />}
+        <MenuItem label="Take the lesson" onSelect={() => navigate(lesson)} />
+      </MainMenuItems>
+    );
   return (
-    <nav className="way-on" aria-label="Continue">
+    <nav className="playground-welcome" aria-label="Continue">
       {next && (
-        <a href={`#${next.hash}`}>
-          <b>Next</b> <span>{next.question}</span>
-        </a>
+        <>
+          Next: <a href={`#${next.hash}`}>{next.question}</a> Or{' '}
+        </>
       )}
-      {taught && (
-        <a href={`#${lessonLink(taught.id)}`}>
-          <b>Lesson</b> <span>{taught.lesson.title}</span>
-        </a>
-      )}
+      <a href={`#${lesson}`}>{next ? 'take' : 'Take'} the lesson</a>.
     </nav>
   );
 }

@@ -62,6 +62,7 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   return (
     <EditableContext value>
       <DocumentItems controller={controller} />
+      {example && !isStartPage && <Lazy load={loadWayOn} props={{ example, isInMenu: true }} />}
       <Playground
         controller={controller}
         heading={<Heading />}

@@ -7,7 +7,7 @@ const headings: Record<ChapterId, { title: string; finding: string }> = {
   teams: {
     title: 'Teams of language models',
     finding:
-      'Extra agents gain little where they share mistakes, and more where work divides or can be checked.',
+      'Extra agents gain little where they share mistakes, and more with a checker. Dividing a task only sometimes pays.',
   },
   architecture: {
     title: 'Architecture',
@@ -16,7 +16,8 @@ const headings: Record<ChapterId, { title: string; finding: string }> = {
   },
   communication: {
     title: 'Communication',
-    finding: 'All-to-all talk grows with the square of the group. Gossip and leaders avoid that, at a price.',
+    finding:
+      'All-to-all talk grows with the square of the group. Gossip and leaders need fewer messages, at a price.',
   },
   learning: {
     title: 'Learning',

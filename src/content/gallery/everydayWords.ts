@@ -12,7 +12,8 @@ export const chapterWords: Readonly<Record<ChapterId, string>> = {
 };
 
 export const entryWords: Readonly<Record<string, string>> = {
-  'hidden-picture': 'swarm collective intelligence emergence partial information pieces puzzle beginner demo',
+  'hidden-picture':
+    'swarm collective intelligence emergence partial information pieces puzzle beginner demo where to start',
   'team-designs':
     'adding more agents better worse worth hierarchy manager boss flat organize size diminishing returns',
   'sequential-task': 'pipeline chain steps mistakes pile up snowball forget passing work worse than one',
@@ -47,7 +48,7 @@ export const entryWords: Readonly<Record<string, string>> = {
   'training-stragglers': 'slowest GPU machine holds back waiting',
   commons: 'tragedy of the commons selfish greedy overuse shared resource',
   incentives: 'lazy free rider reward pay bonus',
-  trust: 'liar lying cheat bad unreliable detect rogue',
+  trust: 'liar lie cheat bad unreliable detect rogue',
   'more-failures': 'bigger cluster breaks more often uptime',
   'majority-vote': 'backup copies replicas same mistake',
   'erasure-coding': 'dropped corrupted noisy unreliable channel',

@@ -17,9 +17,9 @@ const kindWeights = {
   Example: 1.5,
   Module: 1.3,
   Lesson: 1,
-  Parameter: 1,
+  Parameter: 0.8,
   Glossary: 0.6,
-  Help: 0.4,
+  Help: 0.5,
 };
 
 export interface Searchable {
@@ -75,8 +75,7 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
     tokenize,
     processTerm: (word) => (isStopWord(word) ? null : stem(word)),
     searchOptions: {
-      boost: { title: 4, otherTitle: 4, keywords: 4, description: 1.5, subject: 2, text: 0.7 },
-      boostDocument: (id: number) => kindWeights[items[id].kind],
+      boost: { title: 4, otherTitle: 4, keywords: 4, description: 1.5, subject: 2, text: 1.5 },
     },
   });
   index.addAll(items.map((item, id) => ({ ...item, id })));
@@ -88,9 +87,10 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
   }
 
   /** Each item's score for one word. Only the last word can still be incomplete. */
-  function scoreWord(word: string, isLast: boolean): SearchResult[] {
-    const found = index.search(word, { prefix: isLast });
-    if (found.length > 0) return found;
+  function scoreWord(word: string, words: readonly string[]): SearchResult[] {
+    const whole = words.length > 1 ? index.search(word) : [];
+    const found = whole.length > 0 ? whole : index.search(word, { prefix: word === words.at(-1) });
+    if (found.length > 0 || isStopWord(word)) return found;
     return index.search(word, {
       fields: ['title', 'otherTitle', 'keywords'],
       fuzzy: allowedEdits,
@@ -99,15 +99,18 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
     });
   }
 
-  /** An item's score is the sum over the words, times the number of words that it has. */
+  /**
+   * Each word adds more the fewer items have it, and most to the item that it suits best. The root keeps one word in
+   * a short title from outweighing two others.
+   */
   function matchText(words: readonly string[]): number[] {
-    const totals = items.map(() => ({ sum: 0, count: 0 }));
-    for (const word of new Set(words))
-      for (const { id, score } of scoreWord(word, word === words.at(-1))) {
-        totals[id].sum += score;
-        totals[id].count++;
-      }
-    const scores = totals.map(({ sum, count }) => sum * count);
+    const sums = items.map(() => 0);
+    for (const word of new Set(words)) {
+      const found = scoreWord(word, words);
+      const rarity = Math.log(1 + items.length / found.length);
+      for (const { id, score } of found) sums[id] += rarity * Math.sqrt(score / found[0].score);
+    }
+    const scores = sums.map((sum, id) => sum ** 2 * kindWeights[items[id].kind]);
     const threshold = MIN_RELATIVE_SCORE * Math.max(...scores);
     return [...items.keys()].filter((id) => scores[id] > threshold).sort((a, b) => scores[b] - scores[a]);
   }

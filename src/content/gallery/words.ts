@@ -25,9 +25,9 @@ export function tokenize(text: string): string[] {
 
 /** Words that frame a question and say nothing about its subject. */
 const stopWords = new Set(
-  tokenize(`a about am an and any are as at be been but by can could did do does doesn don for from get had happen has
-    have how i if in into is isn it its just me much my of on or our really see should show so some t than that the
-    their them then there these they this to us use very vs versus want was we were what when where which while who why
+  tokenize(`a about am an and any are as at be been but by can could did do does doesn don each for from get go goes going had happen has
+    have how i if in into is isn it its just make me much my of on or other our really see should show so some something t than that the
+    their them then there these they thing this to too us use very vs versus want was we were what when where which while who why
     will with would you your`),
 );
 
@@ -36,6 +36,7 @@ export const isStopWord = (word: string): boolean => stopWords.has(word);
 /** Gives "scale", "scaled" and "scaling" one form. An ending that is still being typed, as in "learnin", counts too. */
 export const stem = (word: string): string =>
   word
+    .replace(/^([dl])(ying|ied)$/, '$1ie')
     .replace(/(?<=...)(ied?|y)$/, 'i')
     .replace(/(?<=...)(ing|ed|e)$|(?<=....)(in|ion?|ure|er|est)$/, '')
     .replace(/(?<=..)([bgmnpt])\1$/, '$1');

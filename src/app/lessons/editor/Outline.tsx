@@ -101,8 +101,7 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
         ))}
       </SelectField>
       <p className="muted">
-        For any other step, set up the <a href="#playground">Playground</a> or a{' '}
-        <a href="#questions">question</a> and press Add to lesson.
+        For any other step, set up the <a href="#playground">Playground</a> and press Add to lesson.
       </p>
       <SelectField
         label="Append a built-in lesson"

@@ -4,7 +4,7 @@ import type { Stage } from '../../../content/lessons/lesson.ts';
 import { questionControls, questionViews } from '../../../content/lessons/questionControls.ts';
 import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
 import { controlsOf } from '../../playground/store/presentation.ts';
-import { switchPaths } from '../../playground/store/switches.ts';
+import { switchesOf, switchPaths } from '../../playground/store/switches.ts';
 
 export interface ControlChoice {
   id: string;
@@ -30,19 +30,20 @@ export function stageChoices({ playground, question = '' }: Stage, catalog: Cata
     const controls = offered?.map((control) => ({ ...control, group: 'Question' }));
     return controls ? { views: questionViews, controls, suggested: controls.map(({ id }) => id) } : null;
   }
+  const { display } = playground;
+  const named = [...switchesOf(display), display?.alternatives ?? []].flat();
   const controls = [
     { id: 'agents', label: agentsParameter(catalog, playground.scenario).param.label, group: 'Scenario' },
     { id: 'seed', label: 'Seed', group: 'Scenario' },
     ...modulesOf(catalog, playground.scenario).flatMap((module) =>
       parametersOf(module).map(({ path, param }) => ({
         id: path,
-        label: param.label,
+        label: named.find((one) => one.path === path)?.label ?? param.label,
         group: module.description.label,
       })),
     ),
     ...catalog.map(({ family, label }) => ({ id: family, label, group: 'Module pickers' })),
   ];
-  const { display } = playground;
   const main = [...controlsOf(catalog, playground), ...switchPaths(display), display?.drawing ?? []].flat();
   const suggested = [...new Set(main)].filter((path) => controls.some(({ id }) => id === path));
   const hasProgram = programsOf(playground.scenario).length > 0;

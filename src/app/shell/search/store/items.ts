@@ -84,6 +84,13 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       target: { page: 'team-model', anchor: 'coding-agents-on-one-repository' },
     },
     {
+      kind: 'Section',
+      title: 'Measured data',
+      description: 'Fit a scaling law to the measurements of your own system.',
+      keywords: 'my own data, load test, benchmark numbers, CSV, extrapolate, predict capacity',
+      target: { page: 'measurements' },
+    },
+    {
       kind: 'Help',
       title: 'Colours and symbols',
       description: 'What the marks in each view mean.',
