@@ -8,7 +8,9 @@ const STRUCTURED_VALUE = /[+%["]/;
 
 export function trimPunctuation(fragment: string): string {
   const trimmed = fragment.replace(TRAILING_PUNCTUATION, '');
-  return STRUCTURED_VALUE.test(trimmed.slice(trimmed.lastIndexOf('=') + 1)) ? fragment : trimmed;
+  const lastValue = trimmed.slice(trimmed.lastIndexOf('=') + 1);
+  // "v2." is a document that has lost its data.
+  return STRUCTURED_VALUE.test(lastValue) || /^v\d+$/.test(trimmed) ? fragment : trimmed;
 }
 
 /** The text after the "#" of a URL. Text that is already a fragment is returned as it is. */

@@ -53,7 +53,7 @@ export const entryWords: Readonly<Record<string, string>> = {
   'majority-vote': 'backup copies replicas same mistake',
   'erasure-coding': 'dropped corrupted noisy unreliable channel',
   'self-healing': 'repair recover rewire',
-  herding: 'crowd follow copy conformity stock traders bubble echo chamber',
+  herding: 'crowd opinion follow copy conformity stock traders bubble echo chamber',
   manufacturing: 'scheduling assembly line supply chain',
   recommenders: 'Netflix Spotify movies music taste personalization',
 };

@@ -4,7 +4,7 @@ import { isStopWord, stem, tokenize } from './words.ts';
 
 const MAX_RESULTS = 20;
 /** A full-text match is left out if its score is below this share of the best. */
-const MIN_RELATIVE_SCORE = 0.15;
+const MIN_RELATIVE_SCORE = 0.1;
 
 /** One wrong letter in a word of five or more, and two from ten. More would turn it into another word. */
 const allowedEdits = (word: string): number => Math.min(2, Math.floor(word.length / 5));
@@ -17,7 +17,7 @@ const kindWeights = {
   Example: 1.5,
   Module: 1.3,
   Lesson: 1,
-  Parameter: 0.8,
+  Parameter: 0.7,
   Glossary: 0.6,
   Help: 0.5,
 };
@@ -27,6 +27,8 @@ export interface Searchable {
   title: string;
   /** A second name, which counts as much as the title. */
   otherTitle?: string;
+  /** Its id in links, which finds it like a title. */
+  slug?: string;
   /** Shown under the title. */
   description: string;
   /** Synonyms and abbreviations, separated by commas. */
@@ -50,9 +52,9 @@ interface Names {
 /** Drops a trailing remark in parentheses or Greek symbol: "Learning rate α" becomes "Learning rate". */
 const shortTitle = (title: string): string => title.split(/ [(α-ω]/)[0];
 
-const namesOf = ({ title, otherTitle, keywords }: Searchable): Names => ({
+const namesOf = ({ title, otherTitle, slug = title, keywords }: Searchable): Names => ({
   titleWords: tokenize(otherTitle ?? title),
-  titles: [title, otherTitle ?? shortTitle(title)].map(phraseOf),
+  titles: [title, otherTitle ?? shortTitle(title), slug].map(phraseOf),
   keywords: keywords.split(',').map(phraseOf),
 });
 
@@ -80,10 +82,12 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
   });
   index.addAll(items.map((item, id) => ({ ...item, id })));
 
-  /** The ids of the items that the words name, best first. */
-  function matchNames(words: readonly string[]): number[] {
+  /** The ids of the items that the words name, best first. Their text decides among equals. */
+  function matchNames(words: readonly string[], byText: readonly number[]): number[] {
     const scores = items.map(({ kind }, id) => kindWeights[kind] * nameMatch(names[id], words));
-    return [...items.keys()].filter((id) => scores[id] > 0).sort((a, b) => scores[b] - scores[a]);
+    return [...new Set([...byText, ...items.keys()])]
+      .filter((id) => scores[id] > 0)
+      .sort((a, b) => scores[b] - scores[a]);
   }
 
   /** Each item's score for one word. Only the last word can still be incomplete. */
@@ -118,12 +122,13 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
   return (query) => {
     const words = tokenize(query);
     if (words.length === 0) return [];
-    const byName = matchNames(words);
+    const byText = matchText(words);
+    const byName = matchNames(words, byText);
     // The best of each kind go first, so that many examples with one keyword do not hide its module.
     const bestOfEachKind = byName.filter(
       (id) => id === byName.find((other) => items[other].kind === items[id].kind),
     );
-    const ids = new Set([...bestOfEachKind, ...byName, ...matchText(words)]);
+    const ids = new Set([...bestOfEachKind, ...byName, ...byText]);
     return [...ids].slice(0, MAX_RESULTS).map((id) => items[id]);
   };
 }

@@ -68,6 +68,7 @@ export function searchableEntries(catalog: readonly FamilyDescription[]): (Searc
       kind: 'Example',
       title: entry.question,
       otherTitle: entry.title,
+      slug: entry.id,
       description: entry.summary,
       subject: chapter && `${chapter.title} ${chapterWords[chapter.id]}`,
       keywords: [

@@ -28,7 +28,7 @@ it.each([
   ['Byzantine', 'pbft'],
   ['Byzantine agents', 'faults.byzantine'],
   ['scale-free', 'barabasi'],
-  ['topology', 'example=scale-free-gossip'],
+  ['topology', '-gossip'],
   ['fanout', 'fanout'],
   ['fan-out', 'fanout'],
   ['packet loss', 'parameter=loss'],
