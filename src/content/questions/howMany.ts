@@ -66,7 +66,6 @@ export const howMany: Question = {
   id: 'how-many',
   title: 'How many agents does it take?',
   subtitle: 'Single agent vs. Independent, Centralized and Decentralized LLM teams',
-  topic: 'LLM agent teams',
   keywords:
     'team size, scaling, multi-agent, orchestrator, coordination overhead, token budget, deadline, generative AI, LLM agents',
   description:

@@ -4,29 +4,16 @@ import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { HeadlineKind } from '../../analysis/studies/sweep/headline.ts';
 import type { DesignLabel, MetricLabel, Sweep } from '../../analysis/studies/sweep/sweep.ts';
 
-export const questionTopics = [
-  'LLM agent teams',
-  'Heterogeneity and incentives',
-  'Gossip and communication',
-  'Consensus and replication',
-  'Reinforcement learning',
-  'Federated learning',
-  'Services',
-  'Fault tolerance',
-  'Industries',
-] as const;
-
 /** Scenario values by path: `{ 'architecture.id': 'single' }`. */
 export type Patch = Readonly<Record<string, Value>>;
 
-/** What the question list and the search show. */
+/** What names a question, and the words by which Search finds it. */
 export interface QuestionEntry {
   /** Appears in links and on the command line. */
   id: string;
   title: string;
   /** Names the algorithms compared. Always shown with the title. */
   subtitle: string;
-  topic: (typeof questionTopics)[number];
   /** Extra search terms, separated by commas. */
   keywords: string;
 }

@@ -32,7 +32,6 @@ const leader: Question = {
   id: 'leader',
   title: 'What happens when the Raft leader crashes?',
   subtitle: 'Raft leader election with narrow, randomized and long election timeouts',
-  topic: 'Consensus and replication',
   keywords: 'consensus, split vote, failover, term, heartbeat',
   description:
     'The leader crashes after 0.5 s. Each follower waits a random election timeout, then requests votes. The run lasts 10 s more.',
@@ -95,7 +94,6 @@ const liars: Question = {
   id: 'liars',
   title: 'How many Byzantine nodes can a group tolerate?',
   subtitle: 'PBFT vs. majority voting vs. reputation-weighted voting',
-  topic: 'Consensus and replication',
   keywords: 'consensus, BFT, Byzantine fault tolerance, trust, equivocation, liars, 3f+1',
   description:
     'Byzantine nodes lie, and they collude. PBFT succeeds if all honest nodes agree; a vote succeeds if its answer is correct.',
@@ -159,7 +157,6 @@ const votesToOne: Question = {
   id: 'votes-to-one',
   title: 'Must every node send its vote to every other?',
   subtitle: 'HotStuff vs. PBFT message complexity',
-  topic: 'Consensus and replication',
   keywords: 'consensus, BFT, Byzantine, blockchain, linear, quadratic',
   description:
     'Both protocols order the same client commands with no faulty node. HotStuff sends votes to the leader; PBFT sends them to all.',
@@ -208,7 +205,6 @@ const howManyCopies: Question = {
   id: 'how-many-copies',
   title: 'How many replicas must answer?',
   subtitle: 'Dynamo-style read and write quorums, which always overlap if R + W > N',
-  topic: 'Consensus and replication',
   keywords: 'partial quorum, eventual consistency, stale read, database, R W N, redundancy',
   description:
     'A write waits for W replicas, and the read that follows waits for R. Each row counts the reads that overlapped the write in that way.',
@@ -252,7 +248,6 @@ const whoIsStillThere: Question = {
   id: 'who-is-still-there',
   title: 'How quickly is a crash detected?',
   subtitle: 'SWIM vs. heartbeats vs. the phi accrual failure detector',
-  topic: 'Consensus and replication',
   keywords: 'membership, failure detection, timeout, suspicion',
   description:
     'One node crashes, and the others check every 2 s. A detector that misses the crash in any run ranks last.',

@@ -21,7 +21,6 @@ const moreFailures: Question = {
   id: 'more-failures',
   title: 'Do failures become likelier as a system grows?',
   subtitle: 'Two-phase commit, which needs every node, vs. Raft, which needs a majority',
-  topic: 'Fault tolerance',
   keywords:
     'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size',
   description:
@@ -76,7 +75,6 @@ const onePoint: Question = {
   id: 'one-point',
   title: 'Is there a single point of failure?',
   subtitle: 'Flooding on random regular, scale-free and star networks under attack',
-  topic: 'Fault tolerance',
   keywords: 'SPOF, hub attack, percolation, robustness, resilience, topology',
   description: 'Some of 100 nodes crash, then an update is flooded through the rest.',
   notes:
@@ -138,7 +136,6 @@ const selfRepair: Question = {
   id: 'mend-itself',
   title: 'Can a network repair itself?',
   subtitle: 'Self-healing links vs. retransmission for flooding on a scale-free graph',
-  topic: 'Fault tolerance',
   keywords: 'overlay repair, hub attack, churn, adaptation, adaptive algorithms, rewiring',
   description: 'The best-connected 20% of nodes crash, so an update can reach at most 80%.',
   notes:
@@ -174,7 +171,6 @@ const save: Question = {
   id: 'save',
   title: 'How often should a long job checkpoint?',
   subtitle: 'Checkpoint and restart, with and without a standby worker',
-  topic: 'Fault tolerance',
   keywords: 'Young-Daly, backup, recovery, failover, MTBF, crash',
   description:
     'A job takes 100 turns of 1 s. A crash destroys all work since the last checkpoint, and the worker is down for 10 turns.',
@@ -248,7 +244,6 @@ const receipts: Question = {
   id: 'receipts',
   title: 'What do acknowledgements buy?',
   subtitle: 'Two-phase commit with retransmission or erasure coding',
-  topic: 'Fault tolerance',
   keywords: '2PC, ACK, ARQ, FEC, TCP, packet loss, error correction, transaction',
   description:
     'Nodes have 20 s to decide 20 transactions over a lossy network. Each needs every node’s vote.',
@@ -292,7 +287,6 @@ const repeatOrCorrect: Question = {
   id: 'repeat-or-correct',
   title: 'Retransmit or correct errors?',
   subtitle: 'Two-phase commit with retransmission or a Reed–Solomon code',
-  topic: 'Fault tolerance',
   keywords: '2PC, ARQ, FEC, error correction, bit errors, checksum, noise',
   description: 'The network flips 0.03% of bits and can also lose whole messages.',
   notes:

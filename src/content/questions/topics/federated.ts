@@ -15,7 +15,6 @@ const data: Question = {
   id: 'data',
   title: 'Must learners share their data?',
   subtitle: 'FedAvg, with and without differential privacy, vs. pooled data and local training',
-  topic: 'Federated learning',
   keywords: 'federated learning, federated averaging, non-IID, privacy, epsilon, DP',
   description:
     'Each client has 20 samples, and one is also the server. FedAvg shares only model updates. DP-FedAvg clips them and adds noise; a smaller ε is more private.',
@@ -103,7 +102,6 @@ const privacy: Question = {
   id: 'privacy',
   title: 'What does differential privacy cost?',
   subtitle: 'FedAvg with central, local and no differential privacy',
-  topic: 'Federated learning',
   keywords: 'federated learning, DP, epsilon, Gaussian noise',
   description:
     'Clients train for 60 rounds. With central DP the server adds noise once; with local DP every client adds its own.',
@@ -160,7 +158,6 @@ const noServer: Question = {
   id: 'no-server',
   title: 'Can agents learn without a server?',
   subtitle: 'Decentralized SGD vs. FedAvg',
-  topic: 'Federated learning',
   keywords: 'federated learning, gossip learning, peer-to-peer, non-IID',
   description:
     'Clients average their models with neighbours on a small-world graph, or through a server. Both take one gradient step per round.',
@@ -210,7 +207,6 @@ const poisoned: Question = {
   id: 'poisoned',
   title: 'Which aggregation best resists model poisoning?',
   subtitle: 'FedAvg with mean vs. median aggregation',
-  topic: 'Federated learning',
   keywords: 'model poisoning, Byzantine, robust aggregation, federated learning, attack, trust',
   description:
     'In every round, 3 Byzantine clients send a model with every weight set to the same extreme value. The picture shows how far that pulls the global model. Training loss is measured on the clients’ own models.',
@@ -259,7 +255,6 @@ const stragglers: Question = {
   id: 'stragglers',
   title: 'Should training wait for the slowest worker?',
   subtitle: 'Asynchronous, stale-synchronous and synchronous SGD on a parameter server',
-  topic: 'Federated learning',
   keywords: 'stragglers, SSP, BSP, staleness, heterogeneity, distributed training',
   description:
     'Workers of different speeds train for 20 s. Stale-synchronous SGD lets a worker run at most 3 steps ahead.',

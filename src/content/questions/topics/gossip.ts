@@ -31,7 +31,6 @@ const gossip: Question = {
   id: 'gossip',
   title: 'Is gossip faster than broadcast?',
   subtitle: 'Push gossip vs. direct broadcast, with and without acknowledgements',
-  topic: 'Gossip and communication',
   keywords: 'epidemic, rumour spreading, dissemination, fanout, packet loss, bandwidth',
   description:
     'One node has an update for all others. Every design sends at the same rate per node, and a message takes 100 ms.',
@@ -93,7 +92,6 @@ const talk: Question = {
   id: 'talk',
   title: 'Does communication grow exponentially?',
   subtitle: 'All-to-all broadcast vs. a central hub vs. push-pull gossip',
-  topic: 'Gossip and communication',
   keywords: 'message complexity, overhead, quadratic, scaling law, Brooks, star',
   description: 'Nodes have 1 kB updates that every other node must receive.',
   notes:
@@ -150,7 +148,6 @@ const hubs: Question = {
   id: 'hubs',
   title: 'Do hubs speed up gossip?',
   subtitle: 'Push gossip on scale-free, random regular and small-world graphs',
-  topic: 'Gossip and communication',
   keywords: 'Barabási-Albert, Watts-Strogatz, topology, social network, power law',
   description:
     'Each informed node tells one random neighbour per second. All graphs have about 6 links per node.',
@@ -200,7 +197,6 @@ const fourVillages: Question = {
   id: 'four-villages',
   title: 'Do communities slow down gossip?',
   subtitle: 'Push-pull gossip on a stochastic block model, a random regular graph and a ring lattice',
-  topic: 'Gossip and communication',
   keywords: 'clusters, modularity, topology, weak ties, villages',
   description: 'One update spreads by gossip. All graphs have about 6 links per node.',
   notes:
@@ -243,7 +239,6 @@ const crowdAverage: Question = {
   id: 'crowd-average',
   title: 'How close to the average can a network get in 20 s?',
   subtitle: 'Push-sum vs. pairwise averaging vs. average consensus',
-  topic: 'Gossip and communication',
   keywords: 'distributed averaging, aggregation, sensor network, mean',
   description:
     'Each node starts with a number from 0 to 100 and sends about one message per second for 20 s.',

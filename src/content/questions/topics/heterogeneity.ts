@@ -22,7 +22,6 @@ const colleagues: Question = {
   id: 'colleagues',
   title: 'Copies of one model, or different models?',
   subtitle: 'Majority vs. reputation-weighted voting in homogeneous and heterogeneous LLM ensembles',
-  topic: 'Heterogeneity and incentives',
   keywords: 'diversity, heterogeneity, mixture of agents, trust, reputation',
   description: 'The agents model LLMs. All do the same 12 steps without tests and vote on each result.',
   notes:
@@ -78,7 +77,6 @@ const experts: Question = {
   id: 'experts',
   title: 'Specialists or generalists?',
   subtitle: 'Skill-based vs. first-available routing in a Centralized LLM team',
-  topic: 'Heterogeneity and incentives',
   keywords: 'experts, heterogeneity, roles, division of labour, specialization',
   description:
     'The agents model LLMs. Specialists and generalists have the same total skill, but a specialist has most of it in one skill type, shown as a letter.',
@@ -144,7 +142,6 @@ const assign: Question = {
   id: 'assign',
   title: 'Who should get the work?',
   subtitle: 'First-available vs. contract net vs. reputation-based assignment in an LLM team',
-  topic: 'Heterogeneity and incentives',
   keywords: 'task allocation, auction, bids, scheduling, delegation, trust',
   description:
     'The agents model LLMs. They vary in skill, and the orchestrator does not know who is good at what. Letters are skill types.',
@@ -192,7 +189,6 @@ const pay: Question = {
   id: 'pay',
   title: 'Which reward gets the best work from selfish agents?',
   subtitle: 'Piece rate vs. equal team share vs. difference rewards',
-  topic: 'Heterogeneity and incentives',
   keywords:
     'incentives, free riding, credit assignment, marginal contribution, mechanism design, different objectives',
   description:

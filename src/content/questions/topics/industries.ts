@@ -16,7 +16,6 @@ const doctors: Question = {
   id: 'doctors',
   title: 'How many doctors should see each patient?',
   subtitle: 'Emergency triage with 1, 3 or 5 pooled opinions',
-  topic: 'Industries',
   keywords: 'healthcare, hospital, second opinion, diagnosis, queueing',
   description: 'Each extra opinion takes a clinician 3 minutes. Patients deteriorate while they wait.',
   notes:
@@ -77,7 +76,6 @@ const analysts: Question = {
   id: 'analysts',
   title: 'Should analysts hear each other first?',
   subtitle: 'Information cascades: sequential vs. independent forecasts',
-  topic: 'Industries',
   keywords: 'finance, herding, stock market, wisdom of crowds, Bayesian',
   description: 'Each analyst has one noisy private signal about a yes-or-no question.',
   notes:
@@ -121,7 +119,6 @@ const payments: Question = {
   id: 'payments',
   title: 'Which suspicious payment should be reviewed first?',
   subtitle: 'Fraud review: priority by expected loss vs. first in, first out',
-  topic: 'Industries',
   keywords: 'finance, bank, FIFO, priority queue, fraud detection',
   description: 'A classifier flags payments for review. An unreviewed payment settles after 20 s.',
   notes:
@@ -168,7 +165,6 @@ const posts: Question = {
   id: 'posts',
   title: 'How can a feed limit harmful views?',
   subtitle: 'Content moderation: harm-first review, oldest-first review and downranking',
-  topic: 'Industries',
   keywords: 'entertainment, social media, recommender, FIFO, priority queue',
   description: 'A feed ranks posts by clicks. 5% of posts are harmful, and they attract more clicks.',
   notes:

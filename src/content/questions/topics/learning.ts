@@ -18,7 +18,6 @@ const learn: Question = {
   id: 'learn',
   title: 'Do agents learn faster together?',
   subtitle: 'Q-learning in a maze with shared Q-values or shared episodes',
-  topic: 'Reinforcement learning',
   keywords:
     'MARL, multi-agent reinforcement learning, experience sharing, grid world, learning rate, epsilon',
   description:
@@ -87,7 +86,6 @@ const largerWorld: Question = {
   id: 'larger-world',
   title: 'Does trial and error get slow as the environment grows?',
   subtitle: 'Q-learning in grids of 16, 64 and 256 cells',
-  topic: 'Reinforcement learning',
   keywords:
     'complexity of the environment, environment size, state space, sample complexity, curse of dimensionality, sparse reward, exploration',
   description:
@@ -138,7 +136,6 @@ const climbing: Question = {
   id: 'climbing',
   title: 'Can independent learners coordinate?',
   subtitle: 'Independent, hysteretic and lenient Q-learning in the climbing game',
-  topic: 'Reinforcement learning',
   keywords: 'IQL, MARL, cooperation, matrix game, relative overgeneralization',
   description:
     'Fixed pairs play a cooperative game in which the best joint action is heavily penalized if only one agent chooses it.',
@@ -187,7 +184,6 @@ const hunters: Question = {
   id: 'hunters',
   title: 'Do predators catch more if they share observations?',
   subtitle: 'Q-learning in predator-prey pursuit, with and without communication',
-  topic: 'Reinforcement learning',
   keywords: 'MARL, hunters, partial observability, cooperation',
   description:
     'One agent is the prey and moves at random. The others see one cell around them, and it takes two to catch it.',
@@ -245,7 +241,6 @@ const neighbours: Question = {
   id: 'neighbours',
   title: 'Is it enough to learn from your neighbours?',
   subtitle: 'Cooperative UCB on a ring, on a complete graph and without communication',
-  topic: 'Reinforcement learning',
   keywords: 'multi-armed bandit, regret, exploration, exploitation, topology',
   description:
     'Every agent plays a 5-armed bandit for 300 rounds and averages its estimates with its neighbours. Regret is the reward lost on worse arms.',

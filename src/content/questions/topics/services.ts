@@ -18,7 +18,6 @@ const services: Question = {
   id: 'services',
   title: 'Monolith or microservices?',
   subtitle: 'One application vs. 3 microservices on the same machines, behind the same load balancer',
-  topic: 'Services',
   keywords:
     'deployment, rolling update, queueing, latency, p99, architecture, memory, fault isolation, easier deployment',
   description:
@@ -133,7 +132,6 @@ const whyFall: Question = {
   id: 'why-fall',
   title: 'Can a short traffic spike cause a long outage?',
   subtitle: 'Retry storms in microservices: no retries, immediate retries and a retry budget with backoff',
-  topic: 'Services',
   keywords: 'metastable failure, overload, timeout, cascading failure, thundering herd',
   description:
     '12 servers have spare capacity, but 5% of calls fail. Traffic spikes once, 10 s into a 60 s run.',
@@ -219,7 +217,6 @@ const askTwice: Question = {
   id: 'ask-twice',
   title: 'Is it worth sending a request twice?',
   subtitle: 'Hedged requests vs. retransmission between microservices',
-  topic: 'Services',
   keywords: 'tail latency, p99, packet loss, redundancy, ACK',
   description: 'A request passes through 3 services over a lossy network and must be answered within 1 s.',
   notes:
@@ -269,7 +266,6 @@ const turnAway: Question = {
   id: 'turn-away',
   title: 'Should an overloaded service reject requests?',
   subtitle: 'Load shedding vs. a circuit breaker in microservices',
-  topic: 'Services',
   keywords: 'admission control, backpressure, throttling, queue, overload',
   description: 'Each worker can serve about 6.7 requests per second. A request must be answered within 1 s.',
   notes:

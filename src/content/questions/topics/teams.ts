@@ -32,7 +32,6 @@ const redundancy: Question = {
   id: 'redundancy',
   title: 'What does redundancy buy?',
   subtitle: 'Majority voting vs. debate vs. orchestrated repetition in LLM teams',
-  topic: 'LLM agent teams',
   keywords: 'self-consistency, ensemble, correlated errors, error correction, Condorcet',
   description:
     'The agents model LLMs. Each brings its own 19,000 tokens to the same 12-step task, and every design repeats steps while its tokens last.',
@@ -104,7 +103,6 @@ const price: Question = {
   id: 'price',
   title: 'Retry, review or vote on one token budget?',
   subtitle: 'Retries vs. restarts vs. handoff review vs. majority voting for LLM agents',
-  topic: 'LLM agent teams',
   keywords: 'cost, benefit, test-time compute, Pareto, trade-off, self-consistency',
   description:
     'The agents model LLMs. A task has 12 steps and no automated tests. Every design has the same token budget.',
@@ -168,7 +166,6 @@ const check: Question = {
   id: 'check',
   title: 'What do reviews catch in a simulated pipeline?',
   subtitle: 'No review vs. handoff review vs. final review in an LLM pipeline',
-  topic: 'LLM agent teams',
   keywords: 'verification, quality control, testing, error propagation, chain, rework',
   description:
     'The agents model LLMs. They pass a 12-step task down a pipeline. A step that fails review is redone once.',
@@ -225,7 +222,6 @@ const storm: Question = {
   id: 'storm',
   title: 'Does a simulated team beat one agent when agents crash?',
   subtitle: 'Single agent vs. Independent, Centralized and Decentralized LLM teams under crashes',
-  topic: 'LLM agent teams',
   keywords: 'crash, churn, MTBF, MTTR, fault tolerance, resilience, robustness',
   description:
     'The agents model LLMs. Each crashes at random and restarts later, but a crash ends a single agent’s task. The team shares 30,000 tokens and has no deadline.',
@@ -273,7 +269,6 @@ const turned: Question = {
   id: 'turned',
   title: 'How do simulated teams cope with prompt injection?',
   subtitle: 'Prompt injection in Independent, Decentralized and Centralized LLM teams',
-  topic: 'LLM agent teams',
   keywords: 'jailbreak, worm, infection, security, Byzantine, trust',
   description:
     'The agents model LLMs. One is compromised (Byzantine), and each of its messages has a 10% chance of compromising the reader.',
@@ -332,7 +327,6 @@ const recording: Question = {
   id: 'recording',
   title: 'How do simulated teams do on a short task?',
   subtitle: 'Single agent vs. Independent, Centralized and Decentralized LLM teams on a task of 3 steps',
-  topic: 'LLM agent teams',
   keywords: 'short task, small task, overhead',
   description:
     'The agents model LLMs. A task has 3 steps and a deadline of 11 turns, and every design has 11,000 tokens.',
