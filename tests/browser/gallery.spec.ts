@@ -1,4 +1,8 @@
+import { newStep } from '../../src/app/lessons/store/newParts.ts';
+import { defaultExample } from '../../src/content/examples/index.ts';
 import { chapters } from '../../src/content/gallery/chapters.ts';
+import { lessonLink, packLesson } from '../../src/content/lessons/links.ts';
+import { describe } from '../../src/engine/describe.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './playground/fixture.ts';
 
@@ -88,4 +92,17 @@ test('a link with trailing punctuation opens, and a mistyped id offers the neare
   await expect(page).toHaveURL(/example=herding$/);
   await follow('#raft');
   await expect(playground.title).toHaveText(RAFT_QUESTION);
+});
+
+test('the start page keeps its picture, tally and switches in a lesson', async ({ playground, page }) => {
+  await playground.open();
+  const step = newStep('One', { playground: { ...defaultExample.document, example: undefined } }, describe());
+  await page.evaluate(
+    (hash) => location.assign(hash),
+    `#${lessonLink(packLesson({ title: 'Mine', steps: [step] }), 1)}`,
+  );
+  await expect(playground.title).toHaveText('One');
+  await expect(playground.button('Draw the hidden picture')).toBeVisible();
+  await expect(page.getByText('have the picture')).toBeVisible();
+  await page.getByRole('switch', { name: 'Liars' }).check();
 });

@@ -11,6 +11,7 @@ interface EntryLinksProps {
 
 /** Entries without their pictures: each one's question, over the name that an expert would look for. */
 export function EntryLinks({ label, entries, current }: EntryLinksProps): ReactNode {
+  if (entries.length === 0) return null;
   return (
     <ul className="entry-links" aria-label={label}>
       {entries.map(({ id, title, question, hash }) => (

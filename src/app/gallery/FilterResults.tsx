@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
+import { type Entry, exampleEntries } from '../../content/gallery/chapters.ts';
 import { createSearch } from '../../content/gallery/ranking.ts';
 import { searchableEntries } from '../../content/gallery/searchTerms.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
@@ -6,8 +7,10 @@ import { formatCount } from '../common/format.ts';
 import { useAsync } from '../common/useAsync.ts';
 import { describeCatalog } from '../session/client.ts';
 import { Cards } from './ChapterSection.tsx';
+import { EntryLinks } from './EntryLinks.tsx';
 
 const NO_CATALOG: readonly FamilyDescription[] = [];
+const hasPicture = (entry: Entry): boolean => exampleEntries.includes(entry);
 
 /** The entries that match a query, best first, as Search ranks them. */
 export function FilterResults({ query, current }: { query: string; current?: string }): ReactNode {
@@ -19,14 +22,15 @@ export function FilterResults({ query, current }: { query: string; current?: str
     <section className="gallery-results" aria-label="Matches">
       <p className="muted" role="status">
         {found.length > 0
-          ? formatCount(found.length, 'example')
+          ? formatCount(found.length, 'result')
           : `Nothing matches “${query}”. Search, in the page’s header, also finds algorithms that have no example.`}
       </p>
       <Cards
-        entries={found}
+        entries={found.filter(hasPicture)}
         current={current}
         describe={({ title, question }) => (title === question ? undefined : title)}
       />
+      <EntryLinks label="Other pages" entries={found.filter((entry) => !hasPicture(entry))} />
     </section>
   );
 }

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { splitFragment } from '../../content/documents/fragment.ts';
 import { chapters, entries } from '../../content/gallery/chapters.ts';
 import { builtInLessons } from '../../content/lessons/library/index.ts';
-import { lessonLink } from '../../content/lessons/links.ts';
+import { lessonLink, TOUR_ID } from '../../content/lessons/links.ts';
 import type { Route } from '../common/store/route.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { Cards, ChapterSection } from './ChapterSection.tsx';
@@ -16,7 +16,7 @@ import './gallery.css';
 const pageNames = ['examples', 'findings', 'questions'];
 
 const leading = entries.filter(({ listing }) => !listing.chapter);
-const tour = builtInLessons.find(({ id }) => id === 'tour');
+const tour = builtInLessons.find(({ id }) => id === TOUR_ID);
 
 function Catalogue({ hash }: { hash: string }): ReactNode {
   usePageTitle('Examples');

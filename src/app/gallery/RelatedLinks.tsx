@@ -4,6 +4,5 @@ import { EntryLinks } from './EntryLinks.tsx';
 
 /** Links to the examples of a built-in lesson. */
 export function RelatedLinks({ lesson }: { lesson: string }): ReactNode {
-  const entries = listLessonExamples(lesson);
-  return entries.length > 0 && <EntryLinks label="Examples of this lesson" entries={entries} />;
+  return <EntryLinks label="Examples of this lesson" entries={listLessonExamples(lesson)} />;
 }

@@ -4,6 +4,7 @@ import { lessonLink } from '../../content/lessons/links.ts';
 import { MainMenuItems } from '../common/HeaderActions.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';
 import { navigate } from '../common/store/route.ts';
+import './wayOn.css';
 
 /** Where to go from an example: the next one in the catalogue, and its lesson. A phone has room only in the menu. */
 export function WayOn({ example, isInMenu }: { example: string; isInMenu?: boolean }): ReactNode {
@@ -19,7 +20,7 @@ export function WayOn({ example, isInMenu }: { example: string; isInMenu?: boole
       </MainMenuItems>
     );
   return (
-    <nav className="playground-welcome" aria-label="Continue">
+    <nav className="way-on" aria-label="Continue">
       {next && (
         <>
           Next: <a href={`#${next.hash}`}>{next.question}</a> Or{' '}

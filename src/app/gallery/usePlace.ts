@@ -28,9 +28,9 @@ export function usePlace(
     const place = places.get(key);
     if (!element) return;
     history.replaceState({ galleryPlace: key }, '');
-    if (!place) return element.querySelector('a[aria-current]')?.scrollIntoView({ block: 'center' });
-    element.scrollTop = place.scrollTop;
-    const link = [...element.querySelectorAll('a')].find(({ href }) => href === place.focused);
+    if (place) element.scrollTo(0, place.scrollTop);
+    else element.querySelector('a[aria-current]')?.scrollIntoView({ block: 'center' });
+    const link = [...element.querySelectorAll('a')].find(({ href }) => href === place?.focused);
     link?.focus({ preventScroll: true });
   }, [key, list]);
 

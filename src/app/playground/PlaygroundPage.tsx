@@ -44,7 +44,9 @@ function useDroppedFile(): void {
 /** The Playground section: the full editor, connected to the address bar, dropped files and keyboard shortcuts. */
 export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   // The start page leads to the tour instead.
-  const example = useStore(controller.store, ({ document }) => document.example === defaultExample.id ? undefined : document.example);
+  const example = useStore(controller.store, ({ document }) =>
+    document.example === defaultExample.id ? undefined : document.example,
+  );
   useEffect(() => urlState.watch(), []);
   // A module's link first opens a scenario to add the module to, which nobody asked to see.
   const [isStarting, setStarting] = useState(() => splitFragment(hash).query?.has('module'));
@@ -62,7 +64,7 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   return (
     <EditableContext value>
       <DocumentItems controller={controller} />
-      {example && !isStartPage && <Lazy load={loadWayOn} props={{ example, isInMenu: true }} />}
+      {example && <Lazy load={loadWayOn} props={{ example, isInMenu: true }} />}
       <Playground
         controller={controller}
         heading={<Heading />}

@@ -7,7 +7,7 @@ const headings: Record<ChapterId, { title: string; finding: string }> = {
   teams: {
     title: 'Teams of language models',
     finding:
-      'Extra agents gain little where they share mistakes, and more with a checker. Dividing a task only sometimes pays.',
+      'Extra agents gain little where they share mistakes. A checker helps, and dividing the task may.',
   },
   architecture: {
     title: 'Architecture',

@@ -9,6 +9,9 @@ const MIN_RELATIVE_SCORE = 0.1;
 /** One wrong letter in a word of five or more, and two from ten. More would turn it into another word. */
 const allowedEdits = (word: string): number => Math.min(2, Math.floor(word.length / 5));
 
+/** A sentence often has a word of some parameter's label, and seldom means that parameter. */
+const PARAMETER_TEXT_WEIGHT = 0.7;
+
 /** Things that can be run come before things that can be read. */
 const kindWeights = {
   Agent: 2,
@@ -17,7 +20,7 @@ const kindWeights = {
   Example: 1.5,
   Module: 1.3,
   Lesson: 1,
-  Parameter: 0.7,
+  Parameter: 1,
   Glossary: 0.6,
   Help: 0.5,
 };
@@ -82,12 +85,10 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
   });
   index.addAll(items.map((item, id) => ({ ...item, id })));
 
-  /** The ids of the items that the words name, best first. Their text decides among equals. */
-  function matchNames(words: readonly string[], byText: readonly number[]): number[] {
+  /** The ids of the items that the words name, best first. */
+  function matchNames(words: readonly string[]): number[] {
     const scores = items.map(({ kind }, id) => kindWeights[kind] * nameMatch(names[id], words));
-    return [...new Set([...byText, ...items.keys()])]
-      .filter((id) => scores[id] > 0)
-      .sort((a, b) => scores[b] - scores[a]);
+    return [...items.keys()].filter((id) => scores[id] > 0).sort((a, b) => scores[b] - scores[a]);
   }
 
   /** Each item's score for one word. Only the last word can still be incomplete. */
@@ -114,7 +115,9 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
       const rarity = Math.log(1 + items.length / found.length);
       for (const { id, score } of found) sums[id] += rarity * Math.sqrt(score / found[0].score);
     }
-    const scores = sums.map((sum, id) => sum ** 2 * kindWeights[items[id].kind]);
+    const scores = items.map(
+      ({ kind }, id) => sums[id] ** 2 * (kind === 'Parameter' ? PARAMETER_TEXT_WEIGHT : kindWeights[kind]),
+    );
     const threshold = MIN_RELATIVE_SCORE * Math.max(...scores);
     return [...items.keys()].filter((id) => scores[id] > threshold).sort((a, b) => scores[b] - scores[a]);
   }
@@ -122,13 +125,12 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
   return (query) => {
     const words = tokenize(query);
     if (words.length === 0) return [];
-    const byText = matchText(words);
-    const byName = matchNames(words, byText);
+    const byName = matchNames(words);
     // The best of each kind go first, so that many examples with one keyword do not hide its module.
     const bestOfEachKind = byName.filter(
       (id) => id === byName.find((other) => items[other].kind === items[id].kind),
     );
-    const ids = new Set([...bestOfEachKind, ...byName, ...byText]);
+    const ids = new Set([...bestOfEachKind, ...byName, ...matchText(words)]);
     return [...ids].slice(0, MAX_RESULTS).map((id) => items[id]);
   };
 }

@@ -74,7 +74,11 @@ export function searchableEntries(catalog: readonly FamilyDescription[]): (Searc
       keywords: [
         entryWords[entry.id],
         ...(example ? [example.keywords, ...listModuleNames(example.document, catalog)] : []),
-        ...questions.flatMap(({ title, keywords }) => [title, keywords]),
+        // Without their commas, borrowed keywords match as text, and do not outrank an example that has them as its own.
+        ...questions.flatMap(({ id, title, keywords }) => [
+          title,
+          id === entry.id ? keywords : keywords.replaceAll(',', ' '),
+        ]),
       ].join(),
       text: [example?.description, ...questions.map(({ subtitle }) => subtitle)].join(),
     };
