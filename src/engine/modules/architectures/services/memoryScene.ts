@@ -8,7 +8,7 @@ import { countJobs, countQueued, type Deployment, NO_SERVICE, STARTING } from '.
 
 const WORKING: SceneStyle = { label: 'At work', colour: 'blue' };
 const NO_ROOM: SceneStyle = { label: 'No memory to run', colour: 'wrong', isMissing: true };
-const OVERFLOWING: SceneStyle = { label: 'Queue full: requests fail', colour: 'wrong' };
+const OVERFLOWING: SceneStyle = { label: 'Full queue: requests fail', colour: 'wrong' };
 const QUEUED: SceneStyle = { label: '', colour: 'grey' };
 const FREE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const IN_USE: SceneStyle = { label: '', colour: 'ink' };
@@ -18,6 +18,8 @@ const [MAX_MACHINES, MAX_WORKERS, QUEUE_PLACES] = [24, 8, 6];
 /** Where the columns begin, as shares of the width. */
 const [NAME, QUEUE, WORKERS, MEMORY] = [0.055, 0.24, 0.39, 0.56];
 const GAP = 0.02;
+/** A part that takes this share of the memory has room for its name. */
+const NAMED_SHARE = 0.3;
 
 /** The services in one copy that a machine runs, each with its share of the machine's memory. */
 function listParts({ state, host, values, isMonolith }: Deployment, service: number): [SceneStyle, number][] {
@@ -59,7 +61,8 @@ function drawMachine(deployment: Deployment, agent: number): PlotPoint[] {
     points.push(drawTile(look.label || 'Free worker', look, WORKERS + worker * pitch, 0.8 * pitch, 0.66));
     for (const [part, share] of hasCopy ? listParts(deployment, service) : []) {
       const width = share * (1 - MEMORY);
-      points.push(drawTile(`A copy of ${part.label}`, part, left, Math.max(width / 2, width - GAP / 5)));
+      const tile = drawTile(`A copy of ${part.label}`, part, left, Math.max(width / 2, width - GAP / 5));
+      points.push(share >= NAMED_SHARE ? { ...tile, text: part.label } : tile);
       left += width;
     }
   }
@@ -83,6 +86,7 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
       label: 'Memory',
       caption: `each worker is assumed to need its own copy${sample}`,
       isLabelled: sample === '',
+      showsMessages: true,
       x: { range: [0, 1] },
       y: { range: [0.5 - agents.length, 0.5 + headingHeight] },
       lines: [],

@@ -5,8 +5,9 @@ import { drawBlock } from '../../../../contract/plotLayout.ts';
 import type { PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import type { TaskRun } from './state.ts';
 
-const DONE: SceneStyle = { label: 'Done', colour: 'blue' };
-const WORKING: SceneStyle = { label: 'At work', colour: 'ink' };
+const WORKING: SceneStyle = { label: 'Working or done', colour: 'blue' };
+const STARTED: SceneStyle = { label: '', colour: 'blue', pale: true };
+const TIME_USED: SceneStyle = { label: '', colour: 'ink' };
 const WAITING: SceneStyle = { label: 'Waiting', colour: 'grey', pale: true };
 
 const MAX_AGENTS_DRAWN = 256;
@@ -48,7 +49,7 @@ function drawBand(
 function drawClock(share: number): PlotPoint[] {
   const drawBar = (name: string, style: SceneStyle, width: number): PlotPoint =>
     drawBlock(name, { ...style, label: '' }, [LEFT + width / 2, 0], [width, 0.03]);
-  return [drawBar('Time allowed', WAITING, 1 - LEFT), drawBar('Time used', WORKING, share * (1 - LEFT))];
+  return [drawBar('Time allowed', WAITING, 1 - LEFT), drawBar('Time used', TIME_USED, share * (1 - LEFT))];
 }
 
 export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSeconds: number): PlotScene {
@@ -62,7 +63,7 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
   const waiting = alive.filter((isAlive, agent) => isAlive && !isWorking(agent)).length;
   const [done, started] = [new Set(attempts.map(({ step }) => step)), new Set(run.currentStep)];
   const styleOf = (step: number): SceneStyle =>
-    done.has(step) ? DONE : started.has(step) ? WORKING : WAITING;
+    done.has(step) ? WORKING : started.has(step) ? STARTED : WAITING;
 
   // The first step of a chain needs no other, but the next one needs only it.
   const isInOrder = (step: number): boolean =>
@@ -75,6 +76,7 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
     kind: 'plot',
     label: 'Task in progress',
     isLabelled: true,
+    showsMessages: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: [],
