@@ -13,7 +13,7 @@ export const recommenderExamples = defineExamples([
     title: 'Recommenders that share clicks',
     question: 'Should recommenders share what their audiences like?',
     description:
-      'Each has 100 tries to learn which show its own audience likes best. A show’s fans are those who do.',
+      'Each tries out shows on its own audience, and learns from the clicks. A show’s fans are the audiences that like it best.',
     summary: 'Shared clicks find the favourite show sooner if tastes are alike, and mislead if they differ.',
     answer: {
       source: 'point',
@@ -32,8 +32,13 @@ export const recommenderExamples = defineExamples([
     suggestion: 'raise Difference in tastes to 0.3.',
     action: { set: { [TASTES]: 0.3 } },
     runNotes: { 'Sharing clicks': 'each learns from all audiences', Alone: 'each learns from its own' },
-    labels: { agents: 'Recommenders', [TASTES]: 'Difference in tastes', [FAVOURITE]: 'Favourite picked' },
-    sliderRanges: { agents: [1, 48], [TASTES]: [0, 0.5] },
+    labels: {
+      agents: 'Recommenders',
+      [TASTES]: 'Difference in tastes',
+      'learner.rounds': 'Tries each',
+      [FAVOURITE]: 'Favourite picked',
+    },
+    sliderRanges: { agents: [1, 48], [TASTES]: [0, 0.5], 'learner.rounds': [10, 100] },
     stillAt: 4,
     keywords: 'entertainment, streaming, recommendation, personalization, collaborative filtering, bandit',
     scenario: {
@@ -49,7 +54,7 @@ export const recommenderExamples = defineExamples([
       main: 'environment',
       panel: 'Recommended shows',
       charts: [FAVOURITE],
-      controls: [TASTES, 'agents'],
+      controls: [TASTES, 'agents', 'learner.rounds'],
       scaling: { measure: FAVOURITE, from: 1, to: 32, steps: 6, seeds: 12, axes: 'log-x' },
       window: 0,
       pace: 0.5,

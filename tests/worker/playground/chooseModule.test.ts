@@ -58,6 +58,8 @@ const standstills = [
   // Two liars among four replicas.
   { example: 'pbft', family: 'faults', id: 'byzantine', report: /Quorum intersection/ },
   { example: 'hidden-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
+  { example: 'changing-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
+  { example: 'changing-picture', family: 'learner', id: 'scaffold', report: /Raise the round duration/ },
   // Four liars deceive all six honest agents.
   { example: 'trust', family: 'environment', id: 'hidden-picture', report: /"environment.deceived":6/ },
 ] as const;

@@ -99,7 +99,7 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
         })),
         { at: [WORKERS - GAP, y], text: 'Queue', colour: 'ink', anchor: 'end' },
         { at: [WORKERS, y], text: 'Workers', colour: 'ink', anchor: 'start' },
-        { at: [1, y], text: `Copies in ${values.machineMemory} GB of memory`, colour: 'ink', anchor: 'end' },
+        { at: [MEMORY + GAP, y], text: `Memory, ${values.machineMemory} GB`, colour: 'ink', anchor: 'start' },
       ],
       data: agents.map((agent) => ({
         Machine: agent,
