@@ -15,7 +15,8 @@ function describeTeams(...runs: Reading[]): string {
   const results = sorted.map((run) => {
     const [steps, agents] = [Math.round(run.value(LARGEST)), numberOf(run, 'agents')];
     const qualifier = steps === MAX_STEPS ? 'at least ' : run === largest && gain < growth / 2 ? 'only ' : '';
-    const team = agents === 1 ? 'alone' : `with ${agents}`;
+    const team =
+      agents === 1 ? 'alone' : `with ${run === largest && runs.length > 2 ? agents : count(agents, 'agent')}`;
     return `${qualifier}${run === smallest ? count(steps, 'step') : steps} ${team}`;
   });
   const winsAlone = sorted.slice(1).every((run) => run.value(LARGEST) < smallest.value(LARGEST));
@@ -38,7 +39,8 @@ export const largerTasksExamples = defineExamples([
     suggestion: 'set Parallel steps to 0%.',
     action: { set: { 'environment.parallelShare': 0 } },
     nameRun: (setting) => count(Number(setting('agents')), 'agent'),
-    labels: { 'environment.parallelShare': 'Parallel steps', [LARGEST]: 'Largest task in time' },
+    mainFigure: LARGEST,
+    labels: { 'environment.parallelShare': 'Parallel steps', [LARGEST]: 'Largest task' },
     sliderRanges: { agents: [2, 64], 'environment.deadlineSeconds': [5, 20] },
     slidersReplayFrom: 0,
     stillAt: 142,
@@ -51,7 +53,7 @@ export const largerTasksExamples = defineExamples([
       environment: {
         id: 'tasks',
         arrivals: 'one',
-        steps: 12,
+        steps: 6,
         grows: true,
         parallelShare: 0.9,
         deadlineSeconds: 15,
@@ -78,7 +80,7 @@ export const largerTasksExamples = defineExamples([
       charts: [LARGEST],
       controls: ['environment.parallelShare', 'agents', 'environment.deadlineSeconds'],
       scaling: { measure: LARGEST, from: 1, to: 64, steps: 7, seeds: 2, axes: 'linear' },
-      pace: 4,
+      pace: 5,
       duration: 240,
     },
   },

@@ -31,7 +31,6 @@ export const recommenderExamples = defineExamples([
     },
     suggestion: 'raise Difference in tastes to 0.3.',
     action: { set: { [TASTES]: 0.3 } },
-    runNotes: { 'Sharing clicks': 'each learns from all audiences', Alone: 'each learns from its own' },
     labels: {
       agents: 'Recommenders',
       [TASTES]: 'Difference in tastes',

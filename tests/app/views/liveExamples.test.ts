@@ -35,6 +35,7 @@ const WITHOUT_TRAVEL: Record<string, string> = {
   'llm-relay': 'A table of items, in which an arrow marks the one on its way.',
   manufacturing: 'A Gantt chart of the machines.',
   'training-stragglers': 'A Gantt chart of the workers.',
+  'hot-service': 'A table of machines, with their queues and memory.',
   'majority-vote': 'A table of past votes.',
   'large-gossip': 'Each line of the growing tree is a message that has arrived.',
 };

@@ -77,7 +77,7 @@ export function ScalingTitle({ scaling }: { scaling: Scaling }): ReactNode {
         <optgroup label="Any metric at the end of a run">
           {otherMetrics.map((metric) => (
             <option key={metric.id} value={metric.id}>
-              {metricTitle(metric)}
+              {metricTitle(metric.id === measure.id ? { ...metric, label: measure.label } : metric)}
             </option>
           ))}
         </optgroup>

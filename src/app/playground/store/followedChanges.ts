@@ -22,7 +22,13 @@ export function followedChanges(
     if (!run.linked || run.label === undefined || !original) return [];
     const texts = runDifferences(catalog, run, original)
       .filter(({ path }) => path !== 'seed')
-      .map(({ text }) => text);
+      .map(({ path, text }) => {
+        const label = document.display?.labels?.[path];
+        if (!label) return text;
+        return path === 'agents'
+          ? `${label} = ${run.scenario.agents}`
+          : text.replace(/^[^=]+(?= = )/, () => label);
+      });
     return [...new Set(texts)];
   });
 }

@@ -7,8 +7,8 @@ import { memoryPerCopy } from './sizing.ts';
 import { countJobs, countQueued, type Deployment, NO_SERVICE, STARTING } from './state.ts';
 
 const WORKING: SceneStyle = { label: 'At work', colour: 'blue' };
-const NO_ROOM: SceneStyle = { label: 'No memory to run', colour: 'wrong', isMissing: true };
-const OVERFLOWING: SceneStyle = { label: 'Full queue: requests fail', colour: 'wrong' };
+const NO_ROOM: SceneStyle = { label: 'No memory', colour: 'wrong', isMissing: true };
+const OVERFLOWING: SceneStyle = { label: 'Full queue', colour: 'wrong' };
 const QUEUED: SceneStyle = { label: '', colour: 'grey' };
 const FREE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const IN_USE: SceneStyle = { label: '', colour: 'ink' };
@@ -86,7 +86,6 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
       label: 'Memory',
       caption: `each worker is assumed to need its own copy${sample}`,
       isLabelled: sample === '',
-      showsMessages: true,
       x: { range: [0, 1] },
       y: { range: [0.5 - agents.length, 0.5 + headingHeight] },
       lines: [],

@@ -73,3 +73,10 @@ it('names the shows, and counts their fans and recommenders', () => {
     ['News', '0 fans', 0, 1],
   ]);
 });
+
+it('has the same rewards whatever its subject, which names the agents and the picture', () => {
+  const { rewards, state, host, values } = pull({ subject: 'boats', crowding: 0.125 }, [0, 0, 0, 1]);
+  expect(rewards).toEqual([0.75, 0.75, 0.75, 0.25]);
+  expect(bandit.agentName?.(state, host, values, 3)).toBe('Boat 3');
+  expect(bandit.scenes?.(state, host, values, 0).map(({ label }) => label)).toContain('Boats');
+});

@@ -33,5 +33,6 @@ it('stays within the sizes that can be generated', () => {
 });
 
 it('keeps the size of the tasks unless it is switched on', () => {
-  expect(largest({ 'environment.grows': false })).toBe(12);
+  expect(document.scenario.environment).toMatchObject({ id: 'tasks', grows: true });
+  expect(largest({ 'environment.grows': false, 'environment.steps': 12 })).toBe(12);
 });

@@ -1,0 +1,19 @@
+/** The headlines at the settings where an example's first answer stops being true. */
+import { expect, it } from 'vitest';
+import type { Value } from '../../../src/engine/contract/params.ts';
+import { headlineOf } from '../../../src/node/generate/headlines.ts';
+import { findExample, tweak } from '../../app/playground/tweaks.ts';
+
+it.each<[string, string, Value, RegExp]>([
+  ['changing-picture', 'environment.changeSeconds', 5, /^Only partly/],
+  ['changing-picture', 'agents', 1, /^Sharing does not help/],
+  ['hot-service', 'architecture.machineMemory', 32, /^Here, copying everything is faster/],
+  ['hot-service', 'agents', 3, /^Neither copes/],
+  ['larger-tasks', 'environment.parallelShare', 0, /^One agent wins: 14 steps alone, 11 with 4 agents/],
+  ['larger-tasks', 'environment.parallelShare', 1, /at least 200 with 64\.$/],
+  ['commons', 'agents', 6, /6 catch 3\.6 in all, whatever the fee\.$/],
+  ['commons', 'environment.crowding', 0, /^Yes: /],
+  ['recommenders', 'environment.spread', 0.3, /^Not if tastes differ/],
+])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
+  expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
+});
