@@ -30,10 +30,8 @@ const loadPanelPicker = async () => (await import('./PanelPicker.tsx')).PanelPic
 const loadPinnedRun = async () => (await import('./PinnedRuns.tsx')).PinnedRun;
 
 const MAX_PANES = 4;
-const SQUARE: PictureShape = { aspect: 1, minHeight: 0 };
+/** The shape of a compared network, which widens to fill its pane, and of a scene until it has reported its own. */
 const WIDE: PictureShape = { aspect: 1.5, minHeight: 0 };
-/** A network of up to this many agents writes beside its nodes, which makes it wide. */
-const MAX_NAMED_AGENTS = 12;
 
 interface PaneProps {
   /** 0 is the current run. */
@@ -194,9 +192,6 @@ export function CompareView({ toolbarTarget, editable, hasLoneChart }: CompareVi
   const { peers, addPeer } = usePeers(session);
   const { panes, chooser } = usePanes();
   const [sceneShape, setSceneShape] = useState(WIDE);
-  // The opened scenario decides, so that the pictures stay in place while the Agents slider moves.
-  const isCrowd = usePlayground('opened').scenario.agents > MAX_NAMED_AGENTS;
-  const shapes = { environment: sceneShape, network: isCrowd ? SQUARE : WIDE, sequence: WIDE };
   const picture = comparedPicture(catalog, document);
   if (picture === 'rows')
     return (
@@ -213,7 +208,7 @@ export function CompareView({ toolbarTarget, editable, hasLoneChart }: CompareVi
         <SideBySide
           runs={panes}
           picture={picture}
-          shape={shapes[picture]}
+          shape={picture === 'environment' ? sceneShape : WIDE}
           hasChartCell={hasLoneChart && panes.length === 3}
           caption={`${headingOf(catalog, document).title}. Simulated.`}
         >
