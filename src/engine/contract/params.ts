@@ -49,6 +49,9 @@ export interface NumberParam extends Common {
   scale?: 'linear' | 'log';
   /** What controls show for 0 where it has a special meaning, such as "Never". */
   zeroLabel?: string;
+  /** For the two ends of a range: the other end's key. Its control moves that end along instead of passing it. */
+  atMost?: string;
+  atLeast?: string;
 }
 
 export interface ChoiceParam<V extends string = string> extends Common {

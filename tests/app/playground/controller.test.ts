@@ -66,6 +66,25 @@ async function openRaft(): Promise<PlaygroundController> {
   return controller;
 }
 
+it('moves the other end of a range along instead of passing it', async () => {
+  const controller = await openRaft();
+  await controller.setParameter('protocol.electionTimeoutMin', 0.47);
+  expect(currentSettings(controller.state).protocol).toMatchObject({
+    electionTimeoutMin: 0.47,
+    electionTimeoutMax: 0.47,
+  });
+  await controller.setParameter('protocol.electionTimeoutMax', 0.8);
+  expect(currentSettings(controller.state).protocol).toMatchObject({
+    electionTimeoutMin: 0.47,
+    electionTimeoutMax: 0.8,
+  });
+  await controller.setParameter('protocol.electionTimeoutMax', 0.2);
+  expect(currentSettings(controller.state).protocol).toMatchObject({
+    electionTimeoutMin: 0.2,
+    electionTimeoutMax: 0.2,
+  });
+});
+
 describe('an action that the worker has yet to accept', () => {
   it('survives restarts at its own time, until Reset', async () => {
     const controller = await openRaft();

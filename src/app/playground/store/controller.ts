@@ -20,12 +20,18 @@ import { EditQueue } from './editQueue.ts';
 import { UndoHistory } from './history.ts';
 import { KeyEvents } from './keyEvents.ts';
 import { followCommands } from './linkedRuns.ts';
-import { findParameter, isSameValue, withLiveValues } from './parameters.ts';
+import { findParameter, isSameValue, keepRangeOrdered, withLiveValues } from './parameters.ts';
 import { initialHorizon, learningPace } from './presentation.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { completeCatalog } from './programCatalog.ts';
 import { reviseDocument } from './revise.ts';
-import { acceptedSettings, initialState, type PendingEdit, type PlaygroundState } from './state.ts';
+import {
+  acceptedSettings,
+  currentSettings,
+  initialState,
+  type PendingEdit,
+  type PlaygroundState,
+} from './state.ts';
 import { switchCommands } from './switches.ts';
 import { type Change, type Gesture, isOutdated, type OpenOptions, type Origin, type Turn } from './turn.ts';
 
@@ -158,7 +164,8 @@ export class PlaygroundController {
   }
 
   setParameter(path: string, value: Value): Promise<void> {
-    return this.apply({ set: { [path]: value } }, path);
+    const set = keepRangeOrdered(this.state.catalog, currentSettings(this.state), path, value);
+    return this.apply({ set }, path);
   }
 
   send(command: LiveCommand): Promise<void> {

@@ -116,6 +116,22 @@ export function findParameter(catalog: Catalog, scenario: Scenario, path: string
   return { path, param, value: module.choice[key] ?? param.default };
 }
 
+/** A new value by its path, together with the other end of its range if it would pass that. */
+export function keepRangeOrdered(
+  catalog: Catalog,
+  scenario: Scenario,
+  path: string,
+  value: Value,
+): Record<string, Value> {
+  const set = { [path]: value };
+  const param = findParameter(catalog, scenario, path)?.param;
+  const key = param?.kind === 'number' ? (param.atMost ?? param.atLeast) : undefined;
+  const other = key === undefined ? undefined : findParameter(catalog, scenario, `${ownerOf(path)}.${key}`);
+  if (!other || param?.kind !== 'number') return set;
+  const passes = param.atMost ? Number(value) > Number(other.value) : Number(value) < Number(other.value);
+  return passes ? { ...set, [other.path]: value } : set;
+}
+
 /** The scenario with a value at a path such as "agents", "protocol.fanout" or "faults.0.many". */
 export function withValue(scenario: Scenario, path: string, value: Value): Scenario {
   const [field, ...rest] = path.split('.');

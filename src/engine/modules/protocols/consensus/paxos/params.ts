@@ -21,9 +21,11 @@ export const params = {
     max: 1000,
   }),
   timeoutMin: minTimeoutParam(
+    'timeoutMax',
     'Lower bound of the random time without a leader after which an acceptor starts a higher ballot.',
   ),
   timeoutMax: maxTimeoutParam(
+    'timeoutMin',
     'Upper bound of the timeout. A wider range makes duelling proposers less likely.',
   ),
   heartbeatSeconds: heartbeatParam(

@@ -24,9 +24,11 @@ export const params = {
     live: true,
   }),
   electionTimeoutMin: minTimeoutParam(
+    'electionTimeoutMax',
     'Lower bound of the random time without a leader after which a follower starts an election.',
   ),
   electionTimeoutMax: maxTimeoutParam(
+    'electionTimeoutMin',
     'Upper bound of the timeout. A wider range makes split votes less likely.',
   ),
   heartbeatSeconds: heartbeatParam(

@@ -5,11 +5,25 @@ import { ratio } from '../../../../math/ratio.ts';
 
 const interval = { max: 1000, step: 0.001, scale: 'log', unit: 's', live: true } as const;
 
-export const minTimeoutParam = (help: string) =>
-  number({ label: 'Min election timeout', help, default: 0.15, min: 0.001, ...interval });
+export const minTimeoutParam = (maxKey: string, help: string) =>
+  number({
+    label: 'Min election timeout',
+    help,
+    default: 0.15,
+    min: 0.001,
+    atMost: maxKey,
+    ...interval,
+  });
 
-export const maxTimeoutParam = (help: string) =>
-  number({ label: 'Max election timeout', help, default: 0.3, min: 0.001, ...interval });
+export const maxTimeoutParam = (minKey: string, help: string) =>
+  number({
+    label: 'Max election timeout',
+    help,
+    default: 0.3,
+    min: 0.001,
+    atLeast: minKey,
+    ...interval,
+  });
 
 export const heartbeatParam = (help: string) =>
   number({ label: 'Heartbeat interval', help, default: 0.05, min: 0.0005, ...interval });
