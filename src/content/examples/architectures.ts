@@ -31,7 +31,8 @@ const teamView = {
   window: 0,
   seeds: 8,
 } as const;
-const designs = ['independent', 'centralized', 'decentralized', 'hybrid', 'hierarchy', 'chain'];
+/** With the single agent, these are the five designs of the paper that the model is fitted to. */
+const paperDesigns = ['independent', 'centralized', 'decentralized', 'hybrid'];
 /** Beside one agent, the team keeps its name whichever design it has. */
 const nameTeam: Example['nameRun'] = (setting, [other, ...more]) =>
   more.length === 0 && other?.('agents') === 1 && setting('agents') !== 1 ? 'Team' : undefined;
@@ -43,15 +44,20 @@ const OVERLOOKED = 'architecture.failedByOverlooked';
 const STATE_LOST = 'architecture.failedByStateLost';
 
 /** Names a kind of failure only if it amounts to most of the gap. */
-const compareTeam = contrast(SOLVED, {}, ([together, alone], [group, single]) => {
-  const lead = group.value(SOLVED) - single.value(SOLVED);
-  const explains = (failure: string): boolean => (single.value(failure) - group.value(failure)) / lead > 0.5;
-  const relation = relationOf(SOLVED, group, single);
-  if (relation === 'behind' && explains(STATE_LOST))
-    return `the team loses ${group.text(STATE_LOST)} of tasks at handoffs, and solves ${together} to one agent’s ${alone}`;
-  const gain = relation === 'ahead' && explains(OVERLOOKED) ? 'overlooks less, and ' : '';
-  return `the team ${gain}solves ${together} of tasks to one agent’s ${alone}, for ${multiple(TOKENS, group, single)} tokens`;
-});
+const compareTeam = contrast(
+  SOLVED,
+  { behind: 'One agent does better' },
+  ([together, alone], [group, single]) => {
+    const lead = group.value(SOLVED) - single.value(SOLVED);
+    const explains = (failure: string): boolean =>
+      (single.value(failure) - group.value(failure)) / lead > 0.5;
+    const relation = relationOf(SOLVED, group, single);
+    if (relation === 'behind' && explains(STATE_LOST))
+      return `the team loses ${group.text(STATE_LOST)} of tasks at handoffs, and solves ${together} against ${alone}`;
+    const gain = relation === 'ahead' && explains(OVERLOOKED) ? 'overlooks less, and ' : '';
+    return `the team ${gain}solves ${together} of tasks to one agent’s ${alone}, for ${multiple(TOKENS, group, single)} tokens`;
+  },
+);
 
 /** Any number of teams against one agent. */
 const teamAnswer: Answer = {
@@ -99,7 +105,7 @@ export const architectureExamples: Example[] = defineExamples([
       Hybrid: 'two checks, by peers and the orchestrator',
     },
     menu: 'architecture',
-    designs,
+    designs: paperDesigns,
     nameRun: nameTeam,
     sliderRanges: { agents: [2, 64] },
     slidersReplayFrom: 0,
@@ -116,7 +122,7 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'The default loss fits one planning benchmark. Real coding agents sharing files solved a 16-step chain in 30 of 30 runs.',
+      'Agents pass a task along. The loss fits one planning benchmark; coding agents sharing files mostly lost far less.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
     answer: teamAnswer,
@@ -124,7 +130,7 @@ export const architectureExamples: Example[] = defineExamples([
     action: { set: { 'architecture.stateLoss': 0 } },
     runNotes: { 'Single agent': 'no handoffs' },
     menu: 'architecture',
-    designs,
+    designs: [...paperDesigns, 'hierarchy', 'chain'],
     nameRun: nameTeam,
     sliderRanges: { agents: [2, 64] },
     slidersReplayFrom: 0,

@@ -28,7 +28,7 @@ test('the stage replays a failed task, steps, and keeps its example across desig
   await picture.press('ArrowRight');
   await expect(stage.getByRole('tooltip')).toContainText('Worker 1');
 
-  await playground.choose('Architecture', 'Decentralized');
+  await playground.click('Decentralized');
   await expect(stage.getByRole('region', { name: 'Team' })).toContainText('Decentralized, 4 agents');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Where does a team gain/);
   await expect(stage.getByRole('region', { name: 'Single agent' })).toContainText('solved');

@@ -28,6 +28,8 @@ const loadListed = async () => (await import('./ModuleControls.tsx')).ListedModu
 
 /** The number of controls that a phone shows until the rest are asked for. */
 export const PHONE_CONTROLS = 2;
+/** More designs are offered in a menu. */
+const MAX_DESIGN_BUTTONS = 4;
 
 /** A fault or mitigation, which scenarios hold in lists, with the controls for some of its parameters. */
 function ListedControls({ module, paths }: { module: ScenarioModule; paths: readonly string[] }): ReactNode {
@@ -55,6 +57,15 @@ export function NamedControl({ path }: { path: string }): ReactNode {
     if (!parameter) return null;
     const param = labels?.[path] ? { ...parameter.param, label: labels[path] } : parameter.param;
     return <ParameterField {...parameter} param={param} range={sliderRanges?.[path]} />;
+  }
+  const { designs = [] } = state.opened.display ?? {};
+  const design = scenario.architecture?.id ?? '';
+  // With more runs, the designs are already on screen under the same names.
+  const hasFewDesigns = designs.length <= MAX_DESIGN_BUTTONS && state.document.pinned.length <= 1;
+  if (path === 'architecture' && designs.includes(design) && hasFewDesigns) {
+    const offered = section.parts.filter(({ id }) => designs.includes(id));
+    const options = Object.fromEntries(offered.map(({ id, label }) => [id, label]));
+    return <AlternativePicker label={section.label} path={path} options={options} value={design} />;
   }
   const listed = modulesOf(state.catalog, scenario).filter(
     ({ family }) => family === path && isListFamily(family),

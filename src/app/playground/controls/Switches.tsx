@@ -99,6 +99,10 @@ export function AlternativePicker({
   value,
 }: Alternatives & { value: Value }): ReactNode {
   const controller = useController();
+  const choose = async (option: string): Promise<void> =>
+    path === 'architecture'
+      ? (await import('../store/choosing.ts')).showModule(controller, path, option)
+      : controller.setParameter(path, option);
   const labelId = useId();
   return (
     <div className="alternatives" data-path={path}>
@@ -109,7 +113,7 @@ export function AlternativePicker({
             key={option}
             type="button"
             aria-pressed={option === value}
-            onClick={() => option !== value && controller.setParameter(path, option).catch(showError)}
+            onClick={() => option !== value && choose(option).catch(showError)}
           >
             {text}
           </button>

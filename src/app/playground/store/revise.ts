@@ -44,7 +44,8 @@ function reviseControls(catalog: Catalog, document: PlaygroundDocument, scenario
     if (same) return kept;
     // A new module takes over the sliders that it shares with the one it replaces, and fills up with its own.
     const existing = kept.filter((path) => parametersOf(module).some((parameter) => parameter.path === path));
-    const count = Math.max(2, kept.length);
+    const isOffered = module.family === 'architecture' && offersDesign(document, module.choice.id);
+    const count = isOffered ? kept.length : Math.max(2, kept.length);
     return [...new Set([...existing, ...leadingControls(module, count)])].slice(0, count);
   });
   // Sliders that remain keep their places, and new ones go below them.

@@ -50,6 +50,14 @@ export const params = {
     step: 0.05,
     live: true,
     when: { key: 'shape', is: ['mixed'] },
+    // At most one step is left for the chain, which makes it one more subtask.
+    caveat: {
+      text: 'With so few steps, this is the same task as at 100%.',
+      when: [
+        { key: 'parallelShare', is: [0.7, 0.75, 0.8, 0.85, 0.9, 0.95] },
+        { key: 'steps', is: [1, 2, 3, 4, 5, 6] },
+      ],
+    },
   }),
   steps: integer({
     label: 'Steps per task',
