@@ -86,14 +86,14 @@ export const attemptExamples: Example[] = defineExamples([
     summary:
       'Some attempt is usually correct, but a vote often picks another. A good checker keeps gaining long after the vote has stopped.',
     answer: {
-      source: 'curve',
+      source: 'point',
       state: unlessUnfinished(
         contrast(SUCCESS, YES_IF_HIGHER, ([checked, voted], [run]) => {
-          const top = findTop(run, SUCCESS);
-          const limit =
-            top && top.from < top.last ? `, and gains little past ${count(top.from, 'attempt')}` : '';
-
-          return `a checker solves ${checked} of tasks to a vote’s ${voted}${limit}`;
+          const isPerfect =
+            run.setting('architecture.testCatches') === 1 && run.setting('architecture.testAlarms') === 0;
+          const isFree = run.setting('architecture.checkCost') === 0;
+          const checker = `${isPerfect ? 'a perfect' : 'a fallible'}${isFree ? ', free' : ''} checker`;
+          return `${checker} solves ${checked} of tasks, and a vote ${voted}`;
         }),
       ),
     },

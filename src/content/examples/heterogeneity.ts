@@ -6,7 +6,7 @@
 import { relateSeeds } from '../../analysis/statistics/relation.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { conclude, contrast, count, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
+import { conclude, contrast, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 import { MAJORITY_VOTE, taskStream, teamNetwork } from './teamSettings.ts';
 
 // Names for published ids.
@@ -140,13 +140,13 @@ export const heterogeneityExamples: Example[] = defineExamples([
       'Dishonest agents give wrong results, so their trust scores fall and they are quarantined until their next chance.',
     answer: {
       seeds: 12,
-      state(run) {
+      state(run, unguarded) {
         const [dishonest, honest] = ['remedies.0.trust-untrustworthy', 'remedies.0.trust-honest'];
         if (!run.has(dishonest)) return 'The team has no dishonest member to find.';
         if (!run.has(honest)) return 'The team has no honest member.';
         const relation = relateSeeds(run.bySeed(dishonest), run.bySeed(honest));
-        const held = count(run.value('remedies.0.quarantined'), 'agent');
-        const facts = `the dishonest score ${run.text(dishonest)} and the honest ${run.text(honest)}, with ${held} in quarantine`;
+        const [guarded, open] = [run, unguarded].map((one) => one.text('environment.allRight'));
+        const facts = `the team solves ${guarded} of tasks with quarantine, and ${open} without`;
         return conclude(
           run,
           honest,

@@ -17,9 +17,21 @@ const INDEPENDENTLY = 'at-once';
 /** A 0 for each level of urgency. If patients deteriorate, a busy day can tip either queue into lasting overload. */
 const NEVER_DETERIORATE = [[0, 0, 0, 0, 0]];
 const triage = { id: 'triage', perHour: 17, worseMinutes: NEVER_DETERIORATE };
-const analysts = { id: 'analysts', thinkSeconds: 0.15, pauseSeconds: 7 };
-// With one-minute units, makespans in units read the same as the time axis.
-const jobShop = { id: 'job-shop', rule: 'shortest', unitSeconds: 60 };
+// The timetable and a tie rule without a coin give both groups the same stock and the same clues at the same time.
+const analysts = { id: 'analysts', thinkSeconds: 0.15, pauseSeconds: 5, tie: 'own', timetable: true };
+// Every seed draws another shop. Most work left is the best of the local rules here.
+const jobShop = {
+  id: 'job-shop',
+  shop: 'random',
+  jobs: 12,
+  machines: 12,
+  redraws: true,
+  rule: 'most-work-left',
+  moves: 10_000,
+  unitSeconds: 6,
+  transport: 'at-once',
+};
+const BREAKS_DOWN = 'faults.0.enabled';
 // Fraud and harmful posts are frequent enough that no single payment or post decides a run.
 const fraudReview = { id: 'fraud-review', alertFrom: 2, rate: 25, fraudShare: 0.03 };
 const moderation = {
@@ -69,14 +81,14 @@ export const industryExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Waiting room',
-      // The waits at urgency levels 2 (emergent) and 4 (less urgent).
+      // The waits at urgency levels 2 (emergency) and 4 (less urgent).
       charts: ['environment.wait-2', 'environment.wait-4'],
       controls: ['agents', 'environment.perHour', 'environment.readers', 'environment.order'],
       scaling: { measure: 'environment.wait-2', from: 6, to: 12, steps: 7, spacing: 'linear', axes: 'log-y' },
       pace: 240,
       duration: 72 * HOUR,
       start: 30 * HOUR,
-      // A few hours hold too few emergent cases for a steady mean.
+      // A few hours hold too few emergencies for a steady mean.
       window: 0,
       seeds: 10,
     },
@@ -86,7 +98,8 @@ export const industryExamples: Example[] = defineExamples([
     listing: { chapter: 'industries', more: 2, lesson: 'industries' },
     title: 'Finance: fraud review',
     question: 'Which payments should reviewers check first?',
-    description: 'Suspicious payments queue for review, and go through unchecked if they wait too long.',
+    description:
+      'Here only a reviewer may decline a payment. Suspicious ones queue, and go through if they wait too long.',
     summary:
       'With too few reviewers to check every payment, taking the largest expected loss first saves money.',
     answer: {
@@ -100,6 +113,7 @@ export const industryExamples: Example[] = defineExamples([
     suggestion: 'raise Agents (the reviewers) to 8.',
     action: { set: { agents: 8 } },
     sliderRanges: { agents: [1, 32], 'environment.rate': [5, 100], 'environment.reviewSeconds': [0.5, 20] },
+    slidersReplayFrom: 0,
     keywords: 'banking, payments, fraud detection, review queue',
     scenario: { agents: 4, environment: fraudReview },
     label: 'Highest expected loss first',
@@ -119,7 +133,7 @@ export const industryExamples: Example[] = defineExamples([
     title: 'Finance: herding among analysts',
     question: 'Does hearing others improve a forecast?',
     description:
-      'Each analyst has a private clue. In one group, they also hear the earlier forecasts before giving their own.',
+      'Both groups get the same private clues about a stock. In one, each analyst first hears the earlier forecasts.',
     summary: 'Analysts who hear earlier forecasts copy them, and this information cascade costs accuracy.',
     answer: {
       source: 'point',
@@ -134,13 +148,19 @@ export const industryExamples: Example[] = defineExamples([
         ),
       ),
     },
-    suggestion: 'raise Agents (the analysts) to 45.',
+    suggestion: 'raise Analysts to 45.',
     action: { set: { agents: 45 } },
-    sliderRanges: { agents: [3, 51], 'environment.precision': [0.5, 0.95], 'network.loss': [0, 0.6] },
+    labels: {
+      agents: 'Analysts',
+      'environment.precision': 'Accuracy of a clue',
+      'environment.shared': 'Shared clues',
+    },
+    stillAt: 1168,
+    sliderRanges: { agents: [3, 51], 'environment.precision': [0.5, 0.95] },
     slidersReplayFrom: 0,
     keywords: 'information cascade, wisdom of crowds, markets, groupthink',
     scenario: {
-      agents: 15,
+      agents: 25,
       network: { id: 'constant', meanSeconds: 0.1 },
       protocol: { id: 'broadcast' },
       environment: analysts,
@@ -152,11 +172,13 @@ export const industryExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Analysts',
       charts: ['environment.right'],
-      controls: ['agents', 'environment.precision', 'network.loss', 'environment.order'],
-      pace: 1.5,
+      controls: ['agents', 'environment.precision', 'environment.shared'],
+      scaling: { seeds: 24 },
+      pace: 2,
       duration: 1800,
-      start: 600,
-      window: 400,
+      // The next problem ends in a wrong cascade, as two of the next ten do. The totals so far are typical.
+      start: 103 * 11.25,
+      window: 0,
       seeds: 10,
     },
   },
@@ -166,9 +188,11 @@ export const industryExamples: Example[] = defineExamples([
     title: 'Manufacturing: job-shop scheduling',
     question: 'Do machines need a central plan?',
     description:
-      'Each job visits the machines in its own order. A machine picks its next job by a local rule or from a schedule.',
-    summary: 'Machines that each follow a local dispatching rule finish later than with a central schedule.',
+      'Each job visits the machines in its own order. They pick the next job themselves, or follow a plan that never changes.',
+    summary:
+      'A central plan beats the best local rule, unless machines break down and the plan is not revised.',
     answer: {
+      seeds: 12,
       state(...runs) {
         const finish = 'environment.earliest-finish';
         const [local, central] = runs;
@@ -176,31 +200,37 @@ export const industryExamples: Example[] = defineExamples([
           return undefined;
         if (runs.some((run) => run.value('environment.operations') < 100))
           return `The jobs need at least ${local.text(finish)} with the local rule, and at least ${central.text(finish)} with a plan.`;
+        const breakdowns = local.setting(BREAKS_DOWN) ? 'with breakdowns, ' : '';
         return contrast(
           finish,
           { ahead: 'No, but it saves time', behind: 'No', tied: 'Hardly' },
-          ([byRule, byPlan]) =>
-            `this shop finishes in ${byPlan} with a plan, and in ${byRule} with the local rule`,
+          ([byRule, byPlan]) => `${breakdowns}the jobs take ${byPlan} with a plan, and ${byRule} without`,
         )(local, central);
       },
     },
-    suggestion: 'use the rule “Most work left”.',
-    action: { set: { 'environment.rule': 'most-work-left' } },
-    sliderRanges: { 'network.meanSeconds': [0.5, 10] },
+    suggestion: 'let the machines break down.',
+    action: { set: { [BREAKS_DOWN]: true } },
+    labels: { agents: 'Machines', [BREAKS_DOWN]: 'Machines break down' },
+    sliderRanges: { 'environment.jobs': [4, 20] },
     nameRun: (setting) => (setting('environment.rule') === 'plan' ? 'Central schedule' : 'Local dispatching'),
-    stillAt: 3300,
+    stillAt: 7200,
     slidersReplayFrom: 0,
-    keywords: 'factory, production, makespan, Gantt chart, ft06',
-    scenario: { agents: 6, network: { id: 'constant', meanSeconds: 2 }, environment: jobShop },
+    keywords: 'factory, production, makespan, Gantt chart, breakdown, ft06',
+    scenario: {
+      agents: 12,
+      environment: jobShop,
+      // A machine is then down for a fifth of the time.
+      faults: [{ id: 'crash', enabled: false, each: true, betweenSeconds: 2400, lastsSeconds: 600 }],
+    },
     label: 'Local dispatching',
     pinned: { 'Central schedule': { environment: { ...jobShop, rule: 'plan' } } },
     view: {
       main: 'environment',
       panel: 'Schedule',
       charts: ['environment.earliest-finish'],
-      controls: ['network.meanSeconds', 'environment.rule', 'environment.shop'],
-      pace: 480,
-      duration: 6000,
+      controls: [BREAKS_DOWN, 'environment.jobs', 'environment.rule'],
+      pace: 720,
+      duration: 6 * HOUR,
     },
   },
   {

@@ -1,4 +1,3 @@
-import { formatShare } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
@@ -66,11 +65,10 @@ export const learningExamples: Example[] = defineExamples([
       'Agents search for the best of five options in a multi-armed bandit and share estimates with their neighbours.',
     answer: {
       source: 'point',
-      state: contrast('environment.regret', YES_IF_LOWER, (_, [sharing, alone]) => {
-        const [together, apart] = [sharing, alone].map((run) => run.value('environment.regret'));
-        if (apart === 0) return 'agents that learn alone lose no reward';
-        const change = formatShare(Math.abs(together / apart - 1));
-        return `agents that share lose ${change} ${together > apart ? 'more' : 'less'} reward while they look for the best option`;
+      metrics: ['environment.optimal'],
+      state: contrast('environment.regret', YES_IF_LOWER, (_, runs) => {
+        const [together, alone] = runs.map((run) => run.text('environment.optimal'));
+        return `agents that share pick the best option ${together} of the time, and those alone ${alone}`;
       }),
     },
     suggestion: 'raise Packet loss to 90%.',
@@ -167,6 +165,7 @@ export const learningExamples: Example[] = defineExamples([
     },
     suggestion: 'raise Sharing interval to 1,000 steps.',
     action: { set: { 'learner.shareEvery': 1000 } },
+    labels: { 'environment.routed': 'Maze learned' },
     menu: 'learner',
     sliderRanges: { agents: [3, 64], 'learner.shareEvery': [5, 1000] },
     stillAt: 62,
@@ -186,7 +185,7 @@ export const learningExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Learned route',
-      charts: ['environment.episodes', 'environment.routed'],
+      charts: ['environment.routed', 'environment.episodes'],
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
       pace: 0.6,
       fastForward: [0, 72],

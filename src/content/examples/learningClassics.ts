@@ -286,19 +286,13 @@ export const classicLearningExamples: Example[] = defineExamples([
     summary: 'One slow worker holds up a synchronous round. Asynchronous updates go on, but are stale.',
     answer: {
       source: 'point',
-      baselines: [{ 'faults.0.times': 1 }],
-      state(...runs) {
-        const [waiting, notWaiting, unslowed] = runs.map((run) => run.text('learner.efficiency'));
-        return runs[0].setting('faults.0.times') === 1
-          ? `With no slow worker, synchronous training runs at ${waiting} of full speed, and asynchronous at ${notWaiting}.`
-          : `Slow workers take synchronous training from ${unslowed} of full speed to ${waiting}; asynchronous runs at ${notWaiting}.`;
-      },
-      inThisRun: contrast(
-        'learner.efficiency',
-        {},
-        ([waiting, notWaiting]) =>
-          `synchronous training runs at ${waiting} of full speed, and asynchronous at ${notWaiting}`,
-      ),
+      state: (...runs) =>
+        contrast(
+          'learner.efficiency',
+          runs[0].setting('faults.0.times') === 1 ? {} : { behind: 'It stalls everyone' },
+          ([waiting, notWaiting]) =>
+            `training runs at ${waiting} of full speed, and ${notWaiting} without waiting`,
+        )(...runs),
     },
     suggestion: 'lower Slowdown factor to 1.',
     action: { set: { 'faults.0.times': 1 } },

@@ -6,6 +6,7 @@ import {
   asSentence,
   conclude,
   NOTABLE_FAILURES,
+  numberOf,
   sortBySetting,
   unlessMissing,
 } from './resultPhrases.ts';
@@ -85,8 +86,8 @@ export const robustnessExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Votes',
-      scaling: { measure: 'error', from: 1, to: 11, steps: 6, spacing: 'linear' },
-      charts: ['environment.stepsRight'],
+      scaling: { measure: 'success', from: 1, to: 11, steps: 6, spacing: 'linear', seeds: 48 },
+      charts: [RIGHT],
       controls: ['agents', 'architecture.correlation', 'environment.difficulty'],
       pace: 6,
       duration: 1200,
@@ -100,16 +101,15 @@ export const robustnessExamples: Example[] = defineExamples([
     title: 'Error correction on a lossy network',
     question: 'Can a message survive lost packets?',
     description:
-      'An update travels down a tree, and nothing is sent twice. One run adds parity fragments to each message.',
+      'An update travels down a tree, and lost packets stay lost. One run adds parity fragments to each message.',
     summary:
-      'A Reed–Solomon code adds parity fragments, so that an update crosses a lossy tree without retransmission.',
+      'A Reed–Solomon code adds parity fragments, so that an update crosses a lossy tree, at the price of more data.',
     answer: {
       source: 'point',
-      state: achieves(
-        'environment.spread',
-        ([coded, plain], [run]) =>
-          `at ${percent(run.setting('network.loss'))} loss, the update reaches ${coded} of agents with parity, and ${plain} without`,
-      ),
+      state: achieves('environment.spread', ([coded, plain], [run]) => {
+        const size = 1 + numberOf(run, 'remedies.0.spares') / numberOf(run, 'remedies.0.parts');
+        return `with parity it reaches ${coded} of agents instead of ${plain}, but is ${Number(size.toFixed(2))} times as large`;
+      }),
     },
     suggestion: 'lower Parity fragments to 1.',
     action: { set: { 'remedies.0.spares': 1 } },
@@ -165,7 +165,13 @@ export const robustnessExamples: Example[] = defineExamples([
     suggestion: 'lower Edges per new node to 1.',
     action: { set: { 'topology.links': 1 }, from: 4, effect: 'the network is a tree' },
     menu: 'topology',
-    sliderRanges: { agents: [50, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
+    labels: { 'faults.0.many': 'Share of agents attacked' },
+    sliderRanges: {
+      agents: [50, 500],
+      'faults.0.many': [0.05, 0.4],
+      'topology.links': [1, 5],
+      'remedies.0.noticeSeconds': [0, 12],
+    },
     stillAt: 9,
     slidersReplayFrom: 5,
     slidersResumeAt: 4,
@@ -192,7 +198,7 @@ export const robustnessExamples: Example[] = defineExamples([
         spacing: 'linear',
       },
       events: ['crash'],
-      controls: ['agents', 'topology.links', 'remedies.0.noticeSeconds'],
+      controls: ['agents', 'faults.0.many', 'topology.links', 'remedies.0.noticeSeconds'],
       colour: 'component',
       size: 'degree',
       pace: 1.2,
@@ -218,8 +224,15 @@ export const robustnessExamples: Example[] = defineExamples([
           (run) => run.value(MISSED) >= NOTABLE_FAILURES && run.value('rate:architecture.timeouts') >= 1,
         );
         // The runs differ only in their retries, so these are the cause if just one recovers.
-        const verdict = ['Here it passes', 'Retries keep it going', 'Neither recovers'][overloaded.length];
+        const verdict = ['Here it passes', 'Retries feed it', 'Neither recovers'][overloaded.length];
         const budget = percent(other.setting('architecture.retryBudget'));
+        if (overloaded.length === 1 && overloaded[0] === own && own.setting('architecture.retryBudget') === 0)
+          return conclude(
+            own,
+            MISSED,
+            'Retries feed it',
+            `without a limit the overload stays, and with a ${budget} retry budget it ends`,
+          );
         const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
         return conclude(own, MISSED, verdict, facts);
       },

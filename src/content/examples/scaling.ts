@@ -2,7 +2,8 @@ import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { count, findTop, numberOf } from './resultPhrases.ts';
 
-const monolith = { id: 'monolith', layout: 'pooled' };
+/** Each server has its own queue and crashes alone. The load balancer compares enough of them to keep all busy. */
+const monolith = { id: 'monolith', routing: 'shortest', choices: 16 };
 
 export const scalingExamples: Example[] = defineExamples([
   {

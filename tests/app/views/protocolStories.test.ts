@@ -259,7 +259,7 @@ describe('the agents of a picture', () => {
     expect(listSeats(scenes[0])).toHaveLength(16);
     for (const scene of scenes) expect(listSeats(scene)).toEqual(listSeats(scenes[0]));
     const holders = scenes.flatMap(({ points }) => points.filter(({ style }) => style.label === 'Holder'));
-    expect(new Set(holders.map(({ agent }) => agent)).size).toBe(3);
+    expect(new Set(holders.map(({ agent }) => agent)).size).toBe(4);
   });
 
   it.each([0, 4])('include the server and every client of a poisoned model at %i s', (time) => {

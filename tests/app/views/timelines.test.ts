@@ -83,7 +83,11 @@ describe('environment view', () => {
   it.each([
     ['q-learning', 200, ['Greedy action', 'Updated', 'Agent']],
     ['microservices', 5, ['Message', 'Replica', 'Waiting', 'Succeeded']],
-    ['manufacturing', 3000, ['Job 2, the longest', 'Holds up job 2']],
+    [
+      'manufacturing',
+      6600,
+      [expect.stringMatching(/^Job \d+, the longest$/), expect.stringMatching(/^Holds up job/)],
+    ],
     ['sequential-task', 100, ['Working', 'Dependency', 'Handoff to another agent']],
     ['raft', 1, ['Committed command']],
   ])('draws and tabulates %s', (id, time, legend) => {

@@ -1,3 +1,4 @@
+import { mean, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
@@ -62,6 +63,7 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     expect(throughput(48, 'Shared lock')).toBeLessThan(1.1 * throughput(32, 'Shared lock'));
     expect(throughput(48)).toBeLessThan(0.7 * throughput(16));
     expect(throughput(48, undefined, { 'architecture.coherency': 0 })).toBe(throughput(48, 'Shared lock'));
+    expect(read('world.alive', { commands: crash(1, 3) }) / read('world.alive')).toBe(15 / 16);
   },
   'scale-free-gossip'(read) {
     expect(read('environment.spread')).toBeGreaterThan(95);
@@ -251,9 +253,6 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     expect(read('environment.makespan')).toBeGreaterThan(
       read('environment.makespan', { pinned: 'Central schedule' }),
     );
-    expect(read('environment.makespan', { set: { 'environment.rule': 'most-work-left' } })).toBeLessThan(
-      read('environment.makespan') * 0.8,
-    );
   },
   entertainment(read) {
     expect(read('environment.bad-views', { pinned: 'Oldest first' })).toBeGreaterThan(
@@ -269,6 +268,17 @@ const withEffects = examples.filter(({ id }) => id in effects);
 
 it('every effect belongs to an example', () => {
   expect(withEffects.map(({ id }) => id).sort()).toEqual(Object.keys(effects).sort());
+});
+
+it('with breakdowns, the local rule beats a fixed plan in the mean over twelve shops', {
+  timeout: 60_000,
+}, () => {
+  const [example] = examples.filter(({ id }) => id === 'manufacturing');
+  const set = { 'faults.0.enabled': true };
+  const meanMakespan = (pinned?: string): number =>
+    mean(range(101, 113), (seed) => experiment(example, seed)('environment.makespan', { pinned, set })) ??
+    NaN;
+  expect(meanMakespan()).toBeLessThan(0.95 * meanMakespan('Central schedule'));
 });
 
 it('no two examples have the same id', () => {

@@ -1,15 +1,25 @@
 import { pairs, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { MatrixScene, Queue, Scene } from '../../../src/engine/contract/scene.ts';
 import { industryExamples } from '../../../src/content/examples/industries.ts';
 import { drive } from '../../app/session/helpers.ts';
+
+/** The expected schedules are those of this benchmark shop. */
+const withFt06 = (scenario: Scenario, run: number): Scenario => ({
+  ...scenario,
+  agents: 6,
+  network: { id: 'constant', meanSeconds: 2 },
+  environment: { id: 'job-shop', rule: run === 0 ? 'shortest' : 'plan', unitSeconds: 60 },
+});
 
 /** Run 0 is the example's own, and run 1 its baseline. */
 function open(id: string, run = 0, commands: Command[] = []) {
   const example = industryExamples.find((one) => one.id === id);
   if (!example) throw new Error(`There is no example "${id}".`);
-  const { data, seek } = drive([example.document, ...example.document.pinned][run].scenario, commands);
+  const { scenario } = [example.document, ...example.document.pinned][run];
+  const { data, seek } = drive(id === 'manufacturing' ? withFt06(scenario, run) : scenario, commands);
   function sceneAt<K extends Scene['kind']>(kind: K, time: number): Extract<Scene, { kind: K }> {
     seek(time);
     const scene = data.scenesAt(time).find((one): one is Extract<Scene, { kind: K }> => one.kind === kind);
@@ -70,9 +80,26 @@ describe('industry scenes', () => {
     expect(heard.caption).not.toMatch(/\d/);
   });
 
+  it('gives both groups of analysts the same stock and clues, and opens on a wrong cascade', () => {
+    const [heard, alone] = [0, 1].map((run) => open('herding', run));
+    const { start = 0 } = industryExamples.find(({ id }) => id === 'herding')?.document.view ?? {};
+    // Just before each of the first ten problems ends.
+    const times = range(10).map((problem) => start + 11.25 * problem + 11);
+    const verdicts = times.map((time) => {
+      const [first, second] = [heard, alone].map(({ sceneAt }) => sceneAt('row', time));
+      expect(first.items.map(({ above }) => above)).toEqual(second.items.map(({ above }) => above));
+      expect(first.results?.at(-1)).toEqual(second.results?.at(-1));
+      return first.spans?.[0].label.split(':')[0];
+    });
+    expect(verdicts[0]).toBe('Wrong cascade');
+    // The cascade formula gives 22%.
+    expect(verdicts.filter((verdict) => verdict === 'Wrong cascade').length).toBeOneOf([2, 3]);
+  });
+
   it('shows no decision of the old order after a live change', () => {
     const change: Command = { time: 165, do: 'set', path: 'environment.order', value: 'at-once' };
-    const { rows } = open('herding', 0, [change]).sceneAt('matrix', 190);
+    const { rows } = open('herding', 0, [change]).sceneAt('matrix', 195);
+    // Problems begin at 168.75 s, 180 s and 191.25 s, and one may have been open at the change.
     expect(rows[0].cells.filter(Boolean).length).toBeOneOf([3, 4]);
   });
 
@@ -88,7 +115,7 @@ describe('industry scenes', () => {
     expect(pairs(byArrival).every(([a, b]) => a.id < b.id)).toBe(true);
   });
 
-  it('counts the patients under an emergent case’s arc, and has no arc in order of arrival', () => {
+  it('counts the patients under an emergency’s arc, and has no arc in order of arrival', () => {
     const [byUrgency, byArrival] = [0, 1].map((run) => {
       const { sceneAt } = open('healthcare', run);
       return range(20_000, 120_000, 5000)
@@ -100,7 +127,7 @@ describe('industry scenes', () => {
     for (const { items = [], overtaking } of byUrgency) {
       const behind = items.slice(items.findIndex(({ id }) => id === overtaking?.id) + 1);
       const spanned = behind.filter(({ at }) => at <= overtaking!.from);
-      expect(overtaking?.text).toBe(`An emergent case goes ahead of ${spanned.length}`);
+      expect(overtaking?.text).toBe(`An emergency goes ahead of ${spanned.length}`);
       expect(spanned.at(-1)).toBe(behind.findLast(({ id }) => id < overtaking!.id));
     }
   });
@@ -111,7 +138,7 @@ describe('industry scenes', () => {
         open('healthcare', 1, [{ time: 116_000, do: 'crash', agent }]).sceneAt('queues', 116_001).queues[0],
     );
     const requeued = queues.filter(({ serving = [], items = [] }) =>
-      serving.some((patient) => patient?.style?.label === 'Emergent or above' && patient.id > items[0].id),
+      serving.some((patient) => patient?.style?.label === 'Emergency or worse' && patient.id > items[0].id),
     );
     expect(requeued.length).toBeGreaterThan(0);
     for (const { overtaking } of requeued) expect(overtaking).toBeUndefined();

@@ -176,13 +176,12 @@ describe('industries', () => {
   });
 
   it('the makespan of the given instance does not grow the shop', async () => {
-    const { means } = await read('manufacturing', {
-      measure: 'makespan',
-      from: 1,
-      to: 6,
-      steps: 2,
-      seeds: 2,
-    });
+    const ft06 = { environment: { id: 'job-shop', rule: 'shortest', unitSeconds: 60 } };
+    const { means } = await read(
+      'manufacturing',
+      { measure: 'makespan', from: 1, to: 6, steps: 2, seeds: 2 },
+      ft06,
+    );
     expect(means.map(Math.round)).toEqual([88, 88]);
   });
 });

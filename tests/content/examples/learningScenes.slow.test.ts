@@ -40,6 +40,14 @@ const countAgents = ({ stacks = [] }: PlotScene, label?: string): number[] =>
 const listLabels = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
 const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
+it('does not say that a crashed agent is learning', () => {
+  const sceneAt = watch('q-learning', 0, {
+    faults: [{ id: 'crash', law: 'once', atSeconds: 2, lastsSeconds: 0 }],
+  });
+  const captions = [1, 3].map((time) => findGrid(sceneAt(time), 'Learned route').valueCaption);
+  expect(captions).toEqual([expect.stringContaining('is learning'), expect.stringContaining('has crashed')]);
+});
+
 describe('agents on the arms of a bandit', () => {
   const readCrowd = (run: number): PlotScene =>
     findPlot(watch('bandit-strategies', run)(30), 'Agents on each arm');

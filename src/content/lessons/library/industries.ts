@@ -53,12 +53,18 @@ export const industries: BuiltInLesson = {
         title: 'Manufacturing: an agent per machine',
         text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 minutes. That time is the makespan; one unit is a minute.',
         ...fromExample('manufacturing', {
-          changes: { agents: 1 },
+          changes: {
+            agents: 1,
+            network: { id: 'constant', meanSeconds: 2 },
+            environment: { id: 'job-shop', rule: 'shortest', unitSeconds: 60 },
+            faults: [],
+          },
           label: 'Shortest operation',
           pinned: { 'Most work left': { environment: { rule: 'most-work-left' } } },
           views,
           controls: ['agents', 'environment.rule'],
           view: {
+            duration: 6000,
             time: 5200,
             pace: 360,
             scaling: {

@@ -4,8 +4,13 @@ import { fromExample } from './fromExample.ts';
 const views = ['scaling', 'environment', 'charts'] as const;
 /** While the prediction is open, the picture shows who works and who has or awaits the lock. */
 const view = { colour: 'lock', start: 4, pace: 0.5, scaling: { tile: true, from: 1, to: 48, steps: 8 } };
-const nothingShared = { architecture: { lockShare: 0, coherency: 0 } };
-const lockOnly = { architecture: { lockShare: 0.1, coherency: 0 } };
+/** The servers share one queue, for which the machine-repair formula is exact. */
+const pool = (lockShare: number, coherency: number) => ({
+  architecture: { id: 'monolith', layout: 'pooled', lockShare, coherency },
+});
+const nothingShared = pool(0, 0);
+const lockOnly = pool(0.1, 0);
+const lockAndUpdates = pool(0.1, 0.003);
 
 export const scaling: BuiltInLesson = {
   id: 'scaling',
@@ -58,7 +63,7 @@ export const scaling: BuiltInLesson = {
         title: 'Keeping everyone up to date',
         text: 'While it holds the lock, an agent now also updates the cache of every other agent. Each update takes 0.3% of a request’s time, which is the “Coherency cost”.',
         ...fromExample('how-far', {
-          changes: {},
+          changes: lockAndUpdates,
           label: 'Lock and updates',
           pinned: { 'Shared lock': lockOnly },
           views,
@@ -80,7 +85,7 @@ export const scaling: BuiltInLesson = {
         title: 'Size the cluster',
         text: 'The lock and the updates stay as they are. With 48 agents, most only wait. Set “Agents” so that the cluster completes at least 65 requests a second.',
         ...fromExample('how-far', {
-          changes: { agents: 48 },
+          changes: { ...lockAndUpdates, agents: 48 },
           views: ['environment', 'scaling', 'network', 'charts'],
           controls: ['agents'],
           view: {

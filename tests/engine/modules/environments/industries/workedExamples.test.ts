@@ -86,15 +86,15 @@ it.each<Example>([
   [{ settleSeconds: 7, order: 'newest' }, { losses: 100 }],
   [
     { limit: 2, commands: outage(3, 5), order: 'first' },
-    { busy: 30, settled: 50, waiting: 0 },
+    { busy: 600 / (20 - 2), settled: 50, waiting: 0 },
   ],
   [
     { limit: 1, commands: outage(6.5, 7) },
-    { busy: 22.5, settled: 100, waiting: 0 },
+    { busy: 450 / (20 - 0.5), settled: 100, waiting: 0 },
   ],
   [
     { limit: 1, agents: 2, commands: outage(3, 19) },
-    { busy: 15, losses: 0 },
+    { busy: 600 / (40 - 16), losses: 0 },
   ],
   [{ limit: 1, commands: change(15, 'limit', 2) }, { busy: 40 }],
 ])('fraud review with %j', (setup, expected) => {
@@ -145,15 +145,15 @@ it.each<Example>([
   ],
   [
     { limit: 1, commands: outage(15 * 60, 18 * 60) },
-    { 'wait-2': 3, 'in-time': 100, busy: 30, waiting: 0 },
+    { 'wait-2': 3, 'in-time': 100, busy: 3000 / (100 - 3), waiting: 0 },
   ],
   [
     { limit: 2, commands: outage(40 * 60, 42 * 60) },
-    { 'wait-2': 8.5, 'in-time': 50, busy: 55 },
+    { 'wait-2': 8.5, 'in-time': 50, busy: 5500 / (100 - 2) },
   ],
   [
     { limit: 1, agents: 2, commands: outage(15 * 60, 90 * 60) },
-    { 'wait-2': 0, busy: 15 },
+    { 'wait-2': 0, busy: 3000 / (200 - 75) },
   ],
   [
     { limit: 2, agents: 2, readers: 3 },
@@ -243,7 +243,7 @@ it.each<Example>([
     { rule: 'plan', transport: 'network' },
     { makespan: 8.05, bytes: 2 * 16 + 2 * 256 },
   ],
-  [{ commands: outage(2, 6) }, { makespan: 13, interrupted: 1, busy: 30 }],
+  [{ commands: outage(2, 6) }, { makespan: 13, interrupted: 1, busy: 2400 / (80 - 4) }],
   // The first job is sent again after 40 latencies, so the second overtakes it.
   [
     {
@@ -299,7 +299,7 @@ it.each<Example>([
     { reviewFrom: 0.6, reportsBad: 0.5 },
     { 'views-unflagged': 1000 / 39, busy: 700 / 9 },
   ],
-  [{ commands: outage(1.25, 3.5) }, { 'removed-bad': 1, waiting: 8, busy: 75 }],
+  [{ commands: outage(1.25, 3.5) }, { 'removed-bad': 1, waiting: 8, busy: 100 }],
   // Each upload replaces the oldest item, even during its review.
   [{ uploads: 0.5 }, { 'removed-bad': 0, waiting: 9 }],
 ])('moderation with %j', (setup, expected) => {

@@ -11,6 +11,7 @@ import { percent, ratio } from '../../../../math/ratio.ts';
 import { honestyActions } from '../../../actions/traitActions.ts';
 import { params, type Values } from './params.ts';
 import {
+  advanceTimetable,
   ANALYSIS_TIMER,
   EARLIER_FORECASTS,
   hasRoundsLeft,
@@ -216,6 +217,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
 
 /** The scenario's architecture (a team of agents) decides the round if there is one, and else the analysts do. */
 function openRound(state: AnalystsState, host: Host, values: Values): void {
+  advanceTimetable(state, host, values);
   state.usesArchitecture = offerToArchitecture(state, host, values);
   if (!state.usesArchitecture) startRound(state, host, values);
 }

@@ -1,4 +1,4 @@
-import { choice, integer, number, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
 
 export const params = {
   order: choice({
@@ -120,6 +120,11 @@ export const params = {
     scale: 'log',
     unit: 's',
     live: true,
+  }),
+  timetable: toggle({
+    label: 'Fixed timetable',
+    help: 'Each problem gets the mean time of a turn for every analyst, plus the pause, so that either order works on the same one.',
+    default: false,
   }),
   limit: integer({
     label: 'Decision limit',

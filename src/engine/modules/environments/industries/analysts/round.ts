@@ -235,5 +235,12 @@ export function recordDecision(state: AnalystsState, host: Host, values: Values,
   state.decisions += 1;
   state.correctDecisions += isCorrect ? 1 : 0;
   state.decisionSeconds += host.now - state.startedAt;
-  if (hasRoundsLeft(state, values)) host.after(NO_AGENT, ROUND_TIMER, values.pauseSeconds);
+  const pause = values.timetable ? Math.max(0, state.dueAt - host.now) : values.pauseSeconds;
+  if (hasRoundsLeft(state, values)) host.after(NO_AGENT, ROUND_TIMER, pause);
+}
+
+/** Sets when the round after this one is due. Analysts who are late get shorter pauses until they have caught up. */
+export function advanceTimetable(state: AnalystsState, host: Host, values: Values): void {
+  const turnSeconds = values.thinkSeconds + host.expectedLatencySeconds;
+  state.dueAt = Math.min(state.dueAt, host.now) + host.n * turnSeconds + values.pauseSeconds;
 }

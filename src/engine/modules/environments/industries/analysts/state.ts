@@ -24,6 +24,8 @@ export interface AnalystsState {
   round: number;
   isOpen: boolean;
   startedAt: number;
+  /** With a timetable: when the next round is due. */
+  dueAt: number;
   /** The true value: +1 or −1 with binary signals, and a real number with Gaussian signals. */
   truth: number;
 
@@ -78,6 +80,7 @@ export const createState = (n: number): AnalystsState => ({
   round: -1,
   isOpen: false,
   startedAt: 0,
+  dueAt: 0,
   truth: 0,
   signal: new Float64Array(n),
   forecast: new Uint8Array(n),

@@ -33,17 +33,17 @@ const MAX_CLINICIANS = 32;
 const LEVEL_SIZES = [6, 5, 4, 3, 2];
 const FULL_SIZE = 34;
 
-const HIGH: SceneStyle = { label: 'Emergent or above', colour: 'purple' };
+const HIGH: SceneStyle = { label: 'Emergency or worse', colour: 'purple' };
 const LOW: SceneStyle = { label: 'Other patients', colour: 'grey' };
 /** Indexes into `ACUITY_NAMES`. */
-const EMERGENT = 1;
+const EMERGENCY = 1;
 const LESS_URGENT = 3;
 
 const MEAN_WAITS: SceneTotals = {
   label: 'Mean wait of those seen',
   minScale: 30,
   bars: [
-    [{ label: 'Emergent', colour: HIGH.colour, metric: 'environment.wait-2' }],
+    [{ label: 'Emergency', colour: HIGH.colour, metric: 'environment.wait-2' }],
     [{ label: 'Less urgent', colour: LOW.colour, metric: 'environment.wait-4' }],
   ],
 };
@@ -85,22 +85,22 @@ function cliniciansScene({ activity, servers }: TriageState, { n }: Host): Matri
   };
 }
 
-const isEmergent = (patient?: Patient): patient is Patient =>
-  patient !== undefined && patient.level <= EMERGENT;
+const isEmergency = (patient?: Patient): patient is Patient =>
+  patient !== undefined && patient.level <= EMERGENCY;
 
-/** The latest emergent case, if earlier arrivals wait behind it. It counts the line up to the last of those. */
+/** The latest emergency, if earlier arrivals wait behind it. It counts the line up to the last of those. */
 function findOvertaking(
   serving: readonly (Patient | undefined)[],
   line: readonly Patient[],
 ): Queue['overtaking'] {
   const latest = [...serving, ...line]
-    .filter(isEmergent)
+    .filter(isEmergency)
     .sort((a, b) => b.id - a.id)
     .at(0);
   if (!latest) return undefined;
   const from = line.findLastIndex(({ id }) => id < latest.id);
   const count = from - line.indexOf(latest);
-  return count > 0 ? { id: latest.id, from, text: `An emergent case goes ahead of ${count}` } : undefined;
+  return count > 0 ? { id: latest.id, from, text: `An emergency goes ahead of ${count}` } : undefined;
 }
 
 function waitingRoomScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {
@@ -109,8 +109,8 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     name: `Patient ${patient.id + 1}, level ${ACUITY_NAMES[patient.level]}`,
     at: placeInLine,
     size: LEVEL_SIZES[patient.level],
-    style: patient.level <= EMERGENT ? HIGH : LOW,
-    text: patient.level === EMERGENT ? 'An emergent case waits' : undefined,
+    style: patient.level <= EMERGENCY ? HIGH : LOW,
+    text: patient.level === EMERGENCY ? 'An emergency waits' : undefined,
   });
   const inOrder = waiting.toSorted((a, b) => a.rank - b.rank || a.id - b.id);
   const serving = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));

@@ -6,7 +6,7 @@ import { createServerPool, type ServerPool } from '../shared/serverPool.ts';
 
 /** Acuity levels are numbered from 0 (resuscitation) to 4 here, and from 1 to 5 on screen. */
 export const LEVELS = 5;
-export const ACUITY_NAMES = ['1 Resuscitation', '2 Emergent', '3 Urgent', '4 Less urgent', '5 Non-urgent'];
+export const ACUITY_NAMES = ['1 Resuscitation', '2 Emergency', '3 Urgent', '4 Less urgent', '5 Non-urgent'];
 
 /** Values of `TriageState.activity`, which are also the categories of its channel. */
 export const IDLE = 0;
