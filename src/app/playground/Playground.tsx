@@ -34,6 +34,8 @@ interface PlaygroundProps extends WorkspaceOptions {
   isStarting?: boolean;
   /** The page has its own column of text, so the window's width decides the layout, and Present adds no column. */
   isBesideText?: boolean;
+  /** Another Playground is the current one, so screen readers and Search ignore this one. */
+  isInBackground?: boolean;
 }
 
 /** The whole Playground in a box that fills its parent. It does not read or write the URL. */
@@ -42,6 +44,7 @@ export function Playground({
   actions = true,
   isStarting,
   isBesideText,
+  isInBackground = false,
   ...options
 }: PlaygroundProps): ReactNode {
   const session = useStore(controller.store, (state) => (isStarting ? null : state.session));
@@ -57,8 +60,11 @@ export function Playground({
   const isSlide = useStore(presentingStore) && !isNarrow && !isBesideText;
   const hasHeading = options.heading !== undefined && !options.controls && !isSlide && !isStarting;
   const preview = usePreview(controller, hasHeading);
-  useEffect(() => announcePlayground(controller), [controller]);
-  useSearchableAgents(controller);
+  useEffect(
+    () => (isInBackground ? undefined : announcePlayground(controller)),
+    [controller, isInBackground],
+  );
+  useSearchableAgents(controller, !isInBackground);
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([{ contentRect }]) =>
       setLayout(chooseLayout(isBesideText ? innerWidth : contentRect.width)),

@@ -14,7 +14,7 @@ const fontSizeOf = (page: Page) =>
 
 /** Runs in the page. A hash of what the pictures and their figures show. */
 function readStage(): string {
-  const stage = document.querySelector('.tour-stage');
+  const stage = document.querySelector('.tour-stage:not([inert])');
   const canvases = [...(stage?.querySelectorAll('canvas') ?? [])];
   return stage?.textContent + canvases.map((canvas) => canvas.toDataURL().length).join();
 }
@@ -25,7 +25,7 @@ async function walk(page: Page, act: () => Promise<void>, moveOn: () => Promise<
     if (index > 0) await moveOn();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
     await expect(controlOf(page)).toHaveAttribute('data-due', 'true');
-    await expect(page.locator('.tour-stage [aria-busy=true]')).toHaveCount(0);
+    await expect(page.locator('.tour-stage:not([inert])')).toHaveAttribute('data-step', String(index + 1));
     await expect(effectOf(page)).toBeEmpty();
     const before = await page.evaluate(readStage);
     await act();

@@ -1,65 +1,25 @@
-import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { viewNames } from '../../../content/documents/document.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
-import type { Step } from '../../../content/lessons/lesson.ts';
-import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
-import { showError } from '../../common/store/errors.ts';
-import { prefersReducedMotion } from '../../common/store/motion.ts';
 import { navigate } from '../../common/store/route.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
 import { WithTerms } from '../../help/WithTerms.tsx';
-import { ChartOverridesContext, ControllerContext, SessionContext } from '../../playground/context.ts';
+import { ControllerContext, SessionContext } from '../../playground/context.ts';
 import { NamedControls } from '../../playground/controls/MainControls.tsx';
 import { TargetPicture } from '../../playground/drawing/TargetPicture.tsx';
-import { Playground } from '../../playground/Playground.tsx';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { turnSlide } from '../../share/store/slideDeck.ts';
 import { ActionPanel } from '../ActionPanel.tsx';
 import { LessonActions } from '../LessonActions.tsx';
-import { StepOverview } from '../OverviewStep.tsx';
 import { PageHeading } from '../PageHeading.tsx';
-import { timeBeforeAction } from '../store/action.ts';
 import { progressKey } from '../store/progress.ts';
 import { type PlayerProps, useClicker, usePosition } from '../usePosition.ts';
 import { useStepAction } from '../useStepAction.ts';
 import { TourControl } from './TourControl.tsx';
 import { TourNav } from './TourNav.tsx';
+import { openStep, playStep, TourStage } from './TourStage.tsx';
 import '../player.css';
 import './tour.css';
-
-/** Opens a step's run in place of the last, which stays on screen until then. */
-function openStep(controller: PlaygroundController, { playground, action }: Step): void {
-  if (!playground) return controller.close();
-  const time = action && prefersReducedMotion() ? timeBeforeAction(playground, action) : undefined;
-  controller.open(playground, { undo: false, time }).catch(showError);
-}
-
-/** The run that the controller has open, which is briefly that of the step before. */
-function TourStage({
-  controller,
-  steps,
-}: {
-  controller: PlaygroundController;
-  steps: readonly Step[];
-}): ReactNode {
-  const opened = useStore(controller.store, (state) => state.opened);
-  const { views, actions } = steps.find(({ playground }) => playground === opened) ?? {};
-  const { ranges } = opened.view;
-  const overrides = useMemo(() => ({ keepsNames: true, presetRanges: ranges }), [ranges]);
-  return (
-    <ChartOverridesContext value={overrides}>
-      <Playground
-        controller={controller}
-        isBesideText
-        sidebar={null}
-        views={viewNames.filter((view) => views?.includes(view) ?? true)}
-        controls={[]}
-        actions={actions !== false}
-      />
-    </ChartOverridesContext>
-  );
-}
 
 /** The hidden picture, if there is one, and the controls that a step offers apart from its action. */
 function StepExtras({ controller, paths }: { controller: PlaygroundController; paths: string[] }): ReactNode {
@@ -80,13 +40,11 @@ export function Tour(props: PlayerProps): ReactNode {
   const { steps } = lesson;
   const storageKey = useMemo(() => progressKey(id), [id]);
   const [index, goTo] = usePosition(props, storageKey);
-  const [controller] = useState(() => new PlaygroundController());
+  const [controllers] = useState(() => steps.map(() => new PlaygroundController()));
+  const controller = controllers[index];
   const step = steps[index];
   const { title, text = '', playground, action, controls = [] } = step;
   const state = useStepAction(controller, step, index);
-  const open = useEffectEvent((at: number) => openStep(controller, steps[at]));
-  useLayoutEffect(() => open(index), [index]);
-  useEffect(() => () => controller.close(), [controller]);
 
   const isLast = index === steps.length - 1;
   // Beyond the tour's ends, an embedding slide deck moves on.
@@ -95,6 +53,10 @@ export function Tour(props: PlayerProps): ReactNode {
     if (state.isDue) state.perform();
     else if (isLast) turnSlide('next');
     else goTo(index + 1);
+  }
+  function startAgain(): void {
+    openStep(controller, step);
+    playStep(controller, step);
   }
   function leave(): void {
     if (!playground) return navigate(`overview?agents=${state.overview.agents}`);
@@ -117,24 +79,12 @@ export function Tour(props: PlayerProps): ReactNode {
         </p>
         <ActionPanel step={step} state={state}>
           {action && playground && (
-            <TourControl
-              {...{ controller, action, state }}
-              document={playground}
-              onUndo={() => openStep(controller, step)}
-            />
+            <TourControl {...{ controller, action, state }} document={playground} onUndo={startAgain} />
           )}
         </ActionPanel>
         {playground && <StepExtras controller={controller} paths={otherControls} />}
       </section>
-      <div className="tour-stage">
-        <ErrorBoundary name="This step" resetKey={index}>
-          {playground ? (
-            <TourStage controller={controller} steps={steps} />
-          ) : (
-            <StepOverview settings={state.overview} />
-          )}
-        </ErrorBoundary>
-      </div>
+      <TourStage {...{ steps, controllers, index }} overview={state.overview} />
       <div className="tour-foot">
         <TourNav
           {...{ steps, index }}

@@ -13,17 +13,17 @@ const pictureView = { pace: 4, duration: 60 };
 const pictureWith = (...faults: string[]) =>
   playableExample('hidden-picture', { changes: withFaults(...faults), views: withChart, view: pictureView });
 
-function withoutBug({ playground, ...stage }: Stage): Stage {
-  const repair = <Run extends RunSpec>(run: Run): Run => {
+function withRareBug({ playground, ...stage }: Stage): Stage {
+  const change = <Run extends RunSpec>(run: Run): Run => {
     const { architecture } = run.scenario;
     return {
       ...run,
-      scenario: { ...run.scenario, architecture: architecture && { ...architecture, crashing: 0 } },
+      scenario: { ...run.scenario, architecture: architecture && { ...architecture, crashing: 0.001 } },
     };
   };
   return {
     ...stage,
-    playground: playground && { ...repair(playground), pinned: playground.pinned.map(repair) },
+    playground: playground && { ...change(playground), pinned: playground.pinned.map(change) },
   };
 }
 
@@ -32,7 +32,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'AI agents',
     title: 'One agent is not enough',
-    text: 'Each agent sees only a few pixels of this picture, and trades guesses with its neighbours. Raise their number to 8.',
+    text: 'Each agent sees only a few pixels of a hidden picture, and trades guesses with its neighbours. Raise their number to 8.',
     ...playableExample('hidden-picture', {
       changes: { ...withFaults(), agents: 1 },
       views: withChart,
@@ -49,7 +49,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'A team of language models',
-    text: 'Simulated AI agents share a task. If its parts are independent, the team beats one agent. Slide to 0%, so each needs the last.',
+    text: 'Simulated AI agents split a task. With independent parts, the team beats one agent. Slide to 0%, so each part depends on the last.',
     ...playableExample('team-designs', {
       views: ['compare'],
       view: { start: 1200, duration: 3600, window: 0 },
@@ -61,30 +61,36 @@ const steps: readonly Step[] = [
       outcome: 'Now the team loses: details go missing at each handoff.',
     },
     notes:
-      'The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The team also spends more tokens.',
+      'The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The single agent improves, because it cannot overlook a part that the next one needs.',
   },
   {
     chapter: 'Architecture',
     title: 'One program or many?',
-    text: 'Six machines run a shop, as one program (a monolith) or as microservices. Add a bug: let Reviews crash on 5% of calls.',
-    ...withoutBug(
+    text: 'Six machines run a shop, as one program (a monolith) or as microservices. A rare bug in Reviews crashes machines. Raise it to 5%.',
+    ...withRareBug(
       playableExample('services', {
         views: compared,
-        view: { charts: ['environment.missed'], start: 30, pace: 2, window: 0 },
+        view: {
+          charts: ['environment.missed'],
+          ranges: { 'environment.missed': { y: [0, 100] } },
+          start: 30,
+          pace: 2,
+          window: 0,
+        },
       }),
     ),
     action: {
       label: 'Bug in Reviews',
       set: { 'architecture.crashing': 0.05 },
       after: 12,
-      outcome: 'The monolith’s crashes take orders down too. Microservices lose only reviews.',
+      outcome: 'The monolith now loses orders too. Microservices lose only reviews.',
     },
     notes:
       'Separate parts fail separately, if callers can do without them: microservices now answer many requests without reviews. Their price is a network call and a queue for each service.',
   },
   {
     title: 'A server or peers?',
-    text: 'While it runs, a central server finds the picture sooner than peers do. Now crash it early, and one peer too.',
+    text: 'While it runs, a central server finds the picture sooner than peers do. Now crash the server early, and one of the peers.',
     ...fromExample('hidden-picture', {
       ...serverAndPeers({ ...firstAgentCrashes, enabled: false }),
       views: compared,
@@ -92,7 +98,7 @@ const steps: readonly Step[] = [
       view: { pace: 4, duration: 40, compared: 'network' },
     }),
     action: {
-      label: 'Crash both at 4 s',
+      label: 'Crash them at 4 s',
       set: { 'faults.0.enabled': true },
       after: 28,
       outcome: 'The server’s whole group stops learning. The peers carry on.',
@@ -121,7 +127,7 @@ const steps: readonly Step[] = [
   {
     title: 'Gossip',
     text: 'Each round, whoever knows tells two others. A hundred times the crowd takes only about twice as long. Now lose half the messages.',
-    ...playableExample('large-gossip', { views: ['compare'], view: { pace: 7, duration: 60 } }),
+    ...playableExample('large-gossip', { views: compared, view: { pace: 7, duration: 60 } }),
     action: {
       label: 'Messages lost',
       set: { 'network.loss': 0.5 },
@@ -150,13 +156,19 @@ const steps: readonly Step[] = [
     text: 'Agents learn a maze by trial and error. If they share often, one discovery teaches them all. Slide to 1,000, so they rarely share.',
     ...playableExample('shared-q-learning', {
       views: compared,
-      view: { charts: ['environment.episodes'], start: 30, pace: 10, duration: 120 },
+      view: {
+        charts: ['environment.episodes'],
+        ranges: { 'environment.episodes': { y: [0, 50] } },
+        start: 30,
+        pace: 10,
+        duration: 120,
+      },
     }),
     action: {
       label: 'Share every',
       set: { 'learner.shareEvery': 1000 },
       after: 60,
-      outcome: 'Now they do little better than agents that learn alone.',
+      outcome: 'Now they do about as badly as agents that learn alone.',
     },
     notes:
       'This is reinforcement learning. The slow part is finding the goal by chance, and sixteen agents have sixteen chances, provided that they tell each other.',
@@ -249,12 +261,12 @@ const steps: readonly Step[] = [
   },
   {
     title: 'The world changes',
-    text: 'Now the picture changes, and nobody is told. Given 30 s, the group catches up. Give it only 5 s.',
+    text: 'Now the picture changes, and nobody is told. Given 30 seconds, the group catches up. Give it only five.',
     ...playableExample('changing-picture', {
       pinned: {},
       views: withChart,
       // It ends just before a change.
-      view: { start: 20, pace: 5, duration: 209 },
+      view: { events: [], start: 20, pace: 5, duration: 209 },
     }),
     action: {
       label: 'Changes every',

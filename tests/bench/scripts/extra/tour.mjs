@@ -4,11 +4,11 @@ import { chromium } from 'playwright';
 import { serve } from '../../../../src/node/server/serve.mjs';
 import { chromiumFlags, chromiumOrInstall } from '../../../../src/node/tools/chromium.mjs';
 
-/** Lets the action play, so that leaving the step interrupts real work. */
-const DWELL_MS = 1200;
+/** A hurried presenter's time on a step. Its action still plays, so leaving it interrupts real work. */
+const DWELL_MS = 2500;
 
 /** Runs in the page. Presses Page Down, and waits until every picture is of the new step. */
-async function moveOn() {
+async function moveOn(/** @type {number} */ step) {
   const frame = () => new Promise(requestAnimationFrame);
   const pending = '.playground[aria-busy=true], .playground-hint, .playground-pane-picture[data-stale=true]';
   const start = performance.now();
@@ -16,10 +16,10 @@ async function moveOn() {
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
   for (;;) {
     await frame();
-    const stage = document.querySelector('.tour-stage');
+    const stage = document.querySelector('.tour-stage:not([inert])');
     const hasPicture = stage?.querySelector('.playground-view canvas, .overview-curve');
     if (!hasPicture) blanks++;
-    else if (!stage?.querySelector(pending)) break;
+    else if (stage?.getAttribute('data-step') === String(step) && !stage.querySelector(pending)) break;
     if (performance.now() - start > 10_000) throw new Error(`${location.hash} shows no picture.`);
   }
   await new Promise((resolve) => setTimeout(resolve));
@@ -38,9 +38,8 @@ try {
   for (let step = 2; step <= count; step++) {
     await page.keyboard.press('PageDown');
     await page.waitForTimeout(DWELL_MS);
-    moves.push({ ...(await page.evaluate(moveOn)), step });
+    moves.push({ ...(await page.evaluate(moveOn, step)), step });
   }
-  if (process.env.VERBOSE) console.log(JSON.stringify(moves));
   moves.sort((a, b) => b.ms - a.ms);
   const [slowest] = moves;
   const blanks = moves.reduce((sum, move) => sum + move.blanks, 0);
