@@ -61,6 +61,8 @@ test('Present is full screen and large, follows a clicker and shows a QR code of
   await page.waitForFunction(() => document.fullscreenElement !== null);
   expect(await fontSize()).toBeGreaterThan(1.2 * normalSize);
   await page.getByRole('slider', { name: 'Agents' }).press('PageDown');
+  await expect(page.getByText('The hot service gets four')).toBeVisible();
+  await page.keyboard.press('PageDown');
   await expect(app.stepTitle).toHaveText('Where each design wins');
 
   await page.keyboard.press('q');
