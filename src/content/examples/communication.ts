@@ -60,6 +60,7 @@ export const communicationExamples: Example[] = defineExamples([
     },
     suggestion: 'double Agents to 32.',
     action: { set: { agents: 32 } },
+    mainFigure: SENT,
     figures: ['world.bytes', 'world.busiest'],
     labels: {
       'environment.own': 'Agents with news',
@@ -82,7 +83,7 @@ export const communicationExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Who told whom',
-      charts: [SENT],
+      charts: ['world.delivered'],
       scaling: {
         measure: 'messages',
         cost: 'world.bytes',
