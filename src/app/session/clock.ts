@@ -75,6 +75,8 @@ export class PlaybackClock {
   readonly onJump = this.jumps.subscribe;
   /** The runs that are attached. */
   sources: readonly RunSource[] = [];
+  /** The goal of the latest seek. */
+  private requestedTime = 0;
   private frameRequested = false;
   /** The timestamp of the last frame of playback, in milliseconds. Null makes the next frame take no time. */
   private lastFrameAt: number | null = null;
@@ -92,6 +94,8 @@ export class PlaybackClock {
   /** Adds a run and brings it to the clock's time. Returns a function that removes it. */
   attach(source: RunSource): () => void {
     this.sources = [...this.sources, source];
+    // The runs that were attached before may have ended short of the time that was asked for.
+    this.time = Math.max(this.time, Math.min(this.requestedTime, this.finalTime));
     const unsubscribe = source.subscribe(() => this.requestFrame());
     this.jumpTime = this.time;
     void source.seek(this.time);
@@ -143,6 +147,7 @@ export class PlaybackClock {
   /** Jumps to a time, which may be beyond `end`. Resolves when every run is there. */
   async seek(time: number): Promise<void> {
     const isJump = time !== this.time;
+    this.requestedTime = time;
     this.time = Math.max(0, Math.min(time, this.finalTime));
     this.jumpTime = this.time;
     this.measured = { real: 0, simulated: 0 };

@@ -26,6 +26,16 @@ describe('a live session', () => {
     expect([data.time, data.commands, session.error]).toEqual([1, [], null]);
   });
 
+  it('reaches a requested time that the runs before it ended short of', async () => {
+    const once = { ...gossip, protocol: { id: 'broadcast' }, environment: { id: 'facts', limit: 1 } };
+    const { clock } = await open(once);
+    await clock.seek(50);
+    expect(clock.time).toBeLessThan(50);
+    const { data } = await open(gossip, undefined, clock);
+    expect(clock.time).toBe(50);
+    await expect.poll(() => data.time).toBe(50);
+  });
+
   it('stamps commands with the clock time', async () => {
     const { session, clock, data } = await open(gossip);
     void clock.seek(2);
