@@ -3,7 +3,7 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, count, numberOf, YES_IF_LOWER } from './resultPhrases.ts';
+import { contrast, count, numberOf, roughly, YES_IF_LOWER } from './resultPhrases.ts';
 
 const SENT = 'world.sent';
 const TIME_TO_ALL = 'environment.allKnow';
@@ -39,7 +39,7 @@ const compareTimes = contrast(
   TIME_TO_ALL,
   YES_IF_LOWER,
   ([byGossip, byBroadcast], [gossip, broadcast]) =>
-    `gossip takes ${byGossip} instead of ${byBroadcast}, and ${messagesOf(gossip)} messages instead of ${messagesOf(broadcast)}`,
+    `gossip takes ${byGossip} instead of ${byBroadcast}, and ${formatNumber(roughly(gossip.value(SENT)))} messages instead of ${messagesOf(broadcast)}`,
 );
 
 export const communicationExamples: Example[] = defineExamples([
@@ -65,7 +65,7 @@ export const communicationExamples: Example[] = defineExamples([
     labels: {
       'environment.own': 'Agents with news',
       'world.bytes': 'Data',
-      'world.busiest': 'Busiest agent',
+      'world.busiest': 'Busiest sends',
     },
     sliderRanges: { agents: [4, 64], 'environment.own': [0.25, 1], 'network.loss': [0, 0.3] },
     stillAt: 5,

@@ -201,7 +201,7 @@ export const failureExamples: Example[] = defineExamples([
     labels: { 'faults.0.liars': 'Compromised at first' },
     runNotes: { Talking: 'agents read each other', Voting: 'agents work alone' },
     sliderRanges: { agents: [5, 15], 'faults.0.turning': [0, 0.1], 'faults.0.liars': [1, 4] },
-    stillAt: 30,
+    stillAt: 45,
     slidersReplayFrom: 0,
     keywords: 'jailbreak, worm, infection, security, Byzantine, trust, attack',
     scenario: {

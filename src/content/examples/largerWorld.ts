@@ -1,7 +1,7 @@
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, sortBySetting, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
+import { contrast, roughly, sortBySetting, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 
 const STEPS = 'environment.stepsToKnow';
 const SIDE = 'environment.side';
@@ -10,11 +10,15 @@ const room = { id: 'grid-world', board: 'room', ends: 'known' };
 
 const nameGrid = (setting: Reading['setting']): string => `${setting(SIDE)} × ${setting(SIDE)} grid`;
 
+function describeSteps(run: Reading): string {
+  const grid = nameGrid(run.setting).replaceAll(' ', '\u00a0');
+  return `${run.text(STEPS, roughly(run.value(STEPS)))} on the ${grid}`;
+}
+
 const compareSteps = contrast(
   STEPS,
   YES_IF_HIGHER,
-  ([inLarge, inSmall], [large, small]) =>
-    `learning the way takes ${inLarge} on the ${nameGrid(large.setting)}, and ${inSmall} on the ${nameGrid(small.setting)}`,
+  (_texts, [large, small]) => `learning the way takes ${describeSteps(large)}, and ${describeSteps(small)}`,
 );
 
 export const largerWorldExamples: Example[] = defineExamples([
@@ -37,7 +41,7 @@ export const largerWorldExamples: Example[] = defineExamples([
     action: { set: { [SIDE]: 8 } },
     mainFigure: STEPS,
     sliderRanges: { [SIDE]: [5, 16], agents: [1, 4], 'learner.epsilon': [0.01, 0.2] },
-    labels: { [STEPS]: 'Steps to learn the way', 'environment.routed': 'Cells with a known way' },
+    labels: { [STEPS]: 'Spent learning', 'environment.routed': 'Cells with a known way' },
     nameRun: nameGrid,
     stillAt: 600,
     slidersReplayFrom: 0,

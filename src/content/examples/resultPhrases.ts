@@ -84,6 +84,9 @@ export const unlessMissing =
     return `${isPartial ? breakdown.replace(' not ', ' not always ') : breakdown}${where}.`;
   };
 
+/** A noisy mean to two digits: 28,808 is 29,000. */
+export const roughly = (value: number): number => Number(value.toPrecision(2));
+
 /** "no commands", "1 command". A mean over seeds is rounded, unless that would hide a rare event. */
 export function count(value: number, noun: string): string {
   const rounded = value < 1 ? value : Math.round(value);

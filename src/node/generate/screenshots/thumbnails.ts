@@ -38,6 +38,7 @@ const framings: Record<string, Framing> = {
   'debate-or-vote': { time: 31.1 },
   specialists: { width: 540, time: 39.1 },
   trust: { keepsSeeds: true },
+  gossip: { time: 1.1 },
   quorums: { time: 28 },
   'model-poisoning': { isTried: true },
 };
