@@ -10,7 +10,6 @@ import { filesUnder, listImports, parseFile, walk } from '../helpers/source.ts';
 const exceptions = {
   'environment dataset: targetColumn': 'Applied before the engine runs; see tests/input/columns.test.ts.',
   'environment dataset: featureColumns': 'Applied before the engine runs; see tests/input/columns.test.ts.',
-  'architecture microservices: serviceNames': 'Only changes labels.',
   'architecture monolith: serviceNames': 'Only changes labels.',
   'learner imitation: grim': 'imitation.test.ts sets it by a computed key.',
   'learner imitation: winStay': 'imitation.test.ts sets it by a computed key.',

@@ -49,7 +49,7 @@ const MEAN_WAITS: SceneTotals = {
 };
 
 const PATIENT: SceneStyle = { label: 'Patient', colour: 'grey' };
-const LATE: SceneStyle = { ...OVERDUE, label: 'Waiting too long' };
+const LATE: SceneStyle = { ...OVERDUE, label: 'Late' };
 const SECOND_OPINION: SceneStyle = { label: 'Second opinion', colour: 'purple', glyph: '?' };
 const OUTCOMES: SceneTotals = {
   label: 'Patients so far',
