@@ -1,4 +1,7 @@
-/** Says why a module or a parameter can have no effect in a scenario, as far as the modules' declarations tell. */
+/**
+ * Explains why a module or a parameter has no effect in a scenario, from what the modules declare. Each function
+ * returns null if there may be an effect. A user's program declares nothing, so anything may matter to it.
+ */
 import type { Param } from '../../engine/contract/params.ts';
 import { exercisesProtocol, type FindModule, profileOf } from '../../engine/contract/profile.ts';
 import { programsOf } from '../../engine/contract/program.ts';
@@ -7,29 +10,31 @@ import { holds, unmetNeed } from '../../engine/scenario/prerequisites.ts';
 import type { Family } from './availability.ts';
 import { disseminates } from './fit.ts';
 
-/** A program declares no profile, so anything may matter to it. */
 const hasProgram = (scenario: Scenario): boolean => programsOf(scenario).length > 0;
 
-/** Why no setting of the other modules would give the protocol any work, or null. */
+/** A clause on why no module sends updates through the protocol, whatever the parameters are. */
 function whyProtocolIsUnused(find: FindModule, scenario: Scenario): string | null {
-  const { learner, architecture } = scenario;
-  const isUsed = (['environment', 'learner'] as const).some(
-    (family) => profileOf(find, scenario, family).sharesThroughProtocol,
-  );
-  if (isUsed || exercisesProtocol(scenario) || hasProgram(scenario)) return null;
-  if (!learner) return `this ${architecture ? 'architecture' : 'environment'} uses no protocol`;
-  const { params, profile } = find('learner', learner.id) ?? {};
-  return !params?.shares || profile?.sendsMessages === true ? 'this learner sends its own messages' : null;
+  const isUsed =
+    profileOf(find, scenario, 'environment').sharesThroughProtocol ||
+    profileOf(find, scenario, 'learner').sharesThroughProtocol ||
+    exercisesProtocol(scenario);
+  if (isUsed || hasProgram(scenario)) return null;
+  if (!scenario.learner)
+    return `this ${scenario.architecture ? 'architecture' : 'environment'} uses no protocol`;
+  // A learner with the parameter `shares` can be set to use the protocol.
+  const learner = find('learner', scenario.learner.id);
+  const canUseProtocol = learner?.params.shares && learner.profile?.sendsMessages !== true;
+  return canUseProtocol ? null : 'this learner sends its own messages';
 }
 
-/** Why choosing a protocol in place of the present one would achieve nothing, or null. */
+/** A clause on why switching to the protocol `id` would change nothing. */
 export function whyProtocolIsFutile(find: FindModule, scenario: Scenario, id: string): string | null {
-  const protocol = find('protocol', id);
-  // An unused protocol may still send messages of its own, which a silent one ends.
-  const endsTraffic =
-    protocol?.profile?.sendsMessages === false &&
-    profileOf(find, scenario, 'protocol').sendsMessages === undefined;
-  return disseminates(protocol) && !endsTraffic ? whyProtocolIsUnused(find, scenario) : null;
+  const next = find('protocol', id);
+  if (!disseminates(next)) return null;
+  // A protocol sends unless it declares otherwise, even if unused. Switching to a silent one stops that traffic.
+  const isSendingNow = profileOf(find, scenario, 'protocol').sendsMessages === undefined;
+  const isNextSilent = next?.profile?.sendsMessages === false;
+  return isSendingNow && isNextSilent ? null : whyProtocolIsUnused(find, scenario);
 }
 
 function describeIdleProtocol(find: FindModule, scenario: Scenario): string | null {
@@ -37,26 +42,33 @@ function describeIdleProtocol(find: FindModule, scenario: Scenario): string | nu
   if (reason !== null) return `Carries nothing: ${reason}.`;
   const { learner, agents } = scenario;
   if (!learner) return null;
-  const shares = find('learner', learner.id)?.params.shares;
-  if (shares && (learner.shares ?? shares.default) === 'nothing')
-    return `Carries nothing until you set “${shares.label}” under Learner.`;
+  const sharesParam = find('learner', learner.id)?.params.shares;
+  if (sharesParam && (learner.shares ?? sharesParam.default) === 'nothing')
+    return `Carries nothing until you set “${sharesParam.label}” under Learner.`;
   return agents === 1 ? 'Carries nothing until you add a second agent.' : null;
 }
 
-/** A sentence on why the scenario's module of a family is idle, or null. */
-export function describeIdleModule(find: FindModule, scenario: Scenario, family: Family): string | null {
-  if (hasProgram(scenario)) return null;
-  if (family === 'protocol') return describeIdleProtocol(find, scenario);
-  // Learners may meet their neighbours, and faults may follow links, without any message.
-  const onlyCarriesMessages =
-    family === 'network' || (family === 'topology' && !scenario.learner && !scenario.faults?.length);
-  if (!onlyCarriesMessages || unmetNeed(find, scenario, 'messages') === null) return null;
-  return unmetNeed(find, scenario, 'team') === null
+/** A sentence on why the network carries no messages. */
+function describeIdleNetwork(find: FindModule, scenario: Scenario): string | null {
+  const sendsMessages = unmetNeed(find, scenario, 'messages') === null;
+  if (sendsMessages) return null;
+  const isTeam = unmetNeed(find, scenario, 'team') === null;
+  return isTeam
     ? 'No effect: a team’s messages do not cross the network.'
     : 'No effect: these agents send no messages.';
 }
 
-/** A sentence on why a parameter of one of the scenario's modules does nothing at present, or null. */
+/** A sentence on why the scenario's module of this family has no effect. */
+export function describeIdleModule(find: FindModule, scenario: Scenario, family: Family): string | null {
+  if (hasProgram(scenario)) return null;
+  if (family === 'protocol') return describeIdleProtocol(find, scenario);
+  if (family === 'network') return describeIdleNetwork(find, scenario);
+  // Learners may meet their neighbours, and faults may follow links, without any message.
+  const mayUseLinks = scenario.learner || scenario.faults?.length;
+  return family === 'topology' && !mayUseLinks ? describeIdleNetwork(find, scenario) : null;
+}
+
+/** A sentence on why a parameter has no effect: the scenario lacks what it needs, or its caveat applies. */
 export function describeIdleParameter(
   find: FindModule,
   scenario: Scenario,
@@ -65,8 +77,7 @@ export function describeIdleParameter(
 ): string | null {
   const reason = needs && !hasProgram(scenario) ? unmetNeed(find, scenario, needs) : null;
   if (reason !== null) return `No effect: ${reason}.`;
-  const params = find(family, choice.id)?.params;
-  return caveat?.when.every((one) => holds(one, choice[one.key] ?? params?.[one.key]?.default))
-    ? caveat.text
-    : null;
+  const currentValue = (key: string) => choice[key] ?? find(family, choice.id)?.params[key]?.default;
+  const hasCaveat = caveat?.when.every((condition) => holds(condition, currentValue(condition.key)));
+  return caveat && hasCaveat ? caveat.text : null;
 }

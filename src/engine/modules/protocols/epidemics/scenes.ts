@@ -8,7 +8,9 @@ import type { InfectionLog } from './infectionLog.ts';
 
 /** A larger population is shown as an even sample, with the chains that led to it. */
 const MAX_DOTS = 600;
-const [CASES, OTHERS] = [0, 1];
+/** Indices into the scene's `groups`. */
+const CASES_GROUP = 0;
+const CROWD_GROUP = 1;
 
 /** By compartment. */
 const STYLES: readonly SceneStyle[] = [
@@ -20,37 +22,48 @@ const LINK: SceneStyle = { label: 'Infection', colour: 'ochre', pale: true };
 
 const roundToTenth = (value: number): number => Math.round(10 * value) / 10;
 
-/** The cases first. Each swaps places with one other agent, so that the rest of the crowd stands still. */
+/**
+ * All agents: the cases in their order of infection, then the rest. Each case swaps places with one other agent, so
+ * that the others stay where they were drawn in the last frame.
+ */
 function orderAgents({ cases, firstInfectedBy }: InfectionLog): number[] {
-  const order = [...firstInfectedBy.keys()];
-  const rankOf = [...order];
-  for (const [rank, agent] of cases.entries()) {
-    const displaced = order[rank];
-    order[rankOf[agent]] = displaced;
-    rankOf[displaced] = rankOf[agent];
-    order[rank] = agent;
+  const agentAt = [...firstInfectedBy.keys()];
+  const placeOf = [...agentAt];
+  for (const [place, agent] of cases.entries()) {
+    const displaced = agentAt[place];
+    agentAt[placeOf[agent]] = displaced;
+    placeOf[displaced] = placeOf[agent];
+    agentAt[place] = agent;
   }
-  return order;
+  return agentAt;
 }
 
-/** Who infected whom, in the order of infection. */
+/** These agents, whoever infected them, and so on back to the first cases. */
+function withInfectors(agents: Iterable<number>, { firstInfectedBy }: InfectionLog): Set<number> {
+  const found = new Set<number>();
+  for (const start of agents)
+    for (let agent = start; agent >= 0 && !found.has(agent); agent = firstInfectedBy[agent]) found.add(agent);
+  return found;
+}
+
+/** A tree of who infected whom, within the crowd of the others. */
 function populationScene({ compartment }: EpidemicState, log: InfectionLog): GraphScene {
   const { cases, firstInfectedBy } = log;
   const order = orderAgents(log);
   const stride = Math.ceil(order.length / MAX_DOTS);
-  // The others are sampled by their own number, so that they keep their dot, and their ids are consecutive.
-  const shown = new Set(order.filter((agent, rank) => (rank < cases.length ? rank : agent) % stride === 0));
+  const isCase = (place: number): boolean => place < cases.length;
+  // One agent in `stride` gets a dot. Cases are counted by place, and the others by their number, which never changes.
+  const dotted = new Set(order.filter((agent, place) => (isCase(place) ? place : agent) % stride === 0));
+  // An infector without a dot is still a node, so that the chain through it is drawn.
+  const nodeAgents = withInfectors(dotted, log);
+  // The layout spreads the crowd evenly if its ids are consecutive. Those of cases may be fractions.
   const idOf = (agent: number): number => agent / stride;
-  const listed = new Set<number>();
-  for (const last of shown)
-    for (let agent = last; agent >= 0 && !listed.has(agent); agent = firstInfectedBy[agent])
-      listed.add(agent);
-  const createNode = (agent: number, rank: number): GraphNode => ({
+  const createNode = (agent: number, place: number): GraphNode => ({
     id: idOf(agent),
-    group: rank < cases.length ? CASES : OTHERS,
+    group: isCase(place) ? CASES_GROUP : CROWD_GROUP,
     name: `Agent ${agent}`,
     state: STYLES[compartment[agent]].label.toLowerCase(),
-    style: shown.has(agent) ? STYLES[compartment[agent]] : undefined,
+    style: dotted.has(agent) ? STYLES[compartment[agent]] : undefined,
     size: compartment[agent] === INFECTIVE ? 'large' : undefined,
     agent,
   });
@@ -63,8 +76,8 @@ function populationScene({ compartment }: EpidemicState, log: InfectionLog): Gra
     showsMessages: true,
     layout: 'tree',
     groups: [{ name: 'Cases' }, { name: 'Never infected' }],
-    nodes: order.flatMap((agent, rank) => (listed.has(agent) ? createNode(agent, rank) : [])),
-    links: [...listed]
+    nodes: order.flatMap((agent, place) => (nodeAgents.has(agent) ? createNode(agent, place) : [])),
+    links: [...nodeAgents]
       .filter((agent) => firstInfectedBy[agent] >= 0)
       .map((agent) => ({ from: idOf(firstInfectedBy[agent]), to: idOf(agent), style: LINK, look: 'thin' })),
   };
