@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+/** Every design of every question recovers from a temporary fault, except those in `lastingEffects`. */
+import { expect, it } from 'vitest';
 import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../src/engine/open.ts';
@@ -8,29 +9,28 @@ import type { Patch } from '../../../src/content/questions/question.ts';
 import { baseScenario, settingPatch, defaultSetting } from '../../../src/content/questions/setting.ts';
 import { sampled } from '../../helpers/sample.ts';
 
-/**
- * Each fault starts at 25% of the run, lasts 10% of it and hits a third of the agents. A run that ends must
- * do so at most 25% later. Any other must return to within a factor of 2 of its usual event rate in the last
- * quarter. `lastingEffects` explains every exception.
- */
-const [FAULT_START, FAULT_DURATION, AFFECTED_FRACTION, LAST_QUARTER, MAX_DELAY_FACTOR, RATE_FACTOR] = [
-  0.25, 0.1, 0.34, 0.75, 1.25, 2,
-];
-
-const MAX_EVENTS = 3e6;
+/** When the fault starts, and how long it lasts, as shares of the run without it. */
+const FAULT_START = 0.25;
+const FAULT_DURATION = 0.1;
+/** A run that reaches one of these states has recovered if it still does, in at most this multiple of the time. */
 const END_STATES = ['done', 'converged', 'agreed'];
+const MAX_DELAY_FACTOR = 1.25;
+/** Any other run has recovered if the events in its last quarter are within this factor of their usual number. */
+const MAX_RATE_FACTOR = 2;
+const MAX_EVENTS = 3e6;
 
-interface FaultPreset {
+interface Fault {
   id: string;
+  /** It acts on the work of an architecture. */
   needsWork?: boolean;
   values: Patch;
 }
 
-const someAgents = { many: AFFECTED_FRACTION };
-const faultPresets: readonly FaultPreset[] = [
-  { id: 'crash', values: someAgents },
-  { id: 'slow', needsWork: true, values: someAgents },
-  { id: 'hang', needsWork: true, values: someAgents },
+const aThirdOfAgents = { many: 0.34 };
+const faults: readonly Fault[] = [
+  { id: 'crash', values: aThirdOfAgents },
+  { id: 'slow', needsWork: true, values: aThirdOfAgents },
+  { id: 'hang', needsWork: true, values: aThirdOfAgents },
   { id: 'partition', values: {} },
   { id: 'loss', values: { share: 0.5 } },
   { id: 'garbled', values: { bitErrors: 0.01, many: 1000 } },
@@ -64,67 +64,70 @@ const lastingEffects: Readonly<Record<string, string>> = {
   'turn-away 2 garbled': leakedSlots,
 };
 
-const worlds = questions.flatMap((question) =>
-  question.designs.map(({ id }) => {
+interface Design {
+  /** The ids of the question and the design. */
+  name: string;
+  scenario: { faults?: object[]; architecture?: object };
+  maxSeconds: number;
+}
+
+/** Each design in the middle of its question's axis. */
+const designs = questions.flatMap((question) =>
+  question.designs.map(({ id }): Design => {
     const { values } = question.axis;
-    const at = values[values.length >> 1];
-    const setting = { ...defaultSetting(question), at, design: id };
+    const setting = { ...defaultSetting(question), at: values[Math.floor(values.length / 2)], design: id };
     return {
       name: `${question.id} ${id}`,
-      question: question.id,
-      design: id,
-      seconds: question.seconds ?? 1e6,
-      world: patched(baseScenario(question, setting), settingPatch(question, setting)) as {
-        faults?: object[];
-        architecture?: object;
-      },
+      scenario: patched(
+        baseScenario(question, setting),
+        settingPatch(question, setting),
+      ) as Design['scenario'],
+      maxSeconds: question.seconds ?? 1e6,
     };
   }),
 );
 
-/** The number of events in the last quarter of the run. */
-function finalEvents(world: World, seconds: number): number {
-  world.advance(LAST_QUARTER * seconds, MAX_EVENTS);
+function countLastQuarterEvents(world: World, seconds: number): number {
+  world.advance(0.75 * seconds, MAX_EVENTS);
   const before = world.events;
   world.advance(seconds, MAX_EVENTS);
   return world.events - before;
 }
 
-/** The scenario with a temporary fault added. */
-function withFault<W extends (typeof worlds)[number]['world']>(
-  world: W,
-  preset: FaultPreset,
-  seconds: number,
-) {
-  const { id, values } = preset;
-  const when = { law: 'once', atSeconds: FAULT_START * seconds, lastsSeconds: FAULT_DURATION * seconds };
-  return { ...world, faults: [...(world.faults ?? []), { id, ...when, ...values }] };
+/** How the design runs without the fault: its final state, its duration and the events in its last quarter. */
+function runUndisturbed({ scenario, maxSeconds }: Design) {
+  const world = openWorld(scenario);
+  world.advance(maxSeconds, MAX_EVENTS, () => verdictOf(world).state !== 'running');
+  const events = countLastQuarterEvents(openWorld(scenario), world.now);
+  return { state: verdictOf(world).state, seconds: world.now, events };
 }
 
-describe('after a temporary fault', () => {
-  it.each(sampled(worlds, ({ name }) => name, 8))(
-    '$name recovers',
-    ({ question, design, world, seconds: maxSeconds }) => {
-      const baseline = openWorld(world);
-      baseline.advance(maxSeconds, MAX_EVENTS, () => verdictOf(baseline).state !== 'running');
-      const { state } = verdictOf(baseline);
-      const seconds = baseline.now;
-      const baselineEvents = finalEvents(openWorld(world), seconds);
-      const recovers = (preset: FaultPreset): boolean => {
-        const faulty = openWorld(withFault(world, preset, seconds));
-        if (!END_STATES.includes(state)) {
-          const events = finalEvents(faulty, seconds);
-          return events >= baselineEvents / RATE_FACTOR && events <= baselineEvents * RATE_FACTOR;
-        }
-        faulty.advance(MAX_DELAY_FACTOR * seconds, MAX_EVENTS, () => verdictOf(faulty).state === state);
-        return verdictOf(faulty).state === state;
-      };
-      // Faults on work need an architecture.
-      const presets = faultPresets.filter(({ needsWork }) => !needsWork || world.architecture !== undefined);
-      const idsOf = (some: readonly FaultPreset[]) => some.map(({ id }) => id);
-      expect(idsOf(presets.filter((preset) => !recovers(preset)))).toEqual(
-        idsOf(presets.filter(({ id }) => `${question} ${design} ${id}` in lastingEffects)),
-      );
-    },
+function recovers(
+  { scenario }: Design,
+  { id, values }: Fault,
+  usual: ReturnType<typeof runUndisturbed>,
+): boolean {
+  const { state, seconds } = usual;
+  const timing = { law: 'once', atSeconds: FAULT_START * seconds, lastsSeconds: FAULT_DURATION * seconds };
+  const world = openWorld({
+    ...scenario,
+    faults: [...(scenario.faults ?? []), { id, ...timing, ...values }],
+  });
+  if (END_STATES.includes(state)) {
+    const hasEnded = (): boolean => verdictOf(world).state === state;
+    world.advance(MAX_DELAY_FACTOR * seconds, MAX_EVENTS, hasEnded);
+    return hasEnded();
+  }
+  const events = countLastQuarterEvents(world, seconds);
+  return events >= usual.events / MAX_RATE_FACTOR && events <= usual.events * MAX_RATE_FACTOR;
+}
+
+it.each(sampled(designs, ({ name }) => name, 8))('$name recovers after a temporary fault', (design) => {
+  const usual = runUndisturbed(design);
+  const applicable = faults.filter(
+    ({ needsWork }) => !needsWork || design.scenario.architecture !== undefined,
   );
+  const lasting = applicable.filter((fault) => !recovers(design, fault, usual));
+  const explained = applicable.filter(({ id }) => `${design.name} ${id}` in lastingEffects);
+  expect(lasting).toEqual(explained);
 });

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+/** The safety checks of the consensus protocols keep records of past steps, and must forget old ones in a long run. */
+import { describe, expect, it } from 'vitest';
 import { checkStableCheckpoint } from '../../../../src/engine/modules/protocols/byzantine/pbft/invariants.ts';
 import type { Pbft } from '../../../../src/engine/modules/protocols/byzantine/pbft/rules.ts';
 import { recordAcceptance } from '../../../../src/engine/modules/protocols/consensus/paxos/invariants.ts';
@@ -8,64 +9,90 @@ import type { HotStuff } from '../../../../src/engine/modules/protocols/byzantin
 import { partial } from '../../../helpers/partial.ts';
 import { openLayer } from '../../../helpers/layers.ts';
 
+const AGENT = 0;
 const honestHost = { byzantine: new Uint8Array(1) };
-const mapOf = <T>(keys: number[], create: () => T) => new Map(keys.map((key) => [key, create()]));
 
-it.each([
-  { active: true, cited: 4000, oldest: 5000 },
-  { active: false, cited: 4000, oldest: 4000 },
-  { active: false, cited: 0, oldest: 5000 - 4096 },
-])(
-  'PBFT keeps eight checkpoints, and up to 4,096 more entries for a view change: %j',
-  ({ active, cited, oldest }) => {
+describe('PBFT, at a stable checkpoint', () => {
+  const STABLE = 5080;
+  const PERIOD = 10;
+  const EIGHT_PERIODS_BACK = STABLE - 8 * PERIOD;
+
+  // A replica that is not active is in a view change, which cites the checkpoint that it started from.
+  it.each([
+    { keeps: 'eight periods', active: true, cited: 4000, oldestKept: EIGHT_PERIODS_BACK },
+    { keeps: 'what a view change cites', active: false, cited: 4000, oldestKept: 4000 },
+    {
+      keeps: 'at most 4,096 more for a view change',
+      active: false,
+      cited: 0,
+      oldestKept: EIGHT_PERIODS_BACK - 4096,
+    },
+  ])('keeps $keeps', ({ active, cited, oldestKept }) => {
     const { state } = openLayer<Pbft['state']>('protocol', { protocol: { id: 'pbft' } });
-    state.signatures = mapOf([oldest - 1, oldest], () => new Map());
-    state.preparedDigests = mapOf([oldest - 1, oldest], () => new Map());
-    Object.assign(state.replicas[0], { active, viewChanges: [{ stableCheckpoint: { sequence: cited } }] });
-    checkStableCheckpoint(
-      partial<Pbft>({ state, host: honestHost, values: { checkpointPeriod: 10 } }),
-      0,
-      partial({ sequence: 5080 }),
-    );
-    expect([...state.signatures.keys(), ...state.preparedDigests.keys()]).toEqual([oldest, oldest]);
-  },
-);
+    for (const sequence of [oldestKept - 1, oldestKept]) {
+      state.signatures.set(sequence, new Map());
+      state.preparedDigests.set(sequence, new Map());
+    }
+    Object.assign(state.replicas[AGENT], {
+      active,
+      viewChanges: [{ stableCheckpoint: { sequence: cited } }],
+    });
 
-it.each([
-  { pruneThreshold: 3, kept: [1, 2, 3] },
-  { pruneThreshold: 2, kept: [2, 3] },
-])(
-  'Paxos forgets what all have executed once it holds over $pruneThreshold slots',
-  ({ pruneThreshold, kept }) => {
+    const pbft = partial<Pbft>({ state, host: honestHost, values: { checkpointPeriod: PERIOD } });
+    checkStableCheckpoint(pbft, AGENT, partial({ sequence: STABLE }));
+
+    expect([...state.signatures.keys()]).toEqual([oldestKept]);
+    expect([...state.preparedDigests.keys()]).toEqual([oldestKept]);
+  });
+});
+
+describe('Paxos, with three chosen slots of which every server has executed the first', () => {
+  const BALLOT = 1;
+  const MAJORITY = [0, 1];
+  const NEXT_SLOT_TO_EXECUTE = [2, 3, 4];
+
+  it.each([
+    { pruneThreshold: 3, kept: [1, 2, 3] },
+    { pruneThreshold: 2, kept: [2, 3] },
+  ])('keeps $kept if it prunes above $pruneThreshold slots', ({ pruneThreshold, kept }) => {
     const { state, host } = openLayer<Paxos['state']>('protocol', {
       agents: 3,
       protocol: { id: 'multi-paxos' },
     });
     state.pruneThreshold = pruneThreshold;
-    for (const [agent, server] of state.servers.entries()) server.slotOut = 2 + agent;
+    for (const [agent, server] of state.servers.entries()) server.slotOut = NEXT_SLOT_TO_EXECUTE[agent];
+
+    const paxos = partial<Paxos>({ state, host });
     for (const slot of [1, 2, 3])
-      for (const agent of [0, 1])
-        recordAcceptance(partial<Paxos>({ state, host }), agent, slot, 1, partial({ sequence: slot }));
+      for (const agent of MAJORITY) recordAcceptance(paxos, agent, slot, BALLOT, partial({ sequence: slot }));
+
     expect([...state.acceptances.keys()]).toEqual(kept);
     expect([...state.chosenValues.keys()]).toEqual(kept);
-  },
-);
+  });
+});
 
-it.each([
-  { views: 8191, isChecked: true },
-  { views: 8192, isChecked: false },
-])(
-  'HotStuff forgets its first certificate at the 8,192nd, and keeps recent ones: %j',
-  ({ views, isChecked }) => {
-    const conflictsAt = (conflicting: number) => {
-      const hotstuff = partial<HotStuff>({
-        host: honestHost,
-        state: { certifiedBlocks: new Map(), violation: null },
-      });
-      for (let view = 1; view <= views; view++) checkQC(hotstuff, 0, partial({ phase: 0, view, block: 1 }));
-      checkQC(hotstuff, 0, partial({ phase: 0, view: conflicting, block: 2 }));
-      return hotstuff.state.violation !== null;
-    };
-    expect([conflictsAt(1), conflictsAt(8000)]).toEqual([isChecked, true]);
-  },
-);
+describe('HotStuff', () => {
+  const MAX_CERTIFICATES = 8192;
+
+  /** Certifies one block in each of `views` views, and then another in an earlier view. Only a record can reveal that. */
+  function noticesConflict({ views, inView }: { views: number; inView: number }): boolean {
+    const hotstuff = partial<HotStuff>({
+      host: honestHost,
+      state: { certifiedBlocks: new Map(), violation: null },
+    });
+    const certify = (view: number, block: number): void =>
+      checkQC(hotstuff, AGENT, partial({ phase: 0, view, block }));
+    for (let view = 1; view <= views; view++) certify(view, 1);
+    certify(inView, 2);
+    return hotstuff.state.violation !== null;
+  }
+
+  it('forgets its first certificate when it reaches the limit', () => {
+    expect(noticesConflict({ views: MAX_CERTIFICATES - 1, inView: 1 })).toBe(true);
+    expect(noticesConflict({ views: MAX_CERTIFICATES, inView: 1 })).toBe(false);
+  });
+
+  it.each([MAX_CERTIFICATES - 1, MAX_CERTIFICATES])('keeps a recent certificate after %d views', (views) => {
+    expect(noticesConflict({ views, inView: 8000 })).toBe(true);
+  });
+});
