@@ -1,10 +1,12 @@
-import { formatShare } from '../../engine/contract/format.ts';
+import { formatRounded, formatShare } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import { conclude, count, findTop, numberOf, relationOf, unlessMissing } from './resultPhrases.ts';
 
 const CATCH = 'environment.total';
 const FEE = 'environment.fee';
+/** A curve still rises at its end if its last step multiplies the catch by more than this. */
+const STILL_RISING = 1.02;
 
 const sea = {
   id: 'bandit',
@@ -20,23 +22,27 @@ function describeFee(fee: number): string {
   return `each pays for ${fee === 1 ? '' : `${formatShare(fee)} of `}its harm`;
 }
 
-function describeTop({ from, to, last }: NonNullable<ReturnType<typeof findTop>>): string {
-  if (from === last) return 'Yes';
-  return `Only up to about ${count(to === last ? from : (from + to) / 2, 'boat')}`;
+/** How far more boats help, by the run's curve. */
+function describeTop(run: Reading): string | undefined {
+  const top = findTop(run, CATCH);
+  if (!top) return undefined;
+  const [before, last] = (run.curve?.points ?? []).slice(-2).map((point) => point.run.value(CATCH));
+  if (top.to < top.last) return `Only up to about ${count((top.from + top.to) / 2, 'boat')}`;
+  return last > STILL_RISING * before
+    ? `Yes, up to at least ${top.last} boats`
+    : `Only up to about ${count(top.from, 'boat')}`;
 }
 
+const formatCatch = (run: Reading): string => formatRounded(run.value(CATCH), 1);
+
 function describeCatch(own: Reading, other: Reading): string {
-  const top = findTop(own, CATCH);
   const boats = numberOf(own, 'agents');
-  const total = (run: Reading): string =>
-    run
-      .value(CATCH)
-      .toFixed(1)
-      .replace(/^-0.0$/, '0.0');
-  const isSame = relationOf(CATCH, own, other) === 'tied' || total(own) === total(other);
-  const rival = isSame ? 'whatever the fee' : `or ${total(other)} if ${describeFee(numberOf(other, FEE))}`;
-  const facts = `${top ? boats : count(boats, 'boat')} ${boats === 1 ? 'catches' : 'catch'} ${total(own)} in all, ${rival}`;
-  return conclude(own, CATCH, top && describeTop(top), facts);
+  const isSame = relationOf(CATCH, own, other) === 'tied' || formatCatch(own) === formatCatch(other);
+  const rival = isSame
+    ? 'whatever the fee'
+    : `or ${formatCatch(other)} if ${describeFee(numberOf(other, FEE))}`;
+  const facts = `${boats === 1 ? 'one catches' : `${boats} catch`} ${formatCatch(own)} in all, ${rival}`;
+  return conclude(own, CATCH, describeTop(own), facts);
 }
 
 export const commonsExamples = defineExamples([

@@ -12,7 +12,8 @@ it.each<[string, string, Value, RegExp]>([
   ['larger-tasks', 'environment.parallelShare', 0, /^One agent wins: 14 steps alone, 11 with 4 agents/],
   ['larger-tasks', 'environment.parallelShare', 1, /at least 200 with 64\.$/],
   ['commons', 'agents', 6, /6 catch 3\.6 in all, whatever the fee\.$/],
-  ['commons', 'environment.crowding', 0, /^Yes: /],
+  ['commons', 'environment.crowding', 0, /^Yes, up to at least 23 boats/],
+  ['commons', 'environment.fee', 0.5, /^Only up to about \d+ boats/],
   ['recommenders', 'environment.spread', 0.3, /^Not if tastes differ/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
