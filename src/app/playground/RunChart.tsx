@@ -182,9 +182,12 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   });
   const isCutOff = y.limit !== undefined;
 
+  // Beside a picture, a legend would take its height from the plot.
+  const hasLegendRoom = view.main === 'charts';
   const notes = [
     describeSpan(own.known, { horizon, counts: counter && countedNoun(counter) }) || metric.period,
     useDirectionNote(metric),
+    !hasLegendRoom && series.some(({ low }) => low) && 'with 95% interval',
     isCutOff && 'early values off scale',
     wantsLog && !y.log && 'linear scale, as values are negative',
   ];
@@ -213,6 +216,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
       references={goalLines}
       smoothing={view.smoothing}
       intervalLabel={`95% confidence interval, mean of ${seedCount} seeds`}
+      intervalInLegend={hasLegendRoom}
       caption={useCaption()}
       onZoom={(zoom) => setRange({ ...range, ...zoom })}
       actions={

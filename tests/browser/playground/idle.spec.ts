@@ -76,7 +76,10 @@ for (const id of ['hidden-picture', 'cliff', 'votes-level-off'])
     await page.route('**/engineWorker-*.js', (route) => void held.push(route), { times: 1 });
     await page.goto(`${lab.address}#playground?example=${id}`);
     await expect(page.locator('[data-path="agents"] [type="range"]')).toBeVisible();
-    await expect(page.locator('.viz-chart svg[role="img"]')).toHaveAttribute('aria-label', /from \S*\d/);
+    await expect(page.locator('.viz-chart svg[role="img"]').first()).toHaveAttribute(
+      'aria-label',
+      /from \S*\d/,
+    );
     await expect(page.locator('.playground-result')).toHaveText(/\d/);
     await expect(page.getByText('Starting the simulation…')).toBeVisible();
     // A handle has no box once its element has been replaced.

@@ -230,7 +230,10 @@ test('8. more load raises the p99 latency of both monolith and microservices', {
   expect(loaded[1]).toBeGreaterThan(monolith);
 });
 
-test('9. five architectures run side by side under their names', { tag: '@all' }, async ({ playground }) => {
+test('9. five architectures run side by side under their names', { tag: '@all' }, async ({
+  playground,
+  page,
+}) => {
   await playground.open(encodeLink(fiveDesigns));
   await playground.seek(0.3);
   const names = ['Centralized', 'Single agent', 'Independent', 'Decentralized', 'Hybrid'];
@@ -240,7 +243,10 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   await expect(playground.view.getByRole('img')).toHaveAccessibleName(new RegExp(rows.join('.*')));
   await playground.show('Network');
   const panes = playground.view.getByRole('region');
-  await expect(panes).toHaveText(names.map((name) => new RegExp(`${name}.*?[\\d.]+%`)));
+  const headings = names.map((name) => new RegExp(`${name}.*?[\\d.]+%`));
+  await expect(panes).toHaveText(headings.slice(0, 4));
+  await page.getByRole('combobox', { name: /Fourth picture/ }).selectOption('Hybrid');
+  await expect(panes).toHaveText(headings.toSpliced(3, 1));
   expect(new Set(await panes.locator('strong').allInnerTexts()).size).toBeGreaterThan(2);
   await playground.click('Hybrid');
   await playground.click('Edit Hybrid');

@@ -9,8 +9,6 @@ test('chosen voters are made weak and dishonest, and the vote gets worse', async
   };
   await playground.openExample('majority-vote');
   await playground.show('Network');
-  // The example's live chart appears once the charts are the user's own.
-  await playground.choose('Add chart', 'environment.tokens');
   const before = await finalAccuracy();
 
   for (const agent of [1, 2]) {
