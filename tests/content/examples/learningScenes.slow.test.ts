@@ -45,7 +45,10 @@ it('does not say that a crashed agent is learning', () => {
     faults: [{ id: 'crash', law: 'once', atSeconds: 2, lastsSeconds: 0 }],
   });
   const captions = [1, 3].map((time) => findGrid(sceneAt(time), 'Learned route').valueCaption);
-  expect(captions).toEqual([expect.stringContaining('is learning'), expect.stringContaining('has crashed')]);
+  expect(captions).toEqual([
+    expect.stringContaining('Learning what'),
+    expect.stringContaining('has crashed'),
+  ]);
 });
 
 describe('agents on the arms of a bandit', () => {

@@ -255,3 +255,16 @@ it.each([
     expectShare(forecasts, (forecast) => forecast === -1, follows);
   },
 );
+
+it.each(['sequence', 'at-once'])(
+  'with a timetable, analysts in the order %s start a problem every 7 s',
+  (order) => {
+    // Four turns of 0.15 s with a message of 0.1 s each, and the pause.
+    const { world, state } = openLayer<AnalystsState>('environment', {
+      environment: { id: 'analysts', order, timetable: true, thinkSeconds: 0.15, pauseSeconds: 6 },
+    });
+    world.advance(71);
+    expect(state.round).toBe(10);
+    expect(state.startedAt).toBeCloseTo(70, 9);
+  },
+);

@@ -76,7 +76,7 @@ function describePolicy(map: GridMap, host: Host, route?: readonly number[]): Pa
     policy: cells.map((cell) => (hasArrow(cell) ? greedyMove(cell) : NO_MOVE)),
     values,
     valueLabel: 'Learned value',
-    valueCaption: host.alive[0] ? explainValues(values, route) : 'The agent has crashed, and learns no more',
+    valueCaption: host.alive[0] ? explainValues(values, route) : 'The agent has crashed',
   };
 }
 
