@@ -6,7 +6,7 @@ import { agentChartId } from './store/presentation.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
-import { ChartOverridesContext, useCharts, useOptionalSession, usePlayground } from './context.ts';
+import { useCharts, useOptionalSession, usePlayground } from './context.ts';
 import { afterFirstPicture, reportPictureDrawn } from '../views/drawing/firstPicture.ts';
 
 const loadRunChart = () => afterFirstPicture().then(async () => (await import('./RunChart.tsx')).RunChart);
@@ -50,7 +50,6 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
   const charts = useCharts();
   const goals = use(ChartGoalsContext);
   const { view, display } = usePlayground('document');
-  const { titles = display?.labels } = use(ChartOverridesContext);
   const hasPicture = view.main !== 'charts';
   useEffect(() => {
     // Nothing need wait for a picture that will not come.
@@ -70,7 +69,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
           <Lazy
             key="metric"
             load={loadRunChart}
-            props={{ metric: { ...metric, label: titles?.[chart] ?? metric.label }, actions: menu }}
+            props={{ metric: { ...metric, label: display?.labels?.[chart] ?? metric.label }, actions: menu }}
           />
         ) : (
           <Lazy load={loadAgentChart} props={{ channel, actions: menu }} />

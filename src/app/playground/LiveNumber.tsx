@@ -1,11 +1,11 @@
-import { type ReactNode, use } from 'react';
+import { type ReactNode } from 'react';
 import { chartMetric, countedNoun } from './store/curves.ts';
 import { hasAssumedKinds } from './store/customWorkflow.ts';
 import { mainFigureOf } from './store/presentation.ts';
 import type { Span } from '../session/trailingWindow.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { formatQuantity, formatReading } from '../common/format.ts';
-import { ChartOverridesContext, useCharts, usePlayground, useRunLabels, useSession } from './context.ts';
+import { useCharts, usePlayground, useRunLabels, useSession } from './context.ts';
 import type { Snapshot } from './result/store/snapshot.ts';
 import { useSnapshot } from './result/useSnapshot.ts';
 
@@ -30,7 +30,6 @@ function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined)
 export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
-  const { minSamples, titles, means } = use(ChartOverridesContext);
   const document = usePlayground('document');
   const { scenario } = document.pinned[run - 1] ?? document;
   const mainFigure = mainFigureOf(document);
@@ -38,26 +37,11 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const candidates = mainFigure === undefined ? charts : [mainFigure, ...charts];
   const metric = candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
   if (!metric) return null;
-  const figure = snapshot?.read(run, metric.id, minSamples);
+  const figure = snapshot?.read(run, metric.id);
   // A mean would still show the work from before the crashes.
   const isDown = snapshot?.read(run, 'world.alive').value === 0;
   const reading = formatReading(figure && !isDown ? figure.value : NaN, metric.unit);
   const period = document.view.window === 0 || mainFigure !== undefined ? ' so\u00a0far' : ' now';
-  const mean = means?.[run];
-  if (mean)
-    return (
-      <p className="playground-number" title={mean.help}>
-        <strong data-stale={mean.isStale}>{mean.value}</strong>{' '}
-        <span>
-          {mean.noun}
-          {mean.value !== '–' && ' (mean)'}{' '}
-          <small>
-            {mean.progressLabel ?? (titles?.[metric.id] ? 'This run' : (metric.short ?? metric.label))}
-            {period}: {reading}
-          </small>
-        </span>
-      </p>
-    );
   const method = [
     metric.label,
     snapshot && describePeriod(snapshot, run, figure?.span),
@@ -67,7 +51,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
     <p className="playground-number" title={method.filter(Boolean).join(', ')}>
       <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
       <span>
-        {titles?.[metric.id] ?? document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
+        {document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
         {period}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}
@@ -82,8 +66,7 @@ export function LiveFigures({ run }: LiveNumberProps): ReactNode {
   const snapshot = useSnapshot();
   const { figures = [], runNotes = {}, labels = {} } = usePlayground('document').display ?? {};
   const runLabel = useRunLabels()[run];
-  const { notes } = use(ChartOverridesContext);
-  const note = Object.hasOwn(runNotes, runLabel) ? runNotes[runLabel] : notes?.[run];
+  const note = Object.hasOwn(runNotes, runLabel) ? runNotes[runLabel] : undefined;
   const lines = figures
     .flatMap((figure) => metrics.filter(({ id }) => id === figure))
     .map(({ id, label, unit, help }) => {

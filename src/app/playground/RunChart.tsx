@@ -63,16 +63,13 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const document = usePlayground('document');
   const previousRun = usePlayground('previousRun');
   const followed = useFollowedChanges();
-  const { colours } = use(ChartOverridesContext);
   // Each pane already says which changes it follows.
   const hasPanes = document.view.main === 'compare';
   const series = useRunLabels().flatMap((name, index): ChartSeries[] => {
     const curve = shown[index];
     // `followed` has the changes that each pinned run has taken over. The pinned runs start at index 1.
     const label = !hasPanes && followed[index - 1]?.length ? `${name} + your change` : name;
-    return curve
-      ? [{ ...curve, label, colour: colours?.[index] ?? runColour(index), live: curve === live }]
-      : [];
+    return curve ? [{ ...curve, label, colour: runColour(index), live: curve === live }] : [];
   });
   const isMeanOfSingleRun = shown.length === 1 && shown[0] !== live;
   if (previous && previousRun) {

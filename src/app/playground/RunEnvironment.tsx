@@ -1,4 +1,4 @@
-import { type ComponentProps, type ReactNode, use, useMemo } from 'react';
+import { type ComponentProps, type ReactNode, useMemo } from 'react';
 import { EnvironmentView } from '../views/environment/EnvironmentView.tsx';
 import type { RunFigures } from '../views/environment/draw/panel.ts';
 import { ChartOverridesContext } from './context.ts';
@@ -13,15 +13,14 @@ interface RunEnvironmentProps extends ComponentProps<typeof EnvironmentView> {
 /** A run's environment view, whose totals come from the same snapshot as the sentence and the large figures. */
 export function RunEnvironment({ run, ...props }: RunEnvironmentProps): ReactNode {
   const snapshot = useSnapshot();
-  const { minSamples } = use(ChartOverridesContext);
   const runCount = props.peers?.length ?? 1;
   const figures = useMemo(
     (): RunFigures => ({
       run,
       runCount,
-      read: (index, metric) => snapshot?.read(index, metric, minSamples) ?? missingFigure,
+      read: (index, metric) => snapshot?.read(index, metric) ?? missingFigure,
     }),
-    [run, runCount, snapshot, minSamples],
+    [run, runCount, snapshot],
   );
   return <EnvironmentView {...props} figures={figures} />;
 }

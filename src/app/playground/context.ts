@@ -10,8 +10,6 @@ import { chartsOf, headingOf } from './store/presentation.ts';
 import type { PlaygroundState } from './store/state.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
-import type { Colour } from '../views/drawing/draw/palette.ts';
-import type { StageFigure } from '../views/stage/draw/figures.ts';
 
 /** Changes of one slider within this share of the timeline get one marker. */
 const MARKER_GAP = 0.04;
@@ -28,16 +26,6 @@ export const EditableContext = createContext(false);
 export const FixedScenarioContext = createContext(false);
 
 export interface ChartOverrides {
-  /** The fewest samples from which a mean is drawn, where the default would leave a chart empty. */
-  minSamples?: number;
-  /** By run. */
-  colours?: readonly Colour[];
-  /** By run: means of finished runs, which take the place of the large live figures. */
-  means?: readonly StageFigure[];
-  /** By run: how it works. Default: the example's notes. */
-  notes?: readonly (string | undefined)[];
-  /** By chart. */
-  titles?: Readonly<Record<string, string>>;
   /** Leaves out the scaling curves, which would give a lesson's answer away. */
   hidesCurves?: boolean;
   /** The runs' names stand as they were opened, even where a lesson's author changed the example. */

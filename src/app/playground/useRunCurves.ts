@@ -10,7 +10,7 @@ import {
   curveUntil,
 } from './store/curves.ts';
 import { chartOfRun, RATE_PREFIX } from './store/presentation.ts';
-import { ChartOverridesContext, useController, usePlayground, useSession } from './context.ts';
+import { useController, usePlayground, useSession } from './context.ts';
 
 export interface RunCurves {
   /** The current run and then each pinned run, up to the playhead. With several seeds, their means. */
@@ -73,14 +73,13 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const document = usePlayground('document');
   const { view } = document;
   const horizon = usePlayground('horizon');
-  const { minSamples } = use(ChartOverridesContext);
   const previousRun = usePlayground('previousRun');
   const { time } = useStore(clock.status);
   const { runs } = useStore(background.store);
   const xAxis = data.recording.metrics.find(({ id }) => id === view.xAxis)?.id;
   const changes = changeTimes(document);
   return charts.map((chart) => {
-    const options: CurveOptions = { chart, xAxis, horizon, window: view.window, minSamples, changes };
+    const options: CurveOptions = { chart, xAxis, horizon, window: view.window, changes };
     const backgroundCurves = runs.map(({ seeds }, run) =>
       combineCached(seeds, { ...options, chart: chartOfRun(document, run, chart) }),
     );

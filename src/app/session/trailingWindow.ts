@@ -27,8 +27,6 @@ export interface WindowOptions {
   seconds: number;
   /** The number of runs that will be averaged, which share the required samples. Default: 1. */
   runs?: number;
-  /** Replaces `MIN_SAMPLES`. */
-  minSamples?: number;
   /** The times of live changes of a parameter, in order. No window reaches back across one. */
   changes?: readonly number[];
 }
@@ -112,8 +110,8 @@ export function trailingWindow(
 
   // A percentile's rank from 0 to 1, or 0 for a mean or rate. The 0.99 quantile needs 100 samples.
   const rank = totals.histograms[0][column]?.rank ?? 0;
-  const { runs = 1, minSamples = MIN_SAMPLES } = options;
-  const required = Math.max(Math.ceil(minSamples / runs), Math.round(1 / (1 - rank)));
+  const { runs = 1 } = options;
+  const required = Math.max(Math.ceil(MIN_SAMPLES / runs), Math.round(1 / (1 - rank)));
   // Without weights, an earlier row cannot be subtracted, so the window always starts at time 0.
   const canRestart = hasWeights;
   const seconds = canRestart ? options.seconds : 0;

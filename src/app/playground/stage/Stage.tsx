@@ -1,19 +1,11 @@
-import { type ReactNode, use, useCallback, useState } from 'react';
+import { type ReactNode, useCallback, useState } from 'react';
 import { finderOf, type PartDescription } from '../../../engine/contract/description.ts';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { type StageRun, StageView } from '../../views/stage/StageView.tsx';
 import { PinnedSource } from '../compare/PinnedSource.tsx';
-import {
-  ChartOverridesContext,
-  useCaption,
-  useCharts,
-  useController,
-  usePlayground,
-  useRunLabels,
-  useSession,
-} from '../context.ts';
+import { useCaption, useCharts, useController, usePlayground, useRunLabels, useSession } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { hasStage } from '../store/presentation.ts';
 import type { PinnedResult } from '../usePinnedSession.ts';
@@ -46,8 +38,7 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
   const worksAlone = design && findModule('architecture', design.id)?.profile?.worksAlone;
   const namesDesign = design && comparesDesigns && !worksAlone && !name.includes(design.label);
   const { runNotes = {} } = usePlayground('document').display ?? {};
-  const { notes } = use(ChartOverridesContext);
-  const note = Object.hasOwn(runNotes, name) ? runNotes[name] : notes?.[run];
+  const note = Object.hasOwn(runNotes, name) ? runNotes[name] : undefined;
   const isSingleAgent = worksAlone && agents === 1;
   return (
     <>
@@ -82,7 +73,6 @@ export function Stage({ panes, editable, toolbarTarget }: StageProps): ReactNode
   const selection = usePlayground('selection');
   const session = useSession();
   const snapshot = useSnapshot();
-  const { minSamples, means } = use(ChartOverridesContext);
   const labels = useRunLabels();
   const charts = useCharts().slice(0, 2);
   const pinned = panes ? document.pinned : [];
@@ -116,10 +106,9 @@ export function Stage({ panes, editable, toolbarTarget }: StageProps): ReactNode
       heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
       selected: selection?.kind === 'agent' && (selection.run ?? 0) === run ? selection.agent : undefined,
       readFigures(replays) {
-        if (means) return [means[run]];
         const teams = scenarios.map((_, one) => replays[rows.indexOf(one)] ?? null);
         return charts.flatMap(
-          (id) => (snapshot && readFigure(snapshot, run, Math.max(...rows) + 1, id, teams, minSamples)) ?? [],
+          (id) => (snapshot && readFigure(snapshot, run, Math.max(...rows) + 1, id, teams)) ?? [],
         );
       },
     };
@@ -130,7 +119,7 @@ export function Stage({ panes, editable, toolbarTarget }: StageProps): ReactNode
       <StageView
         {...{ clock, runs, toolbarTarget }}
         caption={useCaption()}
-        figuresTitle={means ? 'Mean of finished runs' : describeSample(snapshot, charts[0])}
+        figuresTitle={describeSample(snapshot, charts[0])}
         onSelectAgent={(agent, row) => select({ kind: 'agent', agent, run: rows[row] })}
       />
       {rows.slice(1).map((run) => (

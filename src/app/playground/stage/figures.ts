@@ -58,19 +58,18 @@ export function readFigure(
   runs: number,
   id: string,
   teams: readonly (Team | null)[],
-  minSamples?: number,
 ): StageFigure | undefined {
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
   const { unit, label, short = label, help, better } = metric;
-  const figure = snapshot.read(run, id, minSamples);
+  const figure = snapshot.read(run, id);
   const { value, margin, isStale } = figure;
   const others = range(runs)
     .filter((other) => other !== run)
-    .map((other) => snapshot.read(other, id, minSamples));
+    .map((other) => snapshot.read(other, id));
   const compared = range(runs).map(
     (one): ComparedRun => ({
-      read: (other) => snapshot.read(one, other, minSamples).value,
+      read: (other) => snapshot.read(one, other).value,
       team: teams[one],
     }),
   );

@@ -9,6 +9,8 @@ import type { Catalog } from './parameters.ts';
 /** A caveat is about how designs rank, so an example that compares two variants of one design has none. */
 export function listCaveats(catalog: Catalog, document: PlaygroundDocument): string[] {
   const runs = [document, ...document.pinned];
+  // A question about a protocol may borrow the team model's voters, but claims nothing about LLMs.
+  if (document.view.question !== undefined && !document.scenario.architecture) return [];
   const compared = originalOf(document)?.pinned ?? [];
   const designs = new Set([...runs, ...compared].map(({ scenario }) => scenario.architecture?.id));
   if (compared.length > 0 && designs.size === 1) return [];

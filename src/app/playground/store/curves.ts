@@ -44,7 +44,6 @@ export interface CurveOptions {
   until?: number;
   /** Seconds of the trailing window, or 0 for since the start. Default: `defaultWindow`. */
   window?: number;
-  minSamples?: number;
   /** See `changeTimes`. */
   changes?: readonly number[];
 }
@@ -114,18 +113,10 @@ export function rateOf(
 /** One run's line. Against a counter, it has a point wherever the counter has advanced. */
 export function curveOf(
   run: SampledRun,
-  {
-    chart,
-    xAxis,
-    horizon,
-    until = horizon,
-    window = defaultWindow(horizon),
-    minSamples,
-    changes,
-  }: CurveOptions,
+  { chart, xAxis, horizon, until = horizon, window = defaultWindow(horizon), changes }: CurveOptions,
   seedCount = 1,
 ): Curve | null {
-  const windowed = windowedSeries(run, chart, { seconds: window, runs: seedCount, minSamples, changes });
+  const windowed = windowedSeries(run, chart, { seconds: window, runs: seedCount, changes });
   const series = windowed ?? seriesOf(run, metricOfChart(chart));
   const positions = xAxis ? seriesOf(run, xAxis)?.values : series?.times;
   if (!series || !positions) return null;

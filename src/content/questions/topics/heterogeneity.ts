@@ -191,8 +191,7 @@ const pay: Question = {
   subtitle: 'Piece rate vs. equal team share vs. difference rewards',
   keywords:
     'incentives, free riding, credit assignment, marginal contribution, mechanism design, different objectives',
-  description:
-    'The agents model LLMs. Effort is costly, and selfish agents learn how much of it pays. The scales weigh extra pay against that cost.',
+  description: 'The agents model LLMs. Effort is costly, and selfish agents learn how much of it pays.',
   notes:
     'A piece rate pays for every step, right or wrong. An equal share also pays free riders. A difference reward is the agent’s marginal contribution. The cost of effort, 15% of the reward for a correct step, is assumed and not measured. Single agents always work at full effort, so they are shown but not ranked; with the full budget, one votes over 3 passes.',
   scenario: {

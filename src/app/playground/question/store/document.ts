@@ -33,6 +33,7 @@ const MAX_PLAYBACK_SECONDS = 120;
 const STAGE_START_SHARE = 0.4;
 /** As in the examples, the figures beside the stage average several seeds, because one has too few tasks. */
 export const STAGE_SEEDS = 8;
+const MAX_NOTED_ROWS = 3;
 
 /**
  * The designs that get a run, in the question's order. Of the baselines, these are the one that the answer is measured
@@ -112,7 +113,9 @@ export async function questionDocument(
     ...(!run.chart && { window: 0 }),
     ...(experiment.isGuessing && { time: 0 }),
   };
-  const notes = allDesigns(question).map((design) => [design.label, designNote(design)]);
+  // More rows on the stage leave no room for notes.
+  const noted = isStage && designs.length > MAX_NOTED_ROWS ? [] : designs;
+  const notes = noted.map((design) => [design.label, designNote(design)]);
   const runNotes = Object.fromEntries(notes.filter(([, note]) => note));
   return { ...document, view, display: { runNotes, labels: { [metric.id]: metric.label } } };
 }

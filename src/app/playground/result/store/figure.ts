@@ -49,7 +49,6 @@ export interface FigureOptions {
   window: number;
   /** The times at which a parameter was changed during the run. */
   changes: readonly number[];
-  minSamples?: number;
 }
 
 interface SeedReading extends Pick<Figure, 'value' | 'margin' | 'count' | 'span' | 'spansChange'> {
@@ -85,7 +84,7 @@ export function readSeed(
   options: FigureOptions,
   seedCount: number,
 ): SeedReading {
-  const { time, horizon, changes, minSamples } = options;
+  const { time, horizon, changes } = options;
   const { metrics, series, current } = seed;
   const row = bisectRight(series.times, time) - 1;
   const column = metrics.findIndex(({ id }) => id === metricOfChart(chart));
@@ -95,7 +94,6 @@ export function readSeed(
   const window = trailingWindow(seed, chart, {
     seconds: options.window,
     runs: seedCount,
-    minSamples,
     changes,
   });
   if (!window) {

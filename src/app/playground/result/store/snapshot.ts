@@ -43,7 +43,7 @@ export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   horizon: number;
   runs: readonly (Pick<RunInput, 'error'> & { isRecomputing: boolean })[];
   /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
-  read(run: number, chart: string, minSamples?: number): Figure;
+  read(run: number, chart: string): Figure;
   describe(run: number, chart: string): MetricInfo | undefined;
   /** The small counts that `read` has returned for live runs. The feed watches them, to keep up with the picture. */
   counts: readonly { run: number; metric: string; value: number }[];
@@ -107,13 +107,13 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
   const freshness = { time, horizon, isProvisional, changedAt: changes.at(-1) ?? -Infinity };
   const counts: Snapshot['counts'][number][] = [];
 
-  function measure(run: number, chart: string, minSamples?: number): Figure {
+  function measure(run: number, chart: string): Figure {
     const key = `${run} ${chart}`;
     const lastShown = shown.get(key) ?? missingFigure;
     if (runs.at(run)?.isRecomputing) return { ...lastShown, isStale: true };
     const seeds = seedsOf(run);
     const metric = chartOfRun(document, run, chart);
-    const measured = measureFigure(seeds, metric, { time, horizon, window, changes, minSamples });
+    const measured = measureFigure(seeds, metric, { time, horizon, window, changes });
     const standIn = findStandIn(measured, lastShown, { ...freshness, firstSeed: seeds[0] });
     if (standIn) return { ...standIn, isStale: true };
     shown.set(key, measured);
@@ -123,9 +123,9 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
 
   // Several components read the same figure, which is measured once.
   const figures = new Map<string, Figure>();
-  function read(run: number, chart: string, minSamples?: number): Figure {
-    const key = `${run} ${chart} ${minSamples}`;
-    const figure = figures.get(key) ?? measure(run, chart, minSamples);
+  function read(run: number, chart: string): Figure {
+    const key = `${run} ${chart}`;
+    const figure = figures.get(key) ?? measure(run, chart);
     figures.set(key, figure);
     return figure;
   }

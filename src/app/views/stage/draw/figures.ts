@@ -32,8 +32,6 @@ export interface StageFigure {
   help: string;
   isStale: boolean;
   parts: BarPart[];
-  /** Names the live figure under a mean. */
-  progressLabel?: string;
 }
 
 /** The text of a part in the key under its bar. The solved tasks need none, since the score counts them. */
