@@ -1,7 +1,6 @@
 import { type ComponentProps, type ReactNode, useMemo } from 'react';
 import { EnvironmentView } from '../views/environment/EnvironmentView.tsx';
 import type { RunFigures } from '../views/environment/draw/panel.ts';
-import { ChartOverridesContext } from './context.ts';
 import { missingFigure } from './result/store/figure.ts';
 import { useSnapshot } from './result/useSnapshot.ts';
 

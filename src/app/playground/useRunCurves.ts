@@ -1,4 +1,3 @@
-import { use } from 'react';
 import { useStore } from 'zustand';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import {

@@ -71,8 +71,6 @@ const designNotes: ReadonlyMap<string, string> = new Map([
   ['Self-healing links', 'A crashed node’s neighbours link up'],
   ['Erasure coding', 'Sends messages in fragments, with spares'],
   ['Reed–Solomon code', 'Extra bytes repair flipped bits'],
-  ['Sequential forecasts', 'Each hears all earlier forecasts'],
-  ['Independent forecasts', 'Each forecasts alone, then they vote'],
   ['Harm-first review', 'Starts with what spreads harm fastest'],
   ['Oldest-first review', 'Takes posts in order of arrival'],
   ['Review plus downranking', 'Shows suspicious posts less until reviewed'],

@@ -68,8 +68,10 @@ export interface RunSettings {
   seconds?: number;
   /** Applies only to the run shown, such as three commands instead of ten. */
   patch?: Patch;
-  /** The metric plotted against time. Absent: the question's metric. */
+  /** The metric plotted against time. Absent: the question's metric, since the start. */
   chart?: string;
+  /** The seeds behind the live figures, where one run has too few samples for a mean. */
+  seeds?: number;
   /** The simulated second from which to play, so as to skip a warm-up. */
   start?: number;
   /** Replace the picture and the panel of the most similar example, where those do not suit all designs. */

@@ -11,7 +11,7 @@ export function listCaveats(catalog: Catalog, document: PlaygroundDocument): str
   const runs = [document, ...document.pinned];
   // A question about a protocol may borrow the team model's voters, but claims nothing about LLMs.
   if (document.view.question !== undefined && !document.scenario.architecture) return [];
-  const compared = originalOf(document)?.pinned ?? [];
+  const compared = (document.view.question === undefined ? originalOf(document) : document)?.pinned ?? [];
   const designs = new Set([...runs, ...compared].map(({ scenario }) => scenario.architecture?.id));
   if (compared.length > 0 && designs.size === 1) return [];
   return [

@@ -149,7 +149,7 @@ const liars: Question = {
   condition: 'all',
   guess: { kind: 'axis', at: 4, prompt: 'How many Byzantine nodes out of 10 does it take to break PBFT?' },
   startAt: 1,
-  run: { pace: 0.06, seconds: 0.9, patch: { 'environment.limit': 3 }, view: 'environment' },
+  run: { pace: 0.06, seeds: 10, seconds: 0.9, patch: { 'environment.limit': 3 }, view: 'environment' },
   seeds: 60,
 };
 
@@ -196,7 +196,7 @@ const votesToOne: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: { ahead: 'No' } },
   guess: { kind: 'design', at: 16, prompt: 'Which protocol needs fewer messages with 16 nodes?' },
-  run: { pace: 0.05, start: 0.6 },
+  run: { pace: 0.05, start: 0.8 },
   seconds: 3,
   seeds: 20,
 };

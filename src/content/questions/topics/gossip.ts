@@ -273,7 +273,7 @@ const crowdAverage: Question = {
   },
   details: [messagesSent],
   guess: { kind: 'design', at: 120, prompt: 'Which protocol gets 120 nodes closest to the true average?' },
-  run: { pace: 1, start: 11, colour: 'value' },
+  run: { pace: 1, start: 11, colour: 'value', chart: 'protocol.error' },
   seconds: 20,
   seeds: 30,
 };

@@ -110,7 +110,7 @@ const analysts: Question = {
   headline: 'contrast',
   subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 40, prompt: 'Which group of 40 analysts is right more often?' },
-  run: { pace: 3, start: 120 },
+  run: { pace: 3, start: 120, seeds: 6 },
   seconds: 300,
   seeds: 20,
 };

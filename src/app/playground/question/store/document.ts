@@ -108,9 +108,9 @@ export async function questionDocument(
     charts,
     controls: [axis, ...parameters].map(({ path }) => path),
     scaling: { tile: true },
-    ...(isStage && { seeds: STAGE_SEEDS }),
-    // The answer compares whole runs, so its metric is averaged from the start.
-    ...(!run.chart && { window: 0 }),
+    seeds: isStage ? STAGE_SEEDS : run.seeds,
+    // The answer compares whole runs, so its metric is averaged from the start. A learner's keeps moving.
+    ...(!run.chart && !scenario.learner && { window: 0 }),
     ...(experiment.isGuessing && { time: 0 }),
   };
   // More rows on the stage leave no room for notes.
