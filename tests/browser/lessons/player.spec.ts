@@ -21,6 +21,8 @@ test('a prediction hides the result, crashes solve a challenge, and progress sur
   await expect(app.group('Prediction')).toContainText('Correct: They commit after a short pause');
 
   await app.button('Next').click();
+  await expect(page.getByText('Three of the five are still a majority')).toBeVisible();
+  await app.button('Next').click();
   for (const agent of [2, 0, 4]) {
     await app.inspect(agent);
     await app.press('Crash');

@@ -12,7 +12,7 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   page,
 }) => {
   await playground.open();
-  await expect(playground.clock).toHaveText('19.0 s');
+  await expect(playground.clock).toHaveText('19.00 s');
   await playground.seek(0.4);
   await expect(tallyOf(page)).toHaveText('48 of 48');
   await playground.click('Try: switch on Liars');
