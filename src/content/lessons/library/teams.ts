@@ -41,7 +41,7 @@ export const teams: BuiltInLesson = {
           set: { 'architecture.overlook': 0 },
           from: 2000,
           after: 160,
-          outcome: 'If nothing is overlooked, the team only costs more.',
+          outcome: 'Now the gap is within chance, and the team still costs more.',
         },
         notes:
           'In the Environment view, pause and read one task in the Gantt chart: the orchestrator plans, the workers run in parallel, the orchestrator reviews. Ask what would remain of the gain if agents overlooked nothing, then try it: nothing does. Ask whether one pass is a fair rival: with three times the team’s tokens, a single agent could afford fresh passes, which the model treats like colleagues.',

@@ -276,7 +276,7 @@ const steps: readonly Step[] = [
       outcome: 'It never catches up. A group must learn faster than its world changes.',
     },
     notes:
-      'The agents keep their old guesses, and their clues correct them. Learning one picture takes this group over 20 s.',
+      'The agents keep their old guesses, and their clues correct them. Learning one picture takes this group about 20 s.',
   },
   {
     chapter: 'Industries',
