@@ -1,5 +1,5 @@
 /** Number formats that the page and the command line share. Null is always shown as unknown, never as zero. */
-import { formatMoney, formatNumber, formatQuantity } from '../engine/contract/format.ts';
+import { formatMoney, formatNumber, formatQuantity, formatShare } from '../engine/contract/format.ts';
 import type { Cost } from './analysis/cost.ts';
 
 export const UNKNOWN = 'unknown';
@@ -7,8 +7,8 @@ export const UNKNOWN = 'unknown';
 export const formatInteger = (value: number | null): string =>
   value === null ? UNKNOWN : formatNumber(Math.round(value));
 
-export const formatShare = (fraction: number | null): string =>
-  fraction === null ? UNKNOWN : `${Math.round(100 * fraction)}%`;
+export const formatKnownShare = (fraction: number | null): string =>
+  fraction === null ? UNKNOWN : formatShare(fraction);
 
 export const formatCost = (dollars: number | null): string =>
   dollars === null ? UNKNOWN : formatMoney(dollars);
@@ -18,7 +18,7 @@ export const formatKnownCost = ({ dollars, knownDollars }: Cost, isLowerBound = 
   atLeast(formatCost(knownDollars), isLowerBound || dollars === null);
 
 export const formatScore = (score: number, isShare: boolean): string =>
-  isShare ? formatShare(score) : formatNumber(score);
+  isShare ? formatKnownShare(score) : formatNumber(score);
 
 /** A recorded time. Less than a microsecond is rounding noise from subtracting timestamps. */
 export const formatDuration = (seconds: number | null): string =>

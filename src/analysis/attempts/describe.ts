@@ -1,6 +1,6 @@
 /** The wording of a report on attempts, for the command line and the page. */
 import { countOf } from '../../input/report.ts';
-import { formatMoney, formatNumber } from '../../engine/contract/format.ts';
+import { formatMoney, formatNumber, formatShare } from '../../engine/contract/format.ts';
 import type { CurvePoint } from './curve.ts';
 import type { ForecastValue } from './forecast.ts';
 import { type ModelReport, TESTED_PILOT } from './report.ts';
@@ -119,9 +119,8 @@ export function describeAskedSize(report: ModelReport): string {
 export function describeChecker(report: ModelReport): string {
   const { checker, forecast } = report;
   if (!checker || forecast.length < 2 || !hasEnoughTasks(report)) return '';
-  const percent = (share: number): string => `${Number((100 * share).toFixed(1))}%`;
   const outlook = describeOutlook(report, 'checked', representativeCurve(report));
-  return `Your checker rejects ${percent(checker.catches)} of wrong attempts and ${percent(checker.alarms)} of correct ones, and attempts go on until it accepts one. ${outlook} A checker that repeats its mistakes gains less.`;
+  return `Your checker rejects ${formatShare(checker.catches, 1)} of wrong attempts and ${formatShare(checker.alarms, 1)} of correct ones, and attempts go on until it accepts one. ${outlook} A checker that repeats its mistakes gains less.`;
 }
 
 /** How far the result may be off on other tasks. Empty without a forecast, or with too few tasks. */

@@ -37,10 +37,6 @@ export const labelWithUnit = (label: string, unit = ''): string => (unit ? `${la
 export const formatCount = (count: number, noun: string): string =>
   `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
 
-/** A percentage given from 0 to 100, with a fixed number of decimals. */
-export const formatPercent = (value: number, decimals = 0): string =>
-  Number.isFinite(value) ? `${value.toFixed(decimals)}%` : '–';
-
 /** A relative change given in %, with its sign. */
 export const formatChange = (value: number): string =>
   Number.isFinite(value) ? `${format('+.0f')(value)}%` : '–';

@@ -8,7 +8,7 @@ import {
   formatDuration,
   formatInteger,
   formatKnownCost,
-  formatShare,
+  formatKnownShare,
 } from '../../traces/display.ts';
 import type { Replay } from '../../traces/replay/replay.ts';
 import { type Column, SortableTable } from './SortableTable.tsx';
@@ -56,7 +56,7 @@ export function AgentTable({
       (agent) => agent.outputTokens,
       (tokens) => atLeast(formatInteger(tokens), outputIsLowerBound),
     ),
-    numeric('Cache share', (agent) => agent.cacheShare, formatShare),
+    numeric('Cache share', (agent) => agent.cacheShare, formatKnownShare),
     numeric('Model time', (agent) => agent.modelSeconds, formatDuration),
     numeric('Tool time', (agent) => agent.toolSeconds, formatDuration),
     numeric('Waiting', (agent) => agent.waitingSeconds, formatDuration),

@@ -9,7 +9,7 @@ import {
   formatDuration,
   formatInteger,
   formatKnownCost,
-  formatShare,
+  formatKnownShare,
   UNKNOWN,
 } from '../../traces/display.ts';
 import type { Replay } from '../../traces/replay/replay.ts';
@@ -53,7 +53,7 @@ const TOTALS: Total[] = [
     text: ({ totals, outputIsLowerBound }) => atLeast(formatInteger(totals.outputTokens), outputIsLowerBound),
     amount: ({ totals, outputIsLowerBound }) => (outputIsLowerBound ? null : totals.outputTokens),
   },
-  { label: 'Cache share', text: ({ totals }) => formatShare(totals.cacheShare) },
+  { label: 'Cache share', text: ({ totals }) => formatKnownShare(totals.cacheShare) },
   COST,
 ];
 

@@ -37,7 +37,7 @@ export function expectOnePass(inputs: AdvisorInputs): OnePass {
   };
 }
 
-function formatShare(percent: number): string {
+function describePercent(percent: number): string {
   if (percent < 0.1) return 'under 0.1%';
   const decimals = percent < 10 || percent > 99 ? 1 : 0;
   return `${formatNumber(Number(percent.toFixed(decimals)))}%`;
@@ -47,9 +47,9 @@ function formatShare(percent: number): string {
 export function describeOnePass(inputs: AdvisorInputs): string {
   const { steps, accuracy } = inputs;
   const expected = expectOnePass(inputs);
-  const independent = formatShare(expected.independent);
-  const withSpread = inputs.spread > 0 ? formatShare(expected.withSpread) : independent;
-  const withOverlooked = formatShare(expected.withOverlooked);
+  const independent = describePercent(expected.independent);
+  const withSpread = inputs.spread > 0 ? describePercent(expected.withSpread) : independent;
+  const withOverlooked = describePercent(expected.withOverlooked);
   const sentences = [
     `With independent errors, one pass over ${steps} ${steps === 1 ? 'step' : 'steps'} at ${accuracy}% solves ${independent} of tasks.`,
   ];

@@ -1,3 +1,4 @@
+import { formatShare } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
@@ -29,8 +30,6 @@ const voters = {
   sameError: 0.1,
 };
 
-const percent = (share: unknown): string => `${Number((100 * Number(share)).toPrecision(3))}%`;
-
 const RIGHT = 'environment.allRight';
 const MISSED = 'environment.missed';
 /** A system has recovered if it answers in time during these last seconds of the run. */
@@ -38,7 +37,8 @@ const RECOVERY_SECONDS = 10;
 
 function describeVotes(...runs: Reading[]): string {
   const [low, high] = sortBySetting('architecture.correlation', runs);
-  const correlationOf = (run: Reading): string => percent(run.setting('architecture.correlation'));
+  const correlationOf = (run: Reading): string =>
+    formatShare(Number(run.setting('architecture.correlation')), 2);
   const first = correlationOf(low) === '0%' ? 'if mistakes differ' : `at ${correlationOf(low)} correlation`;
   const second =
     correlationOf(high) === '100%' ? 'if all err together' : `at ${correlationOf(high)} correlation`;
@@ -67,7 +67,7 @@ export const robustnessExamples: Example[] = defineExamples([
     action: { set: { agents: 3 } },
     sliderRanges: { agents: [3, 31], 'environment.difficulty': [0.3, 0.9] },
     nameRun(setting) {
-      const correlation = percent(setting('architecture.correlation'));
+      const correlation = formatShare(Number(setting('architecture.correlation')), 2);
       return correlation === '0%'
         ? 'Independent errors (correlation 0%)'
         : `Correlated errors (${correlation})`;
@@ -225,7 +225,7 @@ export const robustnessExamples: Example[] = defineExamples([
         );
         // The runs differ only in their retries, so these are the cause if just one recovers.
         const verdict = ['Here it passes', 'Retries feed it', 'Neither recovers'][overloaded.length];
-        const budget = percent(other.setting('architecture.retryBudget'));
+        const budget = formatShare(Number(other.setting('architecture.retryBudget')), 2);
         if (overloaded.length === 1 && overloaded[0] === own && own.setting('architecture.retryBudget') === 0)
           return conclude(
             own,
@@ -246,7 +246,7 @@ export const robustnessExamples: Example[] = defineExamples([
       'architecture.retryBudget': [0, 2],
     },
     nameRun(setting) {
-      const budget = percent(setting('architecture.retryBudget'));
+      const budget = formatShare(Number(setting('architecture.retryBudget')), 2);
       return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;
     },
     stillAt: 30,

@@ -18,9 +18,9 @@ export function formatFixed(value: number, decimals = 2): string {
 export const formatRounded = (value: number, decimals = 2): string =>
   formatFixed(value, decimals).replace(/\.0+$|(\.\d*[1-9])0+$/, '$1');
 
-/** A share from 0 to 1 as a percentage, such as "42%". */
+/** A share from 0 to 1 as a percentage, such as "42%". NaN is a dash. */
 export const formatShare = (share: number, decimals = 0): string =>
-  `${formatRounded(100 * share, decimals)}%`;
+  Number.isNaN(share) ? '–' : `${formatRounded(100 * share, decimals)}%`;
 
 /** The decimals that show `digits` significant digits, up to the 100 that `toFixed` allows. */
 const decimalsFor = (size: number, digits: number): number =>

@@ -5,7 +5,7 @@
  */
 
 import { isWait } from '../build/sequence.ts';
-import { formatDuration, formatInteger, formatShare, UNKNOWN } from '../display.ts';
+import { formatDuration, formatInteger, formatKnownShare, UNKNOWN } from '../display.ts';
 import { totalLength, union } from '../intervals.ts';
 import { RETRY_SPAN_NAME, type Span, type Step, type Trace } from '../model.ts';
 import { totalTokens } from '../usage.ts';
@@ -51,7 +51,8 @@ function parallelism({ steps }: Trace, { active }: Timing): Result {
 function criticalPath({ spans, hasLinks }: Trace, { criticalPath: path, unaccounted }: Timing): Result {
   const value = totalLength(union(path));
   if (value === 0) return absent(UNKNOWN, 'No call has a duration.');
-  const shareOf = (steps: readonly Step[]): string => formatShare(totalLength(steps) / totalLength(path));
+  const shareOf = (steps: readonly Step[]): string =>
+    formatKnownShare(totalLength(steps) / totalLength(path));
   const calls = path.filter(({ kind, span }) => kind === 'llm' && !spans[span].error);
   const failed = path.filter(({ kind, span }) =>
     kind === 'llm' ? spans[span].error : spans[span].name === RETRY_SPAN_NAME,
@@ -108,7 +109,7 @@ function coordinatorShare(trace: Trace): Result {
   const value = own > 0 ? own / all : null;
   return {
     value,
-    text: formatShare(value),
+    text: formatKnownShare(value),
     detail: `${trace.participants[coordinator].name} hands work to the most agents.`,
     spans,
   };

@@ -5,7 +5,7 @@
  */
 import type { InspectTarget } from '../../engine/contract/inspection.ts';
 import { countSpans } from '../analysis/totals.ts';
-import { atLeast, formatDuration, formatInteger, formatShare, UNKNOWN } from '../display.ts';
+import { atLeast, formatDuration, formatInteger, formatKnownShare, UNKNOWN } from '../display.ts';
 import type { Handoff, Span, SpanKind, Trace } from '../model.ts';
 import { addKnown } from '../usage.ts';
 import { handoffLabel } from './recording.ts';
@@ -47,7 +47,7 @@ function tokenRows(trace: Trace, spans: readonly Span[]): Record<string, string>
   return {
     'Input tokens': formatInteger(inputTokens),
     'Output tokens': atLeast(formatInteger(outputTokens), trace.outputIsLowerBound),
-    'Cache share': formatShare(cacheShare),
+    'Cache share': formatKnownShare(cacheShare),
   };
 }
 

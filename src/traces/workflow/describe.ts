@@ -1,5 +1,5 @@
 /** The wording of a learned workflow, which the page and the command line share. */
-import { formatNumber } from '../../engine/contract/format.ts';
+import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
 import { type Amount, type Branch, START, type Workflow } from '../../engine/contract/workflow.ts';
 import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { listSome } from '../../input/report.ts';
@@ -37,7 +37,6 @@ export const listLawColumns = (nodes: readonly NodeLaws[]): typeof LAW_COLUMNS =
 
 /** A fitted number has three significant digits, however large it is. */
 const formatFitted = (value: number): string => formatNumber(round(value));
-export const formatPercent = (p: number): string => `${round(100 * p)}%`;
 
 /** One term of a law, such as "2 × input" or "output / 50". `Law.per` in the contract lists the terms. */
 function formatTerm(term: string, coefficient: number): string {
@@ -61,7 +60,7 @@ function formatLaw(amount: Amount | undefined): string {
 /** A branch with probability 0 is taken only when the others have reached their bounds (`atMost`). */
 function formatBranch({ to, p, atMost }: Branch): string {
   const details: string[] = [];
-  if (p !== undefined) details.push(p > 0 ? formatPercent(p) : 'at the bound');
+  if (p !== undefined) details.push(p > 0 ? formatQuantity(100 * p, '%') : 'at the bound');
   if (atMost !== undefined) details.push(`at most ${atMost}×`);
   return `${to.join(' and ')}${details.length > 0 ? ` (${details.join(', ')})` : ''}`;
 }
@@ -76,7 +75,7 @@ export function describeNodes({ nodes }: Workflow): NodeLaws[] {
     input: formatLaw(input),
     output: formatLaw(output),
     seconds: formatLaw(seconds),
-    failures: failure ? formatPercent(failure.p) : '',
+    failures: failure ? formatQuantity(100 * failure.p, '%') : '',
     next: next.map(formatBranch).join(' or '),
   }));
 }

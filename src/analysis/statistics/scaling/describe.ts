@@ -1,5 +1,5 @@
 /** Fitted laws in words. */
-import { formatFixed, formatNumber } from '../../../engine/contract/format.ts';
+import { formatFixed, formatNumber, formatQuantity } from '../../../engine/contract/format.ts';
 import type { Bounded } from '../regression.ts';
 import type { LawFit } from './candidate.ts';
 import type { ScalingFit } from './fit.ts';
@@ -13,7 +13,6 @@ export const formatBounded = (
   format: (value: number) => string = formatNumber,
 ): string => `${format(value)} (${format(low)} to ${format(high)})`;
 
-const formatPercent = (value: number): string => `${formatNumber(Number((100 * value).toPrecision(2)))}%`;
 export const formatExponent = (value: number): string => formatFixed(value);
 
 const NAMED_POWERS = Object.entries({ '1/n²': -2, '1/n': -1, '1/√n': -0.5, '√n': 0.5, 'n√n': 1.5 });
@@ -56,7 +55,10 @@ export function describeParameters(
     case 'turning':
       return describeTurn(best, 'least') ?? limit;
     case 'amdahl':
-      return [`serial share α ${formatBounded(parameters.alpha, formatPercent)}`, ...limit];
+      return [
+        `serial share α ${formatBounded(parameters.alpha, (share) => formatQuantity(100 * share, '%', 2))}`,
+        ...limit,
+      ];
     case 'plateau':
       return [...limit, `knee at n = ${formatBounded(parameters.knee)}`];
     case 'exponential':

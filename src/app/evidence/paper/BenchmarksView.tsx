@@ -1,3 +1,4 @@
+import { formatFixed, formatShare } from '../../../engine/contract/format.ts';
 import type { ReactNode } from 'react';
 import {
   type DesignId,
@@ -6,7 +7,7 @@ import {
   SUCCESS,
 } from '../../../content/questions/architecture/comparison.ts';
 import { type Benchmark, benchmarks } from '../../../content/questions/architecture/paper.ts';
-import { formatChange, formatPercent } from '../../common/format.ts';
+import { formatChange } from '../../common/format.ts';
 import { results } from '../store/results.ts';
 
 interface BarProps {
@@ -24,7 +25,7 @@ function Bar({ kind, success, single }: BarProps): ReactNode {
         <i style={{ left: `${single}%` }} />
       </span>
       <span className="visually-hidden">{kind} </span>
-      <span>{formatPercent(success)} </span>
+      <span>{formatFixed(success, 0)}% </span>
       <strong>{success !== single && formatChange(100 * (success / single - 1))} </strong>
     </span>
   );
@@ -87,7 +88,7 @@ export function BenchmarksView({ isMeasuredOnly }: { isMeasuredOnly: boolean }):
             <div className="architecture-heading">
               <h3>{benchmark.label}</h3>
               <p className="report-note">
-                {benchmark.description}, {formatPercent(100 * benchmark.parallelShare)} decomposable
+                {benchmark.description}, {formatShare(benchmark.parallelShare)} decomposable
               </p>
             </div>
             {designs.map((design) => (

@@ -1,10 +1,11 @@
+import { formatFixed } from '../../../engine/contract/format.ts';
 import type { ReactNode } from 'react';
 import {
   computeCoordination,
   type MetricMeans,
 } from '../../../content/questions/architecture/coordination.ts';
 import type { Coordination } from '../../../content/questions/architecture/paper.ts';
-import { formatChange, formatPercent } from '../../common/format.ts';
+import { formatChange } from '../../common/format.ts';
 import { ReportTable } from '../ReportTable.tsx';
 
 interface CoordinationTableProps {
@@ -20,7 +21,7 @@ const ratio = (value: number, suffix = ''): string =>
 const cellsOf = (metrics: Coordination): string[] => [
   formatChange(metrics.overhead),
   ratio(metrics.messageDensity),
-  formatPercent(metrics.redundancy),
+  `${formatFixed(metrics.redundancy, 0)}%`,
   ratio(metrics.efficiency),
   ratio(metrics.errorAmplification, '×'),
 ];

@@ -1,3 +1,4 @@
+import { formatFixed } from '../../../engine/contract/format.ts';
 import { mean } from 'd3';
 import { type ReactNode, useState } from 'react';
 import { parseArchitectureLink } from '../../../content/documents/architectureLink.ts';
@@ -17,7 +18,6 @@ import {
   teamIds,
 } from '../../../content/questions/architecture/paper.ts';
 import { architectureEntry } from '../../../content/questions/customPages.ts';
-import { formatPercent } from '../../common/format.ts';
 import { Caveat } from '../Caveat.tsx';
 import { results } from '../store/results.ts';
 import { useLinkProblems } from '../useLinkProblems.ts';
@@ -69,7 +69,7 @@ const viewLabels = {
 /** The smallest and largest change in success that the paper measured for any team on a benchmark, without its sign. */
 function describeRange({ changes, description }: Benchmark): string {
   const sizes = Object.values(changes).map(Math.abs);
-  return `${formatPercent(Math.min(...sizes))} to ${formatPercent(Math.max(...sizes))} on ${description.toLowerCase()}`;
+  return `${formatFixed(Math.min(...sizes), 0)}% to ${formatFixed(Math.max(...sizes), 0)}% on ${description.toLowerCase()}`;
 }
 
 /** The headline cites these two: every team gained on the first and lost on the second. */

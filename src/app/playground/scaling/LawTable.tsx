@@ -1,3 +1,4 @@
+import { formatShare } from '../../../engine/contract/format.ts';
 import type { ReactNode } from 'react';
 import {
   describeParameters,
@@ -6,7 +7,6 @@ import {
 } from '../../../analysis/statistics/scaling/describe.ts';
 import type { ScalingCurve } from '../../../analysis/studies/scaling/curve.ts';
 import { describeFit } from '../../../analysis/studies/scaling/findings.ts';
-import { formatPercent } from '../../common/format.ts';
 
 const SHOWN_LAWS = 4;
 
@@ -43,7 +43,7 @@ export function LawTable({ curves, format }: LawTableProps): ReactNode {
                       <td>
                         {name} <span className="muted">{formula}</span>
                       </td>
-                      <td>{formatPercent(100 * error, 1)}</td>
+                      <td>{formatShare(error, 1)}</td>
                       <td>
                         {Object.entries(parameters).map(([key, bounded]) => (
                           <div key={key}>

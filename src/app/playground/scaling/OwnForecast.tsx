@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { MeasuredData } from '../../../content/documents/document.ts';
-import { formatPercent } from '../../common/format.ts';
+import { formatScore } from '../../../analysis/attempts/describe.ts';
 import type { ColouredCurve } from './draw/series.ts';
 
 /**
@@ -15,8 +15,8 @@ export function OwnForecast({ curve, data }: { curve: ColouredCurve; data: Measu
   return (
     <p className="scaling-answer">
       {predicted
-        ? `${subject} is forecast to solve ${formatPercent(predicted.value, 1)} with ${predicted.n} attempts (90% interval: ${formatPercent(predicted.low, 1)} to ${formatPercent(predicted.high, 1)}).`
-        : `${subject} solved ${formatPercent(recorded.mean, 1)} with ${recorded.n} attempts.`}
+        ? `${subject} is forecast to solve ${formatScore(predicted.value)} with ${predicted.n} attempts (90% interval: ${formatScore(predicted.low)} to ${formatScore(predicted.high)}).`
+        : `${subject} solved ${formatScore(recorded.mean)} with ${recorded.n} attempts.`}
     </p>
   );
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatCost, formatShare, UNKNOWN } from '../../../traces/display.ts';
+import { formatCost, formatKnownShare, UNKNOWN } from '../../../traces/display.ts';
 import { formatGroupScore, formatMean, RESOURCE_FORMATS } from '../../../traces/groups/format.ts';
 import { type GroupSummary, RESOURCES, type Resource } from '../../../traces/groups/report.ts';
 import { type Column, SortableTable } from '../SortableTable.tsx';
@@ -34,7 +34,7 @@ export function GroupTable({
     {
       label: 'Failed',
       value: ({ failureRate }) => failureRate,
-      render: ({ failureRate }) => formatShare(failureRate),
+      render: ({ failureRate }) => formatKnownShare(failureRate),
     },
     ...RESOURCES.map(spreadColumn),
     {

@@ -1,6 +1,6 @@
 import { formatFixed } from '../../../engine/contract/format.ts';
 import type { TraceSummary } from '../../../traces/analysis/summary.ts';
-import { formatCost, formatInteger, formatShare, UNKNOWN } from '../../../traces/display.ts';
+import { formatCost, formatInteger, formatKnownShare, UNKNOWN } from '../../../traces/display.ts';
 import {
   describeOutlier,
   describeScoreSource,
@@ -29,7 +29,7 @@ function groupTable(groups: readonly GroupSummary[], isShare: boolean): string {
     formatInteger(group.runs),
     String(group.agents),
     formatGroupScore(group, isShare),
-    formatShare(group.failureRate),
+    formatKnownShare(group.failureRate),
     ...RESOURCES.map((measure) => {
       const spread = group[measure];
       return spread

@@ -5,7 +5,7 @@ import {
   formatDuration,
   formatInteger,
   formatKnownCost,
-  formatShare,
+  formatKnownShare,
 } from '../../../traces/display.ts';
 import { formatLabels } from '../../../traces/formats.ts';
 import { hasCalls } from '../../../traces/groups/runs.ts';
@@ -26,7 +26,7 @@ function agentTable({ agents, totals }: TraceSummary): string {
   const counts = (row: TraceSummary['agents'][number] | TraceSummary['totals']): string[] => [
     ...[row.llmCalls, row.toolCalls, row.inputTokens].map(formatInteger),
     atLeast(formatInteger(row.outputTokens), totals.outputIsLowerBound),
-    formatShare(row.cacheShare),
+    formatKnownShare(row.cacheShare),
     formatKnownCost(row.cost, totals.outputIsLowerBound),
   ];
   return formatTable(

@@ -1,9 +1,9 @@
+import { formatQuantity } from '../../../engine/contract/format.ts';
 import type { Bounded } from '../../../analysis/statistics/regression.ts';
 import { formatCost, formatDuration, formatInteger, UNKNOWN } from '../../../traces/display.ts';
 import {
   describePilot,
   describeServer,
-  formatPercent,
   LIMITS_OF_PREDICTION,
   listLawColumns,
 } from '../../../traces/workflow/describe.ts';
@@ -29,7 +29,9 @@ function predictionTable({ prediction, settings, widths, server }: WorkflowRepor
     row('95th percentile', prediction.p95Seconds, formatDuration),
     row('Mean tokens', prediction.meanTokens, formatInteger),
     row('Mean cost', prediction.meanDollars, formatCost),
-    ...(prediction.failedShare.high > 0 ? [row('Failed runs', prediction.failedShare, formatPercent)] : []),
+    ...(prediction.failedShare.high > 0
+      ? [row('Failed runs', prediction.failedShare, (share) => formatQuantity(100 * share, '%'))]
+      : []),
   ]);
   return `Prediction for ${stated.join(', ') || 'the recorded settings'}\n${table}`;
 }

@@ -2,6 +2,7 @@
  * A glyph is a per-agent value that a module asks to have drawn on the nodes, such as a pie, a number or pips
  * (a row of dots that counts towards a target). This file reads glyphs and puts them in words; `drawGlyphs` draws them.
  */
+import { formatShare } from '../../../../engine/contract/format.ts';
 import type { GlyphKind, GlyphValues } from '../../../../engine/contract/explanation.ts';
 import type { Hue } from '../../../../engine/contract/frame.ts';
 import {
@@ -109,16 +110,14 @@ export function glyphLegend(glyphs: readonly GlyphValues[], palette: Palette): L
   });
 }
 
-const formatShare = (share: number): string => `${Math.round(100 * clamp(share, 0, 1))}%`;
-
 /** An agent's value in words, such as "3 of 5", or undefined if it has none. */
 export function describeGlyph(glyph: GlyphValues, agent: number): string | undefined {
   const reading = glyphReading(glyph, agent);
   if (!reading) return glyph.texts?.[agent] || undefined;
   if (glyph.kind === 'pixels')
-    return `${formatShare(reading[PIXEL_MATCH])} match${reading[PIXEL_IS_SLOW] ? ' (straggler)' : ''}`;
+    return `${formatShare(clamp(reading[PIXEL_MATCH], 0, 1))} match${reading[PIXEL_IS_SLOW] ? ' (straggler)' : ''}`;
   if (glyph.kind === 'pips') return `${reading[0]} of ${reading[1]}`;
-  if (glyph.kind === 'arc' || glyph.kind === 'fill') return formatShare(reading[0]);
+  if (glyph.kind === 'arc' || glyph.kind === 'fill') return formatShare(clamp(reading[0], 0, 1));
   if (glyph.kind !== 'pie') return formatNumber(reading[0]);
   const total = reading.reduce((sum, weight) => sum + weight, 0);
   const shares = (glyph.parts ?? []).flatMap((part, i) =>

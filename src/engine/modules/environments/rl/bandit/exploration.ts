@@ -1,3 +1,5 @@
+import { formatShare } from '../../../../contract/format.ts';
+
 // Observes how often agents pull an arm that they do not rate highest, for the picture. No learner reads this.
 
 /** The caption compares this many first pulls with this many latest ones, counted over all agents. */
@@ -31,11 +33,9 @@ export const hasStoppedExploring = ({ pulls, recent }: Exploration): boolean =>
 /** A caption for the share of exploratory pulls, or undefined before the first pull. */
 export function describeExploration({ pulls, early, recent }: Exploration): string | undefined {
   if (pulls === 0) return undefined;
-  const formatShare = (count: number, limit: number) =>
-    `${Math.round((100 * count) / Math.min(pulls, limit))}%`;
   const recentCount = recent.reduce((sum, explored) => sum + explored, 0);
-  const lately = formatShare(recentCount, RECENT_PULLS);
+  const lately = formatShare(recentCount / Math.min(pulls, RECENT_PULLS));
   return pulls <= RECENT_PULLS
     ? `Explored in ${lately} of pulls`
-    : `Explored ${formatShare(early, EARLY_PULLS)} at first, ${lately} lately`;
+    : `Explored ${formatShare(early / Math.min(pulls, EARLY_PULLS))} at first, ${lately} lately`;
 }
