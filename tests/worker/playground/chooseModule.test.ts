@@ -7,6 +7,7 @@ import { metricReaders } from '../../../src/engine/kernel/outcome.ts';
 import { channelReaders } from '../../../src/engine/kernel/recording/descriptions.ts';
 import { sampleSeconds } from '../../../src/engine/kernel/recording/pace.ts';
 import { openWorld } from '../../../src/engine/open.ts';
+import { loadLink } from '../../../src/content/documents/load.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import {
   agentChartId,
@@ -120,7 +121,7 @@ describe('choosing a module', () => {
   });
 
   it('replaces the title and charts of an example whose environment is gone', () => {
-    const document = choose(examples[0].document, 'environment', 'job-shop');
+    const document = choose(loadLink('team-designs').document, 'environment', 'job-shop');
     expect(headingOf(catalog, document).title).toMatch(/job.shop/i);
     expect(chartsOf(catalog, document)).toContain('environment.operations');
     expect(document.pinned).toEqual([]);

@@ -48,7 +48,11 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       keywords: 'validation, validated, accurate, realistic, simulation correct, sources, papers, citations',
       target: 'evidence',
     },
-    ...searchableEntries(catalog).map((item) => ({ ...item, target: item.entry.hash })),
+    ...searchableEntries(catalog).map(({ entry: { title, question, summary, hash }, ...item }) => ({
+      ...item,
+      description: title === question ? summary : `${summary} (${title})`,
+      target: hash,
+    })),
     ...builtInLessons.map(
       ({ id, keywords, lesson: { title, goal = '' } }): SearchItem => ({
         kind: 'Lesson',
