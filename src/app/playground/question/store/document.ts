@@ -61,10 +61,13 @@ async function planTimeline(
   const measure = (): Promise<number[]> =>
     Promise.all(runs.map(({ scenario }) => measureDuration({ scenario, commands: [] })));
   if (isStage) {
-    // The timeline is not cut to the shortest run, or a saved file would stop the others early.
-    const shortest = Math.min(seconds ?? Infinity, ...(await measure()));
-    const stagePace = Math.max(pace, shortest / MAX_PLAYBACK_SECONDS);
-    return { pace: stagePace, start: STAGE_START_SHARE * shortest, duration: seconds };
+    // The stage plays while every team still has tasks, so that any agent can be crashed.
+    const duration = Math.min(seconds ?? Infinity, ...(await measure()));
+    return {
+      duration,
+      start: STAGE_START_SHARE * duration,
+      pace: Math.max(pace, duration / MAX_PLAYBACK_SECONDS),
+    };
   }
   const { id, limit } = runs[0].scenario.environment;
   // `limit` is the number of tasks. Only a single task is played to a known end.
