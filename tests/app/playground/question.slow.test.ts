@@ -79,6 +79,17 @@ describe('a question in the Playground', () => {
     expect(read()).toMatchObject({ isGuessing: false, setting: { at: 9 } });
   });
 
+  it.each(['gossip?agents=16', 'leader?agents=5'])(
+    'leaves %s alone if it opens before a guess is made',
+    async (link) => {
+      const { controller, read, settled } = await open('leader');
+      void openLink(controller, link);
+      revealAnswer(controller);
+      await settled();
+      expect(`${read()?.question.id}?agents=${read()?.setting.at}`).toBe(link);
+    },
+  );
+
   it('gives each design the values that keep a preset fair, and keeps other changes', async () => {
     const { controller, runs, read, settled } = await open('gossip?agents=8&scale=run');
     await controller.setParameter('environment.bytes', 500);

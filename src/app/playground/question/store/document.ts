@@ -7,6 +7,7 @@ import {
   type PlaygroundDocument,
   type ViewSettings,
 } from '../../../../content/documents/document.ts';
+import { splitFragment } from '../../../../content/documents/fragment.ts';
 import { answerKey, questionHeadline } from '../../../../content/questions/answers.ts';
 import type { Design, RunSettings, Setting } from '../../../../content/questions/question.ts';
 import { designsAt } from '../../../../content/questions/setting.ts';
@@ -123,15 +124,18 @@ export async function questionDocument(
 /** Starts the runs again at another setting, each with the values that keep the comparison fair. */
 export function changeSetting(
   controller: PlaygroundController,
-  change: (experiment: Experiment) => Setting | Promise<Setting>,
+  change: (experiment: Experiment) => Setting | Promise<Setting | undefined>,
   pending?: PendingEdit,
 ): void {
+  const seen = splitFragment(controller.state.document.view.question ?? '').name;
   controller
     .edit(async (turn) => {
       const { catalog, document } = controller.state;
       const before = readQuestion(catalog, document);
-      if (!before) return;
-      const after = { ...before, setting: await change(before), isGuessing: false };
+      // Another link may have opened while this edit waited for its turn.
+      const setting = before?.question.id === seen ? await change(before) : undefined;
+      if (!before || !setting) return;
+      const after = { ...before, setting, isGuessing: false };
       const built = await questionDocument(catalog, after, document.scenario.seed);
       const { question, pace, start, duration } = built.view;
       const own = document.pinned.filter(({ linked }) => !linked);
@@ -149,7 +153,8 @@ export function changeSetting(
 
 /** Plays the runs at the point that was asked about, or at the one that is the answer. */
 export function revealAnswer(controller: PlaygroundController, guess?: Guess): void {
-  changeSetting(controller, async ({ question, setting }) => {
+  changeSetting(controller, async ({ question, setting, isGuessing }) => {
+    if (!isGuessing) return undefined;
     if (guess) rememberGuess(controller, question, guess);
     const design = promptedDesign(question);
     const samples = (await loadAnswers(question))?.curves[answerKey(question, setting)]?.samples ?? [];
