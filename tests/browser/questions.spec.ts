@@ -65,6 +65,7 @@ test('a value beyond the presets is measured in the page, until a preset is chos
   await field.fill('50%');
   await field.press('Enter');
   await expect(lab.answer).not.toHaveText(before, { timeout: 45_000 });
+  await lab.button('Done').click();
   await expect(page.getByText('Modified.')).toBeVisible();
 
   await lab.open('gossip?agents=8&network.loss=0.03');
