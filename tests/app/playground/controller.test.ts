@@ -16,6 +16,7 @@ import { HOLD_MS, replayExamples } from '../../../src/app/playground/store/repla
 import { keepRun } from '../../../src/app/playground/store/views.ts';
 import { openLink } from '../../../src/app/playground/store/editing.ts';
 import { isSwitchedOn, switchesOf, switchValue } from '../../../src/app/playground/store/switches.ts';
+import { exampleLink } from '../../../src/content/documents/exampleLink.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { defaultExample, examples } from '../../../src/content/examples/index.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
@@ -421,7 +422,7 @@ describe('the playback of an example', () => {
       vi.useRealTimers();
       vi.stubGlobal('matchMedia', () => ({ matches: true }));
     });
-    await openLink(controller, id);
+    await openLink(controller, exampleLink(id));
     return controller;
   }
 
