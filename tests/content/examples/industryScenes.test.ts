@@ -1,21 +1,31 @@
+/** The pictures of the industry examples show what their simulations did. */
 import { pairs, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
-import type { MatrixScene, Queue, Scene } from '../../../src/engine/contract/scene.ts';
+import type { MatrixScene, QueueItem, Scene } from '../../../src/engine/contract/scene.ts';
 import { industryExamples } from '../../../src/content/examples/industries.ts';
 import { drive } from '../../app/session/helpers.ts';
+
+/** An example's own run, and the pinned one that it is compared with. */
+const MAIN = 0;
+const BASELINE = 1;
+const BOTH_RUNS = [MAIN, BASELINE];
+
+/** Items are numbered as they arrive. */
+const isInOrderOfArrival = (items: readonly QueueItem[] = []): boolean =>
+  pairs(items).every(([a, b]) => a.id < b.id);
 
 /** The expected schedules are those of this benchmark shop. */
 const withFt06 = (scenario: Scenario, run: number): Scenario => ({
   ...scenario,
   agents: 6,
   network: { id: 'constant', meanSeconds: 2 },
-  environment: { id: 'job-shop', rule: run === 0 ? 'shortest' : 'plan', unitSeconds: 60 },
+  environment: { id: 'job-shop', rule: run === MAIN ? 'shortest' : 'plan', unitSeconds: 60 },
 });
 
-/** Run 0 is the example's own, and run 1 its baseline. */
-function open(id: string, run = 0, commands: Command[] = []) {
+/** Plays one of an example's runs. `sceneAt` seeks to a time, and gives the first scene of a kind. */
+function open(id: string, run = MAIN, commands: Command[] = []) {
   const example = industryExamples.find((one) => one.id === id);
   if (!example) throw new Error(`There is no example "${id}".`);
   const { scenario } = [example.document, ...example.document.pinned][run];
@@ -29,50 +39,55 @@ function open(id: string, run = 0, commands: Command[] = []) {
   return { data, seek, sceneAt };
 }
 
-describe('industry scenes', () => {
-  it.each([
-    ['herding', 100],
-    ['healthcare', 30_000],
-    ['finance', 60],
-    ['manufacturing', 3000],
-    ['entertainment', 15],
-  ])('%s shows the same after a rewind, and has followed most of its rules', (id, time) => {
-    const { data, seek } = open(id);
-    seek(time);
-    const first = structuredClone(data.scenesAt(time));
-    seek(1.3 * time);
-    expect(data.scenesAt(1.3 * time)).not.toEqual(first);
-    seek(time);
-    expect(data.scenesAt(time)).toEqual(first);
-    const { rules = [] } = data.recording.rules?.find(({ path }) => path === 'environment') ?? {};
-    expect(rules.filter(({ index }) => data.ruleActivity?.latest[index]).length).toBeGreaterThanOrEqual(3);
+it.each([
+  ['herding', 100],
+  ['healthcare', 30_000],
+  ['finance', 60],
+  ['manufacturing', 3000],
+  ['entertainment', 15],
+])('%s shows the same after a rewind, and has followed most of its rules', (id, time) => {
+  const { data, seek } = open(id);
+  seek(time);
+  const first = structuredClone(data.scenesAt(time));
+  seek(1.3 * time);
+  expect(data.scenesAt(1.3 * time)).not.toEqual(first);
+  seek(time);
+  expect(data.scenesAt(time)).toEqual(first);
+
+  const { rules = [] } = data.recording.rules?.find(({ path }) => path === 'environment') ?? {};
+  const followed = rules.filter(({ index }) => data.ruleActivity?.latest[index]);
+  expect(followed.length).toBeGreaterThanOrEqual(3);
+});
+
+describe('analysts, who forecast in sequence or independently', () => {
+  it('shows one forecast throughout a cascade, and counts those against the analyst’s own clue', () => {
+    const { sceneAt } = open('herding');
+    const cascades = range(10, 165, 10).flatMap((time) => {
+      const { items, spans = [] } = sceneAt('row', time);
+      return spans.map(({ from, to, label }) => ({
+        label,
+        forecasts: items.slice(from, to + 1).map(({ below }) => below),
+      }));
+    });
+    expect(cascades.length).toBeGreaterThan(5);
+    for (const { label, forecasts } of cascades) {
+      // The colour tells a correct forecast from a wrong one.
+      expect(new Set(forecasts.map((style) => style?.colour)).size).toBe(1);
+      const againstOwnClue = forecasts.filter((style) => style?.glyph === '!');
+      expect(label).toContain(`, ${againstOwnClue.length} of them against`);
+    }
   });
 
-  it('shows the group accuracy that the metric reports, and one forecast throughout a cascade', () => {
+  it('shows the group accuracy that the metric reports', () => {
     const { data, sceneAt } = open('herding');
-    let cascades = 0;
-    for (let time = 10; time < 165; time += 10) {
-      const { items, spans = [] } = sceneAt('row', time);
-      for (const { from, to, label } of spans) {
-        const forecasts = items.slice(from, to + 1).map(({ below }) => below);
-        const marked = forecasts.filter((style) => style?.glyph === '!');
-        // The colour tells a correct forecast from a wrong one.
-        expect(new Set(forecasts.map((style) => style?.colour)).size).toBe(1);
-        expect(label).toContain(`, ${marked.length} of them against`);
-        cascades += 1;
-      }
-    }
-    const group =
-      sceneAt('matrix', 165)
-        .rows.at(-1)
-        ?.cells.flatMap((cell) => cell?.style ?? []) ?? [];
-    const correct = group.filter(({ colour }) => colour !== 'wrong');
-    expect(cascades).toBeGreaterThan(5);
-    expect((100 * correct.length) / group.length).toBeCloseTo(data.metricAt('environment.right', 165));
+    const groupRow = sceneAt('matrix', 165).rows.at(-1);
+    const decisions = groupRow?.cells.flatMap((cell) => cell?.style ?? []) ?? [];
+    const correct = decisions.filter(({ colour }) => colour !== 'wrong');
+    expect((100 * correct.length) / decisions.length).toBeCloseTo(data.metricAt('environment.right', 165));
   });
 
   it('marks wrong forecasts as copied only where analysts hear one another, and states no accuracy of its own', () => {
-    const [heard, alone] = [0, 1].map((run) => open('herding', run).sceneAt('matrix', 165));
+    const [heard, alone] = BOTH_RUNS.map((run) => open('herding', run).sceneAt('matrix', 165));
     const countCopies = ({ rows }: MatrixScene): number =>
       rows.flatMap(({ cells }) => cells).filter((cell) => cell?.style?.label.includes('copied')).length;
     expect(countCopies(heard)).toBeGreaterThan(10);
@@ -81,7 +96,7 @@ describe('industry scenes', () => {
   });
 
   it('gives both groups of analysts the same stock and clues, and opens on a wrong cascade', () => {
-    const [heard, alone] = [0, 1].map((run) => open('herding', run));
+    const [heard, alone] = BOTH_RUNS.map((run) => open('herding', run));
     const { start = 0 } = industryExamples.find(({ id }) => id === 'herding')?.document.view ?? {};
     // Just before each of the first ten problems ends.
     const times = range(10).map((problem) => start + 11.25 * problem + 11);
@@ -98,25 +113,28 @@ describe('industry scenes', () => {
 
   it('shows no decision of the old order after a live change', () => {
     const change: Command = { time: 165, do: 'set', path: 'environment.order', value: 'at-once' };
-    const { rows } = open('herding', 0, [change]).sceneAt('matrix', 195);
+    const { rows } = open('herding', MAIN, [change]).sceneAt('matrix', 195);
     // Problems begin at 168.75 s, 180 s and 191.25 s, and one may have been open at the change.
     expect(rows[0].cells.filter(Boolean).length).toBeOneOf([3, 4]);
   });
+});
 
+describe('patients, who are treated by urgency or by arrival', () => {
   it('lines up patients by urgency with triage, and by arrival without', () => {
-    const [byUrgency, byArrival] = [0, 1].map(
+    const [byUrgency, byArrival] = BOTH_RUNS.map(
       (run) => open('healthcare', run).sceneAt('queues', 116_000).queues[0].items ?? [],
     );
     const levels = byUrgency.map(({ name }) => Number(/level (\d)/.exec(name)?.[1]));
     expect(new Set(levels).size).toBeGreaterThan(1);
     expect(levels).toEqual(levels.toSorted());
+    // The more urgent a patient, the larger the mark.
     expect(byUrgency.map(({ size }) => size)).toEqual(levels.map((level) => 7 - level));
     expect(byArrival.length).toBeGreaterThan(5);
-    expect(pairs(byArrival).every(([a, b]) => a.id < b.id)).toBe(true);
+    expect(isInOrderOfArrival(byArrival)).toBe(true);
   });
 
   it('counts the patients under an emergency’s arc, and has no arc in order of arrival', () => {
-    const [byUrgency, byArrival] = [0, 1].map((run) => {
+    const [byUrgency, byArrival] = BOTH_RUNS.map((run) => {
       const { sceneAt } = open('healthcare', run);
       return range(20_000, 120_000, 5000)
         .map((time) => sceneAt('queues', time).queues[0])
@@ -126,6 +144,7 @@ describe('industry scenes', () => {
     expect(byUrgency.length).toBeGreaterThan(5);
     for (const { items = [], overtaking } of byUrgency) {
       const behind = items.slice(items.findIndex(({ id }) => id === overtaking?.id) + 1);
+      // The arc reaches back to the last patient who arrived earlier.
       const spanned = behind.filter(({ at }) => at <= overtaking!.from);
       expect(overtaking?.text).toBe(`An emergency goes ahead of ${spanned.length}`);
       expect(spanned.at(-1)).toBe(behind.findLast(({ id }) => id < overtaking!.id));
@@ -135,8 +154,10 @@ describe('industry scenes', () => {
   it('says that nobody passes in order of arrival when a crash puts a patient back in line', () => {
     const queues = range(8).map(
       (agent) =>
-        open('healthcare', 1, [{ time: 116_000, do: 'crash', agent }]).sceneAt('queues', 116_001).queues[0],
+        open('healthcare', BASELINE, [{ time: 116_000, do: 'crash', agent }]).sceneAt('queues', 116_001)
+          .queues[0],
     );
+    // An emergency in treatment that arrived after the first in line would otherwise look like overtaking.
     const requeued = queues.filter(({ serving = [], items = [] }) =>
       serving.some((patient) => patient?.style?.label === 'Emergency or worse' && patient.id > items[0].id),
     );
@@ -158,6 +179,24 @@ describe('industry scenes', () => {
     expect(caption).toBe(`${serving.filter(Boolean).length} of 8 busy`);
     expect(caption).toBe(`${rows[0].cells.filter(Boolean).length} of 8 busy`);
   });
+});
+
+describe('payments, which are reviewed by expected loss or by age', () => {
+  it('draws every waiting payment in its place, with the oldest in front only if it is reviewed first', () => {
+    const [byLoss, byAge] = BOTH_RUNS.map((run) => open('finance', run).sceneAt('queues', 60).queues[0]);
+    for (const { items = [], length } of [byLoss, byAge]) {
+      expect(length).toBeGreaterThan(20);
+      expect(items.map(({ at }) => at)).toEqual(range(length));
+    }
+    expect(isInOrderOfArrival(byLoss.items)).toBe(false);
+    expect(isInOrderOfArrival(byAge.items)).toBe(true);
+  });
+});
+
+describe('a job shop, with local dispatching or a plan', () => {
+  const JOBS = 6;
+  const MACHINES = 6;
+  const OPERATIONS_PER_JOB = 6;
 
   it('ticks off as many operations on the routes as are complete', () => {
     const { data, sceneAt } = open('manufacturing');
@@ -170,35 +209,23 @@ describe('industry scenes', () => {
     const { sceneAt } = open('manufacturing');
     // Operations take whole minutes, so none starts or ends in between.
     const [before, after] = [1510, 1550].map((time) => sceneAt('matrix', time).rows);
+    // A row's note is the job's remaining work in minutes.
     const drops = before.map(
       ({ note = '' }, job) => Number.parseFloat(note) - Number.parseFloat(after[job].note ?? ''),
     );
-    expect(drops).toEqual(before.map(({ cells }) => Number(cells.some((cell) => cell?.mark))));
-  });
-
-  it('draws every waiting payment in its place, with the oldest in front only if it is reviewed first', () => {
-    const [byLoss, byAge] = [0, 1].map((run) => open('finance', run).sceneAt('queues', 60).queues[0]);
-    for (const { items = [], length } of [byLoss, byAge]) {
-      expect(length).toBeGreaterThan(20);
-      expect(items.map(({ at }) => at)).toEqual(range(length));
-    }
-    const isByAge = ({ items = [] }: Queue): boolean => pairs(items).every(([a, b]) => a.id < b.id);
-    expect([isByAge(byLoss), isByAge(byAge)]).toEqual([false, true]);
-  });
-
-  it('keeps the most viewed post of a queue that is too long to draw in full', () => {
-    const [{ items = [], length }] = open('entertainment', 1).sceneAt('queues', 280).queues;
-    expect(items.length).toBeLessThan(length / 2);
-    expect(Math.max(...items.map(({ size = 0 }) => size))).toBeGreaterThan(20_000);
+    const isInOperation = before.map(({ cells }) => cells.some((cell) => cell?.mark));
+    expect(drops).toEqual(isInOperation.map((isRunning) => (isRunning ? 1 : 0)));
   });
 
   it('marks the operations that hold up the longest job, which fill its waits', () => {
     const [{ bars, route = [] }] = open('manufacturing').sceneAt('schedule', 6000).schedules;
     const own = bars.filter(({ text }) => text === 'Job 2');
+    // Each leg of the route ends where the job's next operation starts, so a long leg is a wait.
     expect(route.map(({ lane, to }) => [lane, to])).toEqual(own.map(({ lane, from }) => [lane, from]));
     const waits = route.filter(({ from, to }) => to - from > 30);
     const ahead = bars.filter(({ style }) => style.label === 'Holds up job 2');
     expect(waits).toHaveLength(2);
+    // It waits behind three operations on machine 1, and five on machine 4.
     expect(ahead.map(({ lane }) => lane).toSorted()).toEqual([1, 1, 1, 4, 4, 4, 4, 4]);
     for (const { to } of waits) expect(ahead.some((bar) => Math.abs(bar.to - to) < 1)).toBe(true);
   });
@@ -208,37 +235,47 @@ describe('industry scenes', () => {
       { time: 1000, do: 'crash', agent: 1 },
       { time: 1030, do: 'restart', agent: 1 },
     ];
-    const [{ bars }] = open('manufacturing', 0, breakdown).sceneAt('schedule', 8000).schedules;
+    const [{ bars }] = open('manufacturing', MAIN, breakdown).sceneAt('schedule', 8000).schedules;
     const own = bars.filter(({ text }) => text === 'Job 2');
     const ahead = bars.filter(({ style }) => style.label === 'Holds up job 2');
-    expect(own).toHaveLength(7);
+    // The interrupted operation has two bars.
+    expect(own).toHaveLength(OPERATIONS_PER_JOB + 1);
     expect(ahead.filter(({ from }) => from > 1030)).not.toEqual([]);
     for (const bar of ahead) expect(own.find(({ from }) => from >= bar.to)?.lane).toBe(bar.lane);
   });
 
-  it('gives each busy moderator a post that has left the queue', () => {
-    const [{ items = [], serving = [] }] = open('entertainment', 1).sceneAt('queues', 15).queues;
-    expect(serving.filter(Boolean)).toHaveLength(4);
-    expect(items.filter(({ id }) => serving.some((post) => post?.id === id))).toEqual([]);
-  });
-
   it('draws a schedule up to the playhead, and its finish line at the makespan', () => {
-    const { data, sceneAt } = open('manufacturing', 1);
+    const { data, sceneAt } = open('manufacturing', BASELINE);
     const [running] = sceneAt('schedule', 1000).schedules;
-    expect([Math.max(...running.bars.map(({ to }) => to)), running.finish]).toEqual([1000, undefined]);
+    expect(Math.max(...running.bars.map(({ to }) => to))).toBe(1000);
+    expect(running.finish).toBeUndefined();
     const bound = data.metricAt('environment.earliest-finish', 1000);
     const [{ bars, finish = NaN }] = sceneAt('schedule', 6000).schedules;
-    expect(bars.filter(({ lane }) => lane < 6)).toHaveLength(36);
+    expect(bars.filter(({ lane }) => lane < MACHINES)).toHaveLength(JOBS * OPERATIONS_PER_JOB);
     expect(finish).toBeCloseTo(60 * data.metricAt('environment.makespan', 6000));
     expect(data.metricAt('environment.earliest-finish', 6000)).toBe(finish);
     expect(bound).toBeLessThanOrEqual(finish);
   });
 
   it('draws a breakdown in the lane of its machine', () => {
-    const { sceneAt } = open('manufacturing', 0, [{ time: 500, do: 'crash', agent: 2 }]);
+    const { sceneAt } = open('manufacturing', MAIN, [{ time: 500, do: 'crash', agent: 2 }]);
     const [{ bars }] = sceneAt('schedule', 800).schedules;
     expect(bars.filter(({ style }) => style.label === 'Breakdown')).toMatchObject([
       { lane: 2, from: 500, to: 800 },
     ]);
+  });
+});
+
+describe('posts, which are moderated by harm or by age', () => {
+  it('keeps the most viewed post of a queue that is too long to draw in full', () => {
+    const [{ items = [], length }] = open('entertainment', BASELINE).sceneAt('queues', 280).queues;
+    expect(items.length).toBeLessThan(length / 2);
+    expect(Math.max(...items.map(({ size = 0 }) => size))).toBeGreaterThan(20_000);
+  });
+
+  it('gives each busy moderator a post that has left the queue', () => {
+    const [{ items = [], serving = [] }] = open('entertainment', BASELINE).sceneAt('queues', 15).queues;
+    expect(serving.filter(Boolean)).toHaveLength(4);
+    expect(items.filter(({ id }) => serving.some((post) => post?.id === id))).toEqual([]);
   });
 });
