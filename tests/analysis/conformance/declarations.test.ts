@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { demoChecks } from '../../../src/analysis/conformance/demos.ts';
+import { demoChecks } from './demoChecks.ts';
 import { descriptionChecks } from '../../../src/analysis/conformance/descriptions.ts';
 import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
 

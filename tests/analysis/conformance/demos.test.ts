@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { demoChecks } from '../../../src/analysis/conformance/demos.ts';
+import { demoChecks } from './demoChecks.ts';
 import { simulatedCurves } from '../../../src/app/playground/scaling/store/reading.ts';
 import { scalingStudies, setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
 import { number } from '../../../src/engine/contract/params.ts';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { missingValueCheck } from '../../../src/analysis/conformance/missingValues.ts';
+import { missingValueCheck } from './missingValueCheck.ts';
 import { base, everyEntry } from '../../../src/analysis/conformance/scenarios.ts';
 import { add, catalog } from '../../../src/engine/catalog.ts';
 import type { Metric } from '../../../src/engine/contract/metric.ts';

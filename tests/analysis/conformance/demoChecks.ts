@@ -2,17 +2,17 @@
  * What a built-in module needs in order to be shown well. Custom modules work without any of it. A demo is the scenario
  * and view in which a module opens, and a channel is a value that each agent has.
  */
-import { findInCatalog } from '../../engine/catalog.ts';
-import { type Demo, type DemoFamily, demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
-import type { Learner } from '../../engine/contract/learner.ts';
-import type { Params, Value } from '../../engine/contract/params.ts';
-import type { Layer } from '../../engine/kernel/host/layer.ts';
-import { metricReaders } from '../../engine/kernel/outcome.ts';
-import type { AnyModule } from '../../engine/kernel/parts.ts';
-import { channelReaders } from '../../engine/kernel/recording/descriptions.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { openWorld } from '../../engine/open.ts';
-import { type ConformanceCheck, expectSame, expectThat } from './check.ts';
+import { findInCatalog } from '../../../src/engine/catalog.ts';
+import { type Demo, type DemoFamily, demoFamilies, demoScenario } from '../../../src/engine/contract/demo.ts';
+import type { Learner } from '../../../src/engine/contract/learner.ts';
+import type { Params, Value } from '../../../src/engine/contract/params.ts';
+import type { Layer } from '../../../src/engine/kernel/host/layer.ts';
+import { metricReaders } from '../../../src/engine/kernel/outcome.ts';
+import type { AnyModule } from '../../../src/engine/kernel/parts.ts';
+import { channelReaders } from '../../../src/engine/kernel/recording/descriptions.ts';
+import type { World } from '../../../src/engine/kernel/world.ts';
+import { openWorld } from '../../../src/engine/open.ts';
+import { type ConformanceCheck, expectSame, expectThat } from '../../../src/analysis/conformance/check.ts';
 
 const MAX_TAGLINE_LENGTH = 60;
 const CAPITALIZED_WITHOUT_STOP = /^[\p{Lu}\d].*[^.\s]$/u;

@@ -1,16 +1,16 @@
 /** Checks that a mean or share of nothing is NaN, and not 0. Only built-in modules must pass this check. */
-import type { Command } from '../../engine/contract/command.ts';
-import { demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
-import type { Entry } from '../../engine/contract/entry.ts';
-import type { Metric } from '../../engine/contract/metric.ts';
-import { atOnce } from '../../engine/contract/resumable.ts';
-import type { Scenario } from '../../engine/contract/scenario.ts';
-import { metricReaders } from '../../engine/kernel/outcome.ts';
-import { readTotals } from '../../engine/kernel/recording/metricTotals.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { openWorld } from '../../engine/open.ts';
-import { type ConformanceCheck, expectSame } from './check.ts';
-import { type Family, scenarioWith } from './scenarios.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
+import { demoFamilies, demoScenario } from '../../../src/engine/contract/demo.ts';
+import type { Entry } from '../../../src/engine/contract/entry.ts';
+import type { Metric } from '../../../src/engine/contract/metric.ts';
+import { atOnce } from '../../../src/engine/contract/resumable.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { metricReaders } from '../../../src/engine/kernel/outcome.ts';
+import { readTotals } from '../../../src/engine/kernel/recording/metricTotals.ts';
+import type { World } from '../../../src/engine/kernel/world.ts';
+import { openWorld } from '../../../src/engine/open.ts';
+import { type ConformanceCheck, expectSame } from '../../../src/analysis/conformance/check.ts';
+import { type Family, scenarioWith } from '../../../src/analysis/conformance/scenarios.ts';
 
 /** Help texts that describe a statistic over the running agents. */
 const OVER_RUNNING_AGENTS = /\b(mean|share|percentage|variance|largest)\b.*\brunning (?!time)/i;
