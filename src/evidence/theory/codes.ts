@@ -14,10 +14,3 @@ export function fountainDecodeProbability(k: number, extra: number): number {
   for (let i = 1; i <= k; i++) probability *= 1 - 2 ** -(extra + i);
   return probability;
 }
-
-/** Mean number of random equations over GF(2) beyond k until k unknowns are determined: Σ 1/(2^i − 1). */
-export function fountainOverhead(k: number): number {
-  let sum = 0;
-  for (let i = 1; i <= k; i++) sum += 1 / (2 ** i - 1);
-  return sum;
-}

@@ -4,17 +4,10 @@ import { meanValueAnalysis } from '../../helpers/theory/meanValueAnalysis.ts';
 import { pollaczekKhinchine } from '../../helpers/theory/pollaczekKhinchine.ts';
 import {
   anySlowProbability,
-  twoQueueForkJoinResponse,
   harmonic,
-  blockingProbability,
   shortestQueueSojourn,
 } from '../../../src/evidence/theory/queueLimits.ts';
-import {
-  retryAmplification,
-  meanAttempts,
-  stopAndWaitTransmissions,
-  eventualSuccessProbability,
-} from '../../../src/evidence/theory/retries.ts';
+import { retryAmplification } from '../../../src/evidence/theory/retries.ts';
 import { amdahl, gustafson, peakSize, universalScalability } from '../../../src/evidence/theory/scaling.ts';
 
 describe('Erlang’s formulas', () => {
@@ -39,13 +32,6 @@ describe('Erlang’s formulas', () => {
 });
 
 describe('other queueing models', () => {
-  it('M/M/1/K blocking equals Erlang B at K = 1 and vanishes for large K', () => {
-    expect(blockingProbability(0.8, 1)).toBeCloseTo(erlangB(1, 0.8), 14);
-    expect(blockingProbability(0.8, 5)).toBeCloseTo(0.08881949865556424, 12);
-    expect(blockingProbability(1, 4)).toBeCloseTo(1 / 5, 14);
-    expect(blockingProbability(0.5, 60)).toBeLessThan(1e-17);
-  });
-
   it('sampling a second queue gives most of the gain of join-the-shortest-queue', () => {
     expect(shortestQueueSojourn(1, 0.9)).toBeCloseTo(10, 9);
     expect(shortestQueueSojourn(2, 0.9)).toBeCloseTo(2.614057377323876, 9);
@@ -53,9 +39,6 @@ describe('other queueing models', () => {
   });
 
   it('fork-join waits for the slowest branch', () => {
-    expect(twoQueueForkJoinResponse(0.5, 1)).toBeCloseTo(2.875, 12);
-    // Without load, the response time is the maximum of two exponential service times.
-    expect(twoQueueForkJoinResponse(1e-9, 1)).toBeCloseTo(harmonic(2), 6);
     expect(harmonic(10)).toBeCloseTo(2.9289682539682538, 12);
     expect(anySlowProbability(100, 0.01)).toBeCloseTo(0.6339676587267709, 12);
   });
@@ -74,11 +57,6 @@ describe('retries', () => {
     expect([retryAmplification(3, 3), retryAmplification(4, 2), retryAmplification(5, 0)]).toEqual([
       64, 81, 1,
     ]));
-  it('follow the truncated geometric distribution', () => {
-    expect(meanAttempts(0.5, 3)).toBe(1.875);
-    expect(eventualSuccessProbability(0.5, 3)).toBe(0.9375);
-    expect(stopAndWaitTransmissions(0.1, 0.1)).toBeCloseTo(1.2345679012345678, 14);
-  });
 });
 
 describe('scaling laws', () => {

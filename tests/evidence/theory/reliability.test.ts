@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
   fountainDecodeProbability,
-  fountainOverhead,
   reedSolomonFailure,
   repetitionError,
 } from '../../../src/evidence/theory/codes.ts';
@@ -10,11 +9,8 @@ import { hammingBitError, hammingBlockError } from '../../../src/evidence/theory
 import { pigou } from '../../../src/evidence/theory/pigou.ts';
 import {
   kOutOfNReliability,
-  meanTimeToFailure,
-  mirrorTimeToDataLoss,
   relayAccuracy,
   seriesAvailability,
-  steadyAvailability,
 } from '../../../src/evidence/theory/reliability.ts';
 import { secondPriceRevenue } from '../../../src/evidence/theory/secondPrice.ts';
 
@@ -26,16 +22,7 @@ describe('redundancy', () => {
     expect(kOutOfNReliability(2, 4, 0.9)).toBeCloseTo(0.9963, 14);
   });
 
-  it('triple modular redundancy has a shorter mean time to failure than one module', () => {
-    expect(meanTimeToFailure(2, 3, 1)).toBeCloseTo(5 / 6, 14);
-    expect(meanTimeToFailure(1, 1, 1)).toBe(1);
-    expect(meanTimeToFailure(2, 4, 1)).toBeCloseTo(13 / 12, 14);
-  });
-
-  it('mirroring, repair and series systems have the textbook values', () => {
-    expect(mirrorTimeToDataLoss(0.01, 1)).toBeCloseTo(5150, 9);
-    expect(mirrorTimeToDataLoss(1, 0)).toBeCloseTo(meanTimeToFailure(1, 2, 1), 14);
-    expect(steadyAvailability(100, 5)).toBeCloseTo(100 / 105, 14);
+  it('a series system has the textbook value', () => {
     expect(seriesAvailability(10, 0.999)).toBeCloseTo(0.9900448802097482, 14);
   });
 });
@@ -68,11 +55,10 @@ describe('codes', () => {
   it('a random linear fountain code needs only slightly more than k equations', () => {
     expect(fountainDecodeProbability(50, 0)).toBeCloseTo(0.28878809508660264, 12);
     expect(fountainDecodeProbability(50, 5)).toBeCloseTo(0.9690740706398143, 12);
-    expect(fountainOverhead(50)).toBeCloseTo(1.6066951524152904, 12);
     // The tail-sum formula: E[extra] = Σ P(extra > i).
     let sum = 0;
     for (let extra = 0; extra < 60; extra++) sum += 1 - fountainDecodeProbability(50, extra);
-    expect(sum).toBeCloseTo(fountainOverhead(50), 10);
+    expect(sum).toBeCloseTo(1.6066951524152904, 10);
   });
 
   it('an uncoded bit relayed over many noisy hops approaches a coin flip', () => {

@@ -58,18 +58,3 @@ export function meanClustering(graph: Graph): number {
   }
   return sum / graph.n;
 }
-
-/** 3 × triangles / connected triples (Newman, SIAM Review 45 (2003) 167, eq. 3.3), or 0 without triples. */
-export function transitivity(graph: Graph): number {
-  if (graph.complete) return graph.n > 2 ? 1 : 0;
-  const counts = triangles(graph);
-  let closed = 0;
-  let triples = 0;
-  for (let i = 0; i < graph.n; i++) {
-    const k = degree(graph, i);
-    // Each triangle is counted at all three of its nodes, which gives the factor 3.
-    closed += counts[i];
-    triples += (k * (k - 1)) / 2;
-  }
-  return triples > 0 ? closed / triples : 0;
-}

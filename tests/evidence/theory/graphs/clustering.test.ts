@@ -1,11 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { adjacent, degree, type Graph } from '../../../../src/engine/contract/graph.ts';
-import {
-  meanClustering,
-  transitivity,
-  triangles,
-} from '../../../../src/evidence/theory/graphs/clustering.ts';
+import { meanClustering, triangles } from '../../../../src/evidence/theory/graphs/clustering.ts';
 import { degreeDistribution, degreeShare } from '../../../../src/evidence/theory/graphs/degrees.ts';
 import { powerLawExponent } from '../../../../src/evidence/theory/graphs/powerLaw.ts';
 import { buildGraph } from '../../../engine/modules/topologies/helpers.ts';
@@ -41,16 +37,13 @@ describe('clustering', () => {
   it('matches NetworkX on the karate club', () => {
     const club = buildGraph('given', 34);
     expect(meanClustering(club)).toBeCloseTo(0.5706384782076823, 12);
-    expect(transitivity(club)).toBeCloseTo(0.2556818181818182, 12);
   });
 
   it('is 1 in an explicit or implicit complete graph, and 0 in a tree', () => {
-    expect([meanClustering(buildGraph('complete', 9)), transitivity(buildGraph('complete', 9))]).toEqual([
-      1, 1,
-    ]);
+    expect(meanClustering(buildGraph('complete', 9))).toBe(1);
     const explicit = buildGraph('ring', 9, { eachSide: 4 });
-    expect([meanClustering(explicit), transitivity(explicit)]).toEqual([1, 1]);
-    expect([meanClustering(buildGraph('tree', 9)), transitivity(buildGraph('tree', 9))]).toEqual([0, 0]);
+    expect(meanClustering(explicit)).toBe(1);
+    expect(meanClustering(buildGraph('tree', 9))).toBe(0);
     for (const n of [1, 2]) expect(meanClustering(buildGraph('complete', n))).toBe(0);
     expect([...triangles(buildGraph('complete', 5))]).toEqual([6, 6, 6, 6, 6]);
   });
