@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { edgeCount, type Graph } from '../../../../src/engine/contract/graph.ts';
 import { components } from '../../../../src/engine/math/graphs/components.ts';
-import { degreeDistribution } from '../../../../src/evidence/theory/graphs/degrees.ts';
+import { degreeDistribution } from '../../../helpers/degreeDistribution.ts';
 import { listEdges, buildGraph, meanOverSeeds, listNeighbours } from './helpers.ts';
 
 const meanDegree = (graph: Graph): number => (2 * edgeCount(graph)) / graph.n;

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { adjacent, degree, type Graph } from '../../../../src/engine/contract/graph.ts';
 import { meanClustering, triangles } from '../../../../src/evidence/theory/graphs/clustering.ts';
-import { degreeDistribution, degreeShare } from '../../../../src/evidence/theory/graphs/degrees.ts';
+import { degreeDistribution } from '../../../helpers/degreeDistribution.ts';
+import { degreeShare } from '../../../../src/evidence/theory/graphs/degrees.ts';
 import { powerLawExponent } from '../../../../src/evidence/theory/graphs/powerLaw.ts';
 import { buildGraph } from '../../../engine/modules/topologies/helpers.ts';
 
