@@ -180,7 +180,7 @@ export const learningExamples: Example[] = defineExamples([
       environment: maze,
       learner: { ...qLearning, shares: 'policy', shareEvery: 20 },
     },
-    label: 'Sharing Q-values',
+    label: 'Sharing',
     pinned: { 'No sharing': { learner: qLearning } },
     view: {
       main: 'environment',

@@ -168,7 +168,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     remedy: remedies.talk,
     trend: 'worsens',
     cause: 'everyone talks to everyone',
-    describe: ({ peak }) => `Beyond ${peak} servers, updates under a lock crowd out work.`,
+    describe: ({ peak }) => `Beyond ${peak} servers, updating all the others crowds out work.`,
     picture: 'updates',
     ...servers('Servers that update one another', { coherency: 0.01 }, { pictureStart: 0.6, pace: 0.025 }),
   },

@@ -97,7 +97,7 @@ const claims: Record<string, Claims> = {
     before: (sharing, alone) => above(sharing[TRIPS], 10 * alone[TRIPS]),
     after: (sharing, alone) => below(sharing[TRIPS], alone[TRIPS] + 2),
   },
-  'Different goals': { before: (run) => below(run[EFFORT], 55), after: (run) => above(run[EFFORT], 60) },
+  'Selfish agents': { before: (run) => below(run[EFFORT], 55), after: (run) => above(run[EFFORT], 60) },
   'Different speeds': { before: (run) => below(run[MATCH], 55), after: allHavePicture },
   Liars: { before: (run) => below(run[HAVE], 46 - 12), after: (run) => above(run[HAVE], 43) },
   'A noisy network': { before: (run) => below(run[MATCH], 20), after: allHavePicture },

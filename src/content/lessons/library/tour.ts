@@ -32,7 +32,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'AI agents',
     title: 'One agent is not enough',
-    text: 'Each agent sees only a few pixels of a hidden picture, and trades guesses with its neighbours. Raise their number to 8.',
+    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Grey means unsure, blue sure. Try 8 agents.',
     ...playableExample('hidden-picture', {
       changes: { ...withFaults(), agents: 1 },
       views: withChart,
@@ -42,7 +42,7 @@ const steps: readonly Step[] = [
       label: 'Agents',
       set: { agents: 8 },
       after: 28,
-      outcome: 'Together they find what none could alone. So do more agents always help?',
+      outcome: 'Together they find what none could alone. Do more agents always help?',
     },
     notes:
       'An agent is any program that acts on its own: a server, a robot or a language model. After 30 s, the match is 14% with one agent, and about 90% with 8 or with 48. Ask the room what 48 would add.',
@@ -58,10 +58,10 @@ const steps: readonly Step[] = [
       label: 'Independent parts',
       set: { 'environment.parallelShare': 0 },
       after: 60,
-      outcome: 'Now the team loses: details go missing at each handoff.',
+      outcome: 'Now the team loses: details can go missing at handoffs.',
     },
     notes:
-      'The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The single agent improves, because it cannot overlook a part that the next one needs.',
+      'The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The single agent improves, because it cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
   },
   {
     chapter: 'Architecture',
@@ -83,7 +83,7 @@ const steps: readonly Step[] = [
       label: 'Bug in Reviews',
       set: { 'architecture.crashing': 0.05 },
       after: 12,
-      outcome: 'The monolith now loses orders too. Microservices lose only reviews.',
+      outcome: 'The monolith now loses orders too. Microservices lose mostly reviews.',
     },
     notes:
       'Separate parts fail separately, if callers can do without them: microservices now answer many requests without reviews. Their price is a network call and a queue for each service.',
@@ -109,7 +109,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'Communication',
     title: 'Why not tell everyone?',
-    text: 'Between neighbours, a guess travels one link at a time. Surely telling everyone would be faster?',
+    text: 'Trading only with neighbours, 48 agents learn about as fast as 8. Surely telling everyone would be faster?',
     ...playableExample('hidden-picture', {
       changes: withFaults(),
       views: withChart,
@@ -119,7 +119,7 @@ const steps: readonly Step[] = [
       label: 'Tell everyone',
       set: { 'topology.links': 'all' },
       after: 28,
-      outcome: 'It is slower. Each round now waits for 2,256 messages to be sent, instead of 234.',
+      outcome: 'It is slower: grey hearts are still unsure. Each round waits for 2,256 messages, not 234.',
     },
     notes:
       'Messages grow with the square of the group (48 × 47), and each agent can send only 6 kB a second. With 8 agents, telling everyone wins.',
@@ -139,7 +139,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'Agreeing',
-    text: 'Spreading news is not agreeing. To agree, these five servers follow an elected leader. Crash it.',
+    text: 'Five agents must agree on the order of entries in a log, so they follow an elected leader. Crash it.',
     ...playableExample('raft', { views: ['network'], view: { start: 0.5, pace: 0.12 } }),
     action: {
       label: 'Crash the leader',
@@ -148,7 +148,7 @@ const steps: readonly Step[] = [
       outcome: 'The others notice the silence and elect another. Any three of the five are enough.',
     },
     notes:
-      'This is Raft, in slow motion. Any two majorities share a server, so two leaders cannot both decide. Five servers survive two crashes.',
+      'This is Raft, in slow motion. Any two majorities share an agent, so two leaders cannot both decide. Five agents survive two crashes.',
   },
   {
     chapter: 'Learning',
@@ -168,15 +168,15 @@ const steps: readonly Step[] = [
       label: 'Share every',
       set: { 'learner.shareEvery': 1000 },
       after: 60,
-      outcome: 'Now they do about as badly as agents that learn alone.',
+      outcome: 'Until they share, they do just as badly as lone agents.',
     },
     notes:
       'This is reinforcement learning. The slow part is finding the goal by chance, and sixteen agents have sixteen chances, provided that they tell each other.',
   },
   {
     chapter: 'Heterogeneity',
-    title: 'Different goals',
-    text: 'Agents can be selfish. If their reward is split equally, they learn to let the others work. Change how they are paid.',
+    title: 'Selfish agents',
+    text: 'If six selfish workers and their orchestrator split a reward equally, the workers learn to slack. Change how they are paid.',
     ...playableExample('incentives', {
       pinned: {},
       views: ['environment', 'charts'],
@@ -188,7 +188,7 @@ const steps: readonly Step[] = [
       live: true,
       from: 400,
       after: 600,
-      outcome: 'Hard work now pays, and their effort climbs back.',
+      outcome: 'Each now earns the difference it makes (a difference reward), and effort climbs back.',
     },
     notes:
       'No agent is malicious. With an equal split, each bears the whole cost of its effort and gets a seventh of the benefit. A difference reward pays it what it adds.',
@@ -210,7 +210,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'Liars',
-    text: 'Two agents start to lie, and trusting neighbours pass the lie on. Have everyone ignore guesses that are far from the rest.',
+    text: 'Two agents start to lie, and the 46 honest ones pass the lie on. Have everyone ignore guesses far from the rest.',
     ...playableExample('hidden-picture', {
       changes: withFaults(),
       commands: [liarsAppear],
@@ -246,7 +246,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'Half of them crash',
-    text: 'Half the agents have crashed. The survivors still hold nearly every clue, but the gaps keep them apart.',
+    text: 'Half the agents have crashed. Survivors hold nearly every clue, but gaps slow the news and cut some off.',
     ...pictureWith('crash'),
     action: {
       label: 'Reconnect',
@@ -263,6 +263,7 @@ const steps: readonly Step[] = [
     title: 'The world changes',
     text: 'Now the picture changes, and nobody is told. Given 30 seconds, the group catches up. Give it only five.',
     ...playableExample('changing-picture', {
+      label: 'This run',
       pinned: {},
       views: withChart,
       // It ends just before a change.
@@ -275,13 +276,12 @@ const steps: readonly Step[] = [
       after: 30,
       outcome: 'It never catches up. A group must learn faster than its world changes.',
     },
-    notes:
-      'The agents keep their old guesses, and their clues correct them. Learning one picture takes this group about 20 s.',
+    notes: 'Agents keep their old guesses, which their clues correct. Learning a picture takes about 20 s.',
   },
   {
     chapter: 'Industries',
     title: 'A hospital',
-    text: 'Five opinions catch more mistakes than one. But with 8 clinicians, patients wait too long for them. Hire 16.',
+    text: 'Patients count as helped if seen in time and diagnosed correctly. Five opinions catch more mistakes, but overload 8 clinicians. Try 16.',
     ...playableExample('doctors', {
       views: ['compare'],
       view: { start: 20 * HOUR, duration: 30 * HOUR, window: 0 },
@@ -293,7 +293,7 @@ const steps: readonly Step[] = [
       outcome: 'Now five opinions win. Consulting pays only when there is time for it.',
     },
     notes:
-      'Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
+      'Patients who died or are overdue in the queue count as not helped, so that figure can be lower than the two bars suggest. Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
   },
   {
     chapter: 'Conclusion',
@@ -304,7 +304,7 @@ const steps: readonly Step[] = [
       label: 'Grow to 48 agents',
       set: { agents: 48 },
       outcome:
-        'Two improve, two level off, two get worse. More agents help while each adds more than it costs to coordinate.',
+        'Two improve, two level off, two get worse. More agents, AI or not, help while each adds more than it costs to coordinate.',
     },
     notes:
       'The same holds for AI agents: ask what each one brings, and what it costs to coordinate. Switch on Show what helps for the remedies and their prices.',
