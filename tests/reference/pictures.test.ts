@@ -12,8 +12,6 @@ const ACCEPTED_LOSSES: Record<string, string[]> = {
   // The lowest rows of the stage have room for one note, and this is the second.
   'cheap-or-strong.phone': ['dropped: no right answer given'],
   // Both timelines share the screen, so nine lanes are too low for text. The legend names the bar.
-  // The bar is too short for its text, and the legend names it.
-  'more-failures.phone': ['dropped: aborts'],
   'more-failures.phone': ['dropped: aborts'],
   // The minority's caption, "no majority", takes the only room.
   'partition.phone': ['dropped: blocked'],
