@@ -162,13 +162,14 @@ export function gossipScaling(
   return { textbook: pittelApplies ? { time: pittel } : {}, refine: { messages, time } };
 }
 
-export const broadcastScaling = (_values: unknown, scenario: Scenario): Scaling => ({
-  formulas:
-    isIdeal(scenario) && scenario.environment.witnesses === 0
-      ? { messages: { label: 'n − 1', at: (n) => n - 1 } }
-      : {},
-  refine: { messages: { laws: ['linear'] } },
-});
+export function broadcastScaling(_values: unknown, scenario: Scenario): Scaling {
+  // `own` is the share of agents that start with an update. At 0, there is one source.
+  const { own, witnesses } = scenario.environment;
+  const refine: Scaling['refine'] = { messages: { laws: [own ? 'quadratic' : 'linear'] } };
+  if (!isIdeal(scenario) || witnesses !== 0) return { refine };
+  if (own === 1) return { formulas: { messages: { label: 'n(n − 1)', at: (n) => n * (n - 1) } }, refine };
+  return { formulas: own ? {} : { messages: { label: 'n − 1', at: (n) => n - 1 } }, refine };
+}
 
 export const antiEntropyScaling = (_values: unknown, scenario: Scenario): Scaling => ({
   refine: {

@@ -12,6 +12,7 @@ const experiment = {
 export const replicationScaling = (): Scaling => ({
   sizes: [4, 40],
   work: { path: 'environment.rate', isPerAgent: false },
+  refine: { 'environment.in-time': { laws: [] } },
   measures: [
     {
       id: 'messages-per-commit',
