@@ -34,7 +34,7 @@ export function recordFirstTrip({ firstTrip, episodes, map }: GridWorldState, ce
 const nameRoute = (route?: readonly number[]): Titles[number] =>
   route
     ? { text: `Learned route: ${formatSteps(route.length - 1)}`, colour: 'blue' }
-    : { text: 'No route learned yet', colour: 'grey' };
+    : { text: 'No route yet', colour: 'grey' };
 
 function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly number[]): Partial<GridScene> {
   const falls = countFalls(recentFalls, map.cells.length);
