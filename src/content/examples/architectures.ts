@@ -135,7 +135,7 @@ export const architectureExamples: Example[] = defineExamples([
     sliderRanges: { agents: [2, 64] },
     slidersReplayFrom: 0,
     keywords:
-      'handoff, error propagation, context loss, planning, Gantt chart, LLM, compounding errors, step accuracy',
+      'handoff, error propagation, context loss, planning, Gantt chart, LLM, compounding errors, step accuracy, forgotten instructions, long chain',
     scenario: {
       ...team,
       agents: 3,

@@ -192,7 +192,7 @@ export const attemptExamples: Example[] = defineExamples([
     suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },
     keywords:
-      'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN',
+      'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN, argue discuss convince persuade agree disagree criticize rounds opinion change mind',
     ...customModelOptions,
     slidersReplayFrom: 0,
     sliderRanges,

@@ -71,7 +71,7 @@ export const commonsExamples = defineExamples([
     sliderRanges: { agents: [1, 36], 'environment.crowding': [0, 0.2] },
     stillAt: 10,
     keywords:
-      'competition, shared resource, congestion, overfishing, externality, Pigouvian tax, price of anarchy',
+      'competition, shared resource, congestion, overfishing, externality, Pigouvian tax, price of anarchy, tragedy of the commons selfish greedy overuse shared resource grab hog fight compete jam',
     scenario: {
       agents: 24,
       network: { id: 'constant', meanSeconds: 0.05 },

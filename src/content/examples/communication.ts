@@ -71,7 +71,7 @@ export const communicationExamples: Example[] = defineExamples([
     stillAt: 5,
     slidersReplayFrom: 0,
     keywords:
-      'message complexity, communication overhead, quadratic, exponential growth, Brooks, star, leader, broadcast',
+      'message complexity, communication overhead, quadratic, exponential growth, Brooks, star, leader, broadcast, everyone talking meetings chatter too many messages n squared team chat drowning coordinate',
     scenario: {
       agents: 16,
       network: { id: 'uniform', meanSeconds: 0.4 },

@@ -52,7 +52,7 @@ export const doctorExamples: Example[] = defineExamples([
     nameRun: (setting) =>
       nameOpinions(Number(setting(OPINIONS))).replace(/^./, (first) => first.toUpperCase()),
     slidersReplayFrom: 0,
-    keywords: 'healthcare, hospital, second opinion, diagnosis, queueing, medicine, panel',
+    keywords: 'healthcare, hospital, second opinion, diagnosis, queueing, medicine, panel, clinic, nurse',
     scenario: {
       agents: 8,
       network: { id: 'constant', meanSeconds: 10 },

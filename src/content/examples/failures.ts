@@ -88,7 +88,7 @@ export const failureExamples: Example[] = defineExamples([
     sliderRanges: { agents: [3, 25], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [0.1, 4] },
     slidersReplayFrom: 0,
     keywords:
-      'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size',
+      'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size, bigger cluster breaks more often uptime broken odds chance hundreds machines nodes die',
     scenario: {
       agents: 9,
       network: { id: 'constant', meanSeconds: 0.02 },

@@ -225,7 +225,7 @@ export const gossipExamples: Example[] = defineExamples([
     slidersReplayFrom: 0,
     replayAt: 40,
     keywords:
-      'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease',
+      'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease, virus pandemic covid lockdown spread flu sick outbreak vaccine',
     scenario: {
       agents: 400,
       topology: { id: 'complete' },

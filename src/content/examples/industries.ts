@@ -158,7 +158,7 @@ export const industryExamples: Example[] = defineExamples([
     stillAt: 1168,
     sliderRanges: { agents: [3, 51], 'environment.precision': [0.5, 0.95] },
     slidersReplayFrom: 0,
-    keywords: 'information cascade, wisdom of crowds, markets, groupthink',
+    keywords: 'information cascade, wisdom of crowds, markets, groupthink, sycophancy, yes men',
     scenario: {
       agents: 25,
       network: { id: 'constant', meanSeconds: 0.1 },

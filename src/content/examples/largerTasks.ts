@@ -45,7 +45,7 @@ export const largerTasksExamples = defineExamples([
     slidersReplayFrom: 0,
     stillAt: 142,
     keywords:
-      'task size, task complexity, scale up, Gustafson, Amdahl, critical path, serial steps, deadline',
+      'task size, task complexity, scale up, Gustafson, Amdahl, critical path, serial steps, deadline, big huge job context window too long split up due parallel finish sooner project divide',
     scenario: {
       agents: 64,
       network: teamNetwork,

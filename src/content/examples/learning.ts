@@ -76,7 +76,7 @@ export const learningExamples: Example[] = defineExamples([
     sliderRanges: { agents: [6, 300], 'network.meanSeconds': [0.1, 10] },
     stillAt: 20,
     slidersReplayFrom: 12,
-    keywords: 'cooperative bandit, UCB, distributed learning, multi-agent learning, regret',
+    keywords: 'cooperative bandit, UCB, distributed learning, multi-agent learning, regret, try options',
     scenario: {
       agents: 36,
       topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.15 },
@@ -216,7 +216,7 @@ export const learningExamples: Example[] = defineExamples([
     slidersReplayFrom: 0,
     replayAt: 340,
     keywords:
-      'MARL, multi-agent reinforcement learning, independent Q-learning, value decomposition, credit assignment, CTDE',
+      'MARL, multi-agent reinforcement learning, independent Q-learning, value decomposition, credit assignment, CTDE, one shared score, team reward, practice',
     scenario: {
       agents: 16,
       network: { id: 'constant', meanSeconds: 0.01 },
@@ -282,7 +282,7 @@ export const learningExamples: Example[] = defineExamples([
     slidersReplayFrom: 9,
     replayAt: 21,
     keywords:
-      'FedAvg, federated averaging, distributed learning, label skew, client drift, data heterogeneity',
+      'FedAvg, federated averaging, distributed learning, label skew, client drift, data heterogeneity, private phones devices without sharing data hospitals train',
     scenario: {
       agents: 13,
       topology: { id: 'star' },

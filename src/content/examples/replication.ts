@@ -63,7 +63,7 @@ export const replicationExamples: Example[] = defineExamples([
     nameRun: (setting) =>
       `Write to ${Number(setting('protocol.write'))}, read from ${Number(setting('protocol.read'))}`,
     keywords:
-      'Dynamo, Cassandra, tunable consistency, stale reads, R + W > N, quorum intersection, replication',
+      'Dynamo, Cassandra, tunable consistency, stale reads, R + W > N, quorum intersection, replication, database outdated old data copies replicas value saved',
     scenario: {
       agents: 5,
       network: { id: 'constant', meanSeconds: 0.1 },
@@ -112,7 +112,7 @@ export const replicationExamples: Example[] = defineExamples([
     slidersResumeAt: 1.8,
     replayAt: 14,
     keywords:
-      'conflict-free replicated data types, G-Counter, eventual consistency, lost update, LWW, version vector, merge',
+      'conflict-free replicated data types, G-Counter, eventual consistency, lost update, LWW, version vector, merge, offline sync collaborative editing conflict overwrite undo same document',
     scenario: {
       agents: 4,
       network: { id: 'constant', meanSeconds: 0.1 },

@@ -73,7 +73,7 @@ export const robustnessExamples: Example[] = defineExamples([
         : `Correlated errors (${correlation})`;
     },
     keywords:
-      'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors, robustness',
+      'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors, robustness, backup copies replicas same mistake three safer redundant spare compare',
     scenario: {
       agents: 7,
       network: teamNetwork,

@@ -1,6 +1,6 @@
 /** Ranks items for a query, in Search and in the filter of the Examples page. An item's id is its index. */
 import MiniSearch, { type SearchResult } from 'minisearch';
-import { isStopWord, stem, tokenize } from './words.ts';
+import { fillerWords, isStopWord, stem, tokenize } from './words.ts';
 
 const MAX_RESULTS = 20;
 /** A full-text match is left out if its score is below this share of the best. */
@@ -9,8 +9,9 @@ const MIN_RELATIVE_SCORE = 0.1;
 /** One wrong letter in a word of five or more, and two from ten. More would turn it into another word. */
 const allowedEdits = (word: string): number => Math.min(2, Math.floor(word.length / 5));
 
-/** A sentence often has a word of some parameter's label, and seldom means that parameter. */
-const PARAMETER_TEXT_WEIGHT = 0.7;
+/** A query of this many words is a sentence. Its filler words, and matches outside a name, count for a share only. */
+const SENTENCE = { minWords: 6, fillerShare: 0.2, textShare: 0.5 };
+const nameFields = ['title', 'otherTitle', 'keywords'];
 
 /** Things that can be run come before things that can be read. */
 const kindWeights = {
@@ -24,6 +25,9 @@ const kindWeights = {
   Glossary: 0.6,
   Help: 0.5,
 };
+/** Several words often include one of some parameter's label, and seldom mean that parameter. */
+const phraseWeights = { ...kindWeights, Parameter: 0.7 };
+const sentenceWeights = { ...kindWeights, Module: 0.9, Parameter: 0.4, Glossary: 0.4, Help: 0.35 };
 
 export interface Searchable {
   kind: keyof typeof kindWeights;
@@ -76,7 +80,7 @@ function nameMatch({ titleWords, titles, keywords }: Names, words: readonly stri
 export function createSearch<Item extends Searchable>(items: readonly Item[]): (query: string) => Item[] {
   const names = items.map(namesOf);
   const index = new MiniSearch({
-    fields: ['title', 'otherTitle', 'keywords', 'description', 'subject', 'text'],
+    fields: [...nameFields, 'description', 'subject', 'text'],
     tokenize,
     processTerm: (word) => (isStopWord(word) ? null : stem(word)),
     searchOptions: {
@@ -97,7 +101,7 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
     const found = whole.length > 0 ? whole : index.search(word, { prefix: word === words.at(-1) });
     if (found.length > 0 || isStopWord(word)) return found;
     return index.search(word, {
-      fields: ['title', 'otherTitle', 'keywords'],
+      fields: nameFields,
       fuzzy: allowedEdits,
       // A misspelt word must still have the right first letter.
       filter: ({ terms }) => terms.every((term) => term.startsWith(word[0])),
@@ -109,15 +113,20 @@ export function createSearch<Item extends Searchable>(items: readonly Item[]): (
    * a short title from outweighing two others.
    */
   function matchText(words: readonly string[]): number[] {
+    const isSentence = words.length >= SENTENCE.minWords;
     const sums = items.map(() => 0);
     for (const word of new Set(words)) {
       const found = scoreWord(word, words);
       const rarity = Math.log(1 + items.length / found.length);
-      for (const { id, score } of found) sums[id] += rarity * Math.sqrt(score / found[0].score);
+      const weight = isSentence && fillerWords.includes(word) ? rarity * SENTENCE.fillerShare : rarity;
+      for (const { id, score, match } of found) {
+        const isInName = Object.values(match).some((fields) => fields.some((f) => nameFields.includes(f)));
+        const share = isSentence && !isInName ? SENTENCE.textShare : 1;
+        sums[id] += weight * share * Math.sqrt(score / found[0].score);
+      }
     }
-    const scores = items.map(
-      ({ kind }, id) => sums[id] ** 2 * (kind === 'Parameter' ? PARAMETER_TEXT_WEIGHT : kindWeights[kind]),
-    );
+    const weights = isSentence ? sentenceWeights : phraseWeights;
+    const scores = items.map(({ kind }, id) => sums[id] ** 2 * weights[kind]);
     const threshold = MIN_RELATIVE_SCORE * Math.max(...scores);
     return [...items.keys()].filter((id) => scores[id] > threshold).sort((a, b) => scores[b] - scores[a]);
   }

@@ -7,7 +7,7 @@ const greekLetters: Record<string, string> = { α: 'alpha', β: 'beta', γ: 'gam
 /** "colours" becomes "color", and "optimise" "optimize". The lookbehinds spare short words, such as "hour" and "rise". */
 const normalizeSpelling = (word: string): string =>
   word
-    .replace(/(?<=...)s$/, '')
+    .replace(/(?<=..[^s])s$/, '')
     .replace(/(?<=...)our/, 'or')
     .replace(/(?<=...)is(?=e|ation)/, 'iz');
 
@@ -32,6 +32,13 @@ const stopWords = new Set(
 );
 
 export const isStopWord = (word: string): boolean => stopWords.has(word);
+
+/** Words that may be the subject of a short query, but in a sentence are mostly incidental. */
+export const fillerWords =
+  tokenize(`actually after again all also always anything back bit bunch d day else end even ever every
+  everything first give good got half he help here idea keep kind know last least let like little ll look lot m maybe minute need next
+  night no not now off once one only out over own please put re right run she still stuff sure take tell think through today took try
+  two up ve way week well whether whole wonder year yesterday`);
 
 /** Gives "scale", "scaled" and "scaling" one form. An ending that is still being typed, as in "learnin", counts too. */
 export const stem = (word: string): string =>

@@ -111,6 +111,12 @@ it.each([
   ['my website goes down when clients retry', 'example=retry-storm'],
   ['one slow machine holds everyone back', 'example=training-stragglers'],
   ['trial and error learnin', 'example=larger-world'],
+  ['something I can run with my class in 50 minutes', '"lessons"'],
+  ["my crew took forty minutes yesterday and I'd like to know where the time went", '"traces"'],
+  ['the site had a short blip this morning and then never came back up', 'example=retry-storm'],
+  ['how do a bunch of computers decide who is in charge', 'example=raft"'],
+  ['the wifi is flaky and half of what I send never arrives', 'example=erasure-coding'],
+  ['we doubled the number of servers last week and it barely got any faster', 'example=how-far'],
 ])('"%s" has %s among the first three results', (query, target) => {
   expect(JSON.stringify(topThree(query).map((item) => item.target))).toContain(target);
 });

@@ -23,14 +23,16 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       kind: 'Section',
       title: 'Overview',
       description: 'When more agents help, when they level off and when they hurt, and why.',
-      keywords: 'when do agent systems work, when and why multi-agent systems scale, summary',
+      keywords:
+        'when do agent systems work, when and why multi-agent systems scale, summary, new here, begin',
       target: 'overview',
     },
     {
       kind: 'Section',
       title: 'Lessons',
       description: 'Guided steps with predictions and challenges, to take, to present or to set as homework.',
-      keywords: 'lecture, teach, class, course, students, slides, projector, quiz, tutorial, beginner',
+      keywords:
+        'lecture, teach, class, classroom, course, students, undergrads, professor, seminar, activity, homework, assignment, worksheet, slides, projector, quiz, tutorial, beginner',
       target: 'lessons',
     },
     {
@@ -38,7 +40,7 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       title: 'Traces',
       description: 'Open the logs of a real agent system, and see what would speed it up.',
       keywords:
-        'import, upload, analyse my own agent logs, debug, OpenTelemetry, LangSmith, Claude Code session',
+        'import, upload, analyse my own agent logs, debug, OpenTelemetry, LangSmith, Claude Code session, log file, recording, stuck, hang, slow run, where the time went, CrewAI crew',
       target: 'traces',
     },
     {
