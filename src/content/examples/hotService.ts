@@ -46,7 +46,6 @@ export const hotServiceExamples = defineExamples([
     },
     suggestion: 'double Memory per machine to 32 GB.',
     action: { set: { 'architecture.machineMemory': 32 }, from: 9 },
-    runNotes: { Microservices: 'a copy holds one service', Monolith: 'a copy holds all three' },
     labels: {
       agents: 'Machines',
       'architecture.machineMemory': 'Memory per machine',

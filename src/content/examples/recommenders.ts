@@ -38,6 +38,7 @@ export const recommenderExamples = defineExamples([
       [FAVOURITE]: 'Favourite picked',
     },
     sliderRanges: { agents: [1, 48], [TASTES]: [0, 0.5], 'learner.rounds': [10, 100] },
+    slidersReplayFrom: 0,
     stillAt: 4,
     keywords: 'entertainment, streaming, recommendation, personalization, collaborative filtering, bandit',
     scenario: {

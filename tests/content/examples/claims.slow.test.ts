@@ -12,7 +12,7 @@ const isBetween = (value: number, low: number, high: number): boolean => value >
 const claims: Record<string, (read: ReadMetric) => Record<string, boolean>> = {
   'changing-picture'(read) {
     const match = (changeSeconds: number, pinned?: string): number =>
-      read('environment.tracking', { pinned, at: 180, set: { 'environment.changeSeconds': changeSeconds } });
+      read('environment.tracking', { pinned, set: { 'environment.changeSeconds': changeSeconds } });
     return {
       'neighbours keep over half of the picture': match(30) > 50,
       'an agent alone keeps its 7 of 49 pixels': isBetween(match(30, 'Alone'), 13, 100 / 7),
