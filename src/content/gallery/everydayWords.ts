@@ -39,7 +39,7 @@ export const entryWords: Readonly<Record<string, string>> = {
   'changing-picture': 'changing environment world moves non-stationary concept drift adapt keep up outdated',
   specialists: 'expert roles skills own job jack of all trades assign tickets strengths bot',
   'training-stragglers': 'slowest GPU machine holds back waiting laggard drag old computer',
-  incentives: 'lazy free rider reward pay bonus slack effort credit shared team score',
+  incentives: 'lazy free rider reward pay bonus slack effort credit shared group same score contribution',
   trust: 'liar lie cheat bad unreliable detect rogue fake making things up catch spot bot sabotage',
   'erasure-coding': 'dropped corrupted noisy unreliable channel flaky wifi connection send arrive',
   'self-healing': 'repair recover rewire fix itself knock out connected nodes routers die',

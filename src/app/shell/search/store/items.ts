@@ -32,7 +32,7 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       title: 'Lessons',
       description: 'Guided steps with predictions and challenges, to take, to present or to set as homework.',
       keywords:
-        'lecture, teach, class, classroom, course, students, undergrads, professor, seminar, activity, homework, assignment, worksheet, slides, projector, quiz, tutorial, beginner',
+        'lecture, teach, class, classroom, course, students, undergrads, professor, seminar, activity, exercise, first years, second years, homework, assignment, worksheet, slides, projector, quiz, tutorial, beginner',
       target: 'lessons',
     },
     {
