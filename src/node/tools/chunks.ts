@@ -22,6 +22,7 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
     test: anyOf(
       [
         'idb-keyval',
+        'd3-array/',
         'd3-format',
         'icons/undo-2.',
         'icons/pencil.',
@@ -30,9 +31,9 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
       ],
       sources('app', 'help/WithTerms', 'evidence/Caveat', 'playground/ViewTabs', 'session/searchableRun'),
       sources('app/playground', 'code/store/editors'),
-      sources('app/views', 'charts/draw/span', 'network/draw/selection'),
+      sources('app/views', 'export/draw/figure', 'network/draw/selection'),
       sources('app/common', 'format', 'useAsync', 'usePageTitle', 'download', 'delay', 'store/storedRecords'),
-      sources('app/common/controls', 'Slider', 'DraftInput'),
+      sources('app/common/controls', 'Slider', 'DraftInput', 'ParameterControl'),
       sources('content/documents', 'document', 'fragment', 'longTexts', 'pacing', 'savedFile'),
       sources('content/examples', 'teamSettings'),
       sources('engine/contract', 'scenario', 'command', 'profile', 'graph', 'demo', 'description', 'pixels'),
@@ -43,9 +44,9 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
   {
     name: 'drawing',
     test: anyOf(
-      ['d3-array/', 'd3-color/', 'd3-interpolate/', 'd3-path/', 'd3-scale/', 'd3-shape/'],
+      ['d3-color/', 'd3-interpolate/', 'd3-path/'],
       sources('app', 'common/store/quantity', 'views/timeline/activities', 'views/network/draw/glyphs'),
-      sources('app/views/drawing', 'useLatest', 'usePalette', 'usePlotSize'),
+      sources('app/views/drawing', 'useLatest', 'usePalette', 'usePlotSize', 'FigureFrame', 'PlotTooltip'),
       sources('app/views/drawing/draw', 'canvasSurface', 'labels', 'shapes'),
     ),
     priority: 1,
@@ -55,11 +56,14 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
     name: 'documents',
     test: anyOf(
       sources('content', 'examples/index', 'documents/exampleLink'),
-      sources('app/playground', 'context'),
+      sources('app/playground', 'context', 'chartGoals', 'useReplay'),
+      sources('app/playground/store', 'state', 'curves', 'tryAction', 'customWorkflow'),
       sources('app/playground/store', 'editing', 'editorClient', 'pinning', 'programCatalog', 'revise'),
       sources('app/playground/store', 'differences', 'markers', 'presentation'),
     ),
   },
+  // The axes and lines of charts, which load after the first picture.
+  { name: 'scales', test: anyOf('d3-scale/', 'd3-shape/') },
   // The Playground's live figures.
   {
     name: 'result',
