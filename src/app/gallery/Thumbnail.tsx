@@ -11,9 +11,11 @@ const urls = import.meta.glob<string>('./thumbnails/*.webp', {
 /** An example's picture in the current theme. It is decorative: a title always accompanies it. */
 export function Thumbnail({ example, isEager }: { example: string; isEager?: boolean }): ReactNode {
   const light = urls[`./thumbnails/${example}-light.webp`];
+  // An exported HTML file has no dark pictures.
+  const dark = 'site' in document.documentElement.dataset ? light : urls[`./thumbnails/${example}-dark.webp`];
   return (
     <picture className="thumbnail">
-      <source media="(prefers-color-scheme: dark)" srcSet={urls[`./thumbnails/${example}-dark.webp`]} />
+      <source media="(prefers-color-scheme: dark)" srcSet={dark} />
       {light && <img src={light} alt="" loading={isEager ? 'eager' : 'lazy'} />}
     </picture>
   );

@@ -6,6 +6,8 @@ import { escapeHtml, siteUrl } from './links.ts';
 const MANIFEST = 'standalone.json';
 
 async function readBuiltFile(path: string): Promise<Blob> {
+  // These would add 0.7 MB, so the file shows the light thumbnails inverted. The page still refers to their names.
+  if (path.includes('-dark-') && path.endsWith('.webp')) return new Blob();
   const response = await fetch(`./${path}`).catch(() => null);
   if (response?.ok) return response.blob();
   throw new Error(`${path} could not be downloaded. Check the connection, reload the page and try again.`);
