@@ -91,11 +91,13 @@ export function readProviderUsage(value: unknown): Usage | undefined {
     counts.cache_read_input_tokens ??
       counts.cached_input_tokens ??
       counts.input_tokens_cache_read ??
+      counts.cacheReadInputTokens ??
       details.cached_tokens ??
       details.cache_read,
     counts.cache_creation_input_tokens ??
       counts.cache_write_input_tokens ??
       counts.input_tokens_cache_write ??
+      counts.cacheWriteInputTokens ??
       details.cache_write_tokens ??
       details.cache_creation,
   );

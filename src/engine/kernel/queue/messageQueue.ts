@@ -166,7 +166,7 @@ export class MessageQueue extends EventQueue {
   /** Removes a sender's messages with these serial numbers, which must not be in batches. Returns their number. */
   cancelMessages(from: number, serials: ReadonlySet<number>): number {
     let count = 0;
-    for (let slot = 0; slot < this.top; slot++) {
+    for (let slot = 0; slot < this.top && count < serials.size; slot++) {
       if (this.from(slot) !== from) continue;
       const type = this.meta(slot) & TYPE_MASK;
       if ((type !== MESSAGE && type !== LOST) || !serials.has(this.order(slot) - PRIORITY_UNIT)) continue;
