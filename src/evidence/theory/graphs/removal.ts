@@ -94,25 +94,3 @@ export function criticalShare(graph: Graph, order: RemovalOrder, chance: Chance)
   for (let removed = 1; removed <= graph.n; removed++) if (others[removed] > others[best]) best = removed;
   return best / graph.n;
 }
-
-/**
- * The fraction of random removals that destroys the giant component, predicted from the degrees: 1 - 1 / (κ -
- * 1) with κ = ⟨k²⟩ / ⟨k⟩ (Cohen, Erez, ben-Avraham & Havlin, Physical Review Letters 85 (2000) 4626). It is 0
- * if there is no giant component.
- */
-export function predictCriticalShare(graph: Graph): number {
-  let sum = 0;
-  let squares = 0;
-  if (graph.complete) {
-    sum = graph.n - 1;
-    squares = sum * sum;
-  } else {
-    for (let i = 0; i < graph.n; i++) {
-      const k = degree(graph, i);
-      sum += k;
-      squares += k * k;
-    }
-  }
-  const branching = sum > 0 ? squares / sum - 1 : 0;
-  return branching > 1 ? 1 - 1 / branching : 0;
-}

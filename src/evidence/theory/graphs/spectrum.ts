@@ -110,22 +110,6 @@ export function secondLargestEigenvalue(weights: Weights): Estimate {
 }
 
 /**
- * The worst-case contraction of the expected squared error per step of randomized gossip, in which a
- * uniformly random edge averages its endpoints: 1 - λ₂ / (2 × edges) (Boyd, Ghosh, Prabhakar & Shah, IEEE
- * Trans. Information Theory 52 (2006) 2508).
- */
-export function pairwiseAveragingFactor(graph: Graph): Estimate {
-  const gap = algebraicConnectivity(graph);
-  const toFactor = (value: number) => 1 - value / (2 * edgeCount(graph));
-  return {
-    value: toFactor(gap.value),
-    exact: gap.exact,
-    lower: toFactor(gap.upper),
-    upper: toFactor(gap.lower),
-  };
-}
-
-/**
  * Estimates an extreme eigenvalue. The Ritz value lies inside the spectrum, so it bounds the eigenvalue on
  * one side. The other bound comes from the residual, or is `priorBound` if the iteration did not converge.
  */

@@ -7,20 +7,16 @@ import { giantFraction } from '../../../../src/evidence/theory/graphs/giant.ts';
 import { degreeShare } from '../../../../src/evidence/theory/graphs/degrees.ts';
 import { meanPathLength, pathLengths } from '../../../../src/evidence/theory/graphs/paths.ts';
 import { powerLawExponent } from '../../../../src/evidence/theory/graphs/powerLaw.ts';
-import {
-  criticalShare,
-  predictCriticalShare,
-  removeAgents,
-} from '../../../../src/evidence/theory/graphs/removal.ts';
+import { criticalShare, removeAgents } from '../../../../src/evidence/theory/graphs/removal.ts';
 import {
   algebraicConnectivity,
-  pairwiseAveragingFactor,
   secondLargestEigenvalue,
   secondLargestModulus,
   spectralRadius,
 } from '../../../../src/evidence/theory/graphs/spectrum.ts';
 import { maximumDegreeWeights, metropolisWeights } from '../../../../src/evidence/theory/graphs/weights.ts';
 import { buildGraph, meanOverSeeds } from './helpers.ts';
+import { pairwiseAveragingFactor, predictCriticalShare } from '../../../helpers/graphPredictions.ts';
 
 /** Compares a mean over seeds with a published value, allowing four standard errors plus the stated bias. */
 function expectPublished(

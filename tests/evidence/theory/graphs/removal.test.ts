@@ -6,13 +6,13 @@ import { fromEdges } from '../../../../src/engine/modules/topologies/build/edges
 import { components } from '../../../../src/engine/math/graphs/components.ts';
 import {
   criticalShare,
-  predictCriticalShare,
   percolation,
   removalOrder,
   removeAgents,
 } from '../../../../src/evidence/theory/graphs/removal.ts';
 import { buildGraph, listNeighbours } from '../../../engine/modules/topologies/helpers.ts';
 import { atOnce } from '../../../../src/engine/contract/resumable.ts';
+import { predictCriticalShare } from '../../../helpers/graphPredictions.ts';
 
 /** The component sizes after removing the first `removed` nodes of `order`, by rebuilding the graph. */
 function componentSizesAfter(graph: Graph, order: Int32Array, removed: number): number[] {

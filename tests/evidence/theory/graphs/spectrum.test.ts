@@ -8,7 +8,6 @@ import {
   adjacencyOperator,
   algebraicConnectivity,
   dense,
-  pairwiseAveragingFactor,
   secondLargestEigenvalue,
   secondLargestModulus,
   spectralRadius,
@@ -22,6 +21,7 @@ import {
   weightOperator,
 } from '../../../../src/evidence/theory/graphs/weights.ts';
 import { buildGraph } from '../../../engine/modules/topologies/helpers.ts';
+import { pairwiseAveragingFactor } from '../../../helpers/graphPredictions.ts';
 
 /** All eigenvalues according to ml-matrix, in ascending order. */
 function referenceEigenvalues(operator: SymmetricOperator): number[] {
