@@ -2,12 +2,13 @@ import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { listLessonExamples } from '../../content/gallery/chapters.ts';
 import { Menu } from '../common/Menu.tsx';
-import { RelatedLinks } from './RelatedLinks.tsx';
+import { EntryLinks } from './EntryLinks.tsx';
 import './relatedMenu.css';
 
-/** `RelatedLinks` behind a button. */
+/** Links to the examples of a built-in lesson, behind a button. */
 export function RelatedMenu({ lesson }: { lesson: string }): ReactNode {
-  if (listLessonExamples(lesson).length === 0) return null;
+  const entries = listLessonExamples(lesson);
+  if (entries.length === 0) return null;
   const label = (
     <>
       Examples <ChevronDown />
@@ -15,7 +16,7 @@ export function RelatedMenu({ lesson }: { lesson: string }): ReactNode {
   );
   return (
     <Menu className="related-menu" label={label}>
-      <RelatedLinks lesson={lesson} />
+      <EntryLinks label="Examples of this lesson" entries={entries} />
     </Menu>
   );
 }

@@ -4,7 +4,8 @@ import { builtInLessons } from '../../content/lessons/library/index.ts';
 import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../content/lessons/links.ts';
 import type { Progress } from './store/progress.ts';
 import { describeScore } from './store/score.ts';
-import { RelatedLinks } from '../gallery/RelatedLinks.tsx';
+import { listLessonExamples } from '../../content/gallery/chapters.ts';
+import { EntryLinks } from '../gallery/EntryLinks.tsx';
 import { PageHeading } from './PageHeading.tsx';
 import { Sources } from './Sources.tsx';
 
@@ -43,7 +44,7 @@ export function Summary({ id, lesson, progress, onRestart, children }: SummaryPr
         </button>
       </div>
       {children}
-      <RelatedLinks lesson={originalId(id)} />
+      <EntryLinks label="Examples of this lesson" entries={listLessonExamples(originalId(id))} />
       <Sources sources={lesson.sources} />
     </div>
   );

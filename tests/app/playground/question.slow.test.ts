@@ -137,6 +137,11 @@ describe('a question in the Playground', () => {
     expect(runs().map(({ label }) => label)).toEqual(['Gossip']);
     expect([controller.state.document.view.main, read()?.view]).toEqual(['scaling', 'map']);
   });
+
+  it('keeps a lesson step’s map while it waits for the guess', async () => {
+    const { read } = await open('gossip', { views: ['map'] });
+    expect(read()).toMatchObject({ view: 'map', isGuessing: true });
+  });
 });
 
 describe('a guess', () => {

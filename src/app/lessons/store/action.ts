@@ -7,7 +7,7 @@ import { commandsWithout } from '../../playground/store/differences.ts';
 import { findParameter, isSameValue } from '../../playground/store/parameters.ts';
 import { applySettings } from '../../playground/store/presentation.ts';
 import { currentSettings, isReplacingRun, type PlaygroundState } from '../../playground/store/state.ts';
-import { isApplied, tryAction } from '../../playground/store/tryAction.ts';
+import { isApplied, listCrashTargets, tryAction } from '../../playground/store/tryAction.ts';
 
 const isOnScreen = (state: PlaygroundState, document: PlaygroundDocument): boolean =>
   state.opened === document && !isReplacingRun(state);
@@ -31,7 +31,12 @@ export function findActionTime(
 ): number | undefined {
   if (!isOnScreen(state, document) || state.edits.length > 0) return undefined;
   const added = commandsWithout(state.document.commands.slice(0, state.appliedCommands), document.commands);
-  if (action.crash) return added.find((command) => command.do === 'crash')?.time;
+  const { crash } = action;
+  if (crash)
+    return added.find(
+      (command) =>
+        command.do === 'crash' && listCrashTargets(state, crash, command.time).includes(command.agent),
+    )?.time;
   if (!isApplied(state, action)) return undefined;
   const change = added.findLast(({ path = '' }) => path in (action.set ?? {}));
   return change?.time ?? startOfAction(document, action);

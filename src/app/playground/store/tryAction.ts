@@ -33,6 +33,18 @@ async function restartWith(controller: PlaygroundController, turn: Turn, action:
   showPreviousRun().catch(showError);
 }
 
+/** The agents that a crash names at a time: a list, or the one in the latest event of a kind, such as an election. */
+export function listCrashTargets(
+  { session }: PlaygroundState,
+  crash: NonNullable<TryAction['crash']>,
+  at: number,
+): readonly (number | undefined)[] {
+  if (!('latest' in crash)) return crash;
+  return [
+    session?.data.recording.notes.findLast(({ kind, time }) => kind === crash.latest && time <= at)?.agent,
+  ];
+}
+
 async function crashAgents(
   controller: PlaygroundController,
   { crash = [], from = 0, pauseAt }: TryAction,
@@ -44,10 +56,7 @@ async function crashAgents(
   if (clock.time < from || isRunBehind) await clock.seek(Math.max(from, clock.time));
   const data = controller.state.session?.data;
   if (!data) return;
-  const agentOfLatest = (wanted: string): number | undefined =>
-    data.recording.notes.findLast(({ kind, time }) => kind === wanted && time <= clock.time)?.agent;
-  // `crash` is a list of agents, or names a kind of event, such as an election, whose latest agent is crashed.
-  const agents = 'latest' in crash ? [agentOfLatest(crash.latest)] : crash;
+  const agents = listCrashTargets(controller.state, crash, clock.time);
   const running = agents.filter((agent) => agent !== undefined && data.aliveAt(clock.time)[agent]);
   if (running.length === 0)
     throw new Error('There is no such agent to crash now. Play on or reset, then try again.');

@@ -50,7 +50,8 @@ export const shownQuestion = ({ question, soleDesign }: Experiment): Question =>
 export function formatExperiment(experiment: Experiment): string {
   const { question, setting, view, mapRows, soleDesign, isGuessing } = experiment;
   const sole = soleDesign === undefined ? '' : `${SOLE_DESIGN}=${soleDesign}`;
-  if (isGuessing) return sole ? `${question.id}?${sole}` : question.id;
+  const shown = [view === 'map' ? 'scale=map' : '', sole].filter(Boolean).join('&');
+  if (isGuessing) return shown ? `${question.id}?${shown}` : question.id;
   const changes = Object.fromEntries(
     Object.entries(setting.changes ?? {}).filter(([, value]) => !isLongText(value)),
   );
