@@ -136,18 +136,19 @@ export function Player(props: PlayerProps): ReactNode {
   // An action would give a prediction's answer away, so it waits for the verdict.
   const action = useStepAction(controller, step, `${index} ${isConcealed}`);
   const offersAction = !isConcealed && !isWaiting;
-  // The visit during which Next has shown the challenge's solution.
-  const [solvedVisit, setSolvedVisit] = useState<string | null>(null);
-  if (solvedVisit !== null && solvedVisit !== visitKey) setSolvedVisit(null);
+  // The visit during which the challenge's solution was shown, by Next or by its own button.
+  const [solution, setSolution] = useState<{ visitKey: string; isByNext: boolean } | null>(null);
+  if (solution && solution.visitKey !== visitKey) setSolution(null);
   const solvesOnNext =
-    isPresenting && offersAction && step?.challenge?.solution && !progress.solved[index] && !solvedVisit;
+    isPresenting && offersAction && step?.challenge?.solution && !progress.solved[index] && !solution;
 
   // These store what the reader does on the current step. `work` is the part that is handed in.
   function record(event: WorkEvent): void {
     const change = (current: Progress) => ({ work: withEvent(workOf(lesson, current), index, event) });
     // A solution counts as seen even if it was shown in a presentation.
-    if (event.kind === 'sawSolution') updateProgress(storageKey, change);
-    else update(change);
+    if (event.kind !== 'sawSolution') return update(change);
+    updateProgress(storageKey, change);
+    setSolution((shown) => shown ?? { visitKey, isByNext: false });
   }
   function setAnswer(choice: number | undefined): void {
     if (choice !== undefined) verdict.withhold();
@@ -172,7 +173,7 @@ export function Player(props: PlayerProps): ReactNode {
     if (revealsOnNext) setAnswer(SKIPPED);
     else if (pendingGuess || isWaiting) skip();
     else if (offersAction && action.isDue) action.perform();
-    else if (solvesOnNext) setSolvedVisit(visitKey);
+    else if (solvesOnNext) setSolution({ visitKey, isByNext: true });
     else if (step) goTo(index + 1);
     else turnSlide('next');
   }
@@ -242,7 +243,7 @@ export function Player(props: PlayerProps): ReactNode {
                   ownSolution={progress.solutions?.[index]}
                   onSolved={markSolved}
                   onWork={record}
-                  showsSolution={solvedVisit === visitKey}
+                  showsSolution={solution?.isByNext}
                 >
                   {text}
                 </PlaygroundStep>
