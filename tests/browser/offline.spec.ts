@@ -28,7 +28,7 @@ test('the page works offline after the first visit', async ({ lab, page, context
   await expect(lab.answer).toContainText(/^With 5 analysts/);
   // The workers are cached too, so a changed scenario can be measured.
   await lab.open('analysts?agents=10&environment.limit=5');
-  await expect(lab.answer).toContainText(/with 10 analysts, \d/);
+  await expect(lab.answer).toContainText(/^With 10 analysts, .* \d+%/);
   await lab.open('overview');
   await expect(page.locator('.miniature')).toHaveCount(6);
   await context.setOffline(false);
