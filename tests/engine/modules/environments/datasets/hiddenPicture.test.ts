@@ -40,10 +40,11 @@ it('keeps the positions whoever shares, and links at most six neighbours', () =>
 });
 
 it('goes on only when the picture is solved and left alone', () => {
-  expect(firstChange(open())).toBeLessThan(55);
-  expect(firstChange(open({}, [{ time: 40, do: 'crash', agent: 0 }]))).toBeGreaterThan(65);
-  expect(firstChange(open({ 'faults.1.enabled': true }))).toBeUndefined();
-  expect(firstChange(open({ 'environment.drawing': CROSS }))).toBeUndefined();
+  const held = { 'environment.holdSeconds': 25 };
+  expect(firstChange(open(held))).toBeLessThan(55);
+  expect(firstChange(open(held, [{ time: 40, do: 'crash', agent: 0 }]))).toBeGreaterThan(65);
+  expect(firstChange(open({ ...held, 'faults.1.enabled': true }))).toBeUndefined();
+  expect(firstChange(open({ ...held, 'environment.drawing': CROSS }))).toBeUndefined();
 });
 
 it.each(['none', 'top-k'])(
