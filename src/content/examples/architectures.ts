@@ -36,7 +36,7 @@ const paperDesigns = ['independent', 'centralized', 'decentralized', 'hybrid'];
 /** Beside one agent, the team keeps its name whichever design it has. */
 const nameTeam: Example['nameRun'] = (setting, [other, ...more]) =>
   more.length === 0 && other?.('agents') === 1 && setting('agents') !== 1 ? 'Team' : undefined;
-const teamControls = ['agents', 'environment.parallelShare', 'environment.difficulty'];
+const teamControls = ['agents', 'environment.parallelShare'];
 
 const SOLVED = 'environment.allRight';
 const TOKENS = 'environment.tokens';
@@ -144,7 +144,11 @@ export const architectureExamples: Example[] = defineExamples([
     },
     label: 'Team',
     pinned: { 'Single agent': singleAgent },
-    view: { ...teamView, colour: 'lastResult', controls: [...teamControls, 'architecture.stateLoss'] },
+    view: {
+      ...teamView,
+      colour: 'lastResult',
+      controls: [...teamControls, 'environment.difficulty', 'architecture.stateLoss'],
+    },
   },
   {
     id: 'llm-relay',
