@@ -57,6 +57,8 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
       { key: 'rule', is: ['least-next'] },
     ],
     hasOwnPicture: true,
+    // Under an architecture, the other metrics show nothing until a whole job is done.
+    charts: ['environment.operations', 'environment.earliest-finish'],
   },
   demo: {
     topic: 'industries',
