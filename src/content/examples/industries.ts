@@ -148,8 +148,8 @@ export const industryExamples: Example[] = defineExamples([
         ),
       ),
     },
-    suggestion: 'raise Analysts to 45.',
-    action: { set: { agents: 45 } },
+    suggestion: 'raise Shared clues to 50%.',
+    action: { set: { 'environment.shared': 0.5 } },
     labels: {
       agents: 'Analysts',
       'environment.precision': 'Accuracy of a clue',
