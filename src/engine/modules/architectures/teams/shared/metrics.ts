@@ -58,7 +58,7 @@ const perTaskMetrics: readonly Metric<MetricSource>[] = [
     id: 'timeWaiting',
     label: 'Idle time',
     unit: 's',
-    help: 'Mean idle time per task, summed over the running agents.',
+    help: 'Mean idle time per task, summed over all agents. Downtime is left out.',
     // Rounding can leave a tiny negative difference for an agent that is never idle.
     read: ({ totals }) => Math.max(0, totals.agentSeconds - busySeconds(totals)) / totals.submittedTasks,
   },
@@ -66,7 +66,7 @@ const perTaskMetrics: readonly Metric<MetricSource>[] = [
     id: 'timeTotal',
     label: 'Agent time per task',
     unit: 's',
-    help: 'Mean task duration times the number of running agents: planning, first attempts, rework, coordination and idle time.',
+    help: 'Mean task duration times the number of agents, less their downtime: planning, first attempts, rework, coordination and idle time.',
     read: ({ totals }) => totals.agentSeconds / totals.submittedTasks,
   },
   ...failures.map(({ cause, id, label, help }) => ({
