@@ -5,7 +5,7 @@ import type { Choice, Scenario, SeveralFamily, SingleFamily } from '../contract/
 /*
  * Compares what faults and mitigations need with what the other modules provide, as their profiles declare.
  * This file imports no module, so that the page can use it without the engine.
- * tests/engine/scenario/prerequisites.test.ts checks the profiles against simulations.
+ * tests/engine/scenario/prerequisites.slow.test.ts checks the profiles against simulations.
  */
 
 /** A module of the scenario, with its profile evaluated for its parameter values. */

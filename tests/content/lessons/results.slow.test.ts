@@ -378,7 +378,7 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   },
 };
 
-// tests/programs/check.test.ts checks what the exercises state, and tour.slow.test.ts what the tour does.
+// tests/programs/check.slow.test.ts checks what the exercises state, and tour.slow.test.ts what the tour does.
 const lessons = builtInLessons.filter(
   ({ lesson }) => !lesson.tour && !lesson.steps.some((step) => step.exercise),
 );
