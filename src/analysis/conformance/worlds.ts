@@ -31,6 +31,8 @@ export function fingerprint(world: World): string {
   const { queue: _layout, digest: _events, layers, ...rest } = save(world);
   const digest = new Digest();
   digest.text(world.digest.toString());
+  // Like a timer's, a queued message's sequence number depends on when commands were added. Its departure counts.
+  for (const { serials } of rest.transport.uplinks?.queues.values() ?? []) serials.fill(0);
   // Traits are allocated on first read, which is not a change of state.
   digest.data({ ...rest, traits: rest.traits ?? defaultTraits(world.n) });
   for (const { armed, ...layer } of layers) {
