@@ -1,0 +1,75 @@
+/**
+ * The frame rate and opening time of the start page and every card. MURMURATION_BASELINE names the `dist` folder
+ * of another build, whose openings alternate with ours. MURMURATION_EXAMPLES chooses some, by ids with commas between.
+ */
+import { median } from 'd3';
+import { serve } from '../../../../src/node/server/serve.mjs';
+import { framesPerSecond, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
+import { openTimed } from '../../browser/movingPicture.mjs';
+
+/** @typedef {import('../../browser/harness.mjs').Bench} Bench */
+
+const OPENINGS = 3;
+const WARM_UP_MS = 1500;
+const LISTED = 5;
+
+/** The examples that the catalogue links to before any More is opened. @param {Bench} bench */
+async function listCards(bench) {
+  const page = await newPage(bench);
+  await page.goto(`${bench.address}#examples`);
+  const links = page.locator('.gallery a[href*="example="]');
+  await links.first().waitFor();
+  const ids = await links.evaluateAll((all) =>
+    all.map((link) => link.getAttribute('href')?.split('=')[1] ?? ''),
+  );
+  await page.close();
+  return [...new Set(ids)];
+}
+
+/** The baseline's time is NaN without a baseline. @param {string} id @param {Bench} bench @param {Bench} [baseline] */
+async function measureCard(id, bench, baseline) {
+  const hash = `playground?example=${id}`;
+  const [ours, theirs] = /** @type {number[][]} */ ([[], []]);
+  let rate = NaN;
+  for (let opening = 0; opening < OPENINGS; opening++) {
+    if (baseline) {
+      const { page, seconds } = await openTimed(baseline, hash);
+      theirs.push(seconds);
+      await page.close();
+    }
+    const { page, seconds } = await openTimed(bench, hash);
+    ours.push(seconds);
+    if (opening === 0) {
+      await page.waitForTimeout(WARM_UP_MS);
+      rate = await framesPerSecond(page, '.playground-view canvas');
+    }
+    await page.close();
+  }
+  const seconds = median(ours) ?? NaN;
+  return { id, rate, seconds, ratio: seconds / (median(theirs) ?? NaN) };
+}
+
+/** @template {{ id: string }} Card @param {Card[]} cards @param {(card: Card) => number} read @param {number} digits @param {1 | -1} worse */
+function summarize(cards, read, digits, worse) {
+  const worst = cards.toSorted((a, b) => worse * (read(b) - read(a))).slice(0, LISTED);
+  const listed = worst.map((card) => `${card.id} ${read(card).toFixed(digits)}`);
+  return `median ${median(cards, read)?.toFixed(digits)}; ${listed.join(', ')}`;
+}
+
+await withBrowser(async (bench) => {
+  const folder = process.env.MURMURATION_BASELINE;
+  const server = folder ? await serve({ folder }) : undefined;
+  const baseline = server && { ...bench, address: server.address };
+  const shared = baseline ? await listCards(baseline) : [];
+  const cards = [];
+  for (const id of process.env.MURMURATION_EXAMPLES?.split(',') ?? (await listCards(bench)))
+    cards.push(await measureCard(id, bench, shared.includes(id) ? baseline : undefined));
+  await server?.close();
+  const rates = summarize(cards, ({ rate }) => rate, 0, -1);
+  printRow(`Page: frames/s of ${cards.length} cards`, rates, '≥ 50');
+  const times = summarize(cards, ({ seconds }) => seconds, 2, 1);
+  printRow('Page: seconds to their first moving picture', times, '');
+  const compared = cards.filter(({ ratio }) => !Number.isNaN(ratio));
+  const ratios = summarize(compared, ({ ratio }) => ratio, 2, 1);
+  if (baseline) printRow(`Page: that ÷ the baseline's, ${compared.length} cards`, ratios, '≤ 1');
+});
