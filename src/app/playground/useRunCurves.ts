@@ -73,18 +73,25 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const { view } = document;
   const horizon = usePlayground('horizon');
   const previousRun = usePlayground('previousRun');
+  const pinnedSessions = usePlayground('pinnedSessions');
   const { time } = useStore(clock.status);
   const { runs } = useStore(background.store);
   const xAxis = data.recording.metrics.find(({ id }) => id === view.xAxis)?.id;
   const changes = changeTimes(document);
   return charts.map((chart) => {
     const options: CurveOptions = { chart, xAxis, horizon, window: view.window, changes };
-    const backgroundCurves = runs.map(({ seeds }, run) =>
-      combineCached(seeds, { ...options, chart: chartOfRun(document, run, chart) }),
-    );
+    const backgroundCurves = runs.map(({ seeds }, run) => {
+      const ofRun = { ...options, chart: chartOfRun(document, run, chart) };
+      // Until the background has a seed of a pinned run, the session behind its picture supplies the line.
+      const played = seeds.length === 0 && run > 0 ? pinnedSessions[run - 1] : undefined;
+      return played ? curveOf(played.data.recording, ofRun) : combineCached(seeds, ofRun);
+    });
     const previous =
       previousRun &&
-      combineCached(previousRun.seeds, { ...options, changes: changeTimes({ ...previousRun, pinned: [] }) });
+      combineCached(previousRun.seeds, {
+        ...options,
+        changes: changeTimes({ ...document, ...previousRun, pinned: [] }),
+      });
 
     const wholeLive = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
     const live = curveUntil(wholeLive, time);
@@ -93,6 +100,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
     const isPastLastSample = data.time > (live.x.at(-1) ?? 0);
     if (showsPlainValue && isPastLastSample && data.time <= time)
       addPoint(live, data.time, data.metricAt(chart, data.time));
+    if (showsPlainValue && data.finished && runs.length > 1) holdFinalValue(live, wholeLive, time);
 
     // The first background curve is the current run's, over all its seeds.
     const [mean, ...pinned] = backgroundCurves.map((whole, run) => {

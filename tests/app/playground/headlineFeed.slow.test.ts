@@ -2,6 +2,7 @@ import { expose } from 'comlink';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { HeadlineFeed, type ShownHeadline } from '../../../src/app/playground/result/store/headlineFeed.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
+import { changeTimes } from '../../../src/app/playground/store/curves.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { headlineOf } from '../../../src/node/generate/headlines.ts';
@@ -93,6 +94,23 @@ it('states this run after a manual action, until Reset', async () => {
   expect(await settled()).toBe(headline);
   await controller.reset();
   expect(await settled()).toBe(shown[0].headline);
+});
+
+it('after a crash, reads the seeds on screen from the crash on, as the figures do', async () => {
+  const { controller, settled } = await watch('sequential-task');
+  await controller.clock.seek(500);
+  await controller.send({ do: 'crash', agent: 2 });
+  const headline = await settled();
+  expect(headline?.text).toMatch(/^After your change, /);
+  expect(changeTimes(controller.state.document)).toContain(500);
+  expect(headline?.seeds).toBe(controller.state.document.view.seeds);
+});
+
+it('states this run after a live change, if the large figure is a total that goes on through it', async () => {
+  const { controller, settled } = await watch('finance');
+  await controller.clock.seek(300);
+  await controller.send({ do: 'set', path: 'environment.rate', value: 1 });
+  expect((await settled())?.text).toMatch(/^In this run, changed midway and played to the end: /);
 });
 
 it('states this run if further seeds do not finish', async () => {

@@ -3,7 +3,8 @@ import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import shipped from '../../../../content/examples/headlines.json';
 import { Listeners } from '../../../session/listeners.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { exampleOf } from '../../store/presentation.ts';
+import { commandsWithout } from '../../store/differences.ts';
+import { chartsOf, exampleOf, mainFigureOf } from '../../store/presentation.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 import { hasDefaultSettings, type Headline, settle, withoutViewChoices } from './request.ts';
 
@@ -21,6 +22,15 @@ const notKnown: ShownHeadline = { isStale: true };
 
 const isChanging = ({ draft, edits }: PlaygroundState): boolean =>
   draft !== null || edits.some(({ values }) => values);
+
+/** Whether the panes' large figure is a total, and so still includes the time before a change of the user's. */
+function showsMixedTotal(state: PlaygroundState, settled: PlaygroundDocument): boolean {
+  const { catalog, document, session, appliedCommands } = state;
+  const figure = mainFigureOf(settled) ?? chartsOf(catalog, settled)[0];
+  const isTotal = session?.data.recording.metrics.some(({ id, cumulative }) => id === figure && cumulative);
+  const changes = commandsWithout(document.commands.slice(0, appliedCommands), settled.commands);
+  return isTotal === true && document.pinned.length > 0 && changes.some(({ time }) => time > 0);
+}
 
 /** An external store for React that holds a Playground's headline. It computes only while it has a listener. */
 export class HeadlineFeed {
@@ -61,7 +71,8 @@ export class HeadlineFeed {
     const { state } = this.controller;
     const document = withoutViewChoices(state.document);
     // Like the sliders, the headline leaves out the changes that lie ahead of the playhead.
-    return { document, settled: settle(document, document.commands.at(state.appliedCommands)?.time) };
+    const settled = settle(document, document.commands.at(state.appliedCommands)?.time);
+    return { document, settled: settled && showsMixedTotal(state, settled) ? undefined : settled };
   }
 
   private findKnown(settled?: PlaygroundDocument): Headline | undefined {

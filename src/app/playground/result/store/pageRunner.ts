@@ -65,7 +65,11 @@ export async function computeHeadline(
     return headline ?? undefined;
   }
   const seconds = document.view.duration ?? horizon;
-  const overSeeds =
-    settled && (await attempt(SEEDS_LIMIT_MS, (runner) => stateSettings(runner, settled, seconds)));
+  // After an action, the headline reads the same seeds as the figures under it.
+  const { seeds = 1 } = document.view;
+  const overSeeds = await attempt(SEEDS_LIMIT_MS, async (runner) => {
+    if (settled) return stateSettings(runner, settled, seconds);
+    return seeds > 1 ? stateThisRun(runner, document, horizon, seeds) : undefined;
+  });
   return overSeeds ?? attempt(THIS_RUN_LIMIT_MS, (runner) => stateThisRun(runner, document, horizon));
 }

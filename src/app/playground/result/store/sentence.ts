@@ -18,7 +18,7 @@ import { type Catalog, withLiveValues } from '../../store/parameters.ts';
 import { chartOfRun, chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
 import { runLabels } from '../../store/runLabels.ts';
 import type { Figure } from './figure.ts';
-import { runsOf } from './request.ts';
+import { runsOf, settle } from './request.ts';
 import { noResults, type Results, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -36,6 +36,8 @@ interface Evidence {
 
 /** Keeps a number and its unit on one line. */
 const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
+
+const asClause = (sentence: string): string => inSentence(sentence).replace(/^A /, 'a ');
 
 /** Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first. */
 export function orderRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
@@ -200,13 +202,17 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     if (hasAssumedKinds(document.scenario)) text = text.replace(/\.$/, ' (assumed).');
     // A figure without a span, such as a total, carries on through a change. Most means start again.
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
+    const isAfterAction = wasChanged && !moment && !settle(document);
+    if (!isMixed && isAfterAction && quoted.length > 0) return `After your change, ${asClause(text)}`;
     if (!isMixed && (seeds > 1 || moment)) return text;
     // The panes may not have got as far as the figures.
     const remarks = [isMixed && 'changed midway', !moment && quoted.length > 0 && 'played to the end'];
-    const scope = ['this run', remarks.filter(Boolean).join(' and ')].filter(Boolean).join(', ');
+    const scope = [seeds > 1 ? 'these runs' : 'this run', remarks.filter(Boolean).join(' and ')]
+      .filter(Boolean)
+      .join(', ');
     return general.some((one) => one === statement)
       ? text.replace(': ', ` in ${scope}: `)
-      : `In ${scope}: ${inSentence(text).replace(/^A /, 'a ')}`;
+      : `In ${scope}: ${asClause(text)}`;
   }
   return '';
 }
