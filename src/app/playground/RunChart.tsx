@@ -66,7 +66,8 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   // Each pane already says which changes it follows.
   const hasPanes = document.view.main === 'compare';
   const series = useRunLabels().flatMap((name, index): ChartSeries[] => {
-    const curve = shown[index];
+    // A run that is not on the stage has no line beside it.
+    const curve = document.view.main === 'stage' && index > 0 ? null : shown[index];
     // `followed` has the changes that each pinned run has taken over. The pinned runs start at index 1.
     const label = !hasPanes && followed[index - 1]?.length ? `${name} + your change` : name;
     return curve ? [{ ...curve, label, colour: runColour(index), live: curve === live }] : [];

@@ -42,8 +42,17 @@ describe('the charts beside a picture', () => {
     expect(plan({ start: 5, window: 2 })).toEqual({ live: 1, curves: 1 });
   });
 
-  it('are curves beside the stage, unless those are turned off', () => {
-    const plan = (view: ViewSettings) => planFrame(catalog, open('team-designs', view), true);
+  it('are a live chart and a curve on every card, of which a settled mean gives way on a phone', () => {
+    const cards = examples.filter(({ listing }) => listing.card);
+    expect(cards).toHaveLength(28);
+    for (const { id, document } of cards)
+      expect(planFrame(catalog, document, true), id).toMatchObject({ live: 1, curves: 1 });
+    for (const id of ['team-designs', 'how-far'])
+      expect(fitFrame(planFrame(catalog, open(id), true), 1, false), id).toEqual({ live: 0, curves: 1 });
+  });
+
+  it('are otherwise curves beside the stage, unless those are turned off', () => {
+    const plan = (view: ViewSettings) => planFrame(catalog, open('cheap-or-strong', view), true);
     const charts = ['environment.allRight', 'environment.tokens'];
     expect(plan({ charts, scaling: undefined })).toEqual({ live: 0, curves: 2 });
     expect(plan({ charts: ['environment.allRight'] })).toEqual({ live: 0, curves: 1 });

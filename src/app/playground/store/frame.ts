@@ -19,6 +19,8 @@ export interface FramePlan {
   live: number;
   /** The most curves to draw. The first shows the Scaling tab's measure, and the second a cost. */
   curves: number;
+  /** The live chart is a mean that has settled, so a curve says more if only one chart fits. */
+  isSettled?: boolean;
 }
 
 /** Whether the main picture is the stage (the replay of a team's task), for one run or a comparison. */
@@ -35,12 +37,10 @@ const planForStage = ({ view }: PlaygroundDocument): FramePlan => ({
   curves: view.charts?.[1] === 'environment.tokens' ? 2 : 1,
 });
 
-/** An example has one live chart and one curve, unless the live chart would be flat. */
-function planForExample(document: PlaygroundDocument): FramePlan {
+function isLiveChartFlat(document: PlaygroundDocument): boolean {
   const { window, start = 0 } = document.view;
   const skipsWarmUp = start > 0;
-  const isLiveChartFlat = hasSettledMeans(document) && window === SINCE_START && skipsWarmUp;
-  return isLiveChartFlat ? { live: 0, curves: 2 } : { live: 1, curves: 1 };
+  return hasSettledMeans(document) && window === SINCE_START && skipsWarmUp;
 }
 
 /** The charts that a document asks for. `allowsCurve` is false where a lesson or an embed withholds curves. */
@@ -48,14 +48,19 @@ export function planFrame(catalog: Catalog, document: PlaygroundDocument, allows
   const hasStage = isStaged(catalog, document);
   const wantsCurve = document.view.scaling?.tile ?? hasStage;
   if (!allowsCurve || !wantsCurve) return { live: hasStage ? MAX_CHARTS : ALL, curves: 0 };
+  const example = exampleOfCharts(document);
+  const isSettled = isLiveChartFlat(document);
+  // Every card has the same two charts. Elsewhere, a second curve replaces a live chart that would be flat.
+  if (example?.listing.card) return { live: 1, curves: 1, ...(isSettled && { isSettled }) };
   if (hasStage) return planForStage(document);
-  return exampleOfCharts(document) ? planForExample(document) : { live: ALL, curves: 1 };
+  if (!example) return { live: ALL, curves: 1 };
+  return isSettled ? { live: 0, curves: 2 } : { live: 1, curves: 1 };
 }
 
 /** Cuts a plan down to `limit` charts. Live charts come first. `prefersCurve` reverses that, except for chosen ones. */
 export function fitFrame(plan: FramePlan, limit: number, prefersCurve: boolean): FramePlan {
   if (limit === Infinity) return plan;
-  if (prefersCurve && plan.live !== ALL) {
+  if ((prefersCurve || plan.isSettled) && plan.live !== ALL) {
     const curves = Math.min(plan.curves, limit);
     return { curves, live: Math.min(plan.live, limit - curves) };
   }
