@@ -56,11 +56,11 @@ function CurveCharts({
             </button>
           )
         }
-        onSelect={({ series, index }) =>
-          runPoint(controller, curves[series].variant, {
-            [setup.axis.path]: curves[series].points[index].n,
-          })
-        }
+        onSelect={({ series, index }) => {
+          // A textbook's line follows the curves, and has no runs.
+          const curve = curves.at(series);
+          if (curve) runPoint(controller, curve.variant, { [setup.axis.path]: curve.points[index].n });
+        }}
       />
     </div>
   ));

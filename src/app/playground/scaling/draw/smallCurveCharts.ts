@@ -7,7 +7,7 @@ import { range as d3Range, extent, max, scaleLinear } from 'd3';
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
-import { isFinished } from '../../../../analysis/studies/scaling/curve.ts';
+import { type FormulaLine, isFinished } from '../../../../analysis/studies/scaling/curve.ts';
 import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { formatQuantity, formatReading } from '../../../common/format.ts';
@@ -57,7 +57,9 @@ interface Quantity {
 
 /** A quantity on a y-axis. */
 interface Plotted extends Quantity {
-  references: { y: number; label: string; bold?: boolean }[];
+  references: { y: number; label: string }[];
+  /** What the line would be under the textbook's assumption. */
+  textbook?: FormulaLine;
   isLowerBetter: boolean;
   /** Whether a run's dot has room for its value. */
   isLabelled(run: number): boolean;
@@ -154,12 +156,7 @@ function costQuantity(inputs: ChartInputs, { id, label, unit }: SweepMetric): Pl
 /** The level that the first run's line approaches, if a formula gives it. */
 function listPlateau({ setup, curves, hasStage }: ChartInputs): Plotted['references'] {
   const { plateau } = setup.variants[0].along;
-  if (!plateau || !hasStage || curves.length === 0) return [];
-  // Between several lines, a longer label would find no room.
-  if (curves.length > 1) return [plateau];
-  return [
-    { y: plateau.y, label: `${formatReading(plateau.y, setup.measure.unit)}: ${plateau.label}`, bold: true },
-  ];
+  return plateau && hasStage && curves.length > 0 ? [plateau] : [];
 }
 
 function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
@@ -173,7 +170,9 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
     return subtractFrom === undefined ? value : subtractFrom - value;
   }
 
-  const references = listPlateau(inputs);
+  // Between several lines, it would not be clear whose it is. It leaves no room for the plateau's label.
+  const textbook = hasStage && curves.length === 1 ? curves[0].variant.along.textbook : undefined;
+  const references = textbook ? [] : listPlateau(inputs);
   const common = { ofCurve, ofRun, references, isLowerBetter: better === 'less' && kind !== 'time' };
   const [lowest = 0, highest = 0] = extent(curves.flatMap(ofCurve));
   const isSuccessRate = unit === '%' && kind === 'score' && better === 'more';
@@ -186,7 +185,7 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
 
   const liveValues = hasStage ? curves.map(({ variant }) => ofRun(variant.index)) : [];
   const marks = [...liveValues, ...references.map(({ y }) => y)];
-  const shown = curves.length > 0 ? [lowest, highest, ...marks] : [];
+  const shown = curves.length > 0 ? [lowest, highest, ...marks, ...(textbook?.y ?? [])] : [];
   const limits = fitPercentages(shown);
   const minGap = CROWDED_SHARE * (limits.domain[1] - limits.domain[0]);
   // A run's own dot is one of the marks.
@@ -195,6 +194,7 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
   return {
     ...common,
     axis: { label, unit, log: false, ...limits },
+    textbook,
     marginOfRun: (run) => (metric ? (inputs.snapshot?.read(run, metric).margin ?? NaN) : NaN),
     isLabelled: hasRoom,
   };
@@ -251,16 +251,18 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     })
     .filter((dot) => Number.isFinite(dot.y[0]));
   const setting = swept.ofRun(0);
+  const textbook =
+    x === swept && y.textbook ? [{ ...y.textbook, colour: 'muted', dashed: true } as const] : [];
   return {
     x: { ...x.axis, log: isLog },
     y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
     subtitle: subtitleOf(inputs, y),
-    series: [...lines, ...dots],
+    series: [...lines, ...textbook, ...dots],
     setting: x === swept && marked.length > 0 ? setting : undefined,
     references: y.references,
     shadesGap: lines.length === 2,
     intervalInLegend: false,
-    labels: lines.length > 1 ? 'ends' : 'none',
+    labels: lines.length + textbook.length > 1 ? 'ends' : 'none',
   };
 }
 

@@ -88,12 +88,11 @@ function writeClearOfLines(
 function drawReferenceLabel(
   palette: Palette,
   { plot, y }: ChartLayout,
-  reference: { y: number; label: string; bold?: boolean },
+  reference: { y: number; label: string },
   labels: LabelPlacer,
   crossesLine: (area: Rect) => boolean,
 ): void {
-  const emphasis = reference.bold && { fill: palette.ink, size: 15, bold: true };
-  const look = { fill: palette.soft, halo: palette.paper, ...emphasis };
+  const look = { fill: palette.soft, halo: palette.paper };
   const sides = [
     { x: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
     { x: plot.x + 4, style: { ...look, anchor: 'start' } as const },

@@ -73,8 +73,8 @@ export interface ChartSpec {
   markers?: readonly { x: number; end?: number; label: string }[];
   /** The present value of the x-axis's parameter. It gets a bold tick, and a line up to the points at it. */
   setting?: number;
-  /** Horizontal lines, such as a target. A bold one is the chart's message. */
-  references?: readonly { y: number; label: string; bold?: boolean }[];
+  /** Horizontal lines, such as a target. */
+  references?: readonly { y: number; label: string }[];
   /** Shades the area between the first two series, which are the lines of two compared runs. */
   shadesGap?: boolean;
   playhead?: number;
