@@ -36,6 +36,13 @@ function ListedControls({ module, paths }: { module: ScenarioModule; paths: read
   return <Lazy load={loadListed} props={{ module, children: <NamedControls paths={paths} /> }} />;
 }
 
+/** Whether the example's designs get a button each. With more runs, they are already on screen under the same names. */
+function hasDesignButtons(state: PlaygroundState): boolean {
+  const { designs = [] } = state.opened.display ?? {};
+  const hasFew = designs.length <= MAX_DESIGN_BUTTONS && state.document.pinned.length <= 1;
+  return hasFew && designs.includes(currentSettings(state).architecture?.id ?? '');
+}
+
 /** One parameter by its path, or a module picker by its family's name. */
 export function NamedControl({ path }: { path: string }): ReactNode {
   const session = useOptionalSession();
@@ -58,12 +65,9 @@ export function NamedControl({ path }: { path: string }): ReactNode {
     const param = labels?.[path] ? { ...parameter.param, label: labels[path] } : parameter.param;
     return <ParameterField {...parameter} param={param} range={sliderRanges?.[path]} />;
   }
-  const { designs = [] } = state.opened.display ?? {};
-  const design = scenario.architecture?.id ?? '';
-  // With more runs, the designs are already on screen under the same names.
-  const hasFewDesigns = designs.length <= MAX_DESIGN_BUTTONS && state.document.pinned.length <= 1;
-  if (path === 'architecture' && designs.includes(design) && hasFewDesigns) {
-    const offered = section.parts.filter(({ id }) => designs.includes(id));
+  if (path === 'architecture' && hasDesignButtons(state)) {
+    const design = scenario.architecture?.id ?? '';
+    const offered = section.parts.filter(({ id }) => state.opened.display?.designs?.includes(id));
     const options = Object.fromEntries(offered.map(({ id, label }) => [id, label]));
     return <AlternativePicker label={section.label} path={path} options={options} value={design} />;
   }
@@ -159,6 +163,7 @@ export function MainControls({
     const isSlider = (path: string): boolean =>
       findParameter(catalog, scenario, path)?.param.kind === 'number';
     const sliders = paths.filter((path) => isSlider(path) || path === document.display?.alternatives?.path);
+    if (hasDesignButtons(state)) sliders.unshift('architecture');
     const few = fewControls(document, sliders.length < PHONE_CONTROLS ? paths : sliders, PHONE_CONTROLS);
     return (
       <>
