@@ -68,6 +68,7 @@ function RunPane({
   const followedChanges = useFollowedChanges()[pinnedIndex] ?? [];
   // The changes already use the names of a user's graph, but not those that modules give.
   const names = session?.data.graph.names ? null : session?.data.recording.names;
+  const followed = withAgentNames(followedChanges.join('; '), names);
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   // A question's designs may be different topologies, which are each laid out by their own links.
@@ -91,10 +92,12 @@ function RunPane({
       <LiveNumber run={index} />
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
-        {followedChanges.length > 0 && (
-          <p className="muted">Follows your change: {withAgentNames(followedChanges.join('; '), names)}</p>
-        )}
         <LiveFigures run={index} />
+        {followed && (
+          <p className="muted playground-followed" title={followed}>
+            Follows your change: {followed}
+          </p>
+        )}
       </div>
     </>
   );
