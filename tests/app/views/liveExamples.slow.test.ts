@@ -36,7 +36,6 @@ const WITHOUT_TRAVEL: Record<string, string> = {
   manufacturing: 'A Gantt chart of the machines.',
   'training-stragglers': 'A Gantt chart of the workers.',
   'hot-service': 'A table of machines, with their queues and memory.',
-  'how-far': 'Each update is a pink line from the lock’s holder, for as long as it holds the lock.',
   'majority-vote': 'A table of past votes.',
   'more-failures': 'A timeline of the servers.',
   'large-gossip': 'Each line of the growing tree is a message that has arrived.',

@@ -124,8 +124,8 @@ function addReplicas(deployment: Deployment, graph: ServicesScene): ServicesScen
     return replicas.length > 0 ? { ...service, modules, replicas } : service;
   });
   const caption = isMonolith
-    ? 'each replica is one process that runs them all'
-    : 'each replica runs one service; calls go over the network';
+    ? 'each machine runs every service'
+    : 'each machine runs one service; calls go over the network';
   return { ...graph, caption, services };
 }
 

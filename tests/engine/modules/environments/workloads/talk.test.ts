@@ -20,6 +20,13 @@ it('draws a line for every pair that has passed news, with a hub in the middle',
   expect(sceneOf({ environment: { id: 'facts' } })).toBeUndefined();
 });
 
+it('draws an even sample of a group of more than 64, and says so', () => {
+  const scene = sceneOf({ agents: 100, topology: { id: 'star' } });
+  expect(scene?.caption).toBe('50 of 100 agents');
+  expect(scene?.nodes.at(-1)?.agent).toBe(98);
+  expect(scene?.links).toHaveLength(49);
+});
+
 it.each(['rounds', 'poisson'])('gossip in %s stops once all know, only if it is told to', (timing) => {
   const sendsLater = (stopsWhenDone: boolean): boolean => {
     const world = openWorld({ ...everyoneTalks, protocol: { id: 'gossip', timing, stopsWhenDone } });

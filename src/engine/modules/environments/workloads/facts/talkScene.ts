@@ -3,7 +3,7 @@ import { degree } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { GraphLink, GraphScene, SceneStyle } from '../../../../contract/scene.ts';
 
-/** More lines could not be told apart. */
+/** More lines could not be told apart, so a larger group is drawn as an even sample. */
 const MAX_AGENTS = 64;
 const [MIDDLE, RING] = [0, 1];
 
@@ -11,16 +11,21 @@ const NEWS: SceneStyle = { label: 'Message that brought news', colour: 'pink' };
 const INFORMED: SceneStyle = { label: 'Has all the news', colour: 'blue' };
 const WAITING: SceneStyle = { label: 'Lacks some', colour: 'grey' };
 
-/** 1 at `lower * n + higher` for two agents of which one has told the other. No agent or metric reads it. */
+/** 1 at `lower * MAX_AGENTS + higher` for two nodes of which one has told the other. No agent or metric reads it. */
 export type ToldPairs = Uint8Array;
 
-/** Null in studies, and at sizes that are not drawn. */
-export const createToldPairs = ({ log, n }: Host): ToldPairs | null =>
-  log && n <= MAX_AGENTS ? new Uint8Array(n * n) : null;
+/** Null in studies. */
+export const createToldPairs = ({ log }: Host): ToldPairs | null =>
+  log ? new Uint8Array(MAX_AGENTS * MAX_AGENTS) : null;
+
+/** Node i is agent i times this. */
+const strideOf = (n: number): number => Math.ceil(n / MAX_AGENTS);
 
 /** `from` is -1 if no sender is known. */
 export function recordTold(pairs: ToldPairs, { n }: Host, from: number, to: number): void {
-  if (from >= 0) pairs[Math.min(from, to) * n + Math.max(from, to)] = 1;
+  const stride = strideOf(n);
+  if (from < 0 || from % stride !== 0 || to % stride !== 0) return;
+  pairs[(Math.min(from, to) * MAX_AGENTS + Math.max(from, to)) / stride] = 1;
 }
 
 /** `received` has each agent's number of updates, out of `updates`. */
@@ -30,19 +35,23 @@ export function talkScene(
   received: ArrayLike<number>,
   updates: number,
 ): GraphScene {
+  const stride = strideOf(n);
+  const drawn = Array.from({ length: Math.ceil(n / stride) }, (_, node) => node * stride);
   const links: GraphLink[] = [];
   for (const [pair, hasTold] of pairs.entries())
-    if (hasTold) links.push({ from: Math.floor(pair / n), to: pair % n, style: NEWS, look: 'thin' });
+    if (hasTold)
+      links.push({ from: Math.floor(pair / MAX_AGENTS), to: pair % MAX_AGENTS, style: NEWS, look: 'thin' });
   const isHub = (agent: number): boolean => !graph.complete && degree(graph, agent) === n - 1;
   return {
     kind: 'graph',
     label: 'Who told whom',
+    ...(stride > 1 && { caption: `${drawn.length} of ${n} agents` }),
     isLabelled: true,
     showsMessages: true,
     layout: 'ring',
     groups: [{ name: 'Hubs' }, { name: 'Agents' }],
-    nodes: Array.from({ length: n }, (_, agent) => ({
-      id: agent,
+    nodes: drawn.map((agent, id) => ({
+      id,
       agent,
       group: isHub(agent) ? MIDDLE : RING,
       name: `Agent ${agent}`,

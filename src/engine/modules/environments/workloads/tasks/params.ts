@@ -56,6 +56,7 @@ export const params = {
       when: [
         { key: 'parallelShare', is: [0.7, 0.75, 0.8, 0.85, 0.9, 0.95] },
         { key: 'steps', is: [1, 2, 3, 4, 5, 6] },
+        { key: 'grows', is: [false] },
       ],
     },
   }),
