@@ -42,6 +42,8 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const isDown = snapshot?.read(run, 'world.alive').value === 0;
   const reading = formatReading(figure && !isDown ? figure.value : NaN, metric.unit);
   const period = document.view.window === 0 || mainFigure !== undefined ? ' so\u00a0far' : ' now';
+  // "So far" would read oddly after a time such as "Time to full coverage".
+  const isOneTime = metric.id === mainFigure && metric.unit === 's' && !metric.cumulative && !figure?.span;
   const method = [
     metric.label,
     snapshot && describePeriod(snapshot, run, figure?.span),
@@ -52,7 +54,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
       <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
       <span>
         {document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
-        {period}
+        {!isOneTime && period}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}
       </span>

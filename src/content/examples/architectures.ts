@@ -53,7 +53,7 @@ const compareTeam = contrast(
       (single.value(failure) - group.value(failure)) / lead > 0.5;
     const relation = relationOf(SOLVED, group, single);
     if (relation === 'behind' && explains(STATE_LOST))
-      return `the team loses ${group.text(STATE_LOST)} of tasks at handoffs, and solves ${together} against ${alone}`;
+      return `the team loses track at handoffs, and solves ${together} of tasks to one agent’s ${alone}`;
     const gain = relation === 'ahead' && explains(OVERLOOKED) ? 'overlooks less, and ' : '';
     return `the team ${gain}solves ${together} of tasks to one agent’s ${alone}, for ${multiple(TOKENS, group, single)} tokens`;
   },

@@ -47,17 +47,22 @@ export const attemptExamples: Example[] = defineExamples([
     answer: {
       source: 'curve',
       state: unlessUnfinished((run, early) => {
-        const own = `a vote of ${numberOf(run, 'agents')} solves ${run.text(SUCCESS)} of tasks`;
         const top = findTop(run, SUCCESS);
         if (!top || !run.curve)
           return `A vote solves ${describeSamples(run)}, or ${describeSamples(early)} if it stops early.`;
         const { points } = run.curve;
         const quoted = [points[0].at, top.from, top.last];
-        const ends = points
-          .filter(({ at }) => quoted.includes(at) && at !== run.setting('agents'))
-          .map((end) => `${end.run.text(SUCCESS)} for ${end.at}`);
+        const own = { at: numberOf(run, 'agents'), run };
+        const [first, ...others] = [
+          own,
+          ...points.filter(({ at }) => quoted.includes(at) && at !== own.at),
+        ].sort((a, b) => a.at - b.at);
+        const facts = [
+          `${count(first.at, 'sample')} ${first.at === 1 ? 'solves' : 'solve'} ${first.run.text(SUCCESS)} of tasks`,
+          ...others.map((point) => `${point.at} solve ${point.run.text(SUCCESS)}`),
+        ];
         const enough = top.from === 1 ? 'One is enough' : `About ${top.from} are enough`;
-        return `${top.from === top.last ? `${top.last} or more` : enough}: ${own}, against ${listOf(ends)}.`;
+        return `${top.from === top.last ? `${top.last} or more` : enough}: ${listOf(facts)}.`;
       }),
     },
     suggestion: 'raise Agents to 32.',

@@ -65,7 +65,7 @@ export const communicationExamples: Example[] = defineExamples([
     labels: {
       'environment.own': 'Agents with news',
       'world.bytes': 'Data',
-      'world.busiest': 'Busiest sends',
+      'world.busiest': 'Busiest agent sent',
     },
     sliderRanges: { agents: [4, 64], 'environment.own': [0.25, 1], 'network.loss': [0, 0.3] },
     stillAt: 5,
@@ -83,7 +83,7 @@ export const communicationExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Who told whom',
-      charts: ['world.delivered'],
+      charts: [SENT],
       scaling: {
         measure: 'messages',
         cost: 'world.bytes',
@@ -117,7 +117,7 @@ export const communicationExamples: Example[] = defineExamples([
     action: { set: { agents: 8 } },
     mainFigure: ELAPSED,
     figures: [COVERAGE, SENT],
-    labels: { [ELAPSED]: 'Time taken', [COVERAGE]: 'Agents reached' },
+    labels: { [ELAPSED]: 'Time taken so far', [COVERAGE]: 'Agents reached' },
     sliderRanges: { agents: [8, 1000], 'network.meanSeconds': [0.01, 0.5], 'network.loss': [0, 0.5] },
     stillAt: 2,
     slidersReplayFrom: 0,

@@ -45,8 +45,7 @@ function compareOutages(monolith: Reading, services: Reading): string {
 /** `contained` is the talking team, if no message could compromise its reader. */
 function compareInjections(talking: Reading, voting: Reading, contained: Reading): string {
   const spreads = relationOf(STEPS_RIGHT, talking, contained) === 'behind';
-  const instead = spreads ? `, not ${contained.text(STEPS_RIGHT)}` : '';
-  const facts = `over ${talking.time}, a team that talks gets ${talking.text(STEPS_RIGHT)} of steps right${instead}. One that only votes gets ${voting.text(STEPS_RIGHT)}`;
+  const facts = `over ${talking.time}, a team that talks gets ${talking.text(STEPS_RIGHT)} of steps right, and one that only votes ${voting.text(STEPS_RIGHT)}`;
   return conclude(talking, STEPS_RIGHT, spreads ? 'Yes' : undefined, facts);
 }
 

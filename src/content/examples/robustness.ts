@@ -231,7 +231,7 @@ export const robustnessExamples: Example[] = defineExamples([
             own,
             MISSED,
             'Retries feed it',
-            `without a limit the overload stays, and with a ${budget} retry budget it ends`,
+            `without a limit on them, ${own.text(MISSED)} of requests still fail or are late at the end. With one, it passes`,
           );
         const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
         return conclude(own, MISSED, verdict, facts);
@@ -245,6 +245,7 @@ export const robustnessExamples: Example[] = defineExamples([
       'architecture.retries': [0, 8],
       'architecture.retryBudget': [0, 2],
     },
+    labels: { 'goodput-after-spike': 'Answers in time after the spike' },
     nameRun(setting) {
       const budget = formatShare(Number(setting('architecture.retryBudget')), 2);
       return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;

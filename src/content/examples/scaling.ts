@@ -1,3 +1,5 @@
+import { formatNumber } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { count, findTop, numberOf } from './resultPhrases.ts';
@@ -23,18 +25,24 @@ export const scalingExamples: Example[] = defineExamples([
         const rate = 'environment.throughput';
         const sharesNothing =
           base.setting('architecture.lockShare') === 0 && base.setting('architecture.coherency') === 0;
-        const rival = `${base.text(rate)} ${sharesNothing ? 'if they share nothing' : `for “${base.label}”`}`;
-        const own = `${numberOf(run, 'agents')} handle${run.setting('agents') === 1 ? 's' : ''} ${run.text(rate)}, or ${rival}`;
+        const perSecond = (one: Reading): string => formatNumber(Math.round(one.value(rate)));
+        const rival = `${perSecond(base)} ${sharesNothing ? 'if they share nothing' : `for “${base.label}”`}`;
+        const own = `${numberOf(run, 'agents')} handle${run.setting('agents') === 1 ? 's' : ''} ${perSecond(run)} requests a second, or ${rival}`;
         const top = findTop(run, rate);
-        if (!top) return `Throughput averages ${run.text(rate)}, or ${rival}.`;
-        if (top.from === top.last) return `Throughput still grows at ${top.last} servers; ${own}.`;
-        if (top.to === top.last) return `Throughput levels off by ${count(top.from, 'server')}; ${own}.`;
+        if (!top) return `The servers handle ${perSecond(run)} requests a second, or ${rival}.`;
+        if (top.from === top.last) return `Throughput still grows at ${top.last} servers: ${own}.`;
+        if (top.to === top.last) return `Throughput levels off by ${count(top.from, 'server')}: ${own}.`;
         const subject = run.setting('architecture.coherency') ? 'With updates, throughput' : 'Throughput';
-        return `${subject} peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}; ${own}.`;
+        return `${subject} peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}: ${own}.`;
       },
     },
-    suggestion: 'raise Agents (the servers) to 48.',
+    suggestion: 'raise Servers to 48.',
     action: { set: { agents: 48 } },
+    labels: {
+      agents: 'Servers',
+      'architecture.lockShare': 'Work under the lock',
+      'architecture.coherency': 'Cost of an update',
+    },
     sliderRanges: {
       agents: [1, 64],
       'architecture.lockShare': [0, 0.5],

@@ -25,10 +25,10 @@ test('charts show an interval over seeds, and a sweep opens for the scenario', a
   await playground.type('Agents', '16');
   await playground.show('Charts');
   await playground.choose('Seeds', 'Seeds: 5');
-  await expect(playground.chart('Coverage')).toContainText('95% confidence interval, mean of 5 seeds');
+  await expect(playground.chart('Agents reached')).toContainText('95% confidence interval, mean of 5 seeds');
   await playground.click('Compare');
   await playground.click('Remove No shortcuts');
-  await expect(playground.chart('Coverage')).not.toContainText('No shortcuts');
+  await expect(playground.chart('Agents reached')).not.toContainText('No shortcuts');
   await playground.show('Scaling');
   await expect(playground.view.getByRole('img', { name: / against Agents.*from \d/ }).first()).toBeVisible();
 });

@@ -39,8 +39,8 @@ it.each<[string, string, Value, RegExp]>([
   ['paxos-duel', 'protocol.timeoutMin', 2, /^Not with these timeouts/],
   ['two-phase-commit', 'faults.0.atSeconds', 1.68, /nobody is blocked/],
   ['healthcare', 'agents', 6, /milder cases pile up/],
-  ['votes-level-off', 'agents', 32, /^About 8 are enough: a vote of 32/],
-  ['how-far', 'agents', 48, /^With updates, throughput peaks at 9 to 16 servers; 48 handle/],
+  ['votes-level-off', 'agents', 32, /^About 8 are enough: 1 sample solves .* 32 solve /],
+  ['how-far', 'agents', 48, /^With updates, throughput peaks at 9 to 16 servers: 48 handle/],
   ['sir-epidemic', 'protocol.contactRate', 0.1, /^Yes: at the peak.*, 3\.\d% are infected with fewer/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
