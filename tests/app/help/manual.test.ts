@@ -17,6 +17,27 @@ it('Help and the README list every page of the manual', () => {
   expect(pages.filter((path) => !read('README.md').includes(`(${path})`))).toEqual([]);
 });
 
+it('the package exports every type that the pages for its users name', () => {
+  const names = ['library', 'scaling', 'traces', 'upgrading'].flatMap((page) =>
+    [...read(pathOf(page)).matchAll(/`((?:[A-Z][a-z]+)+)[`.]/g)].map(([, name]) => name),
+  );
+  const exported = ['index', 'moduleTypes', 'formerNames'].flatMap(
+    (file) => read(`src/node/package/${file}.ts`).match(/\w+/g) ?? [],
+  );
+  const notOurs = ['Math', 'None', 'Origin', 'RangeError'];
+  expect(names).toContain('GlyphKind');
+  expect(names.filter((name) => !exported.includes(name) && !notOurs.includes(name))).toEqual([]);
+});
+
+it("the README's figures are those of the examples' headlines", () => {
+  const headlines = JSON.parse(read('src/content/examples/headlines.json'));
+  const numbersIn = (text: string) => text.match(/\d+(?:[,.]\d+)*/g) ?? [];
+  const rows = [...read('README.md').matchAll(/^\| `([\w-]+)` \| (.*) \|$/gm)];
+  expect(rows).not.toEqual([]);
+  for (const [, id, result] of rows)
+    expect(numbersIn(headlines[id].text), id).toEqual(expect.arrayContaining(numbersIn(result)));
+});
+
 describe.each(['README.md', ...pages])('%s', (path) => {
   const find = (pattern: RegExp) => [...read(path).matchAll(pattern)].map((match) => match[1]);
 
@@ -36,7 +57,7 @@ describe.each(['README.md', ...pages])('%s', (path) => {
   });
 });
 
-describe('the manual of release 0.4', () => {
+describe('the manuals of releases 0.4 to 0.6', () => {
   const released: Record<string, string> = JSON.parse(read('tests/app/help/releasedAnchors.json'));
 
   it.each(Object.entries(released))('has a place in Help for every heading of %s', (page, anchors) => {

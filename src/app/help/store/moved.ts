@@ -25,6 +25,7 @@ const movedSections: Readonly<Record<string, string>> = {
   'playground#large-scenarios-in-links': 'links#links',
   'questions#adding-a-question': 'architecture#add-a-question',
   'questions#views': 'questions#questions',
+  'questions#the-answer': 'questions#questions',
   'questions#fair-comparisons': 'questions#how-the-best-design-is-decided',
   'questions#which-run-is-shown': 'questions#questions',
   'scaling#measured-data': 'measurements#measured-data',
