@@ -1,12 +1,9 @@
 /** Computes the Scaling tab of a document as the page does, without a browser. */
-import { describeCurve } from '../../src/app/playground/scaling/store/headline.ts';
+import { describeCurves } from '../../src/app/playground/scaling/store/headline.ts';
 import {
-  describeCompared,
-  describeMissing,
   explainCurve,
   type SimulatedCurve,
   simulatedCurves,
-  subjectOf,
   withLaw,
 } from '../../src/app/playground/scaling/store/reading.ts';
 import {
@@ -75,13 +72,6 @@ export async function simulateFresh(
 
 /** What the tab says while it explains one of its curves. */
 export function readSentences({ setup, curves }: ScalingTab, curve: SimulatedCurve): string {
-  const style = { named: curves.length > 1, kind: setup.measure.kind };
-  return [
-    describeMissing(setup, curve, style.named),
-    curve.points.length > 1 && describeCurve(curve, subjectOf(setup), style),
-    explainCurve(setup, curve, curves).cause,
-    describeCompared(setup, curve, curves, Number(setup.parameter.value)),
-  ]
-    .filter(Boolean)
-    .join(' ');
+  const { headline, shape } = describeCurves(setup, curves, curve);
+  return [headline, shape, explainCurve(setup, curve, curves).cause].filter(Boolean).join(' ');
 }

@@ -28,6 +28,13 @@ export function formatReading(value: number, unit = ''): string {
   return formatQuantity(isBelow100 ? Math.min(99, rounded) : rounded, unit);
 }
 
+/** To two digits, as it would be said aloud: "29,000", "4.6 s". A percentage just below 100 is not rounded up to it. */
+export function formatRoughly(value: number, unit = ''): string {
+  const { factor } = displayUnit(value, unit);
+  const rounded = Number((value / factor).toPrecision(2)) * factor;
+  return formatQuantity(unit === '%' && rounded === 100 ? value : rounded, unit);
+}
+
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** An axis title or column header: "Time (s)". */

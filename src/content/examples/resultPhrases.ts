@@ -106,15 +106,23 @@ export function range(metric: string, runs: readonly Reading[]): string {
   return [...new Set([texts[0], texts.at(-1)])].join(' to ');
 }
 
-/** The values of the curve's axis whose result is within a tie's margin of its highest, and the axis's last value. */
+/** The points whose value is within a tie's margin of the highest. */
+export function nearHighest<Point extends { value: number }>(
+  points: readonly Point[],
+  isPercent: boolean,
+): Point[] {
+  const highest = Math.max(...points.map(({ value }) => value));
+  return points.filter(({ value }) => highest - value <= defaultMargin(highest, highest, isPercent));
+}
+
+/** The values of the curve's axis whose result is near its highest, and the axis's last value. */
 export function findTop(
   run: Reading,
   metric: string,
 ): { from: number; to: number; last: number } | undefined {
   const points = run.curve?.points ?? [];
   if (points.length === 0 || !points.every((point) => point.run.has(metric))) return undefined;
-  const highest = Math.max(...points.map((point) => point.run.value(metric)));
-  const margin = defaultMargin(highest, highest, run.unit(metric) === '%');
-  const top = points.filter((point) => highest - point.run.value(metric) <= margin);
+  const values = points.map((point) => ({ at: point.at, value: point.run.value(metric) }));
+  const top = nearHighest(values, run.unit(metric) === '%');
   return { from: top[0].at, to: top[top.length - 1].at, last: points[points.length - 1].at };
 }

@@ -78,7 +78,7 @@ it('Scaling reports a weak lead at the run’s own value or at many values, but 
   ];
   const flat = curve('Flat', () => level);
   const once = curve('Once', (n) => (n === 3 ? raised : level));
-  expect(rankCurves([flat, once], 'more')).toMatchObject({ place: 'nowhere', endsTied: false });
-  expect(rankCurves([flat, once], 'more', 3)?.place).toBe('current');
-  expect(rankCurves([flat, curve('Always', () => raised)], 'more')?.place).toBe('last');
+  expect(rankCurves([flat, once], 'more')).toMatchObject({ ranks: { length: 1 }, endsTied: false });
+  expect(rankCurves([flat, once], 'more', 3)).toMatchObject({ n: 3, ranks: { length: 2 } });
+  expect(rankCurves([flat, curve('Always', () => raised)], 'more')?.ranks).toHaveLength(2);
 });

@@ -39,16 +39,16 @@ it.each<[number[], Partial<ScalingCurve>, string]>([
     { shape: { trend: 'unclear' } },
     'shows no clear trend between 1 and 3 agents, with means from 4 to 6',
   ],
-  [[10, 50, 10], {}, 'peaks at 50 near 2 agents'],
+  [[10, 50, 10], {}, 'peaks at 50 near 2 agents, and falls to 10 with 3 agents'],
   [
     [50, 10, 12, 50],
     { formula: formulaOf([50, 11, 9, 50]) },
-    'bottoms out at 9 near 3 agents, according to theory',
+    'bottoms out at 9 near 3 agents, and rises to 50 with 4 agents',
   ],
   [
     [50, 10, 12, 50],
     { formula: formulaOf([5, 11, 9, 50]) },
-    'bottoms out at 10 near 2 agents, following theory',
+    'bottoms out at 10 near 2 agents, and rises to 50 with 4 agents',
   ],
   [[50, 50, 50, 30, 10], {}, 'stays at 50 up to 3 agents, then falls to 10 with 5 agents'],
   [
@@ -61,13 +61,13 @@ it.each<[number[], Partial<ScalingCurve>, string]>([
   [
     [10, 30, 50, 50, 50],
     { formula: formulaOf([10, 30, 49, 50, 51]) },
-    'grows from 10 to 50 between 1 and 5 agents, following theory',
+    'grows from 10 to 50 between 1 and 5 agents',
   ],
   [[50, 30, 0, 0, 0], {}, 'falls to 0 from 3 agents on'],
   [
     [10, 20, 35, 50, 60],
     { threshold: 2 },
-    'grows from 10 to 20 up to 2 agents, then faster, to 50 with 4 agents, and ends at 60',
+    'grows from 10 to 60 between 1 and 5 agents, and speeds up just beyond 2 agents',
   ],
   [[10, 20, 35, 49, 90], { threshold: 2 }, 'grows from 10 to 90 between 1 and 5 agents'],
   [[100, 101, 102, 103, 104], {}, 'grows from 100 to 104 between 1 and 5 agents'],
@@ -76,18 +76,18 @@ it.each<[number[], Partial<ScalingCurve>, string]>([
 });
 
 it.each([
-  { a: [60, 100, 90], text: 'With 3 agents: 90 for “A”, 50 for “B”.' },
-  { a: [74, 100, 89], text: 'The gap is widest with 2 agents: 100 for “A”, 50 for “B”.' },
-  { a: [75, 100, 90], text: 'With 1 agents: 75 for “A”, 50 for “B”.' },
+  { a: [60, 100, 90], text: '“A” wins throughout. With 3 agents, speed is 90, against 50 for “B”.' },
+  { a: [74, 100, 89], text: '“A” wins throughout. With 2 agents, speed is 100, against 50 for “B”.' },
+  { a: [75, 100, 90], text: '“A” wins throughout. With 1 agents, speed is 75, against 50 for “B”.' },
   {
     a: [60, 50, 10],
-    text: 'With 3 agents: 50 for “B”, 10 for “A”. “B” overtakes “A” between 1 and 3 agents.',
+    text: '“B” wins with 3 agents: speed is 50, against 10 for “A”. But with 1 agents, “A” is ahead.',
   },
   {
     a: [50, 90, 90, 50, 50],
-    text: 'With 3 agents: 90 for “A”, 50 for “B”. With 4 to 5 agents, they tie within 2 points.',
+    text: '“A” wins with 2 to 3 agents. With 3 agents, speed is 90, against 50 for “B”. With 4 to 5 agents, they are about equal.',
   },
-  { a: [50, 50], text: 'With 1 to 2 agents, “A” and “B” tie within 2 points.' },
+  { a: [50, 50], text: 'With 1 to 2 agents, “A” and “B” are about equal.' },
 ])('quotes the current size at half of the widest gap, and the last at 80%%: $a', ({ a, text }) => {
   const curves = [
     curveOf(a),

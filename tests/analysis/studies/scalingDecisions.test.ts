@@ -61,7 +61,7 @@ describe('the trend', () => {
     [{ kind: 'knee', n: 8, end: { from: 16 } }, [25, 25, 25, 5, 5, 5], 0.1],
     [{ kind: 'rebounds', n: 16 }, [120, 74, 48, 34, 60], 12],
     [{ kind: 'turns', n: 16 }, [120, 74, 48, 34, 80], 1],
-    [{ kind: 'detours', n: 4 }, [40, 58, 20, 5, 2], 8],
+    [{ kind: 'moves' }, [40, 58, 20, 5, 2], 8],
   ])('is %j for %j', (trend, means, noise) => {
     expect(decideTrend(curveOf(means, noise), true)).toMatchObject(trend);
   });
@@ -91,9 +91,9 @@ describe('the trend', () => {
     expect(trendOfSeeds([5, 10, 20, 40].map((value) => [value, value, value, value]))).toBe('steady');
   });
 
-  it('is steep only as far as the steps are', () => {
+  it('steepens beyond its threshold even if it then slows down', () => {
     const curve = { ...curveOf([10, 11, 12, 40, 80, 82, 83]), threshold: 8 };
-    expect(decideTrend(curve, true)).toMatchObject({ kind: 'steepens', n: 8, until: { n: 32 } });
+    expect(decideTrend(curve, true)).toMatchObject({ kind: 'steepens', n: 8 });
   });
 
   it('steepens only at a declared threshold, beyond which the slope is larger', () => {
@@ -110,34 +110,17 @@ describe('the standings', () => {
   const mean = curveOf([84, 60, 38, 55, 38], 3, 'Mean');
 
   it('are taken at the run’s own value if the designs differ there, and otherwise where they differ most', () => {
-    expect(compareDesigns([median, mean], 'more', 16)).toMatchObject({ n: 16, place: 'current' });
+    expect(compareDesigns([median, mean], 'more', 16)).toMatchObject({ n: 16 });
     expect(compareDesigns([median, mean], 'more', 2)).toMatchObject({
       n: 8,
-      place: 'widest',
       ranks: [[{ label: 'Median' }], [{ label: 'Mean' }]],
       closeFrom: 32,
     });
   });
 
-  it('call no gap the widest if the means of a tie lie further apart', () => {
-    const withNoisyEnd = (curve: ScalingCurve) =>
-      createCurve(
-        curve.label,
-        curve.measurements.map(([n, value], i) => [n, n === 16 ? value + 60 * NOISE[i % 4] : value]),
-      );
-    const [ahead, behind] = [curveOf([50, 60, 50, 120], 0.1, 'A'), curveOf([50, 50, 50, 100], 0.1, 'B')];
-    expect(compareDesigns([withNoisyEnd(ahead), behind], 'more')).toMatchObject({ n: 4, place: 'clearest' });
-  });
-
-  it('call no gap the widest if another is as wide within the noise', () => {
-    const [ahead, behind] = [curveOf([50, 80, 79, 50], 3, 'A'), curveOf([50, 50, 50, 50], 3, 'B')];
-    expect(compareDesigns([ahead, behind], 'more')).toMatchObject({ n: 4, place: 'clearest' });
-  });
-
   it('name no winner within the noise', () => {
     const other = curveOf([81, 82, 81, 82, 38], 3, 'Mean');
     expect(compareDesigns([median, other], 'more')).toMatchObject({
-      place: 'nowhere',
       ranks: [{ length: 2 }],
     });
     expect([behaveAlike(median, other), behaveAlike(median, mean)]).toEqual([true, false]);

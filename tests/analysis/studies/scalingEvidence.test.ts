@@ -193,12 +193,23 @@ describe('the headline', () => {
     fitOf(lawOf('saturating', { plateau, plateauInterval: around(plateau, half) }));
 
   it.each<[ScalingFit, string, string]>([
-    [fitOf(lawOf('log')), 'grows as log', 'grows logarithmically with loss'],
-    [fitOf(lawOf('exponential')), 'grows exponentially', 'grows exponentially with loss'],
-    [fitOf(lawOf('cubic')), 'grows as cubic', 'grows from 10 to 90 as loss rises from 1 to 5'],
-    [fitOf(power, { exponent: around(1, 0.25) }), 'grows as n to the power 0.70', 'as loss rises'],
-    [fitOf(power, { exponent: around(1, 0.3) }), 'grows roughly as n to the power 0.70', 'as loss rises'],
-    [limited(100, 12.5), 'grows from 10 to 90, towards a limit of 100', 'as loss rises'],
+    [fitOf(lawOf('log')), 'grows ever more slowly, from 10 to 90 between 1 and 5 agents', 'ever more slowly'],
+    [fitOf(lawOf('exponential')), 'grows ever faster, from 10 to 90 between 1 and 5 agents', 'ever faster'],
+    [
+      fitOf(lawOf('cubic')),
+      'grows ever faster, from 10 to 90 between 1 and 5 agents',
+      'grows from 10 to 90 as loss rises from 1 to 5',
+    ],
+    [
+      fitOf(power, { exponent: around(1, 0.25) }),
+      'grows ever more slowly, from 10 to 90 between 1 and 5 agents',
+      'as loss rises',
+    ],
+    [
+      limited(100, 12.5),
+      'grows from 10 to 90 between 1 and 5 agents, towards a limit of 100',
+      'as loss rises',
+    ],
     [limited(100, 13), 'grows from 10 to 90 between 1 and 5 agents', 'as loss rises'],
   ])('states a law of size against the size only: %#', (fit, againstSize, againstLoss) => {
     const curve = { ...curveOf(rising), fit };
@@ -215,12 +226,15 @@ describe('the headline', () => {
       curveOf([6, 4], { trend: 'unclear' }),
       'shows no clear trend between 1 and 2 agents, with means from 4 to 6',
     ],
-    [curveOf([9, 1, 8], { trend: 'dips', turn: { n: 2, value: 1 } }), 'bottoms out at 1 near 2 agents'],
     [
-      { ...peaked, formula: formula([1, 2.6, 3], [Number.NaN, 10, 2]) },
-      'peaks at 10 near 3 agents, according to Erlang',
+      curveOf([9, 1, 8], { trend: 'dips', turn: { n: 2, value: 1 } }),
+      'bottoms out at 1 near 2 agents, and rises to 8 with 3 agents',
     ],
-    [{ ...peaked, formula: formula([1, 2, 3], [1, 9, 10]) }, 'peaks at 9 near 2 agents, following Erlang'],
+    [{ ...peaked, formula: formula([1, 2.6, 3], [Number.NaN, 10, 2]) }, 'peaks at 10 near 3 agents'],
+    [
+      { ...peaked, formula: formula([1, 2, 3], [1, 9, 10]) },
+      'peaks at 9 near 2 agents, and falls to 2 with 3 agents',
+    ],
     [curveOf([9, 0, 0, 0], { trend: 'falls', levelFrom: 2 }), 'falls to 0 from 2 agents on'],
     [curveOf([1, 5, 9, 9], { levelFrom: 3 }), 'grows from 1 to 9 between 1 and 4 agents'],
     [
@@ -229,11 +243,11 @@ describe('the headline', () => {
     ],
     [
       { ...curveOf([1, 2, 9, 20, 21]), threshold: 2 },
-      'grows from 1 to 2 up to 2 agents, then faster, to 20 with 4 agents, and ends at 21',
+      'grows from 1 to 21 between 1 and 5 agents, and speeds up just beyond 2 agents',
     ],
     [
       { ...curveOf([1, 2, 9]), threshold: 2 },
-      'grows from 1 to 2 up to 2 agents, then faster, to 9 with 3 agents',
+      'grows from 1 to 9 between 1 and 3 agents, and speeds up just beyond 2 agents',
     ],
     [
       { ...curveOf([1, 3, 5, 9, 9], { levelFrom: 4 }), fit: fitOf(lawOf('plateau', { plateau: 9 })) },

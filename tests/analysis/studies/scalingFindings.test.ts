@@ -12,6 +12,7 @@ import {
 import { matchFormula } from '../../../src/analysis/studies/scaling/formula.ts';
 import { predictByFormula, predictLevel } from '../../../src/analysis/studies/scaling/prediction.ts';
 import { deriveSample } from '../../../src/analysis/studies/scaling/quantity.ts';
+import { formatRoughly } from '../../../src/app/common/format.ts';
 import { explain } from '../../../src/app/playground/scaling/store/explanation.ts';
 
 const sizes = [1, 2, 4, 8, 16, 32, 64];
@@ -36,13 +37,19 @@ const noisy = (label: string, at: (n: number) => number) =>
 
 describe('the headline', () => {
   it.each([
-    ['Throughput grows linearly', (n: number) => 10 * n],
-    ['Throughput grows from 10 to 88, towards a limit of 100', (n: number) => (10 * n) / (1 + 0.1 * (n - 1))],
+    ['Throughput grows steadily, from 10 to 640 between 1 and 64 agents', (n: number) => 10 * n],
+    [
+      'Throughput grows from 10 to 88 between 1 and 64 agents, towards a limit of 100',
+      (n: number) => (10 * n) / (1 + 0.1 * (n - 1)),
+    ],
     [
       'Throughput grows from 10 and levels off at 100 from 16 agents on',
       (n: number) => Math.min(10 * n, 100),
     ],
-    ['Throughput peaks at 53 near 10 agents', (n: number) => (10 * n) / (1 + 0.01 * n * (n - 1))],
+    [
+      'Throughput peaks at 53 near 10 agents, and falls to 15 with 64 agents',
+      (n: number) => (10 * n) / (1 + 0.01 * n * (n - 1)),
+    ],
     ['Throughput stays at 7 between 1 and 64 agents', () => 7],
     [
       'Throughput grows from 5 and levels off at 100 from 16 agents on',
@@ -70,9 +77,9 @@ describe('the headline', () => {
   });
 
   it.each([
-    [[40, 58, 20, 5, 2], 8, 'falls from 40 to 2 with 32 agents, after a noisy mean of 58 with 4 agents'],
+    [[40, 58, 20, 5, 2], 8, 'falls from 40 to 2 between 2 and 32 agents'],
     [[120, 74, 48, 34, 60], 12, 'falls from 120 to 34 with 16 agents, but ends at 60 with 32 agents'],
-  ])('reports the furthest of the noisy means %j', (means, noise, course) => {
+  ])('reports a rebound, but no detour, among the noisy means %j', (means, noise, course) => {
     const offsets = [-1.5, -0.5, 0.5, 1.5];
     const measurements = means.flatMap((mean, i) =>
       offsets.map((_, seed) => [2 << i, mean + noise * offsets[(seed + i) % 4]] as const),
@@ -94,7 +101,7 @@ describe('the headline', () => {
   it('finds where one design overtakes another', () => {
     const curves = [noisy('Flat', () => 60), noisy('Rising', (size) => 10 * size)];
     expect(describeDesigns(curves, subject)).toBe(
-      'With 64 agents: 640 for “Rising”, 60 for “Flat”. “Rising” overtakes “Flat” between 4 and 8 agents.',
+      '“Rising” wins from 8 agents on. With 64 agents, throughput is 640, against 60 for “Flat”. But with 1 to 4 agents, “Flat” is ahead.',
     );
   });
 });
@@ -103,15 +110,42 @@ describe('the comparison', () => {
   it('says where the gap is widest, and from where the designs tie', () => {
     const curves = [noisy('A', () => 80), noisy('B', (n) => (n < 8 ? 70 - 10 * n : 80))];
     expect(describeDesigns(curves, subject)).toBe(
-      'The gap is widest with 4 agents: 80 for “A”, 30 for “B”. With 8 to 64 agents, they tie within 10%.',
+      '“A” wins with 1 to 4 agents. With 4 agents, throughput is 80, against 30 for “B”. With 8 to 64 agents, they are about equal.',
     );
   });
 
   it('names the designs that tie', () => {
     const curves = [noisy('A', () => 80), noisy('B', () => 81), noisy('C', () => 20)];
     expect(describeDesigns(curves, subject)).toBe(
-      'With 64 agents: a tie at 80 to 81 for “B” and “A”; 20 for “C”.',
+      '“B” and “A” win throughout. With 64 agents, throughput is 80 to 81, against 20 for “C”.',
     );
+  });
+
+  it('names no winner by a metric without a direction', () => {
+    const curves = [noisy('A', () => 80), noisy('B', () => 20)];
+    expect(describeDesigns(curves, { ...subject, isNeutral: true })).toMatch(/^“A” is highest throughout/);
+  });
+
+  it('does not let a design win throughout if it lacks a point', () => {
+    const short = createCurve(
+      'A',
+      noisy('A', () => 80).measurements.filter(([n]) => n < 64),
+    );
+    expect(describeDesigns([short, noisy('B', () => 20)], subject)).toMatch(
+      /^“A” wins with 1 to 32 agents\./,
+    );
+  });
+
+  it('rounds to two digits, unless that would hide the lead', () => {
+    const rough = { ...subject, formatRoughly };
+    const describeAgainst = (mean: number): string =>
+      describeDesigns(
+        [noisy('A', () => 114), noisy('B', () => mean)].map((one) => ({ ...one, tieMargin: 2 })),
+        rough,
+      );
+    expect(describeAgainst(87)).toContain('is 110, against 87');
+    expect(describeAgainst(106)).toContain('is 114, against 106');
+    expect([99.6, 100, 45.4].map((value) => formatRoughly(value, '%'))).toEqual(['99.6%', '100%', '45%']);
   });
 });
 
@@ -139,7 +173,6 @@ describe('a formula', () => {
     const close = curve('', (n) => 1.02 * n * n);
     const formula = matchFormula(line, close.points, '');
     expect(formula?.miss).toBeCloseTo(2, 6);
-    expect(describeShape({ ...close, fit: undefined, formula }, subject)).toMatch(/, following n²$/);
     expect(matchFormula(line, curve('', (n) => 1.2 * n * n).points, '')).toBeUndefined();
     expect(matchFormula({ ...line, y: line.y.with(2, Number.NaN) }, close.points, '')).toBeUndefined();
   });
@@ -151,7 +184,7 @@ describe('a formula', () => {
       return describeShape({ ...level, formula: matchFormula({ ...line, y }, level.points, '') }, subject);
     };
     expect(describeWith(0)).toContain('levels off');
-    expect(describeWith(0.15)).toContain('following');
+    expect(describeWith(0.15)).toBe('Throughput grows from 10 to 100 between 1 and 64 agents');
   });
 
   it('predicts with an interval that allows for its misses, and is tested against that', () => {

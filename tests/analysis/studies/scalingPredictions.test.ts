@@ -177,20 +177,20 @@ describe('two designs', () => {
   const exact = (label: string, values: number[]) => design(label, [values, values]);
 
   it.each<[number[], number[], string]>([
-    [[100, 100], [100, 110], 'With 1 to 2 agents, “A” and “B” tie within 10%.'],
-    [[100, 100], [100, 111], 'With 2 agents: 100 for “A”, 111 for “B”.'],
-    [[100, 100], [200, 180], 'With 2 agents: 100 for “A”, 180 for “B”.'],
-    [[100, 100], [200, 179], 'The gap is widest with 1 agents: 100 for “A”, 200 for “B”.'],
+    [[100, 100], [100, 110], 'With 1 to 2 agents, “A” and “B” are about equal.'],
+    [[100, 100], [100, 111], '“A” wins with 2 agents: time is 100, against 111 for “B”.'],
+    [[100, 100], [200, 180], '“A” wins throughout. With 2 agents, time is 100, against 180 for “B”.'],
+    [[100, 100], [200, 179], '“A” wins throughout. With 1 agents, time is 100, against 200 for “B”.'],
     [
       [100, 100],
       [200, 100],
-      'The gap is widest with 1 agents: 100 for “A”, 200 for “B”. With 2 agents, they tie within 10%.',
+      '“A” wins with 1 agents: time is 100, against 200 for “B”. With 2 agents, they are about equal.',
     ],
-    [[100, 100], [85, 600], 'With 2 agents: 100 for “A”, 600 for “B”.'],
+    [[100, 100], [85, 600], '“A” wins with 2 agents: time is 100, against 600 for “B”.'],
     [
       [100, 100],
       [84, 600],
-      'With 2 agents: 100 for “A”, 600 for “B”. “A” overtakes “B” between 1 and 2 agents.',
+      '“A” wins with 2 agents: time is 100, against 600 for “B”. But with 1 agents, “B” is ahead.',
     ],
     [[100, 100], [], ''],
   ])('with %j and %j: "%s"', (a, b, sentence) => {

@@ -10,14 +10,17 @@ test('messages and time grow by different laws for flooding and gossip @quick', 
   await playground.open();
   await playground.click('New scenario');
   await playground.show('Scaling');
-  await expect(answer).toContainText('Messages until all know grow as n log n');
+  await expect(answer).toContainText('Messages until all know grow steadily');
+  await expect(playground.chart('Messages until all know')).toContainText('n log n');
   await playground.choose('Measure', 'Time until all know');
-  await expect(answer).toContainText('Time until all know grows as log n');
+  await expect(answer).toContainText('Time until all know grows ever more slowly');
   await playground.choose('Protocol', 'Flooding');
   await playground.choose('Topology', 'complete');
   await playground.click('Done');
   await playground.choose('Measure', 'Messages until all know');
-  await expect(answer).toContainText('grow as n². “Redundant” makes up');
+  await expect(answer).toContainText('grow ever faster');
+  await expect(playground.chart('Messages until all know')).toContainText('n²');
+  await expect(playground.view).toContainText('Why? “Redundant” makes up');
   await playground.click('Test this prediction');
   await expect(playground.view).toContainText('Simulated: 261,121, within the predicted interval.');
 
@@ -48,7 +51,8 @@ test('a vote is drawn beside its recorded curve, and can be plotted against cost
   const answer = playground.view.locator('.scaling-answer');
   await playground.openExample('votes-level-off');
   await playground.show('Scaling');
-  await expect(answer).toContainText('is still lost to “Found but outvoted or rejected”');
+  await expect(answer).toContainText('About 8 votes are enough');
+  await expect(playground.view).toContainText('is still lost to “Found but outvoted or rejected”');
   await expect(playground.view).toContainText('gpt-oss-20b, vote');
   await playground.choose('Against', 'Cost per task');
   await expect(answer).toContainText('One cheap way to come within 2 points');
@@ -60,7 +64,9 @@ test('a dropped table is fitted, and stays in the link', async ({ playground, pa
   const rows = [2, 8, 8, 24, 48, 96].map((n) => `${n};${throughput(n)};${n / throughput(n)}`);
   await playground.openExample('raft');
   await playground.dropFile('load.csv', ['users;throughput;latency', ...rows].join('\n'));
-  await expect(playground.view).toContainText('Throughput peaks at 613 near 31 users.');
+  await expect(playground.view).toContainText(
+    'Throughput peaks at 610 near 31 users, and falls to 400 with 96 users.',
+  );
   await playground.choose('Value', 'latency');
   await expect(playground.chart('Latency')).toContainText('contention α 0.02');
   await expect(page).toHaveURL(/#v2\./);

@@ -13,7 +13,7 @@ export const formatBounded = (
   format: (value: number) => string = formatNumber,
 ): string => `${format(value)} (${format(low)} to ${format(high)})`;
 
-export const formatExponent = (value: number): string => formatFixed(value);
+const formatExponent = (value: number): string => formatFixed(value);
 
 const NAMED_POWERS = Object.entries({ '1/n²': -2, '1/n': -1, '1/√n': -0.5, '√n': 0.5, 'n√n': 1.5 });
 /** A power is named only if the whole interval of its exponent is this close to the name's. */

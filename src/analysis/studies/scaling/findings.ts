@@ -2,30 +2,31 @@
  * Writes the sentences about scaling curves. What they say is decided elsewhere: runs that failed in `shortfalls.ts`,
  * a curve's course in `trend.ts`, and the ranking of designs in `standings.ts`. `n` is a value on the axis.
  */
-import { RELATIVE_MARGIN } from '../../statistics/relation.ts';
-import { describeVerdict, formatExponent, namePower } from '../../statistics/scaling/describe.ts';
+import { describeVerdict } from '../../statistics/scaling/describe.ts';
 import type { LawFit, Prediction, ScalingFit } from '../../statistics/scaling/fit.ts';
 import { formatNumber } from '../../../engine/contract/format.ts';
+import { inSentence } from '../sweep/format.ts';
 import type { CurvePoint, ScalingCurve } from './curve.ts';
 import { findDoubt, MIN_LAW_SIZES } from './lawEvidence.ts';
 import { isPredicted } from './prediction.ts';
 import type { Shortfalls } from './shortfalls.ts';
-import { areTied, compareDesigns, type Standings } from './standings.ts';
+import { compareDesigns, type Standings } from './standings.ts';
 import { decideTrend, type Trend } from './trend.ts';
 
 /** What is plotted, and against what. */
 export interface Subject {
   label: string;
   better: 'more' | 'less';
+  /** Nothing says that `better` is better, so no design is called a winner. */
+  isNeutral?: boolean;
   format(value: number): string;
+  /** To two digits, as it would be said aloud. Default: `format`. */
+  formatRoughly?(value: number): string;
   /** "8 agents", or "fanout 3". */
   formatSize(n: number): string;
   /** Given if the axis is a parameter, and not the number of agents: its name, and its values with their unit. */
   parameter?: { name: string; format(at: number): string };
 }
-
-/** An exponent whose interval is wider than this is stated with a caution. */
-const ROUGH_EXPONENT = 0.5;
 
 const list = new Intl.ListFormat('en-GB');
 const hasWholeSizes = ({ points }: ScalingCurve): boolean => points.every(({ n }) => Number.isInteger(n));
@@ -43,15 +44,22 @@ export function conjugate(label: string, verb: string): string {
   return endsInPlural || isPluralWithParticiple ? verb : `${verb}s`;
 }
 
+/** The subject with rough numbers, unless those would hide the difference between `a` and `b`. */
+export function roughen(subject: Subject, a: number, b = a): Subject {
+  const { format, formatRoughly = format } = subject;
+  const hidesDifference = formatRoughly(a) === formatRoughly(b) && format(a) !== format(b);
+  return hidesDifference ? subject : { ...subject, format: formatRoughly };
+}
+
 /** "8 agents", "8 to 64 agents" or "latency 20 ms to 80 ms". */
-function describeRange(from: number, to: number, { formatSize, parameter }: Subject, link = 'to'): string {
+function describeRange(from: number, to: number, { formatSize, parameter }: Subject): string {
   if (from === to) return formatSize(to);
   const format = parameter?.format ?? formatNumber;
   const end = formatSize(to);
   // The range replaces the number, so that the noun or name around it appears once.
   return end.includes(format(to))
-    ? end.replace(format(to), () => `${format(from)} ${link} ${format(to)}`)
-    : `${formatSize(from)} ${link} ${end}`;
+    ? end.replace(format(to), () => `${format(from)} to ${format(to)}`)
+    : `${formatSize(from)} to ${end}`;
 }
 
 /** Some of an axis' values: as a range if no other lies between them, and otherwise one by one. */
@@ -110,16 +118,10 @@ export function describeFit(curve: ScalingCurve, fit: ScalingFit): string {
   return describeVerdict(doubt ? { ...fit, verdict: 'none' } : fit);
 }
 
-/** "linearly" or "as n²". Against a parameter, `decideTrend` names only exponential, linear and logarithmic laws. */
-function describeGrowth({ fit }: ScalingCurve, law: LawFit, { parameter }: Subject): string {
-  const against = parameter ? ` with ${parameter.name}` : '';
-  if (law.law === 'exponential') return `exponentially${against}`;
-  if (law.law === 'linear') return `linearly${against}`;
-  if (parameter) return `logarithmically${against}`;
-  if (law.law !== 'power') return `as ${law.label}`;
-  const isRough = fit?.exponent && fit.exponent.high - fit.exponent.low > ROUGH_EXPONENT;
-  const power = namePower(law) ?? `n to the power ${formatExponent(law.parameters.b.value)}`;
-  return `${isRough ? 'roughly ' : ''}as ${power}`;
+/** How a law of growth looks, in plain words. Its name is beside its curve. */
+function describePace({ law, parameters }: LawFit): string {
+  if (law === 'linear' || law === 'nlogn') return 'steadily';
+  return law === 'log' || (law === 'power' && parameters.b.value < 1) ? 'ever more slowly' : 'ever faster';
 }
 
 type TrendOf<Kind extends Trend['kind']> = Extract<Trend, { kind: Kind }>;
@@ -158,8 +160,6 @@ function describeEnd(curve: ScalingCurve, { format, formatSize }: Subject): stri
   return `to ${format(last.mean)} ${where}`;
 }
 
-const citeFormula = ({ formula }: ScalingCurve): string => (formula ? `, following ${formula.label}` : '');
-
 function describeUnclear(curve: ScalingCurve, subject: Subject): string {
   const { label, format } = subject;
   const means = curve.points.map(({ mean }) => mean);
@@ -169,13 +169,13 @@ function describeUnclear(curve: ScalingCurve, subject: Subject): string {
 }
 
 function describeTurn(curve: ScalingCurve, subject: Subject, { n, value }: TrendOf<'turns'>): string {
-  const { points, shape, formula } = curve;
   const { label, format, formatSize } = subject;
-  const turns = shape.trend === 'peaks' ? conjugate(label, 'peak') : `${conjugate(label, 'bottom')} out`;
+  const last = lastPointOf(curve);
+  const isPeak = curve.shape.trend === 'peaks';
+  const turns = isPeak ? conjugate(label, 'peak') : `${conjugate(label, 'bottom')} out`;
   const size = formatSize(hasWholeSizes(curve) ? Math.round(n) : n);
-  const isMeasured = points.some(({ mean }) => mean === value);
-  const source = formula && !isMeasured ? `, according to ${formula.label}` : citeFormula(curve);
-  return `${label} ${turns} at ${format(value)} near ${size}${source}`;
+  const end = `${conjugate(label, isPeak ? 'fall' : 'rise')} to ${format(last.mean)} with ${formatSize(last.n)}`;
+  return `${label} ${turns} at ${format(value)} near ${size}${size === formatSize(last.n) ? '' : `, and ${end}`}`;
 }
 
 function describeKnee(curve: ScalingCurve, subject: Subject, knee: TrendOf<'knee'>): string {
@@ -192,84 +192,87 @@ function describeKnee(curve: ScalingCurve, subject: Subject, knee: TrendOf<'knee
 }
 
 /** How the value changes along the axis: "Throughput grows from 10/s and levels off at 100/s from 16 agents on". */
-export function describeShape(curve: ScalingCurve, subject: Subject): string {
-  const { label, format, formatSize, parameter } = subject;
-  const last = lastPointOf(curve);
-  const moves = `${label} ${directionOf(curve, subject)}`;
-  const movesFromStart = `${moves} from ${format(curve.points[0].mean)}`;
-  const endsAt = `${conjugate(label, 'end')} at ${format(last.mean)}`;
-  const isAgainstSize = !parameter;
+export function describeShape(curve: ScalingCurve, exact: Subject): string {
+  const [first, last] = [curve.points[0], lastPointOf(curve)];
+  const isAgainstSize = !exact.parameter;
   const trend = decideTrend(curve, isAgainstSize);
+  const hasTurn = trend.kind === 'turns' || trend.kind === 'rebounds';
+  const subject = roughen(exact, hasTurn ? trend.value : first.mean, last.mean);
+  const { label, format, formatSize } = subject;
+  const moves = `${label} ${directionOf(curve, subject)}`;
+  const movesFromStart = `${moves} from ${format(first.mean)}`;
+  const course = `from ${format(first.mean)} to ${format(last.mean)} ${describeAxis(curve, subject)}`;
   switch (trend.kind) {
     case 'steady':
-      return `${describeLevel(curve, subject, trend.level, last.n)} ${describeAxis(curve, subject)}`;
+      return `${describeLevel(curve, roughen(exact, trend.level), trend.level, last.n)} ${describeAxis(curve, subject)}`;
     case 'unclear':
       return describeUnclear(curve, subject);
     case 'turns':
       return describeTurn(curve, subject, trend);
     case 'law':
-      return `${moves} ${describeGrowth(curve, trend.law, subject)}`;
+      return `${moves} ${curve.shape.trend === 'rises' ? `${describePace(trend.law)}, ` : ''}${course}`;
     case 'knee':
       return describeKnee(curve, subject, trend);
-    case 'steepens': {
-      const slow = `to ${format(trend.value)} up to ${formatSize(trend.n)}`;
-      const steep = `to ${format(trend.until.mean)} with ${formatSize(trend.until.n)}`;
-      const rest = trend.until === last ? '' : `, and ${endsAt}`;
-      return `${movesFromStart} ${slow}, then faster, ${steep}${rest}`;
-    }
+    case 'steepens':
+      return `${moves} ${course}, and ${conjugate(label, 'speed')} up just beyond ${formatSize(trend.n)}`;
     case 'levelsOff': {
       const onwards = `from ${formatSize(trend.from)} on`;
       if (trend.level === 0) return `${moves} to ${format(0)} ${onwards}`;
       return `${movesFromStart} and ${conjugate(label, 'level')} off at ${format(trend.level)} ${onwards}`;
     }
     case 'approaches':
-      return `${movesFromStart} to ${format(last.mean)}, towards a limit of ${format(trend.limit)}`;
+      return `${moves} ${course}, towards a limit of ${format(trend.limit)}`;
     case 'rebounds': {
       const furthest = `${format(trend.value)} with ${formatSize(trend.n)}`;
-      return `${movesFromStart} to ${furthest}, but ${endsAt} with ${formatSize(last.n)}`;
-    }
-    case 'detours': {
-      // The turn is within the noise, so it is reported as one mean and not as a change of direction.
-      const outlier = `${format(trend.value)} with ${formatSize(trend.n)}`;
-      return `${movesFromStart} ${describeEnd(curve, subject)}, after a noisy mean of ${outlier}`;
+      return `${movesFromStart} to ${furthest}, but ${conjugate(label, 'end')} at ${format(last.mean)} with ${formatSize(last.n)}`;
     }
     case 'moves':
-      return `${movesFromStart} to ${format(last.mean)} ${describeAxis(curve, subject)}${citeFormula(curve)}`;
+      return `${moves} ${course}`;
   }
 }
 
 const nameAll = (designs: readonly { label: string }[]): string =>
   list.format(designs.map(({ label }) => `“${label}”`));
 
-function describeRank(rank: Standings['ranks'][number], { format }: Subject): string {
+/** "80", or "80 to 81" for designs of which none leads another. */
+function describeMeans(rank: Standings['ranks'][number], { format }: Subject): string {
   const means = rank.map(({ mean }) => mean);
-  const [low, high] = [format(Math.min(...means)), format(Math.max(...means))];
-  if (low === high) return `${low} for ${nameAll(rank)}`;
-  const range = `${low} to ${high} for ${nameAll(rank)}`;
-  return areTied(rank) ? `a tie at ${range}` : `${range}, too close to call`;
+  return [...new Set([Math.min(...means), Math.max(...means)].map((mean) => format(mean)))].join(' to ');
 }
 
-/** The designs where their difference matters, and how that ends. `current` is the run's own axis value. */
+/** "“A” wins from 8 agents on. With 64 agents, throughput is 640, against 60 for “B”." */
+function describeWinner({ n, ranks, shared, lead }: Standings, exact: Subject, isComplete: boolean): string {
+  const [winners, ...others] = ranks;
+  const subject = roughen(exact, winners[0].mean, others[0][0].mean);
+  const { label, better, isNeutral, formatSize } = subject;
+  const isShared = winners.length > 1;
+  const extreme = `${isShared ? 'are' : 'is'} ${better === 'more' ? 'highest' : 'lowest'}`;
+  const wins = `${nameAll(winners)} ${isNeutral ? extreme : isShared ? 'win' : 'wins'}`;
+  const rest = others.map((rank) => `${describeMeans(rank, subject)} for ${nameAll(rank)}`);
+  const is = conjugate(label, 'are') === 'are' ? 'are' : 'is';
+  const figures = `${inSentence(label)} ${is} ${describeMeans(winners, subject)}, against ${list.format(rest)}`;
+  if (lead.from === lead.to) return `${wins} with ${formatSize(n)}: ${figures}.`;
+  const onwards = lead.from === shared[0] ? 'throughout' : `from ${formatSize(lead.from)} on`;
+  const lasts = isComplete && lead.to === shared.at(-1);
+  const where = lasts ? onwards : `with ${describeRange(lead.from, lead.to, subject)}`;
+  return `${wins} ${where}. With ${formatSize(n)}, ${figures}.`;
+}
+
+/** Who wins, by how much, and where that changes. `current` is the run's own axis value. */
 export function describeDesigns(curves: readonly ScalingCurve[], subject: Subject, current?: number): string {
   const standings = compareDesigns(curves, subject.better, current);
   if (!standings) return '';
-  const { formatSize } = subject;
-  const { n, place, ranks, shared, closeFrom, endsTied, crossing } = standings;
-  const end = shared[shared.length - 1];
-  const [{ tieMargin }] = curves;
-  const margin = tieMargin === undefined ? `${100 * RELATIVE_MARGIN}%` : `${tieMargin} points`;
+  const { ranks, shared, closeFrom, endsTied, reversal } = standings;
   const describeClose = (from: number, names: string): string =>
-    `With ${describeRange(from, end, subject)}, ${names} ${endsTied ? `tie within ${margin}` : 'are too close to call'}.`;
-  if (place === 'nowhere') return describeClose(shared[0], nameAll(curves));
-  const values = ranks.map((rank) => describeRank(rank, subject));
-  // With fewer ranks than designs, some rank is a tie, whose list of names may have commas of its own.
-  const separator = ranks.length < curves.length ? '; ' : ', ';
-  const standing = `${place === 'widest' ? 'The gap is widest with' : 'With'} ${formatSize(n)}: ${values.join(separator)}.`;
-  if (crossing) {
-    const between = describeRange(crossing.from, crossing.to, subject, 'and');
-    return `${standing} “${crossing.ahead}” overtakes “${crossing.behind}” between ${between}.`;
+    `With ${describeRange(from, shared[shared.length - 1], subject)}, ${names} ${endsTied ? 'are about equal' : 'are too close to call'}.`;
+  if (ranks.length === 1) return describeClose(shared[0], nameAll(curves));
+  const isComplete = curves.every(({ points }) => points.length === shared.length);
+  const winner = describeWinner(standings, subject, isComplete);
+  if (reversal) {
+    const where = describePlaces(reversal.places, shared, subject);
+    return `${winner} But with ${where}, ${nameAll([reversal])} is ahead${curves.length > 2 ? ` of ${nameAll(ranks[0].slice(0, 1))}` : ''}.`;
   }
-  return closeFrom === undefined ? standing : `${standing} ${describeClose(closeFrom, 'they')}`;
+  return closeFrom === undefined ? winner : `${winner} ${describeClose(closeFrom, 'they')}`;
 }
 
 function describeInterval({ low, high }: { low: number; high: number }, format: Subject['format']): string {

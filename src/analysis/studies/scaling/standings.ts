@@ -3,7 +3,6 @@ import { difference } from '../../statistics/interval.ts';
 import { defaultMargin, isLead, type Relation, relate } from '../../statistics/relation.ts';
 import { quantile95, studentQuantile } from '../../statistics/tDistribution.ts';
 import type { ScalingCurve } from './curve.ts';
-import { marginOf } from './formula.ts';
 
 type Better = 'more' | 'less';
 
@@ -11,8 +10,6 @@ type Better = 'more' | 'less';
 interface Entry extends Pick<ScalingCurve, 'tieMargin' | 'mayBeBinary'> {
   label: string;
   mean: number;
-  /** Half of the 95% interval. */
-  half: number;
   /** By seed. */
   values: readonly number[];
 }
@@ -29,16 +26,7 @@ export interface Crossing {
 export interface Standings {
   /** The axis value at which the designs are compared. */
   n: number;
-  /**
-   * Why they are compared there:
-   * - "current": it is the run's own value.
-   * - "last": it is the last value at which all have a result.
-   * - "widest": they differ most there.
-   * - "clearest": it has the widest significant gap, but the gap at another value may be as wide.
-   * - "nowhere": no design leads anywhere.
-   */
-  place: 'current' | 'last' | 'widest' | 'clearest' | 'nowhere';
-  /** Best first. Within a rank, no design leads another. */
+  /** Best first. Within a rank, no design leads another. There is one rank only if none leads anywhere. */
   ranks: Entry[][];
   /** The axis values at which every design has a result. */
   shared: number[];
@@ -46,8 +34,10 @@ export interface Standings {
   closeFrom?: number;
   /** Whether all designs tie from there on. Otherwise the runs cannot tell. */
   endsTied: boolean;
-  /** Where the first design overtakes another, or is overtaken. */
-  crossing?: Crossing;
+  /** The unbroken stretch of the axis around `n` on which the first rank has the same designs. */
+  lead: { from: number; to: number };
+  /** A design whose curve crosses that of the best one, and the axis values at which it is ahead. */
+  reversal?: { label: string; places: number[] };
 }
 
 /** A lead below this fraction of the widest gap between two designs does not count as overtaking. */
@@ -59,7 +49,7 @@ function entryAt({ label, points, measurements, tieMargin, mayBeBinary }: Scalin
   const values = measurements.filter(([n]) => n === at).map(([, value]) => value);
   return points
     .filter(({ n }) => n === at)
-    .map((point) => ({ label, mean: point.mean, half: marginOf(point), values, tieMargin, mayBeBinary }));
+    .map((point) => ({ label, mean: point.mean, values, tieMargin, mayBeBinary }));
 }
 
 /** A lead that was sought at several axis values, `comparisons`, needs a wider interval (Bonferroni's correction). */
@@ -76,7 +66,7 @@ function relateEntries(a: Entry, b: Entry, comparisons = 1): Relation {
 
 const differ = (a: Entry, b: Entry, comparisons = 1): boolean => isLead(relateEntries(a, b, comparisons));
 
-export const areTied = (entries: readonly Entry[]): boolean =>
+const areTied = (entries: readonly Entry[]): boolean =>
   entries.every((a, i) => entries.slice(i + 1).every((b) => relateEntries(a, b) === 'tied'));
 
 /** The designs' results at each axis value that all of them have. */
@@ -97,6 +87,14 @@ function differAnywhere(a: ScalingCurve, b: ScalingCurve): boolean {
 /** Whether neither of two designs leads wherever the first has a result. */
 export const behaveAlike = (a: ScalingCurve, b: ScalingCurve): boolean =>
   columnsOf([a, b]).length === a.points.length && !differAnywhere(a, b);
+
+/** The axis values at which `a` is better than `b` beyond the noise. */
+export const findLeads = (a: ScalingCurve, b: ScalingCurve, better: Better): number[] =>
+  columnsOf([a, b])
+    .filter(
+      ({ entries }) => relateEntries(entries[0], entries[1]) === (better === 'more' ? 'ahead' : 'behind'),
+    )
+    .map(({ n }) => n);
 
 /** Where the order of two curves changes, judged only at sizes where one leads. */
 export function findCrossings(a: ScalingCurve, b: ScalingCurve, better: Better): Crossing[] {
@@ -133,11 +131,7 @@ function rank(entries: readonly Entry[], better: Better): Entry[][] {
 interface Ranking {
   n: number;
   ranks: Entry[][];
-  /** The highest mean less the lowest. */
-  spread: number;
-  /** The combined noise of the means. */
-  margin: number;
-  /** `spread`, or 0 if no design leads. */
+  /** The highest mean less the lowest, or 0 if no design leads. */
   gap: number;
 }
 
@@ -145,26 +139,24 @@ function rankAtEachValue(curves: readonly ScalingCurve[], better: Better): Ranki
   return columnsOf(curves).map(({ n, entries }) => {
     const ranks = rank(entries, better);
     const means = entries.map(({ mean }) => mean);
-    const spread = Math.max(...means) - Math.min(...means);
-    const margin = Math.hypot(...entries.map((entry) => entry.half));
-    return { n, ranks, spread, margin, gap: ranks.length > 1 ? spread : 0 };
+    return { n, ranks, gap: ranks.length > 1 ? Math.max(...means) - Math.min(...means) : 0 };
   });
 }
 
-/** The ranking that shows the designs' differences best, and the reason for choosing it. */
-function chooseRanking(
-  rankings: readonly Ranking[],
-  current?: number,
-): { chosen: Ranking; place: Standings['place'] } {
+/** The ranking at the run's own value or else the last one, if its gap is wide enough. Otherwise the widest. */
+function chooseRanking(rankings: readonly Ranking[], current?: number): Ranking {
   const last = rankings[rankings.length - 1];
   const widest = rankings.reduce((a, b) => (b.gap >= a.gap ? b : a));
-  if (widest.gap === 0) return { chosen: last, place: 'nowhere' };
   const own = rankings.find(({ n, gap }) => n === current && gap >= WIDE_ENOUGH.current * widest.gap);
-  if (own) return { chosen: own, place: own === last ? 'last' : 'current' };
-  if (last.gap >= WIDE_ENOUGH.last * widest.gap) return { chosen: last, place: 'last' };
-  const mayBeAsWide = (other: Ranking): boolean =>
-    other !== widest && widest.gap - other.spread <= Math.hypot(widest.margin, other.margin);
-  return { chosen: widest, place: rankings.some(mayBeAsWide) ? 'clearest' : 'widest' };
+  return own ?? (last.gap >= WIDE_ENOUGH.last * widest.gap ? last : widest);
+}
+
+function findStretch(rankings: readonly Ranking[], chosen: Ranking): Standings['lead'] {
+  const winnersOf = ({ ranks }: Ranking): string => String(ranks[0].map(({ label }) => label).sort());
+  const isOther = (other: Ranking): boolean => winnersOf(other) !== winnersOf(chosen);
+  const before = rankings.findLastIndex((other) => other.n < chosen.n && isOther(other));
+  const after = rankings.findIndex((other) => other.n > chosen.n && isOther(other));
+  return { from: rankings[before + 1].n, to: rankings[(after < 0 ? rankings.length : after) - 1].n };
 }
 
 /** Undefined unless several designs have a result at the same axis value. `current` is the run's own value. */
@@ -175,7 +167,7 @@ export function compareDesigns(
 ): Standings | undefined {
   const rankings = rankAtEachValue(curves, better);
   if (curves.length < 2 || rankings.length === 0) return undefined;
-  const { chosen, place } = chooseRanking(rankings, current);
+  const chosen = chooseRanking(rankings, current);
   const shared = rankings.map(({ n }) => n);
   const closeFrom = (start: number): Pick<Standings, 'closeFrom' | 'endsTied'> => ({
     closeFrom: shared.at(start),
@@ -184,9 +176,12 @@ export function compareDesigns(
   // The run's own value was not picked for its gap, so a lead there needs no correction.
   const isBeyondChance =
     chosen.n === current || curves.some((a, i) => curves.slice(i + 1).some((b) => differAnywhere(a, b)));
-  if (place === 'nowhere' || !isBeyondChance)
-    return { n: chosen.n, place: 'nowhere', ranks: [chosen.ranks.flat()], shared, ...closeFrom(0) };
+  const common = { n: chosen.n, shared, lead: findStretch(rankings, chosen) };
+  if (chosen.gap === 0 || !isBeyondChance)
+    return { ...common, ranks: [chosen.ranks.flat()], ...closeFrom(0) };
   const lastLead = rankings.findLastIndex(({ gap }) => gap > 0);
-  const [crossing] = curves.slice(1).flatMap((other) => findCrossings(curves[0], other, better));
-  return { n: chosen.n, place, ranks: chosen.ranks, shared, crossing, ...closeFrom(lastLead + 1) };
+  const best = curves.find(({ label }) => label === chosen.ranks[0][0].label) ?? curves[0];
+  const rival = curves.find((other) => findCrossings(best, other, better).length > 0);
+  const reversal = rival && { label: rival.label, places: findLeads(rival, best, better) };
+  return { ...common, ranks: chosen.ranks, reversal, ...closeFrom(lastLead + 1) };
 }

@@ -2,7 +2,7 @@
 import { meanOf } from '../../statistics/interval.ts';
 import type { LawFit } from '../../statistics/scaling/fit.ts';
 import type { LawId } from '../../statistics/scaling/laws.ts';
-import { type CurvePoint, type FormulaLine, levelOf, type ScalingCurve } from './curve.ts';
+import { type FormulaLine, levelOf, type ScalingCurve } from './curve.ts';
 import { valueAt } from './formula.ts';
 import { clearLaw } from './lawEvidence.ts';
 
@@ -14,13 +14,13 @@ export type Trend =
   | { kind: 'law'; law: LawFit }
   /** Steady at `level` up to `n`. */
   | { kind: 'knee'; n: number; level: number; end?: Level }
-  /** Slow up to `n`, the last size within a declared threshold, and faster from there up to `until`. */
-  | { kind: 'steepens'; n: number; value: number; until: CurvePoint }
+  /** Slow up to `n`, the last size within a declared threshold, and faster just beyond. */
+  | { kind: 'steepens'; n: number }
   | ({ kind: 'levelsOff' } & Level)
   /** A fitted law tends to a limit that the points have not reached. */
   | { kind: 'approaches'; limit: number }
-  /** Goes to `value` and partly back ("rebounds"), or to `value` in the opposite direction first ("detours"). */
-  | { kind: 'rebounds' | 'detours'; n: number; value: number }
+  /** Goes to `value` and partly back. */
+  | { kind: 'rebounds'; n: number; value: number }
   /** Nothing is known but the direction. */
   | { kind: 'moves' };
 
@@ -92,12 +92,9 @@ function findSteepening({ points, threshold = -Infinity }: ScalingCurve): Trend 
   if (knee < 1 || knee === end) return undefined;
   const slopeOf = (from: number, to: number): number =>
     (points[to].mean - points[from].mean) / (points[to].n - points[from].n);
-  // Compared with the slope up to the threshold. The first test spans two steps, where the curve has them.
-  const isSteep = (from: number, to: number): boolean =>
-    slopeOf(from, to) / slopeOf(0, knee) >= MIN_STEEPENING;
-  if (!isSteep(knee, Math.min(end, knee + 2))) return undefined;
-  const until = points.findLast((_, i) => i > knee && isSteep(i - 1, i)) ?? points[end];
-  return { kind: 'steepens', n: points[knee].n, value: points[knee].mean, until };
+  // The slope beyond the threshold spans two steps, where the curve has them.
+  const isSteep = slopeOf(knee, Math.min(end, knee + 2)) / slopeOf(0, knee) >= MIN_STEEPENING;
+  return isSteep ? { kind: 'steepens', n: points[knee].n } : undefined;
 }
 
 /** A formula that stays exactly level beyond the last steady point has its knee between the points. */
@@ -117,7 +114,8 @@ export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend 
   if (shape.trend === 'unclear') return { kind: 'unclear' };
   if (shape.turn) return { kind: 'turns', ...locateTurn(curve, shape.turn) };
   if (shape.rebound) return { kind: 'rebounds', ...shape.rebound };
-  if (shape.detour) return { kind: 'detours', ...shape.detour };
+  // A detour is within the noise, so only the ends are stated.
+  if (shape.detour) return { kind: 'moves' };
 
   const law = clearLaw(curve);
   if (law && isLawOfGrowth(law, curve, isAgainstSize)) return { kind: 'law', law };

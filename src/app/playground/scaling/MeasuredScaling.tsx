@@ -5,14 +5,14 @@ import { describeParts } from '../../../analysis/studies/scaling/causeSentences.
 import { describePrediction, type Subject } from '../../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { detailOf } from '../../../input/measurements/table.ts';
-import { capitalize, formatCount, formatNumber, formatQuantity } from '../../common/format.ts';
+import { capitalize, formatCount, formatNumber, formatQuantity, formatRoughly } from '../../common/format.ts';
 import type { ColouredCurve } from './draw/series.ts';
-import { Answer } from './Answer.tsx';
 import { sizeAxis } from './LawChart.tsx';
 import { LawDisplay } from './LawDisplay.tsx';
 import { measuredBreakdowns, measuredCurves } from './measured.ts';
 import { OwnForecast } from './OwnForecast.tsx';
 import { presentationFor } from './store/axis.ts';
+import { describeCurve } from './store/headline.ts';
 
 /** An error message if measured data has neither a fitted law nor a forecast of its own. */
 export function TooFewPoints({ curve, data }: { curve: ColouredCurve; data: MeasuredData }): ReactNode {
@@ -47,6 +47,7 @@ function subjectOfData(data: MeasuredData): Subject {
     label: capitalize(nameWithoutUnit || data.y),
     better: data.kind === 'rate' || data.kind === 'score' ? 'more' : 'less',
     format: (value) => formatQuantity(value, unit),
+    formatRoughly: (value) => formatRoughly(value, unit),
     formatSize: (n) =>
       isPlural ? `${formatNumber(n)} ${inSentence(sizeName)}` : `${sizeName} = ${formatNumber(n)}`,
   };
@@ -79,14 +80,10 @@ export function MeasuredScaling({
       {curve.forecast ? (
         <OwnForecast curve={curve} data={data} />
       ) : (
-        <Answer
-          curve={curve}
-          subject={subject}
-          cause={breakdown && describeParts(breakdown, curve.shape, subject)}
-          named={(data.group ?? []).length > 0}
-          show={show}
-          kind={kind}
-        />
+        <p className="scaling-answer" role="status">
+          {describeCurve(curve, subject, { named: (data.group ?? []).length > 0, show, kind })}{' '}
+          <span className="scaling-cause">{breakdown && describeParts(breakdown, curve.shape, subject)}</span>
+        </p>
       )}
       <TooFewPoints curve={curve} data={data} />
       <LawDisplay

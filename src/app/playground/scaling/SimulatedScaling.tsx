@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import type { MeasuredData } from '../../../content/documents/document.ts';
+import { remedies } from '../../../content/overview/remedies.ts';
 import { scaledValues } from '../../../analysis/studies/scaling/scaledParameter.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController, usePlayground } from '../context.ts';
 import { defaultPicture } from '../store/presentation.ts';
-import { Answer } from './Answer.tsx';
 import { agreesWithForecast, measuredCurve } from './measured.ts';
 import { TooFewPoints } from './MeasuredScaling.tsx';
 import { OwnForecast } from './OwnForecast.tsx';
@@ -14,16 +14,8 @@ import { PredictionTest, usePredictionTest } from './PredictionTest.tsx';
 import { runPoint } from './runPoint.ts';
 import { useChangeSettings } from './ScalingControls.tsx';
 import { showsCause, SimulatedCharts } from './SimulatedCharts.tsx';
-import { presentationFor } from './store/axis.ts';
-import {
-  describeCompared,
-  describeMethod,
-  describeMissing,
-  explainCurve,
-  type SimulatedCurve,
-  subjectOf,
-  withLaw,
-} from './store/reading.ts';
+import { describeCurves } from './store/headline.ts';
+import { describeMethod, explainCurve, type SimulatedCurve, subjectOf, withLaw } from './store/reading.ts';
 import { findRemedy } from './store/remedy.ts';
 import { type PlannedVariant, scalingStudies } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
@@ -33,38 +25,42 @@ import { useSimulatedCurves } from './useSimulatedCurves.ts';
 const curveOfRun = <Curve extends SimulatedCurve>(curves: readonly Curve[], run: number): Curve =>
   curves.find(({ variant }) => variant.index === run) ?? curves[0];
 
-interface SimulatedAnswerProps {
+interface WhyProps {
   scaling: Scaling;
-  /** Absent until the first curves are final. */
-  curves?: readonly SimulatedCurve[];
-  /** The chosen run: 0 is the current one, and the pinned ones follow. */
-  run: number;
-  isOutdated: boolean;
-  /** The curve is then named, to tell it from the data's forecast. */
-  isBesideForecast: boolean;
+  curves: readonly SimulatedCurve[];
+  chosen: SimulatedCurve;
+  /** The chosen curve's shape, if the headline leaves it to be said here. */
+  shape?: string;
 }
 
-/** The answer in words, for the curve of the chosen run. */
-function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
-  const { scaling, curves = [], run, isOutdated, isBesideForecast } = props;
-  const { settings, measure, range } = scaling;
-  const curve =
-    curves.length > 0 ? withLaw(scaling, curveOfRun(curves, run), { predicts: false }) : undefined;
-  const named = curves.length > 1 || isBesideForecast;
-  const explanation = curve && showsCause(scaling) ? explainCurve(scaling, curve, curves) : undefined;
+/** Explains the chosen curve: its shape, the cause that its runs support, and what helps. */
+function Why({ scaling, curves, chosen, shape }: WhyProps): ReactNode {
+  const { cause, found } = explainCurve(scaling, chosen, curves);
+  const remedy = found && findRemedy(scaling, chosen.variant, found);
+  const opening = shape || (curves.length > 1 && `${chosen.label}.`);
+  if (!cause && !shape) return null;
   return (
-    <Answer
-      curve={curve}
-      subject={subjectOf(scaling)}
-      cause={explanation?.cause}
-      remedy={curve && explanation?.found && findRemedy(scaling, curve.variant, explanation.found)}
-      shortfalls={curve && describeMissing(scaling, curve, named)}
-      named={named}
-      show={presentationFor(settings, measure, range).show}
-      kind={measure.kind}
-      isOutdated={isOutdated}
-    />
+    <p className="scaling-why">
+      {cause && <strong>Why? </strong>}
+      {opening} {cause}{' '}
+      {remedy && (
+        <a className="link" href={`#overview?remedies=on&system=${remedy}`}>
+          What helps: {remedies[remedy].action.toLowerCase()}
+        </a>
+      )}
+    </p>
   );
+}
+
+/** The final curves in words, with what `Why` needs. `run` is the chosen one. */
+function readAnswer(
+  { scaling, curves }: Pick<WhyProps, 'scaling' | 'curves'>,
+  run: number,
+  isBesideForecast: boolean,
+): WhyProps & { headline: string } {
+  const chosen = withLaw(scaling, curveOfRun(curves, run), { predicts: false });
+  const named = curves.length > 1 || isBesideForecast;
+  return { scaling, curves, chosen, ...describeCurves(scaling, curves, chosen, named) };
 }
 
 /** Leaves the Scaling tab for the picture of a run whose swept parameter is at `value`. */
@@ -95,8 +91,8 @@ function WatchRunButton({
 
 /**
  * The body of the Scaling tab. Each of the current and pinned runs is simulated over a range of sizes, and gets a curve
- * with a fitted law. The curve that the user has chosen also gets an answer in words and a prediction that can be
- * tested. `measured` is the user's own data, which is drawn over the curves.
+ * with a fitted law. A headline compares them. The curve that the user has chosen also gets an explanation and a
+ * prediction that can be tested. `measured` is the user's own data, which is drawn over the curves.
  */
 export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredData }): ReactNode {
   const { measured } = props;
@@ -125,6 +121,8 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const curves = shown.curves.map((curve) =>
     curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, { predicts: false }),
   );
+  const answer = lastFinal && readAnswer(lastFinal, run, hasForecast);
+  const isOutdated = measuring.progress < 1;
   const method = describeMethod(scaling, shown.curves);
   const currentX = axis.path === 'agents' ? scenario.agents : Number(scaling.parameter.value);
 
@@ -148,13 +146,13 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
     <>
       {measured && ownCurve?.forecast && <OwnForecast curve={ownCurve} data={measured} />}
       {!isAnsweredByForecast && (
-        <SimulatedAnswer
-          scaling={lastFinal?.scaling ?? scaling}
-          curves={lastFinal?.curves}
-          run={run}
-          isOutdated={measuring.progress < 1}
-          isBesideForecast={hasForecast}
-        />
+        <p
+          className={isOutdated ? 'scaling-answer muted' : 'scaling-answer'}
+          role="status"
+          aria-busy={isOutdated}
+        >
+          {answer?.headline ?? 'Measuring…'}
+        </p>
       )}
       {measured && ownCurve && !measured.measures && <TooFewPoints curve={ownCurve} data={measured} />}
       <SimulatedCharts
@@ -168,9 +166,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
             Why?
           </button>
         )}
-        {showsCause(scaling) && curves.every(({ isFinal }) => isFinal) && (
-          <span>{describeCompared(scaling, chosen, curves, currentX)}</span>
-        )}
+        {showsCause(scaling) && answer && !isOutdated && <Why {...answer} />}
         {chosen.prediction && (
           <PredictionTest prediction={chosen.prediction} subject={subjectOf(scaling)} test={test} />
         )}

@@ -1,12 +1,19 @@
-/** The sentence that states a scaling curve's shape, above the charts of the Scaling tab. */
+/** The sentences above and below the charts of the Scaling tab. */
 import { createCurve, type ScalingCurve } from '../../../../analysis/studies/scaling/curve.ts';
+import {
+  describeDesigns,
+  describeShape,
+  type Subject,
+} from '../../../../analysis/studies/scaling/findings.ts';
 import { present, type Presentation } from '../../../../analysis/studies/scaling/presentation.ts';
-import { describeShape, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
-import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
-import { formatQuantity } from '../../../common/format.ts';
+import { formatQuantity, formatRoughly } from '../../../common/format.ts';
+import { presentationFor } from './axis.ts';
+import { describeExample } from './exampleHeadline.ts';
 import { withWeighedFit } from './fits.ts';
+import { describeMissing, type SimulatedCurve, subjectOf, withDesignName } from './reading.ts';
+import type { ScalingSetup } from './setup.ts';
 
-export interface HeadlineStyle {
+interface HeadlineStyle {
   /** Names the curve, for charts with several. */
   named: boolean;
   show?: Presentation;
@@ -25,25 +32,45 @@ function describeSpeedUp(
     label,
     measurements.map(([n, value]) => [n, value * (factors.get(n) ?? Number.NaN)]),
   );
-  const format = (value: number): string => formatQuantity(value, '×', 2);
   return describeShape(withWeighedFit(curve, { kind: 'rate' }), {
     ...subject,
     label: 'Speed-up',
     better: 'more',
-    format,
+    format: (value) => formatQuantity(value, '×'),
+    formatRoughly: (value) => formatRoughly(value, '×'),
   });
 }
 
-/** "Raft: throughput falls." A label that has a colon of its own is quoted instead. */
-export const withDesignName = (label: string, sentence: string): string =>
-  `${label.includes(':') ? `For “${label}”,` : `${label}:`} ${inSentence(sentence)}`;
-
-/** The result in one sentence. The curve must have at least two points. */
+/** One curve's shape. */
 export function describeCurve(
   curve: ScalingCurve,
   subject: Subject,
   { named, show, kind }: HeadlineStyle,
 ): string {
+  if (curve.points.length < 2) return 'Too few points for a curve.';
   const shape = show === 'speed-up' ? describeSpeedUp(curve, subject, kind) : describeShape(curve, subject);
   return named ? withDesignName(curve.label, `${shape}.`) : `${shape}.`;
+}
+
+/**
+ * The `headline` of final curves: an example's own words, or else where runs fall short and then the comparison or,
+ * without one, the shape of the `chosen` curve. `shape` is that shape where it is left for the explanation.
+ */
+export function describeCurves(
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+  chosen: SimulatedCurve,
+  named = curves.length > 1,
+): { headline: string; shape?: string } {
+  const { settings, measure, range, parameter } = setup;
+  const { show } = presentationFor(settings, measure, range);
+  const own = show === 'value' && describeExample(setup, curves);
+  if (own) return { headline: own };
+  const subject = subjectOf(setup);
+  const shape = describeCurve(chosen, subject, { named, show, kind: measure.kind });
+  // Each curve's speed-up has a base of its own, so the highest need not be the best design.
+  const compared = show === 'speed-up' ? [] : curves.filter(({ points }) => points.length > 0);
+  const comparison = describeDesigns(compared, subject, Number(parameter.value));
+  const sentences = [...curves.map((curve) => describeMissing(setup, curve, named)), comparison || shape];
+  return { headline: sentences.filter(Boolean).join(' '), shape: comparison && shape };
 }

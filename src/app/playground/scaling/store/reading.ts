@@ -12,11 +12,7 @@ import {
   type ScalingCurve,
 } from '../../../../analysis/studies/scaling/curve.ts';
 import { betterOf, boundsOf, tieMarginOf } from '../../../../analysis/studies/scaling/experiment.ts';
-import {
-  describeDesigns,
-  describeShortfalls,
-  type Subject,
-} from '../../../../analysis/studies/scaling/findings.ts';
+import { describeShortfalls, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { matchFormula } from '../../../../analysis/studies/scaling/formula.ts';
 import { clearLaw } from '../../../../analysis/studies/scaling/lawEvidence.ts';
 import { predictByFormula, predictLevel } from '../../../../analysis/studies/scaling/prediction.ts';
@@ -33,12 +29,11 @@ import { type Sample, withSample } from '../../../../analysis/studies/sweep/swee
 import { finderOf } from '../../../../engine/contract/description.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
-import { formatNumber, formatQuantity } from '../../../common/format.ts';
+import { formatNumber, formatQuantity, formatRoughly } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
 import type { Measurement } from '../../../views/sweep/store/measurements.ts';
 import { type Explanation, explain } from './explanation.ts';
 import { fitOptionsOf, withWeighedFit } from './fits.ts';
-import { withDesignName } from './headline.ts';
 import type { PlannedVariant, ScalingSetup } from './setup.ts';
 
 export interface SimulatedCurve extends ScalingCurve {
@@ -56,6 +51,10 @@ function nameSize({ catalog, variants }: ScalingSetup, n?: number): string {
   return n === 1 ? (size?.one ?? 'agent') : (size?.many ?? 'agents');
 }
 
+/** Whether the measure is just one of the scenario's metrics, and not one that a module declares for scaling. */
+const isPlainMetric = ({ measure, variants }: ScalingSetup): boolean =>
+  variants[0].plan.metrics.some(({ id }) => id === measure.id);
+
 /** The names and number formats with which sentences refer to the measure and the swept parameter. */
 export function subjectOf(setup: ScalingSetup): Subject {
   const { measure, settings } = setup;
@@ -63,7 +62,9 @@ export function subjectOf(setup: ScalingSetup): Subject {
   const common = {
     label: measure.label,
     better: settings.better ?? betterOf(measure),
+    isNeutral: isPlainMetric(setup) && !settings.better && !measure.better,
     format: (value: number) => formatQuantity(value, measure.unit),
+    formatRoughly: (value: number) => formatRoughly(value, measure.unit),
   };
   if (path === 'agents') return { ...common, formatSize: (n) => `${formatNumber(n)} ${nameSize(setup, n)}` };
   return { ...common, ...parameterWording(param) };
@@ -198,6 +199,10 @@ function listValues(setup: ScalingSetup, samples: readonly Sample[]): string {
     : `${values.join(', ')} ${nameSize(setup, values.at(-1))}`;
 }
 
+/** "Raft: throughput falls." A label that has a colon of its own is quoted instead. */
+export const withDesignName = (label: string, sentence: string): string =>
+  `${label.includes(':') ? `For “${label}”,` : `${label}:`} ${inSentence(sentence)}`;
+
 /** Where a curve's runs fail or have no result. Empty if they do so nowhere. */
 export function describeMissing(setup: ScalingSetup, curve: SimulatedCurve, isNamed: boolean): string {
   const { measure } = curve.variant;
@@ -213,28 +218,10 @@ export function describeMissing(setup: ScalingSetup, curve: SimulatedCurve, isNa
   return text && isNamed ? withDesignName(curve.label, text) : text;
 }
 
-/** Where the other designs fall short, and how all compare elsewhere. `current` is the run's own axis value. */
-export function describeCompared(
-  setup: ScalingSetup,
-  chosen: SimulatedCurve,
-  all: readonly SimulatedCurve[],
-  current: number,
-): string {
-  const others = all.filter(({ variant }) => variant !== chosen.variant);
-  const ranked = [chosen, ...others].filter(({ points }) => points.length > 0);
-  return [
-    ...others.map((curve) => describeMissing(setup, curve, true)),
-    describeDesigns(ranked, subjectOf(setup), current),
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
 /** How the points were obtained, and which are missing. */
 export function describeMethod(setup: ScalingSetup, curves: readonly SimulatedCurve[]): string {
   const { measure, settings, seeds, seconds, target, variants, omitted } = setup;
   const fixed = variants.find(({ along }) => along.fixed)?.along.fixed;
-  const isMetric = variants[0].plan.metrics.some(({ id }) => id === measure.id);
   const samples = curves.flatMap((curve) => curve.samples);
   const sentences: (string | undefined)[] = [];
   if (settings.measure !== undefined && settings.measure !== measure.id)
@@ -243,7 +230,7 @@ export function describeMethod(setup: ScalingSetup, curves: readonly SimulatedCu
     );
   sentences.push(`Simulated: means of ${seeds} seeds with 95% confidence intervals.`);
   // Without `until`, a run lasts a fixed time. If it is an object, the run ends when a metric reaches a target.
-  if (!isMetric || measure.until !== undefined) sentences.push(measure.help);
+  if (!isPlainMetric(setup) || measure.until !== undefined) sentences.push(measure.help);
   if (measure.until === undefined) sentences.push(`Read after ${formatQuantity(seconds, 's')}.`);
   if (typeof measure.until === 'object')
     sentences.push(`Target: ${measure.until.label} of ${formatNumber(target ?? Number.NaN)}.`);

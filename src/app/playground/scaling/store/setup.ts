@@ -3,6 +3,7 @@
  * variant, and gets one study along the swept axis.
  */
 import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import type { ScalingMeasure } from '../../../../engine/contract/scaling.ts';
@@ -62,6 +63,8 @@ export interface PlannedVariant extends Variant {
 /** Everything that determines the studies. */
 export interface ScalingSetup extends SweptAxis {
   catalog: Catalog;
+  /** The example that the document started as, unchanged. */
+  original?: PlaygroundDocument;
   parameters: readonly ScenarioParameter<NumberParam>[];
   variants: readonly PlannedVariant[];
   measure: ScalingMeasure;
@@ -194,6 +197,7 @@ export async function setUpScaling(
     own,
     plottedCost: current.plan.metrics.find(({ id }) => id === costChart && id !== measure.metric),
     catalog,
+    original: originalOf(document),
     parameters,
     variants: nameAlongAxis(catalog, document, distinct(variants), swept.axis),
     measure,

@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import type { Sample } from '../../../src/analysis/studies/sweep/sweep.ts';
+import { describeExample } from '../../../src/app/playground/scaling/store/exampleHeadline.ts';
+import { describeCurves } from '../../../src/app/playground/scaling/store/headline.ts';
+import { simulatedCurves } from '../../../src/app/playground/scaling/store/reading.ts';
+import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
+import { withValue } from '../../../src/app/playground/store/parameters.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { readHeadlines, runnerFor } from '../../../src/node/generate/headlines.ts';
+
+/** Changes the samples of an example's curves, which are given design by design. */
+type Alteration = (designs: (readonly Sample[])[]) => (readonly Sample[])[];
+
+const swapped: Alteration = (designs) => designs.toReversed();
+const tied: Alteration = (designs) => designs.map(() => designs[0]);
+const flat: Alteration = (designs) =>
+  designs.map(() => designs[0].map(({ at }) => ({ ...designs[0][0], at })));
+const mirrored: Alteration = (designs) =>
+  designs.map((samples) => samples.toReversed().map((sample, i) => ({ ...sample, at: samples[i].at })));
+const withGap: Alteration = ([first, ...others]) => [
+  first.with(0, { ...first[0], outcomes: [null] }),
+  ...others,
+];
+
+const cards = examples.filter(({ listing }) => listing.card !== undefined || !listing.chapter);
+
+/** An example's Scaling tab with its shipped curves. */
+async function open(id: string, alter: Alteration = (designs) => designs) {
+  const [{ document }] = examples.filter((example) => example.id === id);
+  const runner = runnerFor(document);
+  const setup = await runner.setUp(document);
+  const designs = alter(scalingStudies(setup).map((study) => runner.findSamples(study)));
+  const curves = simulatedCurves(
+    setup,
+    designs.map((samples) => ({ samples, progress: 1 })),
+  );
+  return { setup, curves, headline: describeCurves(setup, curves, curves[0]).headline };
+}
+
+describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
+  it('is its own, in at most 200 characters', async () => {
+    const { setup, curves, headline } = await open(id);
+    expect(headline).toBe(describeExample(setup, curves));
+    expect(headline.length).toBeLessThanOrEqual(200);
+  });
+
+  it('has no broken number with other curves', async () => {
+    for (const alter of [swapped, tied, flat, mirrored]) {
+      const { headline } = await open(id, alter);
+      expect(headline).toMatch(/^\S.*\.$/);
+      expect(headline).not.toMatch(/NaN|undefined|false|∞|–|(?<![\d.,])1 agents/);
+    }
+  });
+
+  it('draws no lesson from flat and equal curves', async () => {
+    const { headline } = await open(id, flat);
+    expect(headline).not.toMatch(
+      /The (more|larger)|\bwins?\b|pays,|pays once|collapses|falls|peaks|sooner|fewer|hurts/,
+    );
+  });
+
+  it('gives way to the shared wording if a point is missing', async () => {
+    const { setup, curves, headline } = await open(id, withGap);
+    expect(describeExample(setup, curves)).toBeUndefined();
+    expect(headline).toContain('(first run; no more were tried)');
+  });
+});
+
+it('says that sharing with everyone collapses, and gives the cause only if neighbours do better', async () => {
+  expect((await open('hidden-picture')).headline).toMatch(/everyone collapses from \d+% to \d+% .*because/);
+  const allCollapse = await open('hidden-picture', (designs) => designs.map(() => designs[2]));
+  expect(allCollapse.headline).toContain('collapses');
+  expect(allCollapse.headline).not.toContain('because');
+});
+
+it.each([
+  ['votes-level-off', /About (\d+) /],
+  ['doctors', /From about (\d+) /],
+])('%s names the same number as on Run', async (id, pattern) => {
+  const onRun = pattern.exec(readHeadlines()[id]?.text ?? '')?.[1];
+  expect(onRun).toBeDefined();
+  expect(pattern.exec((await open(id)).headline)?.[1]).toBe(onRun);
+});
+
+it('uses the shared wording for another measure, axis or run', async () => {
+  const { setup, curves } = await open('gossip');
+  const [first, second] = curves;
+  const withSetting = (path: string, value: number) => [
+    { ...first, variant: { ...first.variant, scenario: withValue(first.variant.scenario, path, value) } },
+    second,
+  ];
+  expect(describeExample(setup, [second, first])).toBe(describeExample(setup, curves));
+  expect(describeExample(setup, withSetting('network.loss', 0.1))).toBeDefined();
+  expect([
+    describeExample(setup, withSetting('network.bandwidth', 123)),
+    describeExample(setup, [first]),
+    describeExample(setup, [{ ...first, label: 'Mine' }, second]),
+    describeExample({ ...setup, measure: { ...setup.measure, id: 'messages' } }, curves),
+    describeExample({ ...setup, axis: { ...setup.axis, path: 'network.loss' } }, curves),
+  ]).toEqual(Array.from({ length: 5 }, () => undefined));
+});
