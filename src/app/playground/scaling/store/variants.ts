@@ -1,9 +1,10 @@
 /**
- * Which parameters of the current and pinned runs (the variants) the Scaling tab can sweep, and the values they
- * start from.
+ * The variants of a document, which are the scenarios that the Scaling tab draws a curve for: which they are, what
+ * they are called, and which of their parameters can be swept.
  */
+import type { Alternatives } from '../../../../content/documents/display.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
-import { type FamilyDescription, finderOf } from '../../../../engine/contract/description.ts';
+import { finderOf } from '../../../../engine/contract/description.ts';
 import { integer, type NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
@@ -12,80 +13,98 @@ import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
 import { scenarioDifferences, summarizeDifferences } from '../../store/differences.ts';
 import { settingsOf } from '../../store/givenLabels.ts';
-import { findParameter, withLiveValues, withValue } from '../../store/parameters.ts';
+import {
+  type Catalog,
+  findParameter,
+  isSameValue,
+  withLiveValues,
+  withValue,
+} from '../../store/parameters.ts';
 import { exampleOf } from '../../store/presentation.ts';
 import { runLabels } from '../../store/runLabels.ts';
 
-type Catalog = readonly FamilyDescription[];
-
-/** One of the scenarios that a sweep compares. */
 export interface Variant extends RunSpec {
   label: string;
-  /** Its name in studies. */
+  /** Its id in studies, by which their results are cached. */
   design: string;
   /** For an alternative that is not running: the values that turn the current run into it. */
   choice?: ByPath;
 }
 
-/** The current run, and then the pinned runs or, without any, the other alternatives that the example declares. */
+/** The current run first. The others are the pinned runs or, without any, the example's alternatives. */
 export function listVariants(catalog: Catalog, document: PlaygroundDocument): Variant[] {
   const alternatives = document.display?.alternatives;
-  if (!alternatives || document.pinned.length > 0) {
-    const labels = runLabels(catalog, document);
-    return [document, ...document.pinned].map(({ scenario, commands }, index) => ({
-      label: labels[index],
-      design: String(index),
-      scenario,
-      commands,
-    }));
-  }
-  const { path, options } = alternatives;
-  const current = findParameter(catalog, document.scenario, path)?.value;
+  if (alternatives && document.pinned.length === 0) return listAlternatives(catalog, document, alternatives);
+  const labels = runLabels(catalog, document);
+  return [document, ...document.pinned].map(({ scenario, commands }, index) => ({
+    label: labels[index],
+    design: String(index),
+    scenario,
+    commands,
+  }));
+}
+
+/** The current run with each option of one setting, such as whom agents share with. Its present option comes first. */
+function listAlternatives(catalog: Catalog, run: RunSpec, { path, options }: Alternatives): Variant[] {
+  const current = findParameter(catalog, run.scenario, path)?.value;
   // Named by its value, an alternative has the same studies whichever one is running.
   const variants = Object.entries(options).map(([value, label]) => ({
     label,
     design: value,
-    scenario: withValue(document.scenario, path, value),
-    commands: document.commands,
+    scenario: withValue(run.scenario, path, value),
+    commands: run.commands,
     choice: value === current ? undefined : { [path]: value },
   }));
   return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice)];
 }
 
-/** An example may name a run by its settings. If such a name is false somewhere on the axis, differences name the runs. */
+/** What sets a scenario apart from the others, leaving out the swept parameter. Undefined if nothing does. */
+function nameByDifferences(
+  catalog: Catalog,
+  own: Scenario,
+  all: readonly Scenario[],
+  sweptPath: string,
+): string | undefined {
+  const differences = all.flatMap((other) => scenarioDifferences(catalog, own, other));
+  const byPath = new Map(differences.map((difference) => [difference.path, difference]));
+  byPath.delete(sweptPath);
+  return byPath.size > 0 ? summarizeDifferences([...byPath.values()]) : undefined;
+}
+
+/**
+ * An example may name a run by its settings, as in "Timeout under a round trip". The sweep changes a setting, so
+ * such a name can be false for part of a curve. If any is, the variants are named by their differences instead.
+ */
 export function nameAlongAxis<Named extends Variant>(
   catalog: Catalog,
   document: PlaygroundDocument,
   variants: readonly Named[],
   { path, values }: { path: string; values: readonly number[] },
 ): readonly Named[] {
-  const example = exampleOf(document);
-  if (!example?.nameRun || variants.length < 2) return variants;
+  const nameRun = exampleOf(document)?.nameRun;
+  if (!nameRun || variants.length < 2) return variants;
   const scenarios = variants.map(({ scenario, commands }) => withLiveValues(scenario, commands));
-  // A design that works alone has one agent at every size, so the comparison with it stays the same.
+  // A design that works alone has one agent at every size, so "Team" and "Single agent" stay true.
   const worksAlone = (scenario: Scenario) =>
     profileOf(finderOf(catalog), scenario, 'architecture').worksAlone;
   if (path === 'agents' && scenarios.some(worksAlone)) return variants;
-  const nameRuns = (all: readonly Scenario[]): (string | undefined)[] => {
+
+  const nameAll = (all: readonly Scenario[]): (string | undefined)[] => {
     const settings = all.map((scenario) => settingsOf(catalog, { scenario, commands: [] }));
-    return settings.map((own, i) => example.nameRun?.(own, settings.toSpliced(i, 1)));
+    return settings.map((own, i) => nameRun(own, settings.toSpliced(i, 1)));
   };
-  const names = nameRuns(scenarios);
-  const holdsAt = (at: number): boolean =>
-    nameRuns(scenarios.map((scenario) => withValue(scenario, path, at))).every(
-      (name, i) => name === names[i],
-    );
-  if (values.every(holdsAt)) return variants;
+  const namesNow = nameAll(scenarios);
+  const namesOnAxis = values.map((at) => nameAll(scenarios.map((scenario) => withValue(scenario, path, at))));
+  if (namesOnAxis.every((names) => isSameValue(names, namesNow))) return variants;
+
   return variants.map((variant, i) => {
-    const differences = scenarios.flatMap((other) => scenarioDifferences(catalog, scenarios[i], other));
-    const byPath = new Map(differences.map((difference) => [difference.path, difference]));
-    byPath.delete(path);
-    // A name from the user stays.
-    const isReplaced = variant.label === names[i] && byPath.size > 0;
-    return isReplaced ? { ...variant, label: summarizeDifferences([...byPath.values()]) } : variant;
+    const isNamedByUser = variant.label !== namesNow[i];
+    const label = isNamedByUser ? undefined : nameByDifferences(catalog, scenarios[i], scenarios, path);
+    return label ? { ...variant, label } : variant;
   });
 }
 
+/** The number of agents belongs to no module, so it is declared here in order to be swept like a parameter. */
 const agents = integer({
   label: 'Agents',
   help: 'The number of agents.',
@@ -95,7 +114,7 @@ const agents = integer({
   scale: 'log',
 });
 
-/** Each with the value that it has after the changes made during the run. */
+/** The number of agents and every numeric parameter, with its value after the changes made during the run. */
 export function sweepableParameters(catalog: Catalog, run: RunSpec): ScenarioParameter<NumberParam>[] {
   const scenario = withLiveValues(run.scenario, run.commands);
   const { label, help } = profileOf(finderOf(catalog), scenario, 'environment').size ?? agents;
@@ -110,7 +129,7 @@ export function sweepableParameters(catalog: Catalog, run: RunSpec): ScenarioPar
   ];
 }
 
-/** The swept values that a variant has a parameter for. */
+/** Leaves out of `values` the paths that a variant has no parameter for, because it lacks that module. */
 export function applicableValues(catalog: Catalog, variant: RunSpec, values: ByPath): ByPath {
   const paths = new Set(sweepableParameters(catalog, variant).map(({ path }) => path));
   return Object.fromEntries(Object.entries(values).filter(([path]) => paths.has(path)));
