@@ -106,7 +106,7 @@ export function RunView({
   const session = other ?? current;
   const isCurrent = session === current;
   const selection = usePlayground('selection');
-  const { view } = usePlayground('document');
+  const { view, display } = usePlayground('document');
   const canAct = use(ActionsContext) && isCurrent;
   const canEditScene = !use(FixedScenarioContext) && canAct;
   const canEditNetwork = use(EditableContext) && isCurrent && !appearance.compact;
@@ -164,6 +164,7 @@ export function RunView({
     <NetworkView
       {...shared}
       callout={callout}
+      labels={display?.labels}
       actions={isEditing && <DoneEditing finish={finish} />}
       renderEditor={isEditing ? renderEditor : undefined}
       scaleGroup={appearance.peers && current}

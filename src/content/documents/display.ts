@@ -45,7 +45,7 @@ export interface DisplaySettings {
   mainFigure?: string;
   /** Metrics that each pane of a comparison states under its large number. */
   figures?: readonly string[];
-  /** The subject's own words, by parameter path or metric id, for main sliders, figures and axes: "Boats" for agents. */
+  /** The subject's own words, such as "Boats" for agents, by parameter path, metric id or "message." and a type's id. */
   labels?: Readonly<Record<string, string>>;
   /** How each compared run works, in a few words, by its label. It is shown under the name. */
   runNotes?: Readonly<Record<string, string>>;

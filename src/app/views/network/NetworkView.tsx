@@ -51,6 +51,7 @@ export interface NetworkViewProps extends RunViewProps, NetworkSettingsProps {
   /** Weighted directed edges to draw instead of recent traffic, such as the totals of a trace. Memoize the array. */
   edges?: readonly WeightedEdge[];
   callout?: Callout;
+  labels?: NetworkFrame['labels'];
   /** Offers the colour, size and layout even in a compact view. */
   hasPickers?: boolean;
   /** Puts the view in Edit mode, in which the editor handles the pointer and the selection opens no inspector. */
@@ -90,6 +91,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
     selection,
     hovered: hover?.target,
     callout: props.callout,
+    labels: props.labels,
     // The agents' present states would distract from an earlier task's failure.
     ...(failure && { failure, colourScale: undefined }),
     peers: props.peers,

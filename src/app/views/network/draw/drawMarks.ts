@@ -71,7 +71,8 @@ export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void
   for (const mark of candidates) {
     const style = messageStyles(data).of(mark.row);
     const isDropped = mark.state === 'dropped';
-    const name = isDropped ? 'dropped' : style.label;
+    const label = frame.labels?.[`message.${data.messageKind(mark.row).id}`] ?? style.label;
+    const name = isDropped ? 'dropped' : label;
     if (named.has(name)) continue;
     const fill = isDropped
       ? palette.series[ORANGE]

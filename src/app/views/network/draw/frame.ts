@@ -57,6 +57,8 @@ export interface NetworkFrame {
   /** The selection and whatever is under the pointer. */
   highlights: readonly Selection[];
   callout?: Callout;
+  /** Other names for types of message, by "message." and the id. */
+  labels?: Readonly<Record<string, string>>;
   /** The failed task whose causes are highlighted. */
   failure?: Failure;
 }

@@ -50,6 +50,7 @@ export interface NetworkInputs {
   selection?: Selection | null;
   hovered?: Selection | null;
   callout?: Callout;
+  labels?: NetworkFrame['labels'];
   failure?: Failure;
   /** The runs shown beside this one. */
   peers?: readonly RunData[];
@@ -287,6 +288,7 @@ export class NetworkModel {
       marks: inputs.failure ? [] : run.sampleMarks(markOptions, messageBudget(projection, data), playing),
       highlights: [selection, inputs.hovered].filter((target) => exists(target, data.n)),
       callout: inputs.callout,
+      labels: inputs.labels,
       failure: inputs.failure,
     };
     // Messages that overlap are thinned out, except after a step or a seek, when each can be picked.
