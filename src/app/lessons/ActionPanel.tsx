@@ -30,7 +30,7 @@ export function ActionPanel({ step: { action, overview }, state, children }: Act
     <>
       <div className="lesson-action" data-due={state.isDue} role="group" aria-label="Action">
         {overview ? (
-          <OverviewControls settings={state.overview} onChange={state.setOverview} />
+          <OverviewControls label="Agents" settings={state.overview} onChange={state.setOverview} />
         ) : (
           (children ?? (action && <ActionButton action={action} state={state} />))
         )}

@@ -26,9 +26,10 @@ export interface OverviewSettings {
 interface OverviewControlsProps {
   settings: OverviewSettings;
   onChange(settings: OverviewSettings): void;
+  label?: string;
 }
 
-export function OverviewControls({ settings, onChange }: OverviewControlsProps): ReactNode {
+export function OverviewControls({ settings, onChange, label }: OverviewControlsProps): ReactNode {
   const { agents, showsRemedies, isPaused } = settings;
   const toggle = (): void => onChange({ ...settings, isPaused: !isPaused });
   function change(patch: Partial<OverviewSettings>): void {
@@ -51,7 +52,7 @@ export function OverviewControls({ settings, onChange }: OverviewControlsProps):
         {isPaused ? <Play /> : <Pause />}
       </button>
       <Slider
-        label="Agents in all six systems"
+        label={label ?? 'Agents in all six systems'}
         value={agents}
         min={1}
         max={MAX_AGENTS}

@@ -137,7 +137,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     remedy: remedies.mistakes,
     trend: 'levels',
     cause: 'all make the same mistakes',
-    describe: () => 'A vote of LLMs removes only independent errors.',
+    describe: () => 'A vote of AI agents removes only independent errors.',
     caveat: {
       label: 'fitted model',
       text: 'Accuracy and the correlation of errors come from recorded attempts of gpt-oss-20b on science questions (GPQA). The circles are its recorded votes.',
@@ -177,7 +177,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     remedy: remedies.handoffs,
     trend: 'worsens',
     cause: 'work is rewritten unchecked',
-    describe: () => 'A relay of LLMs loses content, fastest at the start.',
+    describe: () => 'A relay of AI agents loses content, fastest at the start.',
     caveat: {
       label: 'fitted model',
       text: 'Each agent rewrites the last one’s work. The circles are recorded edits of documents by GPT 5 Chat (DELEGATE-52), and the fit saw only the first six edits. The dashed part goes beyond the record. Coding agents that shared files mostly lost far less.',

@@ -88,7 +88,7 @@ test('the closing sentence waits for the effect, and leaving keeps the system', 
   await expect(effectOf(page)).toBeEmpty();
   await app.press('Leave the tour');
   await expect(app.title).toHaveText('Can they find the hidden picture?');
-  await expect(page.getByRole('slider', { name: 'Liars on' })).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Liars: on' })).toBeVisible();
 });
 
 test('the tour runs offline from one file', async ({ app, lab, openOffline }) => {

@@ -23,7 +23,7 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   await playground.click('Try: switch on Drop outliers');
   await playground.seek(0.99);
   await expect.poll(() => countOf(page)).toBeGreaterThan(40);
-  await expect(page.getByRole('slider', { name: 'Liars on' })).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Liars: on' })).toBeVisible();
 
   await playground.seek(0.6);
   await expect(switchOf(page, 'Drop outliers')).not.toBeChecked();

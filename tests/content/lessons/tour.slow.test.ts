@@ -44,7 +44,7 @@ const claims: Record<string, Claims> = {
     before: (run) => expect(run[MATCH]).toBeCloseTo(14, 0),
     after: allHavePicture,
   },
-  'A team of language models': {
+  'A team of AI agents': {
     before: (team, single) => above(team[SOLVED], single[SOLVED] + 10),
     after(team, single) {
       below(team[SOLVED], single[SOLVED] - 10);
@@ -79,10 +79,11 @@ const claims: Record<string, Claims> = {
     },
   },
   Gossip: {
-    before: (crowd, _middle, few) => expect(Math.round(crowd[ALL_KNOW] / few[ALL_KNOW])).toBe(2),
+    before: (crowd, few) => expect(Math.round(crowd[ALL_KNOW] / few[ALL_KNOW])).toBe(2),
     after(...runs) {
       for (const run of runs) expect(run['environment.spread']).toBe(100);
       above(runs[0][ALL_KNOW], 40);
+      above(runs[1][ALL_KNOW], 20);
     },
   },
   Agreeing: {

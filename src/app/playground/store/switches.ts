@@ -17,14 +17,14 @@ export const switchValue = ({ on = true }: NamedSwitch, isOn: boolean): boolean 
 export const isSwitchedOn = (catalog: Catalog, scenario: Scenario, one: NamedSwitch): boolean =>
   findParameter(catalog, scenario, one.path)?.value === switchValue(one, true);
 
-/** Names a command after the document's own control that gave it, if one did: "Liars on". */
+/** Names a command after the document's own control that gave it, if one did: "Liars: on". */
 export function describeSwitching(
   display: DisplaySettings | undefined,
   { path, value }: Command,
 ): string | undefined {
   if (path !== undefined && path === display?.drawing) return value ? 'Your drawing' : 'Built-in pictures';
   const flipped = switchesOf(display).find((one) => one.path === path);
-  return flipped && `${flipped.label} ${value === switchValue(flipped, true) ? 'on' : 'off'}`;
+  return flipped && `${flipped.label}: ${value === switchValue(flipped, true) ? 'on' : 'off'}`;
 }
 
 /** Whether a command is the action that came with the switching before it, and so needs no marker of its own. */

@@ -76,8 +76,12 @@ export function fromExample(id: string, variation: Variation): Stage {
 }
 
 /** A tour's step, which offers only its action. Whoever leaves the tour there gets the example's text and controls. */
-export function playableExample(id: string, variation: Omit<Variation, 'controls'>): Stage {
-  const { view, display } = examples.find((candidate) => candidate.id === id)?.document ?? {};
+export function playableExample(
+  id: string,
+  { display: own, ...variation }: Omit<Variation, 'controls'> & { display?: DisplaySettings },
+): Stage {
+  const { view, display: inherited } = examples.find((candidate) => candidate.id === id)?.document ?? {};
+  const display = own ? { ...inherited, ...own } : inherited;
   const stage = fromExample(id, {
     ...variation,
     controls: [],

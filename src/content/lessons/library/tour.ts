@@ -32,7 +32,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'AI agents',
     title: 'One agent is not enough',
-    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Grey means unsure, blue sure. Try 8 agents.',
+    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Blue guesses are right. Try 8 agents.',
     ...playableExample('hidden-picture', {
       changes: { ...withFaults(), agents: 1 },
       views: withChart,
@@ -48,39 +48,39 @@ const steps: readonly Step[] = [
       'An agent is any program that acts on its own: a server, a robot or a language model. After 30 s, the match is 14% with one agent, and about 90% with 8 or with 48. Ask the room what 48 would add.',
   },
   {
-    title: 'A team of language models',
-    text: 'Simulated AI agents split a task. With independent parts, the team beats one agent. Slide to 0%, so each part depends on the last.',
+    title: 'A team of AI agents',
+    text: 'Each row replays one simulated task, and scores all tasks. With independent parts, the team solves more. Slide to 0%, so each part needs the last.',
     ...playableExample('team-designs', {
       views: ['compare'],
-      view: { start: 1200, duration: 3600, window: 0 },
+      view: { charts: ['environment.allRight'], start: 1200, duration: 3600, window: 0 },
+      display: {
+        runNotes: {
+          Team: 'a lead agent (the orchestrator) checks three workers',
+          'Single agent': 'It can overlook a part that no other part needs',
+        },
+      },
     }),
     action: {
       label: 'Independent parts',
       set: { 'environment.parallelShare': 0 },
       after: 60,
-      outcome: 'Now the team loses: details can go missing at handoffs.',
+      outcome: 'Now the team loses: handoffs can drop details.',
     },
     notes:
-      'The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The single agent improves, because it cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
+      'These are simulated language models, and the team uses about 1.6 times the tokens. The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The single agent improves, because it cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
   },
   {
     chapter: 'Architecture',
     title: 'One program or many?',
-    text: 'Six machines run a shop, as one program (a monolith) or as microservices. A rare bug in Reviews crashes machines. Raise it to 5%.',
+    text: 'Six machines run a shop, as one program (a monolith) or as microservices. A rare bug in Reviews crashes machines. Make it common.',
     ...withRareBug(
       playableExample('services', {
-        views: compared,
-        view: {
-          charts: ['environment.missed'],
-          ranges: { 'environment.missed': { y: [0, 100] } },
-          start: 30,
-          pace: 2,
-          window: 0,
-        },
+        views: ['compare'],
+        view: { start: 30, pace: 2, window: 0 },
       }),
     ),
     action: {
-      label: 'Bug in Reviews',
+      label: 'Reviews that crash',
       set: { 'architecture.crashing': 0.05 },
       after: 12,
       outcome: 'The monolith now loses orders too. Microservices lose mostly reviews.',
@@ -119,33 +119,56 @@ const steps: readonly Step[] = [
       label: 'Tell everyone',
       set: { 'topology.links': 'all' },
       after: 28,
-      outcome: 'It is slower: grey hearts are still unsure. Each round waits for 2,256 messages, not 234.',
+      outcome: 'It is slower, so guesses stay faint: each round waits for 2,256 messages, not 234.',
     },
     notes:
       'Messages grow with the square of the group (48 × 47), and each agent can send only 6 kB a second. With 8 agents, telling everyone wins.',
   },
   {
     title: 'Gossip',
-    text: 'Each round, whoever knows tells two others. A hundred times the crowd takes only about twice as long. Now lose half the messages.',
-    ...playableExample('large-gossip', { views: compared, view: { pace: 7, duration: 60 } }),
+    text: 'Each round, whoever knows the news tells two others. Reaching 10,000 agents takes only about twice as long as 100. Now lose half the messages.',
+    ...playableExample('large-gossip', {
+      label: '10,000 agents',
+      pinned: { '100 agents': { agents: 100 } },
+      views: compared,
+      view: { charts: ['environment.spread'], pace: 7, duration: 60 },
+      display: {
+        figures: ['environment.allKnow'],
+        labels: { 'environment.spread': 'Agents who know', 'environment.allKnow': 'All know after' },
+      },
+    }),
     action: {
       label: 'Messages lost',
       set: { 'network.loss': 0.5 },
       after: 52,
-      outcome: 'The news comes later, but everyone still hears it.',
+      outcome: 'Both take longer, but everyone still hears it.',
     },
     notes:
       'The number who know multiplies each round, so the time grows with the logarithm of the crowd. The price is many duplicate messages, which is also why a lost one does not matter.',
   },
   {
     title: 'Agreeing',
-    text: 'Five agents must agree on the order of entries in a log, so they follow an elected leader. Crash it.',
-    ...playableExample('raft', { views: ['network'], view: { start: 0.5, pace: 0.12 } }),
+    text: 'Five agents keep identical logs (the blue squares) by copying an elected leader. Crash it.',
+    ...playableExample('raft', {
+      views: ['network'],
+      view: { start: 0.5, pace: 0.12 },
+      display: {
+        labels: {
+          'message.requestVote': 'Vote for me',
+          'message.vote': 'Reply',
+          'message.appendEntries': 'Copy this',
+          'message.appendReply': 'Reply',
+          'message.heartbeat': 'Still here',
+          'message.heartbeatReply': 'Reply',
+        },
+      },
+    }),
     action: {
       label: 'Crash the leader',
       crash: { latest: 'elected' },
       after: 0.5,
-      outcome: 'The others notice the silence and elect another. Any three of the five are enough.',
+      outcome:
+        'The others notice the silence, and elect a leader for a new term of office. Three of five are enough.',
     },
     notes:
       'This is Raft, in slow motion. Any two majorities share an agent, so two leaders cannot both decide. Five agents survive two crashes.',
@@ -176,19 +199,19 @@ const steps: readonly Step[] = [
   {
     chapter: 'Heterogeneity',
     title: 'Selfish agents',
-    text: 'If six selfish workers and their orchestrator split a reward equally, the workers learn to slack. Change how they are paid.',
+    text: 'Six selfish workers and their lead split rewards equally. Effort costs a worker more than its share, so they ease off.',
     ...playableExample('incentives', {
       pinned: {},
       views: ['environment', 'charts'],
-      view: { charts: ['architecture.effort'], pace: 80, duration: 600 },
+      view: { charts: ['architecture.effort'], pace: 100, duration: 900 },
     }),
     action: {
       label: 'Pay for own work',
       set: { 'architecture.incentive': 'difference' },
       live: true,
       from: 400,
-      after: 600,
-      outcome: 'Each now earns the difference it makes (a difference reward), and effort climbs back.',
+      after: 800,
+      outcome: 'Each now keeps the difference that it makes, so effort pays, and climbs.',
     },
     notes:
       'No agent is malicious. With an equal split, each bears the whole cost of its effort and gets a seventh of the benefit. A difference reward pays it what it adds.',
@@ -281,7 +304,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'Industries',
     title: 'A hospital',
-    text: 'Patients count as helped if seen in time and diagnosed correctly. Five opinions catch more mistakes, but overload 8 clinicians. Try 16.',
+    text: 'A patient is helped by a correct diagnosis in time. Five opinions catch more mistakes, but with 8 clinicians patients queue. Try 16.',
     ...playableExample('doctors', {
       views: ['compare'],
       view: { start: 20 * HOUR, duration: 30 * HOUR, window: 0 },
@@ -290,7 +313,7 @@ const steps: readonly Step[] = [
       label: 'Clinicians',
       set: { agents: 16 },
       after: HOUR / 6,
-      outcome: 'Now five opinions win. Consulting pays only when there is time for it.',
+      outcome: 'Now five opinions win: consulting pays when there is time.',
     },
     notes:
       'Patients who died or are overdue in the queue count as not helped, so that figure can be lower than the two bars suggest. Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
