@@ -7,7 +7,9 @@ import { originalId, PACKED_PREFIX } from '../../content/lessons/links.ts';
 import type { CheckedAttempt } from './store/attempts.ts';
 import { noProgress, type Progress, progressKey, SKIPPED, withSolution } from './store/progress.ts';
 import { progressStore, updateProgress } from './store/storedProgress.ts';
+import { isGuessPending } from './store/verdict.ts';
 import { withEvent, type WorkEvent, workOf } from './store/work.ts';
+import { revealAnswer } from '../playground/question/store/document.ts';
 import { PlaygroundController } from '../playground/store/controller.ts';
 import { isEmbedded } from '../common/store/embed.ts';
 import { presentingStore } from '../common/store/presentation.ts';
@@ -23,7 +25,7 @@ import { HandIn } from './HandIn.tsx';
 import { LessonActions } from './LessonActions.tsx';
 import { OverviewStep } from './OverviewStep.tsx';
 import { PlaygroundStep } from './PlaygroundStep.tsx';
-import { type PendingGuess, QuestionStep } from './QuestionStep.tsx';
+import { QuestionStep } from './QuestionStep.tsx';
 import { StepText } from './StepText.tsx';
 import { Summary } from './Summary.tsx';
 import { type PlayerProps, useClicker, usePosition } from './usePosition.ts';
@@ -117,9 +119,6 @@ export function Player(props: PlayerProps): ReactNode {
   const storageKey = useMemo(() => progressKey(id), [id]);
   const isPresenting = useStore(presentingStore);
   const [progress, update] = useProgress(storageKey, isPresenting);
-  // A step may ask in two ways. Its prediction is a multiple choice, whose answer is stored. If it shows a page of the
-  // Questions section, that page may ask for a guess of its own, and reports here while it waits.
-  const [pendingGuess, setPendingGuess] = useState<PendingGuess | null>(null);
   const [index, goTo] = usePosition(props, storageKey);
   // All steps share one controller, so the catalog is loaded once.
   const [controller] = useState(() => new PlaygroundController());
@@ -129,6 +128,8 @@ export function Player(props: PlayerProps): ReactNode {
   const answer = progress.answers[index];
   // A prediction's result is concealed until the reader answers, and then awaited until the run has shown it.
   const isConcealed = step?.prediction !== undefined && answer === undefined;
+  // A question may ask for a guess of its own, which is not stored.
+  const pendingGuess = useStore(controller.store, isGuessPending) && !isConcealed;
   // Changes with the step, and when a presentation begins or ends.
   const visitKey = `${index} ${isPresenting}`;
   const verdict = useVerdict(controller, step, visitKey);
@@ -167,7 +168,7 @@ export function Player(props: PlayerProps): ReactNode {
   // Revealing a prediction forfeits its mark, so Next does that only on a slide, and otherwise leaves it open.
   const revealsOnNext = isConcealed && (isPresenting || isProjectorMode() || isEmbedded());
   // Next first skips to the result that the step waits for. Beyond the lesson's ends, an embedding slide deck moves on.
-  const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
+  const skip = (): void => (pendingGuess ? revealAnswer(controller) : verdict.skip());
   const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
   function next(): void {
     if (revealsOnNext) setAnswer(SKIPPED);
@@ -249,9 +250,7 @@ export function Player(props: PlayerProps): ReactNode {
                 </PlaygroundStep>
               )}
               {step?.question !== undefined && (
-                <QuestionStep step={step} isConcealed={isConcealed} onPendingGuess={setPendingGuess}>
-                  {text}
-                </QuestionStep>
+                <QuestionStep {...{ controller, step, isConcealed }}>{text}</QuestionStep>
               )}
             </MeasuredContext>
           </ErrorBoundary>

@@ -100,9 +100,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
               </PlaygroundStep>
             )}
             {step.question !== undefined && (
-              <QuestionStep step={step} isConcealed={isConcealed} onPendingGuess={ignore}>
-                {text}
-              </QuestionStep>
+              <QuestionStep {...{ controller, step, isConcealed }}>{text}</QuestionStep>
             )}
           </MeasuredContext>
         </ErrorBoundary>

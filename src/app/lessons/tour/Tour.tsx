@@ -7,12 +7,14 @@ import { WithTerms } from '../../help/WithTerms.tsx';
 import { ControllerContext, SessionContext } from '../../playground/context.ts';
 import { NamedControls } from '../../playground/controls/MainControls.tsx';
 import { TargetPicture } from '../../playground/drawing/TargetPicture.tsx';
+import { revealAnswer } from '../../playground/question/store/document.ts';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { turnSlide } from '../../share/store/slideDeck.ts';
 import { ActionPanel } from '../ActionPanel.tsx';
 import { LessonActions } from '../LessonActions.tsx';
 import { PageHeading } from '../PageHeading.tsx';
 import { progressKey } from '../store/progress.ts';
+import { isGuessPending } from '../store/verdict.ts';
 import { type PlayerProps, useClicker, usePosition } from '../usePosition.ts';
 import { useStepAction } from '../useStepAction.ts';
 import { TourControl } from './TourControl.tsx';
@@ -50,7 +52,8 @@ export function Tour(props: PlayerProps): ReactNode {
   // Beyond the tour's ends, an embedding slide deck moves on.
   const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
   function next(): void {
-    if (state.isDue) state.perform();
+    if (isGuessPending(controller.state)) revealAnswer(controller);
+    else if (state.isDue) state.perform();
     else if (isLast) turnSlide('next');
     else goTo(index + 1);
   }
