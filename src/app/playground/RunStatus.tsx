@@ -133,7 +133,7 @@ function describeEnd({ verdict, notes, names }: LiveSession['data']['recording']
   return isStated ? `The run has ended. ${withAgentNames(text, names)}${suffix}` : 'The run has ended.';
 }
 
-/** Why the run is not playing, or else which messages arrive at the instant where it is paused. */
+/** Why the run is not playing, or else which messages arrive at the instant that the user has stepped to. */
 function useOutcomeText(): string {
   const { clock, keyEvents, store } = useController();
   // The key event at which playback has paused, if any.
@@ -152,7 +152,7 @@ function useOutcomeText(): string {
   if (reachedDuration) return 'Paused at the end of the timeline. Press Play to continue.';
   if (callout) return `Paused: ${withAgentNames(callout.text, data.recording.names)}`;
   // The stage shows an earlier task, not the messages of this instant.
-  return playing || time === 0 || isStage ? '' : describeMessagesAt(data, time);
+  return playing || time === 0 || time !== clock.steppedTo || isStage ? '' : describeMessagesAt(data, time);
 }
 
 /** Takes the room of `RunStatus` until there is a run. */

@@ -75,6 +75,8 @@ export class PlaybackClock {
   readonly onJump = this.jumps.subscribe;
   /** The runs that are attached. */
   sources: readonly RunSource[] = [];
+  /** The time to which `step` last moved. */
+  steppedTo: number | null = null;
   /** The goal of the latest seek. */
   private requestedTime = 0;
   private frameRequested = false;
@@ -175,8 +177,9 @@ export class PlaybackClock {
     this.stepping = this.stepping.then(async () => {
       const found = await Promise.all(this.sources.map((source) => source.eventTime(this.time, direction)));
       const times = found.filter((time) => time !== null);
-      if (direction < 0) await this.seek(Math.max(0, ...times));
-      else await this.seek(times.length > 0 ? Math.min(...times) : this.time);
+      if (direction < 0) this.steppedTo = Math.max(0, ...times);
+      else this.steppedTo = times.length > 0 ? Math.min(...times) : this.time;
+      await this.seek(this.steppedTo);
     });
     return this.stepping;
   }
