@@ -4,6 +4,7 @@ import { invalidField } from '../documents/fields.ts';
 import { fragmentOf, splitFragment } from '../documents/fragment.ts';
 import { loadJson, loadLink } from '../documents/load.ts';
 import { MAX_UNPACKED_BYTES, unpackJson } from '../documents/packedJson.ts';
+import type { Command } from '../../engine/contract/command.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
 import { findProgramProblem } from '../../engine/programs.ts';
@@ -59,6 +60,17 @@ function checkValues(path: string, values: Solution['set'], complete: Scenario):
   withContext(path, () => completeScenario(patched(complete, values)));
 }
 
+/** Throws if an action sets only the values that its step has throughout. */
+function requireChange({ action }: WrittenStep, settings: object, commands: readonly Command[] = []): void {
+  const values = Object.entries(action?.set ?? {});
+  const isOwn = ([path, value]: [string, unknown]): boolean =>
+    valueAt(settings, path) === value && !commands.some((command) => command.path === path);
+  if (values.length > 0 && values.every(isOwn))
+    throw new RangeError(
+      `action: changes nothing; expected another value of ${values[0][0]} than the step’s own`,
+    );
+}
+
 function checkChallenge({ goals, solution }: Challenge, complete: Scenario): void {
   const paths = parameterPaths(complete);
   const known = {
@@ -97,6 +109,7 @@ function loadPlayground(
   requireKnown('views', step.views, viewNames);
   requireKnown('controls', step.controls, [...single, ...several, ...parameterPaths(complete)]);
   checkValues('action.set', step.action?.set, complete);
+  requireChange(step, complete, document.commands);
   if (step.challenge) checkChallenge(step.challenge, complete);
   if (step.exercise) checkExercise(step, complete);
   return document;
@@ -125,6 +138,7 @@ function checkQuestion(step: WrittenStep, link: string): void {
 }
 
 function loadStep(step: WrittenStep, revision: number, report: (notice: string) => void): Step {
+  if (step.overview) requireChange(step, step.overview);
   if (step.overview) return { ...step, playground: undefined };
   if (step.question === undefined) return { ...step, playground: loadPlayground(step, revision, report) };
   checkQuestion(step, step.question);

@@ -30,6 +30,14 @@ it.each<[object, string]>([
   [{ action: { label: 'Go' } }, 'action.set, action.crash: expected exactly one'],
   [{ action: { label: 'Go', crash: ['leader'] } }, 'action.crash: '],
   [{ action: { label: 'Go', set: { 'network.loss': 7 } } }, 'action.set: network.loss: 7'],
+  [
+    { action: { label: 'Go', set: { agents: 5 } } },
+    'action: changes nothing; expected another value of agents',
+  ],
+  [
+    { playground: undefined, overview: { agents: 8 }, action: { label: 'Go', set: { agents: 8 } } },
+    'action: changes nothing',
+  ],
   [{ action: { label: 'Go', crash: [0] }, ...withGoal({}) }, 'action: found beside a challenge'],
   [{ playground: 'rafting' }, 'playground: link: "rafting"'],
   [{ playground: { ...examples[0].document.scenario, agents: -1 } }, 'playground: agents: -1'],
