@@ -22,11 +22,10 @@ interface Reason {
   helps?: boolean;
 }
 
-function describeObstacles(
-  present: readonly Obstacle[],
-  isOn: (one: NamedSwitch) => boolean,
-): Reason | undefined {
-  const unchecked = present.filter(({ remedy }) => !isOn(remedy));
+const isSwitchedOn = (run: Reading, { path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
+
+function describeObstacles(run: Reading, present: readonly Obstacle[]): Reason | undefined {
+  const unchecked = present.filter(({ remedy }) => !isSwitchedOn(run, remedy));
   if (unchecked.length === 1) return { text: unchecked[0].effect };
   if (unchecked.length > 1)
     return { text: `there is no remedy for ${listOf(unchecked.map(({ label }) => label.toLowerCase()))}` };
@@ -45,21 +44,30 @@ function explain(run: Reading, obstacles: readonly Obstacle[]): Reason | undefin
   if (agents === 1 || links === 'none') return { text: 'alone, an agent has too few clues' };
   const seen = agents * Number(run.setting('environment.clues'));
   if (seen < PIXEL_COUNT) return { text: `${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels` };
-  const isOn = ({ path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
   const [hasLiars, hasCrashes] = [LIARS, CRASHES].map((path) => run.setting(path) === true);
   // Crashes break no path where everyone is linked, and zero liars tell no lie.
   const isHarmless = ({ path, amount }: Obstacle): boolean =>
     (path === CRASHES && links === 'all') || (amount !== undefined && run.setting(amount.path) === 0);
-  const reason = describeObstacles(
-    obstacles.filter((one) => isOn(one) && !isHarmless(one)),
-    isOn,
-  );
+  const present = obstacles.filter((one) => isSwitchedOn(run, one) && !isHarmless(one));
+  const reason = describeObstacles(run, present);
   if (reason && !reason.helps) return reason;
   const running = hasCrashes ? Math.ceil(agents / 2) : agents;
   if ((hasLiars || hasCrashes) && (seen * running) / agents / PIXEL_COUNT - 1 < FEW_SPARE_CLUES)
     return { text: `so small a group has few clues to spare for ${hasCrashes ? 'crashes' : 'liars'}` };
   if (links === 'all' && agents >= CROWDED_AGENTS) return { text: 'sending to everyone takes so long' };
   return reason ?? { text: 'they share their guesses', helps: true };
+}
+
+/** How sharing scales, in a crowded group that has no switch on. */
+function compareSharing(run: Reading, obstacles: readonly Obstacle[]): string | undefined {
+  const agents = Number(run.setting('agents'));
+  const isSwitched = obstacles.some((one) => isSwitchedOn(run, one) || isSwitchedOn(run, one.remedy));
+  const links = run.setting('topology.links');
+  if (run.hasOtherSettings || isSwitched || agents < CROWDED_AGENTS || links === 'none') return undefined;
+  const result = `by ${run.time}, ${agents} agents match ${run.text('environment.match')} of the picture`;
+  return links === 'all'
+    ? `Sharing with everyone does not scale, because sending takes time: ${result}.`
+    : `Sharing with neighbours scales: ${result}. With everyone it does not, because sending takes time.`;
 }
 
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({
@@ -70,7 +78,8 @@ export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => (
     const isFound = run.value('environment.match') >= RECOGNIZABLE_MATCH;
     const verdict = isFound ? `Yes, given ${run.time}` : `Not in ${run.time}`;
     const reason = text ? `, ${isFound === helps ? 'because' : 'although'} ${text}` : '';
-    return `${verdict}: the match reaches ${run.text('environment.match')}${reason}.`;
+    const match = run.text('environment.match');
+    return compareSharing(run, obstacles) ?? `${verdict}: the match reaches ${match}${reason}.`;
   },
   // The timeline may end just after a new picture has begun, so its last match says nothing.
   inThisRun(run) {

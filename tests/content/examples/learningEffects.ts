@@ -24,9 +24,10 @@ export const learningEffects: Record<string, (read: ReadMetric) => void> = {
     expect(have()).toBeGreaterThan(44);
     expect(have({ 'topology.links': 'none' })).toBe(0);
     expect(have({ 'faults.1.enabled': true })).toBeLessThan(30);
-    const match = (links: string) =>
-      read('environment.match', { at: 30, set: { agents: 32, 'topology.links': links } });
+    const match = (links: string, agents = 32) =>
+      read('environment.match', { at: 30, set: { agents, 'topology.links': links } });
     expect(match('all')).toBeLessThan(match('neighbours') - 10);
+    expect(match('all', CROWDED_AGENTS)).toBeLessThan(match('neighbours', CROWDED_AGENTS));
     const rounds = (agents: number) =>
       read('learner.rounds', { at: 10, set: { agents, 'topology.links': 'all' } });
     expect([rounds(CROWDED_AGENTS - 1), rounds(CROWDED_AGENTS)]).toEqual([10, 5]);
