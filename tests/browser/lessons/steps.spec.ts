@@ -72,17 +72,24 @@ async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<vo
   }
 }
 
-const modes = [
-  { name: 'on a laptop', viewport: PROJECTOR },
-  { name: 'on a phone', viewport: { width: 390, height: 844 } },
-  { name: 'as slides', viewport: PROJECTOR, isPresented: true },
-];
+const PHONE = { width: 390, height: 844 };
 
-for (const { name, viewport, isPresented } of modes)
+/** Changes between laptop and phone, so that a walk sees each state in both, and is operated in each by turns. */
+async function switchScreen(page: Page): Promise<void> {
+  await page.setViewportSize(page.viewportSize()?.width === PHONE.width ? PROJECTOR : PHONE);
+  await page.evaluate(async () => {
+    // One frame reports the new size, and the next has the layout for it.
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+  });
+}
+
+const modes = [{ name: 'on a laptop and a phone' }, { name: 'as slides', isPresented: true }];
+
+for (const { name, isPresented } of modes)
   test(`lesson steps play through ${name}`, async ({ app, lab, page }) => {
-    const sample = sampled(steps, ({ link }) => `${name} ${link}`, isPresented ? 12 : 24);
+    const sample = sampled(steps, ({ link }) => `${name} ${link}`, 12);
     test.setTimeout(MS_PER_PAGE * sample.length);
-    await page.setViewportSize(viewport);
+    await page.setViewportSize(PROJECTOR);
     await lab.open('lessons/gossip/summary');
     if (isPresented) await app.press('Present');
     for (const { step, link, nextTitle } of sample) {
@@ -90,7 +97,9 @@ for (const { name, viewport, isPresented } of modes)
       await playStep(app, step, async () => {
         expect.soft(await sidewaysOverflow(page), link).toBe(0);
         expect.soft(await page.locator('[role=alert]').allTextContents(), link).toEqual([]);
-        if (isPresented) await expectSlide(page, link);
+        if (isPresented) return expectSlide(page, link);
+        await switchScreen(page);
+        await expect.poll(() => sidewaysOverflow(page), link).toBe(0);
       });
       await page.keyboard.press('PageDown');
       await waitForText(page, nextTitle, false);
@@ -100,8 +109,12 @@ for (const { name, viewport, isPresented } of modes)
 test('examples and questions fit a slide', async ({ app, page }) => {
   const pages = [
     ...examples.map(({ id, question }) => ({ title: question, link: `playground?example=${id}` })),
+    // A question with an example of its own id has that example's pictures.
     ...questions.flatMap(({ id, title }) =>
-      ['run', 'curve'].map((view) => ({ title, link: `${id}?scale=${view}` })),
+      (examples.some((example) => example.id === id) ? ['curve'] : ['run', 'curve']).map((view) => ({
+        title,
+        link: `${id}?scale=${view}`,
+      })),
     ),
   ];
   const sample = new Set([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
-import type { Step } from '../../../src/content/lessons/lesson.ts';
+import type { Goal, Step } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { findParameter } from '../../../src/app/playground/store/parameters.ts';
 import { sampled } from '../../helpers/sample.ts';
@@ -41,7 +41,24 @@ const extremes = challenges.flatMap((step) =>
   ),
 );
 
-it.each(sampled(extremes, ({ name }) => name, 6))(
+/** A crowd takes long to simulate, and exceeds a limit on the cost many times over from the start. */
+const isCrowd = ({ set }: (typeof extremes)[number]): boolean => Number(set.agents) >= 1000;
+const isCostPerTask = ({ id }: Goal): boolean => id === 'environment.cost';
+const [costly, others] = [true, false].map((wanted) =>
+  extremes.filter((one) => wanted === (isCrowd(one) && one.step.challenge?.goals.some(isCostPerTask))),
+);
+
+it('a crowd costs over ten times the limit per task', async () => {
+  expect(costly).not.toEqual([]);
+  for (const { step, set } of costly) {
+    const { seconds = 0, goals: all = [] } = step.challenge ?? {};
+    const goals = all.filter(isCostPerTask);
+    const result = await check({ ...step, challenge: { seconds: seconds / 50, goals } }, { set });
+    expect(result.goals[0].value).toBeGreaterThan(10 * Number(goals[0].atMost));
+  }
+});
+
+it.each(sampled(others, ({ name }) => name, 6))(
   '$name does not solve it',
   { timeout: 300_000 },
   async ({ step, set }) => {
