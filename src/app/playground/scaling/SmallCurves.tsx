@@ -4,6 +4,8 @@ import { Chart } from '../../views/charts/Chart.tsx';
 import { useController } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { isStaged } from '../store/frame.ts';
+import { isSwitchedOn, switchesOf } from '../store/switches.ts';
+import { currentSettings } from '../store/state.ts';
 import { isAgainstSteps, isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
 import { runPoint } from './runPoint.ts';
 import { describeMissing } from './store/reading.ts';
@@ -40,6 +42,10 @@ function CurveCharts({
   const dotMeaning = hasStage
     ? 'the runs on the stage so far, with 95% intervals for success'
     : settingMeaning;
+  // These curves leave the switches off, and the Scaling tab would explain others.
+  const isSwitched = switchesOf(document.display).some((one) =>
+    isSwitchedOn(catalog, currentSettings(state), one),
+  );
 
   return charts.map((chart, position) => (
     <div key={chart.y.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
@@ -50,6 +56,7 @@ function CurveCharts({
         caption={`Lines: means of ${setup.seeds} complete simulated runs. Points: ${dotMeaning}.`}
         actions={
           !hasStage &&
+          !isSwitched &&
           position === 0 && (
             <button type="button" className="link" onClick={() => controller.setView({ main: 'scaling' })}>
               Why?
