@@ -1,11 +1,13 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { viewNames } from '../../content/documents/document.ts';
 import type { Step, StepAction } from '../../content/lessons/lesson.ts';
 import { DEFAULT_AGENTS } from '../../content/overview/systems.ts';
 import { showError } from '../common/store/errors.ts';
 import { prefersReducedMotion } from '../common/store/motion.ts';
 import type { OverviewSettings } from '../overview/Systems.tsx';
 import type { PlaygroundController } from '../playground/store/controller.ts';
+import { firstRunView } from '../playground/store/views.ts';
 import { findActionTime, hasOtherChanges, performAction } from './store/action.ts';
 
 export interface ActionState {
@@ -56,6 +58,11 @@ export function useStepAction(
     if (!playground)
       return setVisit({ key, wasPerformed, overview: { ...overview, agents: Number(set?.agents) } });
     setVisit({ ...visit, wasPerformed });
+    // The Scaling tab stops the run, in which the effect shows.
+    const { catalog, document } = controller.state;
+    const offered = viewNames.filter((view) => step?.views?.includes(view) ?? true);
+    if (document.view.main === 'scaling')
+      controller.setView({ main: firstRunView(catalog, document, offered) });
     performAction(controller, playground, { ...action, set }).catch((error: unknown) => {
       const { opened, draft } = controller.state;
       if ((draft ?? opened) === playground) showError(error);

@@ -110,6 +110,23 @@ test('the class sees no rehearsal answers or notes, and a clicker reveals a ques
   await expect(page.getByText(/^(Teacher’s notes|Edit)$/)).toHaveCount(0);
 });
 
+test('a clicker reveals a question that was added to a lesson before its guess', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await lab.open('gossip');
+  await expect(app.button('Skip the guess')).toBeVisible();
+  await app.press('Add to lesson');
+  await app.press('Add step');
+  await app.press('Edit lesson');
+  await page.locator('.lesson-page-heading').getByRole('button', { name: 'Play' }).click();
+  await expect(page.locator('.lesson-next')).toHaveText('Reveal');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByRole('status', { name: 'Answer' })).toBeVisible();
+  await expect(page.locator('.lesson-next')).toHaveText('Next');
+});
+
 test('a lesson keeps its picture, curve and Play in view on small screens', async ({ app, lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('lessons/gossip/2');

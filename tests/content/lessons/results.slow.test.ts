@@ -257,6 +257,8 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   },
   'Different interests'({ read }) {
     above(read('architecture.effort', { pinned: 'Own reward' }) / read('architecture.effort'), 1.5);
+    const effort = (set = {}) => read('architecture.effort', { set, at: 1100 });
+    above(effort({ 'architecture.effortCost': 0 }), 1.5 * effort());
   },
   'Different honesty'({ read }) {
     between(read('remedies.0.trust-honest'), 0.65, 0.9);
@@ -295,7 +297,8 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     above(read('faults.0.connected'), 99);
   },
 
-  'Healthcare: how many clinicians?'({ scale }) {
+  'Healthcare: how many clinicians?'({ read, scale }) {
+    above(read('environment.in-time', { set: { agents: 10 }, at: 64_800 }), 75);
     const onTime = (agents: number, set = {}) => scale('environment.in-time', agents, { set });
     const busy = (agents: number) => scale('environment.busy', agents);
     between(onTime(6), 25, 45);
@@ -314,7 +317,10 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     }
     expect([read('world.sent'), read('world.sent', { set: { agents: 6 } })]).toEqual([0, 30]);
   },
-  'Entertainment: more moderators'({ scale }) {
+  'Entertainment: more moderators'({ read, scale }) {
+    const crowd = { set: { agents: 32 }, at: 220 };
+    below(read('environment.bad-views', crowd), read('environment.bad-views', { at: 220 }));
+    above(read('environment.removed-good', crowd), 0);
     const harmful = (agents: number, pinned?: string) => scale('environment.bad-views', agents, { pinned });
     above(harmful(1), 50);
     above(harmful(8), 0.9 * harmful(1));

@@ -46,12 +46,19 @@ export const industries: BuiltInLesson = {
           explanation:
             'Once capacity exceeds demand, the queue drains. Short waits are paid for in idle time: ten clinicians are free a quarter of the time. Sixteen are free half of the time, and add under 5 points.',
         },
+        action: {
+          label: 'Watch 10 clinicians',
+          set: { agents: 10 },
+          from: 43_200,
+          after: 21_600,
+          outcome: 'They keep up, and see most patients on time.',
+        },
         notes:
           'Proportional reasoning suggests 16. Ask why a department cannot be both fully used and punctual: arrivals are random, so someone must be free for a burst. Raise Patients per hour to 22, and ten clinicians are too few again.',
       },
       {
         title: 'Manufacturing: an agent per machine',
-        text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 minutes. That time is the makespan; one unit is a minute.',
+        text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 minutes (the makespan).',
         ...fromExample('manufacturing', {
           changes: {
             agents: 1,
@@ -119,6 +126,13 @@ export const industries: BuiltInLesson = {
           picture: 'environment',
           explanation:
             'Harmful posts get their views in the queue, which eight cannot clear. Order matters more: one moderator with “Most harmful first” beats sixteen with “Oldest first”.',
+        },
+        action: {
+          label: 'Watch 32 moderators',
+          set: { agents: 32 },
+          from: 140,
+          after: 80,
+          outcome: 'So many cut harmful views, but they remove harmless posts too.',
         },
         notes:
           'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral. Thirty-two moderators cut harmful views by over two thirds, but remove over 20 harmless posts.',

@@ -31,7 +31,7 @@ export const trust: BuiltInLesson = {
     steps: [
       {
         title: 'Different skills',
-        text: 'Each specialist is good at one of four kinds of part, A to D. “By skill” gives a part to the best idle worker. “First free” ignores skill. A third team has only “Generalists”.',
+        text: 'Tasks have four kinds of part, A to D. Two teams have specialists: “By skill” gives a part to the best idle worker, and “First free” to any. The third team has only “Generalists”.',
         ...fromExample('specialists', {
           changes: busyTeam('skill'),
           label: 'By skill',
@@ -102,6 +102,13 @@ export const trust: BuiltInLesson = {
           verdictAt: 900,
           explanation:
             'With a shared reward, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With its own reward, hard work pays.',
+        },
+        action: {
+          label: 'Make effort free',
+          set: { 'architecture.effortCost': 0 },
+          from: 900,
+          after: 200,
+          outcome: 'Now even a seventh of the benefit is worth working for.',
         },
         notes: 'Students know this from group projects. No agent is malicious; each responds to its reward.',
       },
