@@ -61,6 +61,14 @@ describe('run labels', () => {
   });
 });
 
+it('names a changed parameter as its slider does', () => {
+  const display = { labels: { 'network.loss': 'Letters lost' } };
+  const commands: Command[] = [{ do: 'set', path: 'network.loss', value: 0.2, time: 1 }];
+  const changed = { ...blankDocument, commands, display };
+  expect(markersOf(catalog, changed, 0, undefined, display)[0].label).toBe('Letters lost → 20%');
+  expect(describePrevious(catalog, blankDocument, changed)).toBe('Before: Letters lost = 0%');
+});
+
 describe('linked runs', () => {
   const document = withPins(
     pin('protocol.fanout', 3, true),

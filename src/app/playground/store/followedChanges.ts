@@ -1,6 +1,7 @@
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { runDifferences } from './differences.ts';
+import { withSliderLabel } from './markers.ts';
 import type { Catalog } from './parameters.ts';
 
 /**
@@ -24,10 +25,8 @@ export function followedChanges(
       .filter(({ path }) => path !== 'seed')
       .map(({ path, text }) => {
         const label = document.display?.labels?.[path];
-        if (!label) return text;
-        return path === 'agents'
-          ? `${label} = ${run.scenario.agents}`
-          : text.replace(/^[^=]+(?= = )/, () => label);
+        if (label && path === 'agents') return `${label} = ${run.scenario.agents}`;
+        return withSliderLabel(text, { path }, document.display);
       });
     return [...new Set(texts)];
   });

@@ -68,6 +68,16 @@ export function describeCommand(
   return labels[command.do];
 }
 
+/** Names a parameter as its slider does, in a text such as "Fanout = 3" or "Fanout → 3". */
+export function withSliderLabel(
+  text: string,
+  { path = '' }: { path?: string },
+  display?: DisplaySettings,
+): string {
+  const label = display?.labels?.[path];
+  return label ? text.replace(/^.+?(?= [=→] )/, () => label) : text;
+}
+
 /** Dragging a slider sends many commands. Those less than `gap` seconds apart are represented by the last. */
 export function mergeDrags(commands: readonly Command[], gap: number): Command[] {
   return commands.filter(({ path, time }, index) => {
@@ -86,7 +96,9 @@ export function markersOf(
   const marked = commands.filter((command, i) => !followsSwitch(display, command, commands[i - 1]));
   return mergeDrags(marked, gap).map((command) => ({
     time: command.time,
-    label: describeSwitching(display, command) ?? describeCommand(catalog, scenario, command, name),
+    label:
+      describeSwitching(display, command) ??
+      withSliderLabel(describeCommand(catalog, scenario, command, name), command, display),
   }));
 }
 

@@ -5,13 +5,19 @@
 import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import { commandsWithout, runDifferences, summarizeDifferences } from './differences.ts';
 import { nameExampleRun } from './givenLabels.ts';
+import { withSliderLabel } from './markers.ts';
 import type { Catalog } from './parameters.ts';
 
 /** Names the run before the latest change by what it had instead. */
-export function describePrevious(catalog: Catalog, previous: RunSpec, current: RunSpec): string {
+export function describePrevious(
+  catalog: Catalog,
+  previous: RunSpec,
+  current: RunSpec & Pick<PlaygroundDocument, 'display'>,
+): string {
   const differences = runDifferences(catalog, previous, current);
   if (differences.length === 0) return 'Previous run';
-  return differences.length === 1 ? `Before: ${differences[0].text}` : 'Before your changes';
+  if (differences.length > 1) return 'Before your changes';
+  return `Before: ${withSliderLabel(differences[0].text, differences[0], current.display)}`;
 }
 
 /** The current run's given name, or else what sets it apart from every pinned run. */

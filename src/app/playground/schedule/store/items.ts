@@ -2,7 +2,7 @@
 import type { RunSpec } from '../../../../content/documents/document.ts';
 import type { DisplaySettings } from '../../../../content/documents/display.ts';
 import { type Command, namesMessage } from '../../../../engine/contract/command.ts';
-import { describeCommand } from '../../store/markers.ts';
+import { describeCommand, withSliderLabel } from '../../store/markers.ts';
 import { type Catalog, modulesOf, ownerOf, type ScenarioModule } from '../../store/parameters.ts';
 import { describeSwitching, followsSwitch, switchPaths } from '../../store/switches.ts';
 import { listFaultPeriods } from './faultTimes.ts';
@@ -124,11 +124,14 @@ export function readSchedule(
     (group) => {
       const command = group.commands[group.commands.length - 1];
       const switching = describeSwitching(display, group.commands.findLast(({ path }) => path) ?? command);
+      const describe = (tense: 'past' | 'present'): string =>
+        switching ??
+        withSliderLabel(describeCommand(catalog, run.scenario, command, name, tense), command, display);
       return {
         ...group,
         time: command.time,
-        label: switching ?? describeCommand(catalog, run.scenario, command, name, 'present'),
-        pastLabel: switching ?? describeCommand(catalog, run.scenario, command, name),
+        label: describe('present'),
+        pastLabel: describe('past'),
       };
     },
   );
