@@ -47,7 +47,7 @@ function GeneralSentence(): ReactNode {
       className="playground-result"
       style={style}
       data-stale={isStale}
-      data-basis={basis}
+      data-basis={isStale && text ? 'being updated…' : basis}
       title={headline && method}
     >
       {text}
