@@ -11,6 +11,7 @@ import {
   recentTimes,
   timeAxis,
 } from './store/curves.ts';
+import { isStaged } from './store/frame.ts';
 import { isSameValue } from './store/parameters.ts';
 import { describePrevious } from './store/runLabels.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
@@ -65,12 +66,14 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const followed = useFollowedChanges();
   // Each pane already says which changes it follows.
   const hasPanes = document.view.main === 'compare';
+  // The stage and the curve beside it state the margins. The bands of a mean's first tasks would fill the plot.
+  const noBand = isStaged(catalog, document) && { low: undefined, high: undefined };
   const series = useRunLabels().flatMap((name, index): ChartSeries[] => {
     // A run that is not on the stage has no line beside it.
     const curve = document.view.main === 'stage' && index > 0 ? null : shown[index];
     // `followed` has the changes that each pinned run has taken over. The pinned runs start at index 1.
     const label = !hasPanes && followed[index - 1]?.length ? `${name} + your change` : name;
-    return curve ? [{ ...curve, label, colour: runColour(index), live: curve === live }] : [];
+    return curve ? [{ ...curve, ...noBand, label, colour: runColour(index), live: curve === live }] : [];
   });
   const isMeanOfSingleRun = shown.length === 1 && shown[0] !== live;
   if (previous && previousRun) {
