@@ -32,8 +32,10 @@ test('designs are compared where they differ most, within the costs that they sh
     'At an equal cost of 10¢: 77% for “Strong”, 64% for “Cheap” (interpolated).',
   );
   expect(compare(cheap, curve('Strong', [20, 77], [40, 80]))).toBe(
-    'No cost is common to all designs. At their most costly: 66% at 16¢ for “Cheap”, 80% at 40¢ for “Strong”.',
+    'The designs never cost the same: “Cheap” ends with 66% at 16¢, and “Strong” ends with 80% at 40¢.',
   );
+  const strong = curve('Strong', [10, 77], [20, 80]);
+  expect(compare(cheap, strong, curve('Tiny', [1, 50], [2, 55]))).toBe(compare(cheap, strong));
 });
 
 test('a lead within the noise is no lead, and a change of leader is named', () => {

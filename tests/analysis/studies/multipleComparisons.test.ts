@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ScalingCurve } from '../../../src/analysis/studies/scaling/curve.ts';
-import { compareDesigns, findCrossings } from '../../../src/analysis/studies/scaling/standings.ts';
+import { compareDesigns, doCross } from '../../../src/analysis/studies/scaling/standings.ts';
 import { curveOf } from './scalingHelpers.ts';
 
 /** Five seeds with mean 0 and standard error 1, so that a gap equals its t statistic. */
@@ -35,9 +35,9 @@ it('a lead at the run’s own size needs no correction', () => {
 });
 
 it.each([
-  { gaps: [-4.5, 0, 0, 0, 9], crossings: 0 },
-  { gaps: [-4.7, 0, 0, 0, 9], crossings: 1 },
-])('a crossing needs a corrected lead on both sides: $gaps', ({ gaps, crossings }) => {
+  { gaps: [-4.5, 0, 0, 0, 9], crosses: false },
+  { gaps: [-4.7, 0, 0, 0, 9], crosses: true },
+])('a crossing needs a corrected lead on both sides: $gaps', ({ gaps, crosses }) => {
   const [noisy, zero] = designsWith(gaps);
-  expect(findCrossings(noisy, zero, 'more')).toHaveLength(crossings);
+  expect(doCross(noisy, zero)).toBe(crosses);
 });

@@ -83,12 +83,16 @@ function rankAtEqualCosts(curves: readonly CostCurve[]): Ranking[] {
     });
 }
 
-/** The result at the lowest cost at which the designs differ about most. Every curve must have a point. */
+/**
+ * The result at the lowest cost at which the designs differ about most. Every curve must have a point, and
+ * one that never costs as much as the others is left out.
+ */
 export function describeAtEqualCost(
   curves: readonly CostCurve[],
-  { label, format }: Subject,
+  subject: Subject,
   formatCost: (cost: number) => string,
 ): string {
+  const { label, format } = subject;
   const describePoint = ({ mean, cost }: CostPoint): string => `${format(mean)} at ${formatCost(cost)}`;
   if (curves.length === 1) {
     const [first, last] = [curves[0].points[0], curves[0].points[curves[0].points.length - 1]];
@@ -96,10 +100,13 @@ export function describeAtEqualCost(
   }
   const rankings = rankAtEqualCosts(curves);
   if (rankings.length === 0) {
+    const dearestStart = Math.max(...curves.map(({ points }) => points[0].cost));
+    const comparable = curves.filter(({ points }) => points[points.length - 1].cost >= dearestStart);
+    if (comparable.length > 1) return describeAtEqualCost(comparable, subject, formatCost);
     const ends = curves.map(
-      (curve) => `${describePoint(curve.points[curve.points.length - 1])} for “${curve.label}”`,
+      (curve) => `“${curve.label}” ends with ${describePoint(curve.points[curve.points.length - 1])}`,
     );
-    return `No cost is common to all designs. At their most costly: ${ends.join(', ')}.`;
+    return `The designs never cost the same: ${ends.join(', and ')}.`;
   }
   const clear = rankings.filter(({ ranked }) => isAhead(ranked[0], ranked[ranked.length - 1]));
   if (clear.length === 0) {

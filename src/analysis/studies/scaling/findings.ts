@@ -45,7 +45,7 @@ export function conjugate(label: string, verb: string): string {
 }
 
 /** The subject with rough numbers, unless those would hide the difference between `a` and `b`. */
-export function roughen(subject: Subject, a: number, b = a): Subject {
+export function roughen(subject: Subject, a = 0, b = a): Subject {
   const { format, formatRoughly = format } = subject;
   const hidesDifference = formatRoughly(a) === formatRoughly(b) && format(a) !== format(b);
   return hidesDifference ? subject : { ...subject, format: formatRoughly };
@@ -204,7 +204,7 @@ export function describeShape(curve: ScalingCurve, exact: Subject): string {
   const course = `from ${format(first.mean)} to ${format(last.mean)} ${describeAxis(curve, subject)}`;
   switch (trend.kind) {
     case 'steady':
-      return `${describeLevel(curve, roughen(exact, trend.level), trend.level, last.n)} ${describeAxis(curve, subject)}`;
+      return `${describeLevel(curve, roughen(exact), trend.level, last.n)} ${describeAxis(curve, subject)}`;
     case 'unclear':
       return describeUnclear(curve, subject);
     case 'turns':

@@ -14,15 +14,6 @@ interface Entry extends Pick<ScalingCurve, 'tieMargin' | 'mayBeBinary'> {
   values: readonly number[];
 }
 
-export interface Crossing {
-  /** The nearest axis values on either side at which one of the two leads. */
-  from: number;
-  to: number;
-  /** The design that is better at `to`, and the one that it overtakes. */
-  ahead: string;
-  behind: string;
-}
-
 export interface Standings {
   /** The axis value at which the designs are compared. */
   n: number;
@@ -96,24 +87,15 @@ export const findLeads = (a: ScalingCurve, b: ScalingCurve, better: Better): num
     )
     .map(({ n }) => n);
 
-/** Where the order of two curves changes, judged only at sizes where one leads. */
-export function findCrossings(a: ScalingCurve, b: ScalingCurve, better: Better): Crossing[] {
-  const gaps = columnsOf([a, b]).map(({ n, entries: [own, other] }, _, all) => ({
-    n,
+/** Whether each of two curves is clearly higher than the other somewhere. */
+export function doCross(a: ScalingCurve, b: ScalingCurve): boolean {
+  const gaps = columnsOf([a, b]).map(({ entries: [own, other] }, _, all) => ({
     gap: own.mean - other.mean,
     isClear: differ(own, other, all.length),
   }));
   const widest = Math.max(...gaps.map(({ gap }) => Math.abs(gap)));
   const clear = gaps.filter(({ gap, isClear }) => isClear && Math.abs(gap) > MIN_GAP * widest);
-  return clear.slice(1).flatMap((after, i) => {
-    const before = clear[i];
-    const wasHigher = before.gap > 0;
-    const isHigher = after.gap > 0;
-    if (isHigher === wasHigher) return [];
-    const isBetter = better === 'more' ? isHigher : !isHigher;
-    const [ahead, behind] = isBetter ? [a, b] : [b, a];
-    return [{ from: before.n, to: after.n, ahead: ahead.label, behind: behind.label }];
-  });
+  return clear.some(({ gap }) => gap > 0) && clear.some(({ gap }) => gap < 0);
 }
 
 /** A design joins the rank before it unless it differs from one of that rank's members. */
@@ -181,7 +163,7 @@ export function compareDesigns(
     return { ...common, ranks: [chosen.ranks.flat()], ...closeFrom(0) };
   const lastLead = rankings.findLastIndex(({ gap }) => gap > 0);
   const best = curves.find(({ label }) => label === chosen.ranks[0][0].label) ?? curves[0];
-  const rival = curves.find((other) => findCrossings(best, other, better).length > 0);
+  const rival = curves.find((other) => doCross(best, other));
   const reversal = rival && { label: rival.label, places: findLeads(rival, best, better) };
   return { ...common, ranks: chosen.ranks, reversal, ...closeFrom(lastLead + 1) };
 }

@@ -4,6 +4,7 @@ import {
   describeBestValue,
   withCosts,
 } from '../../../analysis/studies/scaling/costCurves.ts';
+import { roughen } from '../../../analysis/studies/scaling/findings.ts';
 import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
@@ -30,7 +31,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
   const controller = useController();
   const { shown, isDrawn, measuring } = useSimulatedCurves(scaling);
   const { measure, settings } = shown.scaling;
-  const subject = subjectOf(shown.scaling);
+  const subject = roughen(subjectOf(shown.scaling));
   const { axes } = presentationFor(settings, measure);
   const formatCost = (value: number): string => formatQuantity(value, cost.unit, 2);
   const curves = shown.curves

@@ -44,7 +44,7 @@ export function describeExample(setup: ScalingSetup, curves: readonly SimulatedC
   const own = findOwnCurves(setup, curves, wording.acceptsNewNames ?? curves.length === 1);
   if (!own) return undefined;
 
-  const { format, parameter } = roughen(subjectOf(setup), 0);
+  const { format, parameter } = roughen(subjectOf(setup));
   const sign = betterOf(measure) === 'more' ? 1 : -1;
   const lines = own.map((curve): Line => {
     const points = curve.points.map(({ n, mean }) => ({

@@ -29,7 +29,7 @@ import { type Sample, withSample } from '../../../../analysis/studies/sweep/swee
 import { finderOf } from '../../../../engine/contract/description.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
-import { formatNumber, formatQuantity, formatRoughly } from '../../../common/format.ts';
+import { formatNumber, formatQuantity, formatRoughly, singularOf } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
 import type { Measurement } from '../../../views/sweep/store/measurements.ts';
 import { type Explanation, explain } from './explanation.ts';
@@ -45,10 +45,12 @@ export interface SimulatedCurve extends ScalingCurve {
   isFinal: boolean;
 }
 
-/** "agents", unless the environment has another word. */
-function nameSize({ catalog, variants }: ScalingSetup, n?: number): string {
+/** "agents", unless the environment or the example has another word. The axis must be their number. */
+function nameSize({ catalog, variants, parameter }: ScalingSetup, n?: number): string {
   const { size } = profileOf(finderOf(catalog), variants[0].scenario, 'environment');
-  return n === 1 ? (size?.one ?? 'agent') : (size?.many ?? 'agents');
+  const { label } = parameter.param;
+  if (size?.label === label) return n === 1 ? size.one : size.many;
+  return n === 1 ? singularOf(inSentence(label)) : inSentence(label);
 }
 
 /** Whether the measure is just one of the scenario's metrics, and not one that a module declares for scaling. */
