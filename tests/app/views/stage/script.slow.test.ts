@@ -240,6 +240,16 @@ it('only a part outside its worker’s specialty is noted', () => {
   expect(new Set(notes.flat()).size).toBe(2);
 });
 
+it('an orchestrator stands before its specialists if it only assigns steps, and after them if it checks', () => {
+  const population = { id: 'specialists', kinds: 4 };
+  const isFirst = [{ tests: false, tries: 'once' }, {}].map((architecture) => {
+    const [replay] = runTasks(team('centralized', 9, { population, architecture })).replays;
+    const [leftmost] = stage(replay).script.discs.toSorted((a, b) => a.x - b.x);
+    return leftmost.agent === replay.orchestrator;
+  });
+  expect(isFirst).toEqual([true, false]);
+});
+
 it('rows share a scale that keeps the order of events and gives each flight 300 ms', () => {
   const replays = [team('centralized', 4), team('single', 1)].map(
     (scenario) => runTasks(scenario).replays[0],

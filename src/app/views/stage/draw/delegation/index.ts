@@ -17,7 +17,7 @@ import { INSTANT } from '../timing.ts';
 import { addTrays, addWaitingTiles, type Ends, submitTile } from '../trays.ts';
 import { type Job, listJobs } from './jobs.ts';
 import { createPlaces, type Places } from './places.ts';
-import { addTree, type Tree } from './tree.ts';
+import { addTree, isDispatching, type Tree } from './tree.ts';
 
 const FETCH_SECONDS = 0.4;
 /** A result that its own author redoes at once stays in view for this long. */
@@ -72,7 +72,7 @@ function sendTile(
 
 /** Brings a step to its worker, from the task or back from its reviewer. Returns where the worker has it. */
 function addWork(scene: Scene, job: Job, isFirst: boolean): Point {
-  const { draft, ends, workers, leavesAt } = scene;
+  const { draft, ends, leavesAt } = scene;
   const { attempt, assignment } = job;
   const { agent, step } = attempt;
   const [start, end] = [draft.when(attempt.from), draft.when(attempt.to)];
@@ -93,7 +93,7 @@ function addWork(scene: Scene, job: Job, isFirst: boolean): Point {
   // A worker that redoes a step without a new assignment already has its tile.
   const isFetched = isFirst || assignment.length > 0;
   const arrives = isFetched ? Math.min(leaves + FETCH_SECONDS, (leaves + end) / 2) : leaves;
-  const taskToDesk = [ends.task.cells[step], ...curve(ends.start, workers.entry(agent)), desk];
+  const taskToDesk = [ends.task.cells[step], ...scene.toWorker(agent), desk];
   addTile(scene, { step, look, route: taskToDesk, from: leaves, to: arrives });
   addTile(scene, { step, look, route: [desk], from: arrives, to: end });
   leavesAt.set(step, Math.min(leaves, leavesAt.get(step) ?? Infinity));
@@ -209,7 +209,8 @@ function addStep(scene: Scene, step: number, jobs: readonly Job[]): number {
     const place = addResult(scene, job, desk, verdict);
     if (!verdict.redo && (!origin || job.attempt.result === steps[step].result)) origin = place;
   }
-  const lastStop = orchestrator >= 0 ? castOf(orchestrator).exit(orchestrator) : ends.end;
+  const lastStop =
+    orchestrator >= 0 && !isDispatching(draft.replay) ? castOf(orchestrator).exit(orchestrator) : ends.end;
   origin ??= lastStop;
   const route = origin.x < lastStop.x - tileSize ? curve(origin, lastStop) : [origin];
   return submitTile(draft, ends.answer, step, route, settledAt);
@@ -237,6 +238,8 @@ export function stageDelegation(draft: Draft): void {
   };
   const unused = new Set(replay.messages);
   const jobs = listJobs(replay, unused);
+  // Such an orchestrator passes the results on unchecked, so their tiles go straight to the answer.
+  if (isDispatching(replay)) for (const job of [...jobs.values()].flat()) job.report = [];
   const arrivals = new Map<number, number>();
   for (const [step, stepJobs] of sort(jobs, ([, [firstJob]]) => firstJob.attempt.from))
     arrivals.set(step, addStep(scene, step, stepJobs));

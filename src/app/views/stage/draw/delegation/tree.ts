@@ -4,6 +4,7 @@
  * ../script.ts), and a `Cast` is a group of placed agents, here one column (see ../cast.ts).
  */
 import { range, sort, group, mean } from 'd3';
+import type { TaskReplay } from '../../../../../engine/contract/replay.ts';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { bow, curve, type Route, shift } from '../routes.ts';
 import { addLabel, addLink, type Draft } from '../script.ts';
@@ -13,6 +14,10 @@ import type { Ends } from '../trays.ts';
 const LINK_ROOM = 24;
 const BEND_WIDTH = 72;
 
+/** An orchestrator that only hands out steps by their skill stands before the workers. One that checks stands after. */
+export const isDispatching = ({ specialties, reviews, managers, orchestrator }: TaskReplay): boolean =>
+  orchestrator >= 0 && specialties !== undefined && reviews.length === 0 && !managers?.some(Boolean);
+
 export interface Tree {
   workers: Cast;
   /** The free width to the right of the workers. */
@@ -21,6 +26,8 @@ export interface Tree {
   castOf(agent: number): Cast;
   /** The route of a message between two agents. */
   between(from: number, to: number): Route;
+  /** The route of a step from the task to a worker. */
+  toWorker(agent: number): Route;
 }
 
 /** Who reports to whom. */
@@ -42,18 +49,24 @@ export function addTree(draft: Draft, ends: Ends): Tree {
   const { workers, castOf } = placeColumns(draft, ends, hierarchy);
   const between = (from: number, to: number): Route => routeBetween(castOf, from, to);
 
-  for (const agent of hierarchy.workers) addLink(draft, 'dotted', curve(ends.start, workers.entry(agent)));
-  if (orchestrator < 0) {
+  const dispatches = isDispatching(draft.replay);
+  const toWorker = (agent: number): Route =>
+    dispatches ? [ends.start, ...between(orchestrator, agent)] : curve(ends.start, workers.entry(agent));
+
+  if (dispatches) addLink(draft, 'dotted', [ends.start, castOf(orchestrator).entry(orchestrator)]);
+  else for (const agent of hierarchy.workers) addLink(draft, 'dotted', toWorker(agent));
+  if (dispatches || orchestrator < 0)
     for (const agent of hierarchy.workers) addLink(draft, 'dotted', curve(workers.exit(agent), ends.end));
-    labelModel(draft, workers);
-  } else {
+  if (orchestrator < 0) labelModel(draft, workers);
+  else {
     for (const agent of members) addLink(draft, 'solid', between(agent, hierarchy.superiorOf(agent)));
-    addLink(draft, 'dotted', [castOf(orchestrator).exit(orchestrator), ends.end]);
+    if (!dispatches) addLink(draft, 'dotted', [castOf(orchestrator).exit(orchestrator), ends.end]);
     labelOrchestrator(draft, castOf(orchestrator), levels.length > 1);
   }
-  const lowestLevel = levels.at(-1);
+  const lowestLevel = dispatches ? undefined : levels.at(-1);
   const deskRight = lowestLevel ? castOf(lowestLevel[0]).bounds.x - LINK_ROOM : ends.end.x;
-  return { workers, castOf, between, deskWidth: deskRight - workers.bounds.x - workers.bounds.width };
+  const deskWidth = deskRight - workers.bounds.x - workers.bounds.width;
+  return { workers, castOf, between, toWorker, deskWidth };
 }
 
 function readHierarchy({ replay }: Draft): Hierarchy {
@@ -76,9 +89,9 @@ function placeColumns(draft: Draft, ends: Ends, hierarchy: Hierarchy): Pick<Tree
   // The columns of the workers and of the orchestrator, as shares of the way from the task to the answer.
   const hasManagers = levels.length > 1;
   const flatWorkerShare = draft.isNarrow ? 0.2 : 0.17;
-  const workerShare = hasManagers ? 0.15 : flatWorkerShare;
-  const orchestratorShare = hasManagers ? 0.84 : 0.82;
-  const levelShare = (orchestratorShare - workerShare) / levels.length;
+  const usualShares = hasManagers ? [0.15, 0.84] : [flatWorkerShare, 0.82];
+  const [workerShare, orchestratorShare] = isDispatching(draft.replay) ? [0.64, 0.27] : usualShares;
+  const levelShare = Math.abs(orchestratorShare - workerShare) / levels.length;
 
   const prefix = draft.replay.orchestrator < 0 ? undefined : 'W';
   const workerBox = columnBox(draft, ends.xAt(workerShare), width * 0.22);
