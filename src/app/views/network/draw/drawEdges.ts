@@ -40,7 +40,7 @@ const fadeIfMany = ({ length }: readonly Edge[]): number => Math.min(1, Math.sqr
 
 export const cutStyle = (palette: Palette) => ({ stroke: palette.series[ORANGE], dash: [2, 4], width: 1.3 });
 export const slowStyle = (palette: Palette) => ({ stroke: palette.series[OCHRE], dash: [7, 3], width: 1.6 });
-export const repairStyle = (palette: Palette) => ({ stroke: palette.series[GREEN], width: 2 });
+export const repairStyle = (palette: Palette) => ({ stroke: palette.series[GREEN], width: 2.5 });
 /** Shortcuts are grey where a module highlights the links that it has used. */
 export const shortcutStyle = ({ palette, glyphs }: NetworkFrame) => ({
   stroke: findGlyph(glyphs, 'links') ? palette.muted : palette.ink,
@@ -157,7 +157,8 @@ export function listShortcuts(frame: NetworkFrame): Edge[] {
 /** The repair links. `addedLinks` is a flat list with two agents per link. */
 export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   const links = listPairs(frame.addedLinks.subarray(0, 2 * MAX_ADDED_LINKS));
-  const opacity = Math.min(fadeIfMany(links), 1.6 * edgeOpacity(frame, links));
+  // Between islands, the repairs are the subject of the picture.
+  const opacity = frame.hasIslands ? 1 : Math.min(fadeIfMany(links), 1.6 * edgeOpacity(frame, links));
   strokeEdges(surface, frame, links, {
     ...repairStyle(frame.palette),
     ...(frame.pixels && { width: 1.3 }),
@@ -206,7 +207,6 @@ export function drawChangedLinks(surface: Surface, frame: NetworkFrame): void {
 function drawIslands(surface: Surface, frame: NetworkFrame, links: readonly Edge[]): void {
   const { palette, colours, alive, projection } = frame;
   const reach = ISLAND_REACH * projection.radius;
-  const allLinks = [...links, ...listPairs(frame.addedLinks)];
   for (const [index, { fill }] of colours.styles.entries()) {
     const isMember = (agent: number): boolean => alive[agent] === 1 && colours.classes[agent] === index;
     const isInside = (link: Edge): boolean => link.every(isMember);
@@ -215,7 +215,7 @@ function drawIslands(surface: Surface, frame: NetworkFrame, links: readonly Edge
       for (const agent of range(frame.data.n).filter(isMember))
         circle(path, projection.x[agent], projection.y[agent], reach);
     });
-    strokeEdges(surface, frame, allLinks.filter(isInside), { stroke: tint, width: 2 * reach });
+    strokeEdges(surface, frame, links.filter(isInside), { stroke: tint, width: 2 * reach });
     strokeEdges(surface, frame, links.filter(isInside), { stroke: fill, width: 1.5 });
   }
 }

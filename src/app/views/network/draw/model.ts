@@ -119,6 +119,7 @@ function chooseProjectionOptions(
     hasStrips: alike.some((one) => findStrips({ data: one, time: clock.time })),
     sized: Boolean(sizeScale),
     isCompared: peers.length > 1,
+    hasRepairs: isTiled(data) && data.addedLinks.length > 0,
     mayWrap: (layout === 'topology' || layout === 'grid') && !layoutSource.graph.complete,
   };
 }
@@ -214,6 +215,7 @@ export class NetworkModel {
       labelled,
       hasStrips,
       options.isCompared,
+      options.hasRepairs,
       adjustment,
     ];
     return this.projection.get(cacheKey, () => {

@@ -25,6 +25,8 @@ export interface Projection extends Size {
   curved: boolean;
   /** How far the links between opposite sides of a lattice bulge, so that they do not hide behind its rows. */
   wrapBulge: number;
+  /** Links between distant tiles bend, so that they pass the agents between their ends. */
+  hasRepairs?: boolean;
 }
 
 /** A pane of a comparison, or a view more than twice as wide as it is high, widens any layout by up to this much. */
@@ -40,6 +42,8 @@ const STRIP_CAPTION_ROOM = 230;
 const OVERSCAN = 20;
 /** Nodes grow with this power of the zoom. It is below 1, so that crowded nodes come apart. */
 const RADIUS_ZOOM_EXPONENT = 0.7;
+/** Adjacent tiles are at most this many radii apart. */
+const NEIGHBOUR_TILE_RADII = 5;
 /** Coordinates that differ by less than this are taken as equal. */
 const TOLERANCE = 0.5;
 
@@ -60,6 +64,7 @@ export interface ProjectionOptions {
   mayWrap?: boolean;
   /** The view is one of several side by side. */
   isCompared?: boolean;
+  hasRepairs?: boolean;
 }
 
 /** The largest radius that a node may have. It is larger in a small run, and for nodes with glyphs. */
@@ -145,7 +150,8 @@ export function project(
     const extent = { width: fit.width * camera.k, height: fit.height * camera.k };
     const radius = fit.radius * camera.k;
     const nodes = placeNodes(positions, centre, extent, size, radius);
-    return { width, height, ...nodes, radius, extent, centre, curved: options.curved, wrapBulge: 0 };
+    const { curved, hasRepairs } = options;
+    return { width, height, ...nodes, radius, extent, centre, curved, wrapBulge: 0, hasRepairs };
   }
   const room = roomInsideMargins(n, size, options);
 
@@ -173,8 +179,16 @@ export function project(
 }
 
 /** The control point of a link's quadratic curve. It is the midpoint if the link is straight. */
-function controlPoint({ x, y, centre, curved, extent, wrapBulge }: Projection, a: number, b: number): Point {
+function controlPoint(projection: Projection, a: number, b: number): Point {
+  const { x, y, centre, curved, extent, wrapBulge, radius, hasRepairs } = projection;
   const middle = { x: (x[a] + x[b]) / 2, y: (y[a] + y[b]) / 2 };
+  if (hasRepairs && !curved && edgeLength(projection, a, b) > NEIGHBOUR_TILE_RADII * radius) {
+    const [low, high] = a < b ? [a, b] : [b, a];
+    const normal = { x: y[low] - y[high], y: x[high] - x[low] };
+    const inwards = normal.x * (centre.x - middle.x) + normal.y * (centre.y - middle.y) < 0 ? -1 : 1;
+    const bulge = (inwards * 3 * radius) / edgeLength(projection, a, b);
+    return { x: middle.x + bulge * normal.x, y: middle.y + bulge * normal.y };
+  }
   // A link that spans a whole row or column of a lattice bulges towards the centre.
   if (wrapBulge > 0) {
     const [across, down] = [Math.abs(x[a] - x[b]), Math.abs(y[a] - y[b])];
@@ -194,7 +208,8 @@ function controlPoint({ x, y, centre, curved, extent, wrapBulge }: Projection, a
 export function traceEdge(path: PathBuilder, projection: Projection, a: number, b: number): void {
   const { x, y } = projection;
   path.moveTo(x[a], y[a]);
-  if (!projection.curved && projection.wrapBulge === 0) return path.lineTo(x[b], y[b]);
+  if (!projection.curved && projection.wrapBulge === 0 && !projection.hasRepairs)
+    return path.lineTo(x[b], y[b]);
   const control = controlPoint(projection, a, b);
   path.quadraticCurveTo(control.x, control.y, x[b], y[b]);
 }
