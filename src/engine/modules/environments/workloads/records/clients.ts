@@ -8,7 +8,7 @@
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import type { Values } from './params.ts';
-import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
+import { type Operation, type RecordCommand, SHOWN_COMMANDS, SHOWN_REQUESTS, type State } from './state.ts';
 
 const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
@@ -164,6 +164,8 @@ function respond(state: State, host: Host, operation: Operation): void {
   state.latencies[state.completed % state.latencies.length] = host.now - operation.invokedAt;
   state.completed += 1;
   if (operation.attempts === 1) state.inTime += 1;
+  if (host.log) state.answered.push({ ...operation, respondedAt: host.now });
+  if (state.answered.length > SHOWN_REQUESTS) state.answered.shift();
   if (!operation.isRecorded) return;
   // Once the history is full, a response may reflect an unrecorded write, so it is recorded as missing.
   const isWithinHistory = host.now < state.historyFullAt;

@@ -34,6 +34,7 @@ export interface Operation {
 }
 
 export const SHOWN_COMMANDS = 6;
+export const SHOWN_REQUESTS = 72;
 
 /** A command at its position in the total order, with the value of its key afterwards. */
 export interface AppliedCommand {
@@ -61,6 +62,9 @@ export interface State {
   lastIndex: Float64Array;
   /** For the picture: each agent's latest commands. Empty in a run that is not recorded. */
   recent: AppliedCommand[][];
+  /** For the picture too: the latest operations with a response, and the latest outages, which end at a restart. */
+  answered: Operation[];
+  outages: { agent: number; from: number; to: number }[];
   /** The command that honest agents committed at each position, up to the history length. */
   committedOrder: unknown[];
   /** The number of fully replicated commands when two honest agents first disagreed, or -1 if none have. */
@@ -90,6 +94,8 @@ export const createState = (host: Host, values: Values): State => ({
   applied: new Float64Array(host.n),
   lastIndex: new Float64Array(host.n).fill(-1),
   recent: Array.from({ length: host.n }, () => []),
+  answered: [],
+  outages: [],
   committedOrder: [],
   replicatedAtDivergence: -1,
   arrived: 0,
