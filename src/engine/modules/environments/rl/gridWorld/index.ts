@@ -8,7 +8,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { listSurvivors } from '../../../../contract/survivors.ts';
 import { CLIFF, DIRECTION_NAMES, DIRECTIONS, type GridMap, parseMap, transition, WALL } from '../gridMap.ts';
 import { editCell, isBlocked, toBoard } from './board.ts';
-import { findEnclosedCells, followGreedyPolicy, percentWithRoute } from './knownRoutes.ts';
+import { findEnclosedCells, followGreedyPolicy, percentKnowing, percentWithRoute } from './knownRoutes.ts';
 import { mapTextOf, params, rewardsOf, type Values } from './params.ts';
 import { createRecentFalls, percentWithFall, RECENT_EPISODES, recordEpisode } from './recentFalls.ts';
 import { recordFirstTrip } from './routeScene.ts';
@@ -102,6 +102,15 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       better: 'more',
       intermittent: true,
       read: ({ map }, host) => percentWithRoute(map, host),
+    },
+    {
+      id: 'knowing',
+      label: 'Agents that know the way',
+      short: 'Know the way',
+      unit: '%',
+      help: 'Share of the first 16 agents whose greedy actions lead from the start to a goal.',
+      better: 'more',
+      read: ({ map }, host) => percentKnowing(map, host),
     },
     {
       id: 'routeSteps',

@@ -59,24 +59,26 @@ function measureDistances(map: GridMap, movesAt: (cell: number) => readonly numb
 export const findEnclosedCells = (map: GridMap): boolean[] =>
   measureDistances(map, () => ALL_MOVES).map((distance) => distance === Infinity);
 
-/** In each cell, the agent's first best move, or none if it rates all moves equally. */
+/** The first best of the moves whose scores begin at index `first`, or none if they are all equal. */
+function findBestMove(table: Float32Array | null | undefined, first = 0): number[] {
+  if (!table) return [];
+  let best = 0;
+  for (const move of ALL_MOVES) if (table[first + move] > table[first + best]) best = move;
+  const hasPreference = ALL_MOVES.some((move) => table[first + move] < table[first + best]);
+  return hasPreference ? [best] : [];
+}
+
+/** The agent's greedy move in each cell. */
 export function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number) => number[] {
   const view = host.policy(agent, new Int32Array(listCells(map)));
   // Action values, or action probabilities for a learner without values, indexed by cell × moves + move.
   const table = view?.values ?? view?.chances;
-  return (cell) => {
-    if (!table) return [];
-    const first = cell * ALL_MOVES.length;
-    let best = 0;
-    for (const move of ALL_MOVES) if (table[first + move] > table[first + best]) best = move;
-    const hasPreference = ALL_MOVES.some((move) => table[first + move] < table[first + best]);
-    return hasPreference ? [best] : [];
-  };
+  return (cell) => findBestMove(table, cell * ALL_MOVES.length);
 }
 
 /** The cells from the start to a goal under an agent's greedy policy, or null if it reaches none. */
 export function followGreedyPolicy(map: GridMap, host: Host, agent: number): number[] | null {
-  const movesAt = readGreedyMoves(map, host, agent);
+  const movesAt = (cell: number): number[] => findBestMove(host.actionScores(agent, cell));
   // The loop also visits the cells added to the set. It ends if the policy returns to a cell or has no move.
   const route = new Set([map.start]);
   for (const cell of route) {
@@ -102,6 +104,9 @@ export const findGreedyRoutes = (map: GridMap, host: Host): (number[] | null)[] 
   Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, (_, agent) =>
     followGreedyPolicy(map, host, agent),
   );
+
+export const percentKnowing = (map: GridMap, host: Host): number =>
+  (100 * findGreedyRoutes(map, host).filter(Boolean).length) / Math.min(host.n, MAX_AGENTS_SHOWN);
 
 /** The route whose cells lie on the most routes, on average. */
 export function findTypicalRoute(routes: readonly (number[] | null)[]): number[] | undefined {
