@@ -38,11 +38,13 @@ const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong' };
 const QUARANTINE: SceneStyle = { label: 'Quarantine', colour: 'ink' };
 const RESULT: SceneStyle = { label: 'Result', colour: 'pink' };
-const VERDICTS = ['right', 'wrong'] as const;
-const VERDICT_STYLES = {
-  right: { label: '', colour: 'blue' },
-  wrong: { label: '', colour: 'wrong', glyph: '×' },
-} satisfies Record<string, SceneStyle>;
+/** The parts of the bar. Honest mistakes stand apart, because they seldom agree and so seldom win a vote. */
+const PARTS: readonly { text: string; verdict: 'right' | 'wrong'; isHonest?: boolean; style: SceneStyle }[] =
+  [
+    { text: 'right', verdict: 'right', style: { label: '', colour: 'blue' } },
+    { text: 'errors', verdict: 'wrong', isHonest: true, style: { label: '', colour: 'grey' } },
+    { text: 'lies', verdict: 'wrong', isHonest: false, style: { label: '', colour: 'wrong', glyph: '×' } },
+  ];
 
 const TASKS: SceneTotals = {
   label: 'Tasks',
@@ -90,7 +92,7 @@ const drawAgents = (columns: readonly Column[]): PlotPoint[] =>
     agent,
   }));
 
-/** A ribbon for each agent's right results and one for its wrong ones, and the two parts of the bar that they fill. */
+/** A ribbon for each agent's right results and one for its wrong ones, and the parts of the bar that they fill. */
 function drawResults(
   columns: readonly Column[],
   latest: readonly JudgedAt[],
@@ -103,10 +105,11 @@ function drawResults(
   const flows: PlotFlow[] = [];
   const bar: PlotPoint[] = [];
   let filledTo = (1 - barWidth) / 2;
-  for (const verdict of VERDICTS) {
-    const style = VERDICT_STYLES[verdict];
+  for (const { text, verdict, isHonest, style } of PARTS) {
     const start = filledTo;
-    for (const column of columns.filter((one) => one[verdict] > 0)) {
+    for (const column of columns.filter(
+      (one) => one[verdict] > 0 && one.isHonest === (isHonest ?? one.isHonest),
+    )) {
       const width = widthPerResult * column[verdict];
       const x = column.x + (widthPerResult * (verdict === 'right' ? -column.wrong : column.right)) / 2;
       const end: PlotPosition = column.isQuarantined
@@ -121,8 +124,8 @@ function drawResults(
     }
     if (filledTo === start) continue;
     bar.push({
-      name: `${formatShare((filledTo - start) / barWidth)} of the active agents’ recent results were ${verdict}`,
-      text: filledTo - start < MIN_WORD_WIDTH ? undefined : verdict,
+      name: `${formatShare((filledTo - start) / barWidth)} of the active agents’ recent results were ${text}`,
+      text: filledTo - start < MIN_WORD_WIDTH ? undefined : text,
       style,
       at: [(start + filledTo) / 2, RESULTS.y],
       size: 'tile',
@@ -174,7 +177,7 @@ function noteDishonest(columns: readonly Column[], isFull: boolean): Landmark[] 
   ];
 }
 
-const ROW_NAMES = Object.entries({ Trust: AGENTS, Results: RESULTS }).map(
+const ROW_NAMES = Object.entries({ Trust: AGENTS, Votes: RESULTS }).map(
   ([text, { y }]): Landmark => ({ at: [-0.68 * NAMES_WIDTH, y], text, colour: 'ink' }),
 );
 

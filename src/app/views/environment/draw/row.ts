@@ -28,8 +28,10 @@ const MIN_LINKED_PITCH = 16;
 const MIN_DISC_LINE_HEIGHT = 20;
 const MIN_TILE_HEIGHT = 22;
 /** With this height, the labels stand above their lines and the results below, which leaves the items the whole width. */
-const STACKED = { height: 170, label: 22, result: 28 };
-const MAX_STACKED_HEIGHT = 208;
+const STACKED = { height: 170, label: 22, result: 36 };
+const MAX_STACKED_HEIGHT = 250;
+/** Stacked tiles are up to this many times as high as their discs' line. */
+const MAX_STACKED_TILE = 3;
 
 interface RowLayout {
   isStacked: boolean;
@@ -72,7 +74,7 @@ function layOut({ aboveLabel, belowLabel, items, results = [], isLinked }: RowSc
   );
   const tileTop = rect.y + discLineHeight + 2 * labelHeight;
   const tileHeight = isStacked
-    ? discLineHeight
+    ? Math.min(MAX_STACKED_TILE * discLineHeight, 2 * maxLineHeight - discLineHeight)
     : Math.max(tileWidth, Math.min(MIN_TILE_HEIGHT, discLineHeight));
   const discRadius = 0.45 * Math.min(pitch, discLineHeight);
   const [aboveY, belowY] = [rect.y + labelHeight + discLineHeight / 2, tileTop + tileHeight / 2];
@@ -96,7 +98,7 @@ function drawSpans(
   rect: Rect,
   { palette }: PanelContext,
   { spans = [] }: RowScene,
-  { left, pitch, count }: RowLayout,
+  { left, pitch, count, isStacked }: RowLayout,
   top: number,
 ): void {
   for (const { from, to, label, colour = 'ink' } of spans.filter((span) => span.from < count)) {
@@ -108,7 +110,8 @@ function drawSpans(
       path.lineTo(end, top + 4);
       path.lineTo(end, top);
     });
-    const style = { ...FONT, fill: palette.ink, bold: true, anchor: 'middle' } as const;
+    const font = isStacked ? { size: 15, fill: stroke } : { ...FONT, fill: palette.ink };
+    const style = { ...font, bold: true, anchor: 'middle' } as const;
     const room = spans.length > 1 ? end - start : rect.width;
     const half = Math.min(room, textWidth(label, style)) / 2;
     const middle = clamp((start + end) / 2, rect.x + half, rect.x + rect.width - half);
@@ -176,10 +179,12 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
   const { left, pitch, tileWidth, aboveY, belowY, discRadius, tileTop, tileHeight, count } = layout;
   const painter = new ScenePainter(surface, palette);
   const labelRoom = layout.isStacked ? rect.width : left - rect.x - 2;
-  const lift = layout.isStacked ? (tileHeight + STACKED.label) / 2 : 0;
+  const [aboveLabelY, belowLabelY] = layout.isStacked
+    ? [rect.y + STACKED.label / 2, tileTop - STACKED.label / 2]
+    : [aboveY, belowY];
   const labelStyle = { ...FONT, fill: palette.ink };
-  writeWithin(surface, labelRoom, scene.aboveLabel, rect.x, aboveY - lift, labelStyle);
-  writeWithin(surface, labelRoom, scene.belowLabel, rect.x, belowY - lift, labelStyle);
+  writeWithin(surface, labelRoom, scene.aboveLabel, rect.x, aboveLabelY, labelStyle);
+  writeWithin(surface, labelRoom, scene.belowLabel, rect.x, belowLabelY, labelStyle);
 
   const items = scene.items.slice(0, count);
   const areas = items.map((item, index) => {

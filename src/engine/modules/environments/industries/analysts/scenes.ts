@@ -25,12 +25,12 @@ const CORRECT_FALL: SceneStyle = { label: 'Fall (correct)', colour: 'blue', pale
 const WRONG_RISE: SceneStyle = { label: 'Rise (wrong)', colour: 'wrong', glyph: '▲' };
 const WRONG_FALL: SceneStyle = { label: 'Fall (wrong)', colour: 'wrong', glyph: '▼' };
 const OVERRULED_CORRECT: SceneStyle = {
-  label: 'Against own signal',
+  label: 'Against own clue',
   colour: 'blue',
   pale: true,
   glyph: '!',
 };
-const OVERRULED_WRONG: SceneStyle = { label: 'Against own signal', colour: 'wrong', glyph: '!' };
+const OVERRULED_WRONG: SceneStyle = { label: 'Against own clue', colour: 'wrong', glyph: '!' };
 const CORRECT: SceneStyle = { label: 'Correct forecast', colour: 'blue', pale: true };
 const GROUP_CORRECT: SceneStyle = { label: 'Group correct', colour: 'blue' };
 const WRONG: SceneStyle = { label: 'Wrong forecast', colour: 'wrong' };
@@ -83,15 +83,16 @@ function bracketCascade(state: AnalystsState): RowScene['spans'] {
   const { speakers, overruled } = findSpeakers(state, cascadeStart);
   if (speakers.length === 0) return [];
   const isCorrect = forecast[speakers[0]] === toForecast(state.truth);
-  const label = `${isCorrect ? 'Correct' : 'Wrong'} cascade: ${speakers.length} copied, ${overruled} of them against their signal`;
-  return [{ from: cascadeStart, to: Math.min(state.turn, sequence.length) - 1, label }];
+  const label = `${isCorrect ? 'Correct' : 'Wrong'} cascade: ${speakers.length} copied, ${overruled} against their clue`;
+  const to = Math.min(state.turn, sequence.length) - 1;
+  return [{ from: cascadeStart, to, label, colour: isCorrect ? 'ink' : 'wrong' }];
 }
 
 /** A bracket under all analysts, when they report independently. */
 function bracketReports(state: AnalystsState): RowScene['spans'] {
   const { speakers, overruled } = findSpeakers(state, 0);
   if (speakers.length === 0) return [];
-  const label = overruled > 0 ? `${overruled} misreported their signal` : 'Each follows its own signal';
+  const label = overruled > 0 ? `${overruled} misreported their clue` : 'Each follows its own clue';
   return [{ from: 0, to: state.sequence.length - 1, label }];
 }
 
@@ -117,7 +118,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
     caption: isSequential
       ? `each speaks in turn and hears the earlier forecasts${ties}`
       : 'none hears another; the reports are pooled',
-    aboveLabel: 'Own signal',
+    aboveLabel: 'Own clue',
     belowLabel: 'Forecast',
     showsMessages: true,
     isLinked: isSequential,

@@ -55,7 +55,7 @@ const OUTCOMES: SceneTotals = {
   label: 'Patients so far',
   minScale: 100,
   bars: [
-    [{ label: 'Diagnosed correctly', colour: 'purple', metric: 'environment.correct' }],
+    [{ label: 'Diagnosed correctly', colour: 'blue', metric: 'environment.correct' }],
     [{ label: 'Seen in time', colour: 'grey', metric: 'environment.in-time' }],
   ],
 };
