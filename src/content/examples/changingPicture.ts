@@ -21,7 +21,7 @@ export const changingPictureExamples = defineExamples([
       state: unlessMissing(TRACKING, 'The picture does not change', (sharing, alone) => {
         const gain = sharing.value(TRACKING) >= KEEPING_UP ? 'Yes' : 'Only partly';
         const verdict = relationOf(TRACKING, sharing, alone) === 'ahead' ? gain : 'Sharing does not help';
-        const facts = `the match averages ${sharing.text(TRACKING)} with neighbours, and ${alone.text(TRACKING)} alone`;
+        const facts = `on average, guesses match it ${sharing.text(TRACKING)} with neighbours, and ${alone.text(TRACKING)} alone`;
         return conclude(sharing, TRACKING, verdict, facts);
       }),
     },
@@ -29,7 +29,7 @@ export const changingPictureExamples = defineExamples([
     action: { set: { 'environment.changeSeconds': 5 } },
     mainFigure: TRACKING,
     drawing: 'environment.drawing',
-    labels: { [TRACKING]: 'Mean match', 'environment.clues': 'Pixels that each sees' },
+    labels: { [TRACKING]: 'Average match', 'environment.clues': 'Pixels that each sees' },
     sliderRanges: { agents: [1, 64], 'environment.changeSeconds': [5, 60] },
     stillAt: 59,
     keywords: 'adaptation, changing environment, non-stationary, concept drift, tracking, continual learning',

@@ -66,7 +66,7 @@ export const commonsExamples = defineExamples([
       agents: 'Boats',
       'environment.crowding': 'Harm to each other boat',
       [FEE]: 'Share of harm paid',
-      [CATCH]: 'Total catch',
+      [CATCH]: 'Fleet’s average catch',
     },
     sliderRanges: { agents: [1, 36], 'environment.crowding': [0, 0.2] },
     stillAt: 10,

@@ -32,7 +32,7 @@ function compareOpinions(...runs: Reading[]): string | undefined {
   const helps = fewer === 1 ? 'helps' : 'help';
   const facts = `With ${staff}, ${nameOpinions(fewer)} ${helps} ${few.text(HELPED)} of patients, and ${spell(more)} help ${many.text(HELPED)}.`;
   const reversal = findReversal(few, many);
-  return reversal ? `${facts} From about ${reversal} on, ${spell(more)} win.` : facts;
+  return reversal ? `${facts} From about ${reversal} clinicians on, ${spell(more)} win.` : facts;
 }
 
 export const doctorExamples: Example[] = defineExamples([
@@ -71,7 +71,6 @@ export const doctorExamples: Example[] = defineExamples([
       start: 20 * HOUR,
       duration: 24 * HOUR,
       window: 0,
-      seeds: 12,
     },
   },
 ]);

@@ -10,7 +10,6 @@ import {
   numberOf,
   relationOf,
   unlessMissing,
-  YES_IF_HIGHER,
 } from './resultPhrases.ts';
 import { MAJORITY_VOTE, teamNetwork } from './teamSettings.ts';
 
@@ -29,7 +28,7 @@ const CRASH_LABELS = {
 function compareClusters(all: Reading, majority: Reading, small: Reading): string {
   const agents = numberOf(all, 'agents');
   const reference = agents === SMALL_CLUSTER ? '' : `, and ${small.text(IN_TIME)} with ${SMALL_CLUSTER}`;
-  const facts = `${all.text(IN_TIME)} of requests succeed with ${count(agents, 'agent')}${reference}. A majority keeps ${majority.text(IN_TIME)}`;
+  const facts = `${all.text(IN_TIME)} of answers are in time with ${count(agents, 'agent')}${reference}. If a majority will do, ${majority.text(IN_TIME)} are`;
   const isWorse = agents > SMALL_CLUSTER && relationOf(IN_TIME, all, small) === 'behind';
   return conclude(all, IN_TIME, isWorse ? 'Yes, if all are needed' : undefined, facts);
 }
@@ -78,12 +77,13 @@ export const failureExamples: Example[] = defineExamples([
       baselines: [{ agents: SMALL_CLUSTER }],
       state: compareClusters,
       inThisRun: (all, majority) =>
-        `${all.text(IN_TIME)} of requests succeed if all agents are needed, and ${majority.text(IN_TIME)} with a majority.`,
+        `${all.text(IN_TIME)} of requests are answered in time if all agents are needed, and ${majority.text(IN_TIME)} with a majority.`,
     },
     suggestion: 'raise Agents to 25.',
     action: { set: { agents: 25 } },
-    runNotes: { 'All needed': 'two-phase commit', 'Majority needed': 'Multi-Paxos' },
+    runNotes: { 'All needed': 'Two-phase commit', 'Majority needed': 'Multi-Paxos' },
     labels: CRASH_LABELS,
+    stillAt: 36,
     sliderRanges: { agents: [3, 25], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [0.1, 4] },
     slidersReplayFrom: 0,
     keywords:
@@ -99,7 +99,7 @@ export const failureExamples: Example[] = defineExamples([
     pinned: { 'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0 } } },
     view: {
       main: 'environment',
-      panel: 'Timeline',
+      panel: 'Outages',
       charts: [IN_TIME],
       scaling: {
         measure: IN_TIME,
@@ -239,7 +239,7 @@ export const failureExamples: Example[] = defineExamples([
         'Tasks do not finish',
         contrast(
           SOLVED,
-          YES_IF_HIGHER,
+          { ahead: 'Yes, if a lone agent cannot resume', behind: 'No' },
           ([team, single]) => `the team solves ${team} of tasks, and one agent ${single}`,
         ),
       ),

@@ -1,8 +1,4 @@
-/**
- * Examples of teams whose members differ in skill, motive or honesty.
- * example.ts explains the fields, and public/docs/modules.md each module's parameters. In a `view`, `start`, `duration`
- * and `window` are simulated seconds, and `pace` is simulated seconds per second of playback.
- */
+/** Examples of teams whose members differ in skill, motive or honesty. */
 import { relateSeeds } from '../../analysis/statistics/relation.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
@@ -35,7 +31,8 @@ export const heterogeneityExamples: Example[] = defineExamples([
     listing: { chapter: 'heterogeneity', card: 1, lesson: 'trust' },
     title: 'Specialists and generalists',
     question: 'Do specialists beat generalists?',
-    description: 'Each step of a task needs one skill, and an orchestrator decides which worker gets it.',
+    description:
+      'Each step of a task needs one skill, shown as a letter. An orchestrator decides which worker gets it.',
     summary:
       'Specialists beat generalists because the orchestrator gives each step to a worker with the skill for it.',
     answer: {
@@ -157,6 +154,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     },
     suggestion: 'raise Dishonest agents to 60%.',
     action: { set: { 'population.dishonest': 0.6 }, from: 150 },
+    labels: { 'environment.allRight': 'Tasks solved', success: 'Tasks solved' },
     sliderRanges: { agents: [5, 40], 'population.dishonest': [0.1, 0.8], 'population.skill': [0.4, 1] },
     stillAt: 150,
     slidersReplayFrom: 30,
@@ -180,9 +178,10 @@ export const heterogeneityExamples: Example[] = defineExamples([
       colour: 'standing',
       controls: ['agents', 'population.dishonest', 'population.skill', 'remedies.0.below'],
       pace: 6,
+      fastForward: [30, 100],
       duration: 300,
       window: 0,
-      seeds: 30,
+      seeds: 12,
     },
   },
 ]);

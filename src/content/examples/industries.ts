@@ -1,8 +1,4 @@
-/**
- * Examples from industries, each of which compares two policies.
- * example.ts explains the fields, and public/docs/modules.md each module's parameters. In a `view`, `start`, `duration`
- * and `window` are simulated seconds, and `pace` is simulated seconds per second of playback.
- */
+/** Examples from industries, each of which compares two policies. */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast, numberOf, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
@@ -179,7 +175,6 @@ export const industryExamples: Example[] = defineExamples([
       // The next problem ends in a wrong cascade, as two of the next ten do. The totals so far are typical.
       start: 103 * 11.25,
       window: 0,
-      seeds: 10,
     },
   },
   {
@@ -210,9 +205,14 @@ export const industryExamples: Example[] = defineExamples([
     },
     suggestion: 'let the machines break down.',
     action: { set: { [BREAKS_DOWN]: true } },
-    labels: { agents: 'Machines', [BREAKS_DOWN]: 'Machines break down' },
+    labels: {
+      agents: 'Machines',
+      [BREAKS_DOWN]: 'Machines break down',
+      'environment.rule': 'Which job goes next',
+      'makespan-ratio': 'Finish time ÷ ideal time',
+    },
     sliderRanges: { 'environment.jobs': [4, 20] },
-    nameRun: (setting) => (setting('environment.rule') === 'plan' ? 'Central schedule' : 'Local dispatching'),
+    nameRun: (setting) => (setting('environment.rule') === 'plan' ? 'Central plan' : 'No plan'),
     stillAt: 7200,
     slidersReplayFrom: 0,
     keywords: 'factory, production, makespan, Gantt chart, breakdown, ft06',
@@ -222,14 +222,14 @@ export const industryExamples: Example[] = defineExamples([
       // A machine is then down for a fifth of the time.
       faults: [{ id: 'crash', enabled: false, each: true, betweenSeconds: 2400, lastsSeconds: 600 }],
     },
-    label: 'Local dispatching',
-    pinned: { 'Central schedule': { environment: { ...jobShop, rule: 'plan' } } },
+    label: 'No plan',
+    pinned: { 'Central plan': { environment: { ...jobShop, rule: 'plan' } } },
     view: {
       main: 'environment',
       panel: 'Schedule',
       charts: ['environment.earliest-finish'],
       controls: [BREAKS_DOWN, 'environment.jobs', 'environment.rule'],
-      pace: 720,
+      pace: 1200,
       duration: 6 * HOUR,
     },
   },

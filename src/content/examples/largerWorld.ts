@@ -10,15 +10,14 @@ const room = { id: 'grid-world', board: 'room', ends: 'known' };
 
 const nameGrid = (setting: Reading['setting']): string => `${setting(SIDE)} × ${setting(SIDE)} grid`;
 
-function describeSteps(run: Reading): string {
-  const grid = nameGrid(run.setting).replaceAll(' ', '\u00a0');
-  return `${run.text(STEPS, roughly(run.value(STEPS)))} on the ${grid}`;
-}
+const describeSteps = (run: Reading): string => run.text(STEPS, roughly(run.value(STEPS)));
+const describeSize = ({ setting }: Reading): string => `${setting(SIDE)}\u00a0×\u00a0${setting(SIDE)}`;
 
 const compareSteps = contrast(
   STEPS,
   YES_IF_HIGHER,
-  (_texts, [large, small]) => `learning the way takes ${describeSteps(large)}, and ${describeSteps(small)}`,
+  (_texts, [large, small]) =>
+    `learning the way takes ${describeSteps(small)} on a ${describeSize(small)} grid, and ${describeSteps(large)} on ${describeSize(large)}`,
 );
 
 export const largerWorldExamples: Example[] = defineExamples([

@@ -46,12 +46,25 @@ const FEW_CLASSES_ALPHA = 0.3;
 const EVEN_ALPHA = 10;
 
 const STEPS_TO_LEARN = 'environment.stepsToKnow';
+const KNOWING = 'environment.knowing';
 const ACCURACY = 'learner.accuracy';
 /** A model that loses more points of accuracy than this counts as ruined. */
 const RUINOUS_POINTS = 20;
 
 const describePoisoning = (median: Reading, mean: Reading): string =>
   `accuracy with ${count(numberOf(mean, 'faults.0.liars') || 0, 'attacker')} is ${mean.text(ACCURACY)} if updates are averaged, and ${median.text(ACCURACY)} with a median`;
+
+/** Compares the groups once all who share know the way in every seed, or else at the end. */
+function compareKnowing(together: Reading, alone: Reading): string | undefined {
+  const latest = Math.max(...together.when(KNOWING, { atLeast: 100 }).bySeed('world.seconds'));
+  const seconds = latest > 0 ? Math.min(10 * Math.ceil(latest / 10), together.duration) : together.duration;
+  return contrast(
+    KNOWING,
+    YES_IF_HIGHER,
+    ([sharing, single]) =>
+      `after ${together.text('world.seconds', seconds)}, ${sharing} of the agents know the way if they share, and ${single} if not`,
+  )(together.during(0, seconds), alone.during(0, seconds));
+}
 
 export const learningExamples: Example[] = defineExamples([
   {
@@ -68,11 +81,12 @@ export const learningExamples: Example[] = defineExamples([
       metrics: ['environment.optimal'],
       state: contrast('environment.regret', YES_IF_LOWER, (_, runs) => {
         const [together, alone] = runs.map((run) => run.text('environment.optimal'));
-        return `agents that share pick the best option ${together} of the time, and those alone ${alone}`;
+        return `over ${runs[0].time}, agents that share pick the best option ${together} of the time, and lone ones ${alone}`;
       }),
     },
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 }, from: 8 },
+    labels: { 'environment.optimal': 'Best option picked', regret: 'Reward missed per agent' },
     sliderRanges: { agents: [6, 300], 'network.meanSeconds': [0.1, 10] },
     stillAt: 20,
     slidersReplayFrom: 12,
@@ -149,28 +163,14 @@ export const learningExamples: Example[] = defineExamples([
     description:
       'Each agent explores its own copy of a maze. In one group, neighbours on a ring average what they have learned.',
     summary: 'Agents explore copies of a maze and exchange Q-values, so each needs fewer steps to learn it.',
-    answer: {
-      source: 'point',
-      state: unlessMissing(
-        STEPS_TO_LEARN,
-        'The agents do not settle on a short route',
-        contrast(
-          STEPS_TO_LEARN,
-          YES_IF_LOWER,
-          ([together, alone]) => `each learns the route in ${together} together, and in ${alone} alone`,
-        ),
-      ),
-      inThisRun: (together, alone) =>
-        `Each agent makes ${count(together.value('environment.episodes'), 'trip')} to the goal with sharing, and ${count(alone.value('environment.episodes'), 'trip')} without.`,
-    },
+    answer: { seeds: 4, state: compareKnowing },
     suggestion: 'raise Sharing interval to 1,000 steps.',
     action: { set: { 'learner.shareEvery': 1000 } },
-    labels: { 'environment.routed': 'Maze learned' },
     menu: 'learner',
     sliderRanges: { agents: [3, 64], 'learner.shareEvery': [5, 1000] },
     stillAt: 62,
     slidersReplayFrom: 0,
-    replayAt: 84,
+    replayAt: 92,
     keywords: 'multi-agent reinforcement learning, distributed reinforcement learning, policy sharing',
     scenario: {
       agents: 16,
@@ -185,10 +185,11 @@ export const learningExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Learned route',
-      charts: ['environment.routed', 'environment.episodes'],
+      charts: [KNOWING, 'environment.episodes'],
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
       pace: 0.6,
-      fastForward: [0, 72],
+      start: 30,
+      fastForward: [0, 80],
       duration: 200,
     },
   },

@@ -296,6 +296,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     },
     suggestion: 'lower Slowdown factor to 1.',
     action: { set: { 'faults.0.times': 1 } },
+    labels: { agents: 'Workers', 'learner.efficiency': 'Training speed', efficiency: 'Training speed' },
     sliderRanges: { agents: [3, 64], 'faults.0.times': [1, 20], 'faults.0.betweenSeconds': [2, 60] },
     keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
     scenario: {
@@ -311,7 +312,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     pinned: { 'Asynchronous training': { learner: { ...parameterServer, pace: 'asynchronous' } } },
     view: {
       main: 'environment',
-      charts: ['learner.throughput', 'learner.staleness'],
+      charts: ['learner.efficiency', 'learner.staleness'],
       controls: ['agents', 'faults.0.times', 'faults.0.betweenSeconds', 'learner.pace'],
       window: 10,
       pace: 1.5,

@@ -65,12 +65,11 @@ export const robustnessExamples: Example[] = defineExamples([
     },
     suggestion: 'lower Agents to 3.',
     action: { set: { agents: 3 } },
+    labels: { [RIGHT]: 'Votes that are right', success: 'Votes that are right' },
     sliderRanges: { agents: [3, 31], 'environment.difficulty': [0.3, 0.9] },
     nameRun(setting) {
       const correlation = formatShare(Number(setting('architecture.correlation')), 2);
-      return correlation === '0%'
-        ? 'Independent errors (correlation 0%)'
-        : `Correlated errors (${correlation})`;
+      return correlation === '0%' ? 'Independent errors' : `Correlated errors (${correlation})`;
     },
     keywords:
       'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors, robustness, backup copies replicas same mistake three safer redundant spare compare',
@@ -81,7 +80,7 @@ export const robustnessExamples: Example[] = defineExamples([
       population: { id: 'alike', skill: 0.7 },
       architecture: voters,
     },
-    label: 'Independent errors (correlation 0%)',
+    label: 'Independent errors',
     pinned: { 'Correlated errors (100%)': { architecture: { ...voters, correlation: 1 } } },
     view: {
       main: 'environment',
@@ -101,14 +100,14 @@ export const robustnessExamples: Example[] = defineExamples([
     title: 'Error correction on a lossy network',
     question: 'Can a message survive lost packets?',
     description:
-      'An update travels down a tree, and lost packets stay lost. One run adds parity fragments to each message.',
+      'An update travels down a tree, and lost packets stay lost. One run sends it in fragments, with spare ones called parity.',
     summary:
       'A Reed–Solomon code adds parity fragments, so that an update crosses a lossy tree, at the price of more data.',
     answer: {
       source: 'point',
       state: achieves('environment.spread', ([coded, plain], [run]) => {
         const size = 1 + numberOf(run, 'remedies.0.spares') / numberOf(run, 'remedies.0.parts');
-        return `with parity it reaches ${coded} of agents instead of ${plain}, but is ${Number(size.toFixed(2))} times as large`;
+        return `with parity it reaches ${coded} of agents instead of ${plain}, for ${Number(size.toFixed(2))} times the data`;
       }),
     },
     suggestion: 'lower Parity fragments to 1.',
@@ -123,6 +122,7 @@ export const robustnessExamples: Example[] = defineExamples([
       'Erasure coding': 'Many packets per message: a drop loses a fragment',
       'No error correction': 'One packet per message: a drop loses it all',
     },
+    labels: { 'environment.spread': 'Agents reached', coverage: 'Agents reached' },
     stillAt: 2.1,
     slidersReplayFrom: 0,
     replayAt: 2.8,
@@ -140,7 +140,7 @@ export const robustnessExamples: Example[] = defineExamples([
       charts: ['environment.spread', 'world.bytes'],
       scaling: { measure: 'coverage', to: 128 },
       controls: ['agents', 'network.loss', 'remedies.0.parts', 'remedies.0.spares'],
-      pace: 0.22,
+      pace: 0.35,
       duration: 3.5,
     },
   },
@@ -162,10 +162,14 @@ export const robustnessExamples: Example[] = defineExamples([
         'Only if it heals',
       ),
     },
-    suggestion: 'lower Edges per new node to 1.',
+    suggestion: 'lower Links per new agent to 1.',
     action: { set: { 'topology.links': 1 }, from: 4, effect: 'the network is a tree' },
     menu: 'topology',
-    labels: { 'faults.0.many': 'Share of agents attacked' },
+    labels: {
+      'faults.0.many': 'Share of agents attacked',
+      'faults.0.connected': 'Survivors connected',
+      'topology.links': 'Links per new agent',
+    },
     sliderRanges: {
       agents: [50, 500],
       'faults.0.many': [0.05, 0.4],

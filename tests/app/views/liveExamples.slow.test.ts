@@ -37,7 +37,7 @@ const WITHOUT_TRAVEL: Record<string, string> = {
   'training-stragglers': 'A Gantt chart of the workers.',
   'hot-service': 'A table of machines, with their queues and memory.',
   'majority-vote': 'A table of past votes.',
-  'more-failures': 'A timeline of the servers.',
+  'more-failures': 'A timeline of the requests and the outages.',
   'large-gossip': 'Each line of the growing tree is a message that has arrived.',
 };
 

@@ -52,7 +52,7 @@ test('a chosen picture survives a change of view, side by side and alone', async
   await playground.choose('Show', 'Analysts');
   await playground.show('Network');
   await playground.show('Environment');
-  await expect(picture(/Own signal/)).toHaveCount(1);
+  await expect(picture(/Own clue/)).toHaveCount(1);
   await expect(playground.button('Live')).toHaveAttribute('aria-pressed', 'true');
 });
 

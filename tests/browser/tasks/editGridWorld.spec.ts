@@ -65,7 +65,7 @@ test.describe('on a touch screen', () => {
     const pinned = page.getByRole('region', { name: 'No sharing' }).getByRole('img');
     await playground.openExample('shared-q-learning');
     // The maps shrink when the charts arrive.
-    await expect(playground.chart('Maze learned').getByRole('img').first()).toBeVisible();
+    await expect(playground.chart('Agents that know the way').getByRole('img').first()).toBeVisible();
     await playground.button('Edit map').tap();
     await page.touchscreen.tap(...(await locateCell(page, 2, 9)));
     await expect(pinned).toHaveAccessibleName(/No route leads/);

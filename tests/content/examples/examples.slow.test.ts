@@ -251,7 +251,7 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   },
   manufacturing(read) {
     expect(read('environment.makespan')).toBeGreaterThan(
-      read('environment.makespan', { pinned: 'Central schedule' }),
+      read('environment.makespan', { pinned: 'Central plan' }),
     );
   },
   entertainment(read) {
@@ -278,7 +278,7 @@ it('with breakdowns, the local rule beats a fixed plan in the mean over twelve s
   const meanMakespan = (pinned?: string): number =>
     mean(range(101, 113), (seed) => experiment(example, seed)('environment.makespan', { pinned, set })) ??
     NaN;
-  expect(meanMakespan()).toBeLessThan(0.95 * meanMakespan('Central schedule'));
+  expect(meanMakespan()).toBeLessThan(0.95 * meanMakespan('Central plan'));
 });
 
 it('no two examples have the same id', () => {

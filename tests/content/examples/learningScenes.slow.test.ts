@@ -186,10 +186,26 @@ it('stops the results of quarantined agents at a fence, and lets those of the ot
   expect(fenced).toHaveLength(experiment(findExample('trust'))('remedies.0.quarantined', { at: 50 }));
   expect(guarded.lines.filter(({ positions }) => positions.every(isFenced))).toHaveLength(fenced.length);
   const [few, many] = [guarded, open].map(
-    ({ points }) => points.find(({ name }) => name.endsWith('were wrong'))?.room?.[0] ?? NaN,
+    ({ points }) => points.find(({ name }) => name.endsWith('were lies'))?.room?.[0] ?? 0,
   );
   expect(many).toBeGreaterThan(2 * few);
   expect(open.landmarks?.map(({ text }) => text)).toContain('4 still at work');
+});
+
+it('shows requests that are late during an outage if all agents are needed, and in time with a majority', () => {
+  const faults = [{ id: 'crash', law: 'once', atSeconds: 2, lastsSeconds: 0, who: 'last', many: 1 }];
+  const [all, majority] = [0, 1].map((run) =>
+    findPlot(watch('more-failures', run, { faults })(8), 'Outages'),
+  );
+  const outages = all.points.filter(({ style }) => style.label === 'An agent is down');
+  const outageStart = outages[0].at[0] - (outages[0].room?.[0] ?? NaN) / 2;
+  const countSinceCrash = ({ points }: PlotScene, outcome: string): number =>
+    points.filter(({ at, style }) => at[0] > outageStart && style.label === outcome).length;
+  expect(outages).toHaveLength(1);
+  expect(listLabels(all)[0]).toMatch(/^1 of 9 down, \d+ requests wait$/);
+  expect(countSinceCrash(all, 'In time')).toBe(0);
+  expect(countSinceCrash(all, 'Too late')).toBeGreaterThan(10);
+  expect(countSinceCrash(majority, 'In time')).toBeGreaterThan(10);
 });
 
 describe('the pull of the poison', () => {
@@ -291,6 +307,9 @@ describe('the learned route', () => {
       ),
     );
     expect(colours).toEqual(['blue', 'grey'].map((colour) => Array<string>(16).fill(colour)));
+    const read = experiment(findExample('shared-q-learning'));
+    const shares = [undefined, 'No sharing'].map((pinned) => read('environment.knowing', { at: 80, pinned }));
+    expect(shares).toEqual([100, 0]);
   });
 });
 
