@@ -74,7 +74,7 @@ describe('analysts, who forecast in sequence or independently', () => {
       // The colour tells a correct forecast from a wrong one.
       expect(new Set(forecasts.map((style) => style?.colour)).size).toBe(1);
       const againstOwnClue = forecasts.filter((style) => style?.glyph === '!');
-      expect(label).toContain(`, ${againstOwnClue.length} of them against`);
+      expect(label).toContain(`, ${againstOwnClue.length} against their clue`);
     }
   });
 
