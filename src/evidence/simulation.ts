@@ -3,9 +3,14 @@ import type { FullName } from '../engine/contract/metric.ts';
 import { metricValues, verdictOf } from '../engine/kernel/outcome.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { openWorld } from '../engine/open.ts';
+import type { Command } from '../engine/contract/command.ts';
+import { plainScenario } from '../engine/contract/demo.ts';
 
 /** An environment that creates one update to spread. Cases that need no workload use it too. */
 export const singleUpdate = { id: 'facts', limit: 1 } as const;
+
+/** What a case's scenario has unless it says otherwise: a complete graph, constant latency and flooding. */
+export const defaultScenario = { ...plainScenario, environment: singleUpdate };
 
 /** The task environment's `arrivals` under which the next task starts when one ends. */
 export const CLOSED_LOOP = 'one';
@@ -15,9 +20,20 @@ export const PARALLEL_STEPS = 'apart';
 /** Ends a run that never reaches a verdict. */
 const MAX_SECONDS = 1e9;
 
+/** Opens a world without invariant checks, for speed. */
+export const startWorld = (scenario: unknown, commands: readonly Command[] = []): World =>
+  openWorld(scenario, commands, { checks: false });
+
+/** Runs a scenario for the given simulated time. */
+export function runFor(scenario: unknown, seconds: number): World {
+  const world = startWorld(scenario);
+  world.advance(seconds);
+  return world;
+}
+
 /** Runs a scenario until a module declares it over, as the task environment does after its last task. */
 export function runToVerdict(scenario: unknown): World {
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   world.advance(MAX_SECONDS, Infinity, () => verdictOf(world).state !== 'running');
   return world;
 }

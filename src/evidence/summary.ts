@@ -3,7 +3,7 @@
  * readers for the numbers in a case's free text.
  */
 import { quantile } from 'd3';
-import type { Case, Effort, Outcome } from './types.ts';
+import type { Case, Effort, Outcome, Tolerance } from './types.ts';
 
 /** Mean, standard deviation (n - 1) and standard error of replicates, as an outcome. */
 export function meanOf(values: ArrayLike<number>): Outcome & { value: number; sd: number; se: number } {
@@ -23,6 +23,15 @@ export const proportionOf = (value: number, reps: number): { value: number; reps
   reps,
   se: Math.sqrt((value * (1 - value)) / reps),
 });
+
+/** Four standard errors of a mean of `reps` replicates, each with the deviation `sd`, plus `bias`. */
+export function meanTolerance(sd: number, reps: number, bias = 0): Tolerance {
+  return { type: 'stat', sd, se_ref: 0, z: 4, bias, min_reps: reps };
+}
+
+/** The same for a proportion p. */
+export const proportionTolerance = (p: number, reps: number, bias = 0): Tolerance =>
+  meanTolerance(Math.sqrt(p * (1 - p)), reps, bias);
 
 /** The p-quantile of replicates by linear interpolation (Hyndman & Fan 1996, type 7). */
 export const quantileOf = (values: Iterable<number>, p: number): number => quantile(values, p) ?? Number.NaN;

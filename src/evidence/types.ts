@@ -26,7 +26,6 @@ export interface Case {
   metric: string;
   expected: Figure;
   tol: Tolerance;
-  sim_tol?: Tolerance;
   /** Where the reference comes from, such as "published" or "closed" (a closed form): see `originOf`. */
   kind: string;
   source: string;

@@ -1,6 +1,5 @@
 /** Published predictions from a graph's structure, with which the topologies are tested. */
 import { degree, edgeCount, type Graph } from '../../src/engine/contract/graph.ts';
-import type { Estimate } from '../../src/evidence/theory/graphs/estimate.ts';
 import { algebraicConnectivity } from '../../src/evidence/theory/graphs/spectrum.ts';
 
 /**
@@ -30,13 +29,5 @@ export function predictCriticalShare(graph: Graph): number {
  * uniformly random edge averages its endpoints: 1 - λ₂ / (2 × edges) (Boyd, Ghosh, Prabhakar & Shah, IEEE
  * Trans. Information Theory 52 (2006) 2508).
  */
-export function pairwiseAveragingFactor(graph: Graph): Estimate {
-  const gap = algebraicConnectivity(graph);
-  const toFactor = (value: number) => 1 - value / (2 * edgeCount(graph));
-  return {
-    value: toFactor(gap.value),
-    exact: gap.exact,
-    lower: toFactor(gap.upper),
-    upper: toFactor(gap.lower),
-  };
-}
+export const pairwiseAveragingFactor = (graph: Graph): number =>
+  1 - algebraicConnectivity(graph) / (2 * edgeCount(graph));

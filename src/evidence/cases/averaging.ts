@@ -12,7 +12,7 @@ import type { PairwiseAveragingState } from '../../engine/modules/protocols/aggr
 import type { PushSumState } from '../../engine/modules/protocols/aggregation/pushSum.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, startWorld } from '../simulation.ts';
 import { meanOf, replicate } from '../summary.ts';
 import { algebraicConnectivity } from '../theory/graphs/spectrum.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
@@ -35,7 +35,7 @@ export const averageCases: Translator = (testCase, effort) => {
   const graphSpec = parseGraphSpec(fields);
   if (graphSpec === null || !/lambda_2\(L\)|algebraic connectivity/.test(metric)) return null;
   return {
-    value: algebraicConnectivity(buildCaseGraph(graphSpec, effort.seed)).value,
+    value: algebraicConnectivity(buildCaseGraph(graphSpec, effort.seed)),
     reps: 1,
     scenario: createGraphScenario(graphSpec, effort.seed),
   };
@@ -50,9 +50,8 @@ function pushSumCase({ scenario: fields, metric }: Case, { reps, seed }: Effort)
   const rounds = Number(fields.rounds ?? 60);
   const includesSelf = /incl|self/.test(String(fields.partner ?? ''));
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     agents: n,
-    topology: { id: 'complete' },
     network,
     protocol: {
       id: 'push-sum',
@@ -60,12 +59,11 @@ function pushSumCase({ scenario: fields, metric }: Case, { reps, seed }: Effort)
       partner: includesSelf ? 'self' : 'others',
       periodSeconds: 1,
     },
-    environment: singleUpdate,
   };
   const example = { scenario: { ...scenario, seed } };
   const meanAtEnd = (read: (state: PushSumState) => number): Outcome => {
     const values = replicate(reps, seed, (runSeed) => {
-      const world = openWorld({ ...scenario, seed: runSeed }, [], { checks: false });
+      const world = startWorld({ ...scenario, seed: runSeed });
       completeRound(world, rounds);
       return read(layerState<PushSumState>(world));
     });
@@ -120,7 +118,7 @@ function pairwiseCase({ scenario: fields, metric }: Case, { reps, seed }: Effort
   const graph = buildCaseGraph(graphSpec, seed);
   const samplesEdges = /edge/i.test(description) && !graph.complete;
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     ...graphSpec,
     network: { id: 'constant', meanSeconds: TICK_SECONDS / 10 },
     protocol: {
@@ -131,7 +129,6 @@ function pairwiseCase({ scenario: fields, metric }: Case, { reps, seed }: Effort
       periodSeconds: graph.n * TICK_SECONDS,
       initial: /fiedler/i.test(description) ? 'slowest' : 'random',
     },
-    environment: singleUpdate,
   };
   const example = { scenario: { ...scenario, seed } };
   if (metric === 'E[||x(t+1)-mean||^2]/||x(t)-mean||^2') {
@@ -152,7 +149,7 @@ function measureSlowestDecay(scenario: JsonObject, graph: Graph, { reps, seed }:
   const ticks = graph.n;
   const fiedler = atOnce(fiedlerVector(graph));
   const projectOntoFiedler = (runSeed: number): number => {
-    const world = openWorld({ ...scenario, seed: runSeed }, [], { checks: false });
+    const world = startWorld({ ...scenario, seed: runSeed });
     completeTick(world, ticks);
     const { x } = layerState<PairwiseAveragingState>(world);
     return x.reduce((sum, value, i) => sum + value * fiedler[i], 0);
@@ -165,7 +162,7 @@ function measureSlowestDecay(scenario: JsonObject, graph: Graph, { reps, seed }:
 
 /** The mean factor by which one tick multiplies the disagreement. */
 function meanContraction(scenario: JsonObject): number {
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const { x, truth } = layerState<PairwiseAveragingState>(world);
   const disagreement = (): number => x.reduce((sum, value) => sum + (value - truth.mean) ** 2, 0);
   let before = disagreement();

@@ -7,7 +7,6 @@ import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { BanditState } from '../../engine/modules/environments/rl/bandit/index.ts';
 import { ucbRegretBound } from '../../engine/modules/environments/rl/bandit/theory.ts';
-import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import {
   captureNumbers,
@@ -19,7 +18,7 @@ import {
   textOf,
 } from '../summary.ts';
 import { laiRobbinsConstant } from '../theory/bandits.ts';
-import { advanceToStep } from '../simulation.ts';
+import { advanceToStep, defaultScenario, startWorld } from '../simulation.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 /** The arms of the cooperative cases, used if a case gives none. */
@@ -75,10 +74,9 @@ function banditScenario(fields: JsonObject, learner: JsonObject, agents: number,
   const deviation = numberIn(textOf(fields.reward), '(?:sd|sigma|deviation)');
   const loss = Number(fields.loss ?? 0);
   return {
-    version: 1,
+    ...defaultScenario,
     seed,
     agents,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.1, loss: loss > 0 ? loss : 0 },
     protocol: { id: 'broadcast' },
     environment: {
@@ -99,7 +97,7 @@ function regretsAfter(world: World, steps: number): Float64Array {
 
 /** The mean regret of the agents in one run. */
 const meanRegret = (scenario: JsonObject, steps: number): number =>
-  meanOf(regretsAfter(openWorld(scenario, [], { checks: false }), steps)).value;
+  meanOf(regretsAfter(startWorld(scenario), steps)).value;
 
 /** The regret of each of `reps` independent agents after each number of steps. */
 function independentRegrets(
@@ -111,7 +109,7 @@ function independentRegrets(
   const regrets = steps.map(() => new Float64Array(reps));
   for (let first = 0; first < reps; first += AGENTS_PER_WORLD) {
     const agents = Math.min(AGENTS_PER_WORLD, reps - first);
-    const world = openWorld(banditScenario(fields, learner, agents, seed + first), [], { checks: false });
+    const world = startWorld(banditScenario(fields, learner, agents, seed + first));
     for (const [i, count] of steps.entries()) regrets[i].set(regretsAfter(world, count), first);
   }
   return regrets;

@@ -15,7 +15,7 @@ import { countMessages } from '../../engine/modules/protocols/byzantine/oralMess
 import { maxFaulty } from '../../engine/modules/protocols/byzantine/shared/quorums.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario } from '../simulation.ts';
 import { captureNumbers, meanOf, textOf } from '../summary.ts';
 import type { Effort, Outcome, Translator } from '../types.ts';
 import type { State as HotStuffState } from '../../engine/modules/protocols/byzantine/hotstuff/state.ts';
@@ -53,10 +53,9 @@ export const bftCases: Translator = ({ scenario: fields, metric }, effort) => {
 
 /** A scenario with `limit` requests, so far apart that each completes long before the next. */
 const isolatedRequests = (agents: number, seed: number, protocol: JsonObject, limit: number): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: DELAY_SECONDS },
   protocol: { ...protocol, timeoutDelays: NEVER, retryDelays: NEVER },
   environment: { id: 'records', limit, rate: 0.02, timeoutSeconds: 1000 },
@@ -122,13 +121,11 @@ function hotstuffMessagesPerView(n: number, chained: boolean, seed: number): Out
 /** The messages of Lamport's OM(m) among n generals, by the formula and as sent in the engine. */
 function oralMessages(n: number, m: number, seed: number): Outcome {
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     seed,
     agents: n,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: DELAY_SECONDS },
     protocol: { id: 'oral-messages', traitorsProvidedFor: m, periodSeconds: 1 },
-    environment: singleUpdate,
   };
   const world = openWorld(scenario);
   // OM(m) takes m + 1 rounds of one second, so this leaves time to spare.
@@ -143,10 +140,9 @@ function oralMessages(n: number, m: number, seed: number): Outcome {
  */
 function byzantineScenario(agents: number, liars: number, seed: number): JsonObject {
   return {
-    version: 1,
+    ...defaultScenario,
     seed,
     agents,
-    topology: { id: 'complete' },
     network: { id: 'exponential', meanSeconds: DELAY_SECONDS, loss: 0.05, duplication: 0.1, reordering: 0.2 },
     protocol: { id: 'pbft', batch: 1, checkpointPeriod: 4 },
     environment: { id: 'records', limit: 10, rate: 5 },

@@ -5,7 +5,7 @@
 import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, runFor } from '../simulation.ts';
 import { captureNumbers, quantileOf, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -37,12 +37,10 @@ function floodingCase({ scenario: fields, metric }: Case, { seed }: Effort): Out
   if (graph === null || metric !== 'messages; completion time') return null;
   const { hopSeconds = 1 } = captureNumbers(/constant\s+(?<hopSeconds>[\d.]+)/, textOf(fields.latency));
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     seed,
     ...graph,
     network: { id: 'constant', meanSeconds: hopSeconds, loss: Number(fields.loss ?? 0) },
-    protocol: { id: 'flooding' },
-    environment: singleUpdate,
   };
   const world = openWorld(scenario);
   world.advance(1e6, 1e8, () => world.transport.inFlight === 0);
@@ -59,16 +57,14 @@ function challengeCase({ scenario: fields }: Case, { seed }: Effort): Outcome | 
   const hopSeconds = hopMs / 1000;
   if (!(agents > 0 && hopSeconds > 0 && rate > 0)) return null;
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     seed,
     agents,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: hopSeconds },
     protocol: { id: 'spanning-tree' },
     environment: { id: 'facts', meanSeconds: 1 / rate, memory: 1024 },
   };
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(WARM_UP_SECONDS);
+  const world = runFor(scenario, WARM_UP_SECONDS);
   const facts = layerState<FactsState>(world, 'environment');
   const sentBefore = world.transport.sent;
   const createdBefore = facts.created;

@@ -6,9 +6,8 @@
 import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { EpidemicState } from '../../engine/modules/protocols/epidemics/compartments.ts';
-import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, singleUpdate, startWorld } from '../simulation.ts';
 import { captureNumbers, meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { readArrivalTimes } from './spread.ts';
@@ -58,9 +57,8 @@ function createWellMixedScenario(
   initialFraction: number,
 ): SizedScenario {
   return {
-    version: 1,
+    ...defaultScenario,
     agents,
-    topology: { id: 'complete' },
     network,
     protocol: {
       id,
@@ -72,7 +70,7 @@ function createWellMixedScenario(
 }
 
 const runToExtinction = (scenario: SizedScenario, seed: number): World => {
-  const world = openWorld({ ...scenario, seed }, [], { checks: false });
+  const world = startWorld({ ...scenario, seed });
   const isExtinct = () => layerState<EpidemicState>(world).infective === 0 && world.transport.inFlight === 0;
   world.advance(MAX_SECONDS, MAX_WORK, isExtinct);
   return world;
@@ -120,7 +118,7 @@ function sisCase({ scenario: fields, metric }: Case, effort: Effort): Outcome | 
   const scenario = createWellMixedScenario('sis', agents, r0, Math.max(0.1, 1 - 1 / r0));
   const values: number[] = [];
   for (let r = 0; values.length < MAX_ENDEMIC_REPS && r < effort.reps; r++) {
-    const world = openWorld({ ...scenario, seed: effort.seed + r }, [], { checks: false });
+    const world = startWorld({ ...scenario, seed: effort.seed + r });
     let sum = 0;
     for (let period = 1; period <= MEASURED_PERIODS; period++) {
       world.advance((WARM_UP_PERIODS + period) * INFECTIVE_SECONDS);
@@ -136,9 +134,8 @@ function reedFrostCase({ scenario: fields, metric }: Case, effort: Effort): Outc
   const agents = Number(fields.n);
   const initial = Number(fields.initial ?? 1);
   const scenario: SizedScenario = {
-    version: 1,
+    ...defaultScenario,
     agents,
-    topology: { id: 'complete' },
     network,
     protocol: { id: 'reed-frost', chance: Number(fields.p_contact ?? fields.p) },
     environment: { ...singleUpdate, witnesses: initial > 1 ? initial / agents : 0 },
@@ -161,12 +158,11 @@ function cascadeCase(testCase: Case, { reps, seed }: Effort): Outcome | null {
   for (let level = 0, size = 1; level < depth; level++, size *= children) agentsAboveLeaves += size;
   const agents = agentsAboveLeaves + children ** depth;
   const scenario: SizedScenario = {
-    version: 1,
+    ...defaultScenario,
     agents,
     topology: { id: 'tree', children },
     network,
     protocol: { id: 'reed-frost', chance: Number(fields.p) },
-    environment: singleUpdate,
   };
   // Agents are numbered level by level, so the leaves come last.
   const countLeavesReached = (runSeed: number): number => {

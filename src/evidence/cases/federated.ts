@@ -19,7 +19,7 @@ import { fromEdges } from '../../engine/modules/topologies/build/edges.ts';
 import type { Graph } from '../../engine/contract/graph.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { openWorld } from '../../engine/open.ts';
-import { modelState } from '../experiments/federated/runs.ts';
+import { federatedScenario, modelState } from '../experiments/federated/runs.ts';
 import { meanOf, numberIn, replicate } from '../summary.ts';
 import { secondLargestModulus } from '../theory/graphs/spectrum.ts';
 import { maximumDegreeWeights } from '../theory/graphs/weights.ts';
@@ -68,16 +68,8 @@ function quadraticScenario(
   { curvatures, minima, noise = 0, start = 0 }: Objectives,
   learner: JsonObject,
 ): JsonObject {
-  return {
-    version: 1,
-    seed: 1,
-    agents,
-    topology: { id: 'complete' },
-    network: { id: 'constant', meanSeconds: 0.1 },
-    protocol: { id: 'broadcast' },
-    environment: { id: 'quadratics', curvature: [curvatures], target: [minima], noise, start },
-    learner,
-  };
+  const environment = { id: 'quadratics', curvature: [curvatures], target: [minima], noise, start };
+  return federatedScenario(agents, learner, environment);
 }
 
 /** The server is agent 0, and a model is a single number. */
@@ -242,5 +234,5 @@ function buildTwoRings(n: number): Graph {
 function spectralGap(name: string, n: number): Outcome {
   const graph =
     name === 'disconnected' ? buildTwoRings(n) : buildCaseGraph({ agents: n, topology: { id: name } }, 1);
-  return { value: 1 - secondLargestModulus(maximumDegreeWeights(graph)).value, reps: 1 };
+  return { value: 1 - secondLargestModulus(maximumDegreeWeights(graph)), reps: 1 };
 }

@@ -1,9 +1,8 @@
 /** Runs the cases of cases.json on two-player matrix games, which gameSpecs.ts reads. */
 import type { World } from '../../engine/kernel/world.ts';
 import type { ReplicatorMemory } from '../../engine/modules/learners/games/replicator.ts';
-import { openWorld } from '../../engine/open.ts';
 import { greedyAction, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
-import { advanceToStep } from '../simulation.ts';
+import { advanceToStep, startWorld } from '../simulation.ts';
 import { additiveProjection, greedyJointAction, twoStepAdditiveChoice } from '../theory/additiveValues.ts';
 import type { Effort, Outcome, Translator } from '../types.ts';
 import { type ConvergenceSpec, parseGameCase, type ReplicatorSpec } from './gameSpecs.ts';
@@ -44,7 +43,7 @@ function runLearners({ game, learner, plays, isTarget }: ConvergenceSpec, { reps
   for (let done = 0; done < reps; done += PAIRS_PER_WORLD) {
     const pairs = Math.min(PAIRS_PER_WORLD, reps - done);
     const batch = rlScenario(game.environment, learner, 2 * pairs, seed + done);
-    const world = openWorld(batch, [], { checks: false });
+    const world = startWorld(batch);
     advanceToStep(world, plays);
     // Agents 2k and 2k + 1 play each other.
     for (let pair = 0; pair < pairs; pair++)
@@ -71,7 +70,7 @@ function runReplicator({ game, population, initialFractions, measure }: Replicat
   };
   // One run of two agents, with seed 1.
   const scenario = rlScenario(game.environment, learner, 2, 1);
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   return { value: measureOrbit(world, measure), reps: 1, scenario };
 }
 

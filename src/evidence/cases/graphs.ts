@@ -8,7 +8,7 @@ import { completeScenario } from '../../engine/scenario/parse.ts';
 import type { Choice } from '../../engine/contract/scenario.ts';
 import type { Graph } from '../../engine/contract/graph.ts';
 import type { Topology } from '../../engine/contract/topology.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario } from '../simulation.ts';
 import { numberIn } from '../summary.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
 
@@ -114,10 +114,8 @@ export function buildCaseGraph(spec: GraphSpec, seed: number): Graph {
 
 /** A scenario that displays the graph, for the link beside a measurement. */
 export const createGraphScenario = (spec: GraphSpec, seed: number): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   ...spec,
-  network: { id: 'constant' },
   protocol: { id: 'gossip' },
-  environment: singleUpdate,
 });

@@ -4,8 +4,7 @@
  */
 import type { Command } from '../../engine/contract/command.ts';
 import type { JsonObject } from '../../engine/contract/values.ts';
-import { openWorld } from '../../engine/open.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, startWorld } from '../simulation.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
 
 const AGENTS = 24;
@@ -40,17 +39,15 @@ export function lifeguardRatio({ metric }: Case, { seed }: Effort): Outcome | nu
 }
 
 const createScenario = (protocol: JsonObject, seed: number): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents: AGENTS,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.05 },
   protocol,
-  environment: singleUpdate,
 });
 
 function countFalseDeaths(protocol: JsonObject, seed: number): number {
-  const world = openWorld(createScenario(protocol, seed), createSlowdowns(), { checks: false });
+  const world = startWorld(createScenario(protocol, seed), createSlowdowns());
   world.advance(RUN_SECONDS);
   return world.notes.filter(({ kind, agent }) => kind === 'false death' && (agent ?? 0) >= SLOW_MEMBERS)
     .length;

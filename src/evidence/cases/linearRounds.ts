@@ -10,7 +10,7 @@ import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { secondLargestEigenvalue, secondLargestModulus } from '../theory/graphs/spectrum.ts';
 import { maximumDegreeWeights, metropolisWeights } from '../theory/graphs/weights.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, startWorld } from '../simulation.ts';
 import { captureNumbers } from '../summary.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
 import { LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
@@ -49,10 +49,10 @@ export function linearConsensusCase({ scenario: fields, metric }: Case, { seed }
     seed,
   };
   if (metric.includes('second-largest eigenvalue modulus'))
-    return { value: secondLargestModulus(weightMatrix(setup)).value, reps: 1, ...measureContraction(setup) };
+    return { value: secondLargestModulus(weightMatrix(setup)), reps: 1, ...measureContraction(setup) };
   if (metric === 'lambda_2')
     return {
-      value: secondLargestEigenvalue(weightMatrix(setup)).value,
+      value: secondLargestEigenvalue(weightMatrix(setup)),
       reps: 1,
       ...measureContraction(setup),
     };
@@ -92,12 +92,11 @@ function weightMatrix({ graphSpec, weights, seed }: Setup) {
 }
 
 const consensusScenario = ({ graphSpec, weights, seed }: Setup, start: JsonObject) => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   ...graphSpec,
   network,
   protocol: { id: 'linear-consensus', weights, periodSeconds: 1, ...start },
-  environment: singleUpdate,
 });
 
 /** The agents update their values for round r at time r. This stops just afterwards. */
@@ -134,7 +133,7 @@ function componentRepresentatives(world: World): number[] {
 /** The simulated asymptotic contraction of the error per round, to compare with the eigenvalue. */
 function measureContraction(setup: Setup): Pick<Outcome, 'engine' | 'scenario'> {
   const scenario = consensusScenario(setup, { initial: 'random' });
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const { x, truth } = layerState<LinearConsensusState>(world);
   const disagreement = (): number => Math.sqrt(x.reduce((sum, value) => sum + (value - truth.mean) ** 2, 0));
   const initial = disagreement();

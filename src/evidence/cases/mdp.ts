@@ -8,11 +8,11 @@ import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { boards, parseMap } from '../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../engine/modules/learners/shared/qTable.ts';
-import { openWorld } from '../../engine/open.ts';
 import { episodeReturns, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
 import { captureNumbers, meanOf, numberIn, numberInOr, replicate, textOf } from '../summary.ts';
 import { greedySteps, gridProcess, optimalValues } from '../theory/valueIteration.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
+import { startWorld } from '../simulation.ts';
 
 /** Episodes after which Q-learning's greedy path is read. */
 const EPISODES_TO_LEARN = 3000;
@@ -54,7 +54,7 @@ function cliffOptimum({ env }: JsonObject, { seed }: Effort): Outcome {
     1,
     seed,
   );
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   runEpisodes(world, EPISODES_TO_LEARN);
   const { q } = learnerMemory<QTable>(world);
   const steps = greedySteps(process, map.start, (state, action) => q[state * process.actions + action]);
@@ -94,7 +94,7 @@ function cliffReturn({ scenario: fields, metric }: Case, { reps, seed }: Effort)
   const scenarioFor = (replicateSeed: number) =>
     rlScenario({ id: 'grid-world', board: 'cliff' }, learner, 1, replicateSeed);
   const values = replicate(reps, seed, (replicateSeed) => {
-    const world = openWorld(scenarioFor(replicateSeed), [], { checks: false });
+    const world = startWorld(scenarioFor(replicateSeed));
     runEpisodes(world, episodes - last);
     const before = episodeReturns(world).totalReturn[0];
     runEpisodes(world, episodes);
@@ -153,7 +153,7 @@ function pursuitCase({ scenario: fields, metric }: Case, effort: Effort): Outcom
   };
   const scenarioFor = (seed: number) => rlScenario(environment, learner, agents, seed);
   const values = replicate(effort.reps, effort.seed, (seed) => {
-    const world = openWorld(scenarioFor(seed), [], { checks: false });
+    const world = startWorld(scenarioFor(seed));
     runEpisodes(world, from - 1);
     const before = episodeReturns(world).totalSteps[0];
     runEpisodes(world, to);
@@ -185,7 +185,7 @@ function parseSharing(policy: string): JsonObject {
 function randomCaptureTimes(scenarioFor: (seed: number) => JsonObject, { reps, seed }: Effort): Float64Array {
   const steps = new Float64Array(reps);
   for (let first = 0; first < reps; first += HUNTS_PER_WORLD) {
-    const world = openWorld(scenarioFor(seed + first), [], { checks: false });
+    const world = startWorld(scenarioFor(seed + first));
     const returns = episodeReturns(world);
     const last = Math.min(HUNTS_PER_WORLD, reps - first);
     for (let k = 0; k < last; k++) {

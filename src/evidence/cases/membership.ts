@@ -14,9 +14,8 @@ import {
   createRttEstimate,
   estimateTimeout,
 } from '../../engine/modules/remedies/shared/roundTrip.ts';
-import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, runFor, startWorld } from '../simulation.ts';
 import { meanOf, proportionOf, replicate } from '../summary.ts';
 import { failedProbe, messagesPerProbe } from '../theory/falseSuspicion.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
@@ -47,9 +46,8 @@ export const membershipCases: Translator = (testCase, effort) => {
 };
 
 const createSwimScenario = (n: number, protocol: JsonObject, network: JsonObject = {}): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   agents: n,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: LATENCY_SECONDS, ...network },
   protocol: {
     id: 'swim',
@@ -58,7 +56,6 @@ const createSwimScenario = (n: number, protocol: JsonObject, network: JsonObject
     phases: 'together',
     ...protocol,
   },
-  environment: singleUpdate,
 });
 
 function swimCase(testCase: Case, effort: Effort): Outcome | null {
@@ -107,8 +104,7 @@ function measureMessagesPerProbe(setup: ProbeSetup, { reps, seed }: Effort): Out
 /** Messages per member and period, over a whole number of periods. */
 function measureLoad(scenario: JsonObject, { seed, periods }: { seed: number; periods: number }): Outcome {
   const seeded = { ...scenario, seed };
-  const world = openWorld(seeded, [], { checks: false });
-  world.advance(periods * PERIOD_SECONDS - INSTANT_SECONDS);
+  const world = runFor(seeded, periods * PERIOD_SECONDS - INSTANT_SECONDS);
   return { value: world.transport.sent / (world.n * periods), reps: 1, scenario: seeded };
 }
 
@@ -125,7 +121,7 @@ function measureFirstPing(n: number, isRoundRobin: boolean, { reps, seed }: Effo
   const crashAt = 2.5 * PERIOD_SECONDS;
   const crash = { time: crashAt, do: 'crash', agent: n - 1 } as const;
   const run = (runSeed: number): number => {
-    const world = openWorld({ ...scenario, seed: runSeed }, [crash], { checks: false });
+    const world = startWorld({ ...scenario, seed: runSeed }, [crash]);
     const state = layerState<SwimState>(world);
     // `pingedAt` is Infinity until the crashed member is first pinged.
     world.advance(1000 * n * PERIOD_SECONDS, Infinity, () => state.pingedAt[n - 1] < Infinity);
@@ -140,7 +136,7 @@ function measureLongestGap(n: number, isRoundRobin: boolean, { seed }: Effort): 
     ...createSwimScenario(n, { selection: isRoundRobin ? 'round-robin' : 'random' }),
     seed,
   };
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const { target } = layerState<SwimState>(world);
   const lastProbedIn = new Map<number, number>();
   // Forty passes over the members, and more in a small group, where periods are cheap to simulate.
@@ -169,7 +165,7 @@ function runProbes(
 ): { counts: SwimCounts; scenario: JsonObject } {
   const protocol = { selection: 'random', indirect, suspicionMultiplier: 1000, buddy: true };
   const scenario = { ...createSwimScenario(n, protocol, { loss }), seed };
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const { counts } = layerState<SwimState>(world);
   world.advance(Math.ceil(probes / n) * PERIOD_SECONDS - INSTANT_SECONDS);
   return { counts, scenario };
@@ -186,13 +182,11 @@ const createPhiScenario = (
   detector: Pick<Values, 'periodSeconds' | 'deviationSeconds' | 'threshold'>,
   seed: number,
 ): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents: 2,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.01 },
   protocol: { id: 'phi-accrual', estimate: 'known', ...detector },
-  environment: singleUpdate,
 });
 
 /** The suspicion level φ at a given time after the latest heartbeat. */
@@ -200,7 +194,7 @@ function measurePhi(fields: JsonObject, { seed }: Effort): Outcome {
   const periodSeconds = Number(fields.mean_ms) / 1000;
   const deviationSeconds = Number(fields.std_ms) / 1000;
   const scenario = createPhiScenario({ periodSeconds, deviationSeconds, threshold: 16 }, seed);
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const state = layerState<PhiAccrualState>(world);
   const values = world.layer('protocol')?.values as Values;
   // Agent 1 crashes after its first heartbeat, so φ at agent 0 depends only on the elapsed time. `lastHeartbeatAt[0]`
@@ -215,7 +209,7 @@ function measurePhi(fields: JsonObject, { seed }: Effort): Outcome {
 function measureFalseSuspicions(fields: JsonObject, { reps, seed }: Effort): Outcome {
   const threshold = Number(fields.threshold);
   const scenario = createPhiScenario({ periodSeconds: 1, deviationSeconds: 0.1, threshold }, seed);
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const state = layerState<PhiAccrualState>(world);
   const targetIntervals = Math.max(reps, EXPECTED_FALSE_SUSPICIONS * 10 ** threshold);
   world.advance(targetIntervals * 2, Infinity, () => state.intervals >= targetIntervals);

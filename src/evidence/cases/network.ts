@@ -6,11 +6,11 @@ import { edgeCount, type Graph } from '../../engine/contract/graph.ts';
 import type { JsonObject } from '../../engine/contract/values.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { isConnected } from '../../engine/math/graphs/components.ts';
-import { meanOf, numberIn, replicate } from '../summary.ts';
+import { meanOf, numberIn, numberInOr, replicate } from '../summary.ts';
 import { meanClustering } from '../theory/graphs/clustering.ts';
 import { degreeShare } from '../theory/graphs/degrees.ts';
 import { giantFraction } from '../theory/graphs/giant.ts';
-import { diameter, meanPathLength } from '../theory/graphs/paths.ts';
+import { pathLengths } from '../theory/graphs/paths.ts';
 import { powerLawExponent } from '../theory/graphs/powerLaw.ts';
 import { criticalShare, type RemovalOrder, removeAgents } from '../theory/graphs/removal.ts';
 import { spectralRadius } from '../theory/graphs/spectrum.ts';
@@ -72,7 +72,7 @@ export const networkCases: Translator = (testCase, effort) => {
   return { ...meanOf(values), scenario: createGraphScenario(graphSpec, effort.seed) };
 };
 
-const pathLength = (graph: Graph): number => meanPathLength(graph).value;
+const pathLength = (graph: Graph): number => pathLengths(graph).mean;
 
 /** Measures that do not depend on the seed, so that one graph is enough. */
 function measureDeterministic(graphSpec: GraphSpec, metric: string, seed: number): number | number[] | null {
@@ -82,10 +82,11 @@ function measureDeterministic(graphSpec: GraphSpec, metric: string, seed: number
   if (/^edges$/.test(metric)) return edgeCount(graph());
   if (/^edges; diameter; mean shortest path$/.test(metric)) {
     const built = graph();
-    return [edgeCount(built), diameter(built).value, pathLength(built)];
+    const paths = pathLengths(built);
+    return [edgeCount(built), paths.diameter, paths.mean];
   }
   // The epidemic threshold: the reciprocal of the adjacency matrix's largest eigenvalue.
-  if (/1 ?\/ ?lambda_1/.test(metric)) return 1 / spectralRadius(graph()).value;
+  if (/1 ?\/ ?lambda_1/.test(metric)) return 1 / spectralRadius(graph());
   return null;
 }
 
@@ -115,8 +116,8 @@ function countGraphs({ tol }: Case, measureReps: number | undefined, { reps }: E
  * k>=8".
  */
 function fitExponent(graph: Graph, fields: JsonObject): number {
-  const minDegree = numberIn(String(fields.estimator ?? '').replace('>=', ' '), 'k');
-  return powerLawExponent(graph, Number.isNaN(minDegree) ? 8 : minDegree).exponent;
+  const estimator = String(fields.estimator ?? '').replace('>=', ' ');
+  return powerLawExponent(graph, numberInOr(estimator, 'k', 8));
 }
 
 const parseRemovalOrder = (fields: JsonObject): RemovalOrder =>

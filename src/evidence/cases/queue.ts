@@ -4,7 +4,6 @@
  * In the setups that simulate them, `environment.services` holds one row: the mean seconds of work at each service.
  */
 import type { JsonObject } from '../../engine/contract/values.ts';
-import { openWorld } from '../../engine/open.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import type { RequestState } from '../../engine/modules/environments/workloads/requests/metrics.ts';
 import { erlangB, erlangC } from '../theory/erlang.ts';
@@ -24,6 +23,7 @@ import {
 import { layerState } from '../layerState.ts';
 import { meanOf, numberIn, replicate, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
+import { runFor, startWorld } from '../simulation.ts';
 
 /** Most cases run this many replicates, which gives their result a confidence interval. */
 const REPLICATES = 8;
@@ -70,7 +70,7 @@ function openSystemCase(testCase: Case, { reps, seed }: Effort): Outcome | null 
   const replicates = testCase.tol.type === 'stat' ? Math.max(REPLICATES, reps) : REPLICATES;
   const end = secondsToComplete(completionsFor(testCase), parseArrivalRate(testCase.scenario));
   const runs = measureReplicates(setup, seed, replicates, end * WARM_UP, end);
-  return { ...summarizeRuns(runs, ...measurements), scenario: { ...serviceScenario(setup), seed } };
+  return { ...summarizeRuns(runs, ...measurements), scenario: serviceScenario(setup, seed) };
 }
 
 /** The length of one replicate, which a case can state as "one replication = 20000 customers". */
@@ -99,7 +99,7 @@ function erlangCase({ scenario: fields, metric }: Case, { seed }: Effort): Outco
     value: isLoss ? erlangB(servers, offered) : erlangC(servers, offered),
     reps: 1,
     engine: { value, reps, se },
-    scenario: { ...serviceScenario(setup), seed },
+    scenario: serviceScenario(setup, seed),
   };
 }
 
@@ -127,7 +127,7 @@ function shortestQueueCase({ scenario: fields, id, metric }: Case, { reps, seed 
   const end = numberIn(textOf(fields.run), 'T') || SUPERMARKET_SECONDS;
   const warmUp = numberIn(textOf(fields.run), 'first') || end * WARM_UP;
   const runs = measureReplicates(setup, seed, reps, warmUp, end);
-  return { ...summarizeRuns(runs, 'sojourn'), scenario: { ...serviceScenario(setup), seed } };
+  return { ...summarizeRuns(runs, 'sojourn'), scenario: serviceScenario(setup, seed) };
 }
 
 /** The relative error of Little's law, L = λW. It is exact between two empty states, so the run ends in one. */
@@ -137,7 +137,7 @@ function littlesLawCase({ seed }: Effort): Outcome {
     environment: { rate: 0.8, services: [[1]] },
     architecture: { id: 'monolith', layout: 'pooled' },
   };
-  const world = openWorld({ ...serviceScenario(setup), seed }, [], { checks: false });
+  const world = startWorld(serviceScenario(setup, seed));
   const state = layerState<RequestState>(world, 'environment');
   world.advance(Infinity, Infinity, () => state.answered >= COMPLETIONS && state.open.size === 0);
   const meanInSystem = state.occupancyIntegral / world.now;
@@ -146,7 +146,7 @@ function littlesLawCase({ seed }: Effort): Outcome {
   return {
     value: Math.abs(meanInSystem - throughput * meanSojourn) / meanInSystem,
     reps: 1,
-    scenario: { ...serviceScenario(setup), seed },
+    scenario: serviceScenario(setup, seed),
     reading:
       'M/M/1 at load 0.8, from an empty system to an empty one; L by integration over time, W by requests.',
   };
@@ -168,7 +168,7 @@ function closedNetworkCase(fields: JsonObject, { seed }: Effort): Outcome {
   const runs = measureReplicates(setup, seed, REPLICATES, end * WARM_UP, end);
   return {
     ...summarizeRuns(runs, 'throughput', 'sojourn'),
-    scenario: { ...serviceScenario(setup), seed },
+    scenario: serviceScenario(setup, seed),
     reading:
       'Each hop between stations takes the minimum network latency of 0.1 ms, which adds 0.2 ms to the response time.',
   };
@@ -195,7 +195,7 @@ function poolingCase(fields: JsonObject, { seed }: Effort): Outcome {
       measureService(setup, runSeed, end * WARM_UP, end).sojourn;
     return sojourn(split) / sojourn(shared);
   });
-  return { ...meanOf(ratios), scenario: { ...serviceScenario(split), seed } };
+  return { ...meanOf(ratios), scenario: serviceScenario(split, seed) };
 }
 
 /** The mean attempts per request and the probability of success, when attempts fail independently. */
@@ -214,7 +214,7 @@ function retryCase(fields: JsonObject, { seed }: Effort): Outcome {
   const runs = measureReplicates(setup, seed, REPLICATES, 0, end);
   const outcome = summarizeRuns(runs, 'attempts', 'lostShare');
   const [attempts, lost] = outcome.value as number[];
-  return { ...outcome, value: [attempts, 1 - lost], scenario: { ...serviceScenario(setup), seed } };
+  return { ...outcome, value: [attempts, 1 - lost], scenario: serviceScenario(setup, seed) };
 }
 
 /** Calls to the bottom service per client request, when it always fails and every layer retries. */
@@ -233,8 +233,7 @@ function retryAmplificationCase(fields: JsonObject, { seed }: Effort): Outcome {
     // `failing` is the error rate of the last service, and 0 workers means no limit.
     architecture: { id: 'microservices', services: count, retries, failing: 1, workers: 0 },
   };
-  const world = openWorld({ ...serviceScenario(setup), seed }, [], { checks: false });
-  world.advance(1e6);
+  const world = runFor(serviceScenario(setup, seed), 1e6);
   const deployment = layerState<DeploymentState>(world, 'architecture');
   // Every call offers the same work, so the work offered to the last service counts its calls.
   const bottomCalls = Math.round(deployment.offeredSeconds[count - 1] / callSeconds);
@@ -242,7 +241,7 @@ function retryAmplificationCase(fields: JsonObject, { seed }: Effort): Outcome {
     value: retryAmplification(count, retries),
     reps: 1,
     engine: { value: bottomCalls / deployment.completed, reps: deployment.completed, se: 0 },
-    scenario: { ...serviceScenario(setup), seed },
+    scenario: serviceScenario(setup, seed),
   };
 }
 
@@ -265,7 +264,7 @@ function fanOutCase(fields: JsonObject, { seed }: Effort): Outcome {
   const outcome = meanOf(runs.map(({ sojourn }) => (sojourn / seconds) * mean));
   return {
     ...outcome,
-    scenario: { ...serviceScenario(setup), seed },
+    scenario: serviceScenario(setup, seed),
     reading: 'Leaves have unlimited workers, so nothing queues.',
   };
 }

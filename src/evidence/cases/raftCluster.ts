@@ -3,6 +3,7 @@ import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { State } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { layerState } from '../layerState.ts';
+import { defaultScenario } from '../simulation.ts';
 
 export const raftState = (world: World): State => layerState<State>(world);
 
@@ -12,10 +13,8 @@ export const clusterScenario = (
   protocol: JsonObject,
   network: JsonObject = { id: 'constant', meanSeconds: 0.0075 },
 ): JsonObject => ({
-  version: 1,
-  seed: 1,
+  ...defaultScenario,
   agents: n,
-  topology: { id: 'complete' },
   network,
   protocol: { id: 'raft', ...protocol },
   environment: { id: 'records', rate: 0.01, writeShare: 1 },

@@ -12,6 +12,7 @@ import { LEADER } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { captureNumbers, meanOf, quantileOf, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
+import { startWorld } from '../simulation.ts';
 import { clusterScenario, raftState } from './raftCluster.ts';
 
 /** A run stops waiting for a new leader after this long. */
@@ -125,7 +126,7 @@ export function measureDowntime({ scenario: fields, metric, tol }: Case, effort:
 
 /** Crashes the leader at time 0, and returns the times in ms at which the first two followers time out. */
 function runUntilTwoTimeouts(scenario: JsonObject, seed: number): { firstMs: number; secondMs: number } {
-  const world = openWorld({ ...scenario, seed }, [{ time: 0, do: 'crash', agent: 0 }], { checks: false });
+  const world = startWorld({ ...scenario, seed }, [{ time: 0, do: 'crash', agent: 0 }]);
   world.advance(1, Infinity, () => raftState(world).elections >= 1);
   const firstMs = world.now * 1000;
   world.advance(1, Infinity, () => raftState(world).elections >= 2);

@@ -9,6 +9,7 @@ import { LEADER, type State } from '../../engine/modules/protocols/consensus/raf
 import { openWorld } from '../../engine/open.ts';
 import { meanOf, numberIn, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
+import { defaultScenario } from '../simulation.ts';
 import { raftState } from './raftCluster.ts';
 
 const PARTITION_AT = 2;
@@ -40,9 +41,8 @@ export function partitionCases({ scenario: fields, metric }: Case, { reps, seed 
 }
 
 const raftScenario = (agents: number, seed: number) => ({
-  version: 1,
+  ...defaultScenario,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'exponential', meanSeconds: 0.0075 },
   protocol: { id: 'raft', leaderAtStart: 0, electionTimeoutMax: TIMEOUT_SECONDS, snapshotEntries: 0 },
   environment: { id: 'records', rate: 20, timeoutSeconds: 0.5 },

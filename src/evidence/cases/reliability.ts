@@ -4,7 +4,6 @@
  */
 import type { JsonObject } from '../../engine/contract/values.ts';
 import { metricValues } from '../../engine/kernel/outcome.ts';
-import { openWorld } from '../../engine/open.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import type { RequestState } from '../../engine/modules/environments/workloads/requests/metrics.ts';
@@ -14,7 +13,7 @@ import { hammingBitError, hammingBlockError } from '../theory/hamming.ts';
 import { kOutOfNReliability, relayAccuracy } from '../theory/reliability.ts';
 import { summarizeRuns, type ServiceSetup, serviceScenario, measureReplicates, WARM_UP } from './serving.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, runFor, startWorld } from '../simulation.ts';
 import { captureNumbers, meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -63,12 +62,8 @@ function closedForm(fields: JsonObject, metric: string): number | null {
 
 /** Idle agents that crash at random. If `downSeconds` is null, they are never repaired. */
 const crashScenario = (agents: number, betweenSeconds: number, downSeconds: number | null) => ({
-  version: 1,
+  ...defaultScenario,
   agents,
-  topology: { id: 'complete' },
-  network: { id: 'constant' },
-  protocol: { id: 'flooding' },
-  environment: singleUpdate,
   faults: [{ id: 'crash', betweenSeconds, lastsSeconds: downSeconds ?? 0 }],
 });
 
@@ -97,7 +92,7 @@ function timeToFailureCase(testCase: Case, effort: Effort): Outcome | null {
   const repairSeconds = Number.isFinite(repairRate) ? secondsPerUnit / repairRate : null;
   const scenario = crashScenario(agents, secondsPerUnit / (agents * failRate), repairSeconds);
   const values = replicateWithin(testCase, effort, (seed) => {
-    const world = openWorld({ ...scenario, seed }, [], { checks: false });
+    const world = startWorld({ ...scenario, seed });
     world.advance(1e15, Infinity, () => agents - world.outages.down < needed);
     return world.now / secondsPerUnit;
   });
@@ -109,8 +104,7 @@ function availabilityCase(fields: JsonObject, { seed }: Effort): Outcome {
   const [up, down] = [Number(fields.mtbf), Number(fields.mttr)];
   const scenario = crashScenario(1, up, down);
   const shares = replicate(REPLICATES, seed, (runSeed) => {
-    const world = openWorld({ ...scenario, seed: runSeed }, [], { checks: false });
-    world.advance(REPAIR_CYCLES * (up + down));
+    const world = runFor({ ...scenario, seed: runSeed }, REPAIR_CYCLES * (up + down));
     return metricValues(world)['world.available'] / 100;
   });
   return {
@@ -131,10 +125,7 @@ function churnCase(fields: JsonObject, { seed }: Effort): Outcome {
   };
   const end = CHURN_SESSIONS * mean;
   const runs = measureReplicates(setup, seed, REPLICATES, end * WARM_UP, end);
-  return {
-    ...summarizeRuns(runs, 'meanInSystem', 'variance'),
-    scenario: { ...serviceScenario(setup), seed },
-  };
+  return { ...summarizeRuns(runs, 'meanInSystem', 'variance'), scenario: serviceScenario(setup, seed) };
 }
 
 /**
@@ -162,7 +153,7 @@ function stopAndWaitCase(fields: JsonObject, { seed }: Effort): Outcome | null {
     },
     loss,
   };
-  const world = openWorld({ ...serviceScenario(setup), seed }, [], { checks: false });
+  const world = startWorld(serviceScenario(setup, seed));
   const state = layerState<RequestState>(world, 'environment');
   const deployment = layerState<DeploymentState>(world, 'architecture');
   let answered = 0;
@@ -185,7 +176,7 @@ function stopAndWaitCase(fields: JsonObject, { seed }: Effort): Outcome | null {
   return {
     value: [transmissions, duplicated / answered],
     reps: answered,
-    scenario: { ...serviceScenario(setup), seed },
+    scenario: serviceScenario(setup, seed),
   };
 }
 

@@ -5,9 +5,8 @@
  */
 import type { JsonObject } from '../../engine/contract/values.ts';
 import type { RumourState } from '../../engine/modules/protocols/dissemination/rumour/state.ts';
-import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, startWorld } from '../simulation.ts';
 import { captureNumbers, meanOf, textOf } from '../summary.ts';
 import type { Effort, Outcome, Translator } from '../types.ts';
 import { readArrivalTimes } from './spread.ts';
@@ -41,12 +40,10 @@ export const rumourCases: Translator = ({ scenario: fields, metric }, effort) =>
   const k = Number(fields.k ?? 1);
   const n = typeof fields.n === 'number' ? fields.n : DEFAULT_SITES;
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     agents: n,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.1 },
     protocol: { id: 'rumour', ...parseVariant(fields), k, periodSeconds: PERIOD_SECONDS },
-    environment: singleUpdate,
   };
   const values = simulateCached(scenario, k, requiredEffort(fields, effort)).map(measure.read);
   const outcome: Outcome = measure.isTotal
@@ -107,7 +104,7 @@ function simulateCached(scenario: JsonObject, k: number, { reps, seed }: Effort)
 }
 
 function simulate(scenario: JsonObject, k: number): RunResult {
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const state = layerState<RumourState>(world);
   // Blind senders lose interest as they send, so the run also waits for their last messages to arrive.
   // Index 0 is the only update.

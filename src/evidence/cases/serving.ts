@@ -1,12 +1,12 @@
 // Simulates a queueing system as services that answer requests, for the cases on queues and reliability.
 
 import type { JsonObject } from '../../engine/contract/values.ts';
-import { openWorld } from '../../engine/open.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import { percentile } from '../../engine/modules/environments/workloads/requests/percentiles.ts';
 import type { RequestState } from '../../engine/modules/environments/workloads/requests/metrics.ts';
 import { layerState } from '../layerState.ts';
 import { meanOf } from '../summary.ts';
+import { defaultScenario, startWorld } from '../simulation.ts';
 
 /** The fraction of a run that is discarded before measuring. */
 export const WARM_UP = 0.1;
@@ -42,11 +42,13 @@ export interface ServiceMeasurement {
   p99: number;
 }
 
-/** The full scenario, without a seed. */
-export const serviceScenario = ({ agents, environment, architecture, loss = 0 }: ServiceSetup) => ({
-  version: 1,
+export const serviceScenario = (
+  { agents, environment, architecture, loss = 0 }: ServiceSetup,
+  seed: number,
+) => ({
+  ...defaultScenario,
+  seed,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: HOP_SECONDS, loss },
   // Nothing is shared, so this protocol sends no messages.
   protocol: { id: 'flooding' },
@@ -61,7 +63,7 @@ export function measureService(
   warmSeconds: number,
   endSeconds: number,
 ): ServiceMeasurement {
-  const world = openWorld({ ...serviceScenario(setup), seed }, [], { checks: false });
+  const world = startWorld(serviceScenario(setup, seed));
   const requests = layerState<RequestState>(world, 'environment');
   const deployment = layerState<DeploymentState>(world, 'architecture');
   world.advance(warmSeconds);

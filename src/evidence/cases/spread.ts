@@ -6,9 +6,8 @@ import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { readReceivedAt } from '../../engine/modules/environments/workloads/facts/arrivalTimes.ts';
 import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
-import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { singleUpdate, startWorld } from '../simulation.ts';
 import { captureNumbers, meanOf, numberIn, quantileOf, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -78,9 +77,7 @@ function gossipCase(testCase: Case, effort: Effort): Outcome | null {
     },
   };
   const sample = (read: (world: World) => number, reps = effort.reps) =>
-    replicateWithin(testCase, { ...effort, reps }, (seed) =>
-      read(openWorld({ ...scenario, seed }, [], { checks: false })),
-    );
+    replicateWithin(testCase, { ...effort, reps }, (seed) => read(startWorld({ ...scenario, seed })));
   const example = { ...scenario, seed: effort.seed };
   const estimateMean = (read: (world: World) => number): Outcome => ({
     ...meanOf(sample(read)),
@@ -128,7 +125,7 @@ function infectAndDieCase(testCase: Case, effort: Effort): Outcome | null {
     protocol: { id: 'infect-and-die', fanout: Number(fields.fanout ?? 3) },
   };
   const values = replicateWithin(testCase, effort, (seed) => {
-    const world = openWorld({ ...scenario, seed }, [], { checks: false });
+    const world = startWorld({ ...scenario, seed });
     world.advance(1e6, 1e9, () => world.transport.inFlight === 0);
     return world.items.reached[0] / world.n;
   });
@@ -148,7 +145,7 @@ function antiEntropyCase(testCase: Case, effort: Effort): Outcome | null {
   };
   const rounds = Number(fields.rounds ?? numberIn(metric, 'after'));
   const values = replicateWithin(testCase, effort, (seed) => {
-    const world = openWorld({ ...scenario, seed }, [], { checks: false });
+    const world = startWorld({ ...scenario, seed });
     return 1 - countReachedBefore(world, rounds * PERIOD_SECONDS) / world.n;
   });
   return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };

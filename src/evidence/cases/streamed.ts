@@ -10,7 +10,7 @@ import type { AnyModule, LayerSpec } from '../../engine/kernel/parts.ts';
 import { World } from '../../engine/kernel/world.ts';
 import { ACK } from '../../engine/modules/remedies/repeat/receiving.ts';
 import { partsOf } from '../../engine/open.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, singleUpdate } from '../simulation.ts';
 
 const metadata = { summary: 'A test module that is not in the catalog.', source: 'Evidence.', params: {} };
 const messages = [{ id: 'one', label: 'One', glyph: 'payload' as const }];
@@ -51,10 +51,8 @@ function openStreamWorld(
   extraLayers: readonly LayerSpec[] = [],
 ): World {
   const parts = partsOf({
-    version: 1,
+    ...defaultScenario,
     agents: 2,
-    topology: { id: 'complete' },
-    protocol: { id: 'flooding' },
     environment: { ...singleUpdate, meanSeconds: 1000 },
     ...scenario,
   });

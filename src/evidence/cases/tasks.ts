@@ -2,7 +2,6 @@
  * Runs the cases of cases.json on dividing tasks among workers. A case is a reference figure, with its experiment
  * described in the source's own terms, such as { tasks: 100, workers: 10, durations: "Exp(1), independent" }.
  */
-import { openWorld } from '../../engine/open.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { metricValues } from '../../engine/kernel/outcome.ts';
 import { agentLoad, type PoolState } from '../../engine/modules/architectures/teams/pool.ts';
@@ -10,7 +9,7 @@ import { listSchedule } from '../theory/listSchedule.ts';
 import { minCostAssignment } from '../theory/assignment.ts';
 import { bestOfSuccess, chainSuccess, unionError, verifiedSuccess } from '../theory/teamErrors.ts';
 import { layerState } from '../layerState.ts';
-import { CLOSED_LOOP, PARALLEL_STEPS, runToVerdict } from '../simulation.ts';
+import { CLOSED_LOOP, defaultScenario, PARALLEL_STEPS, runToVerdict, startWorld } from '../simulation.ts';
 import { meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -50,8 +49,7 @@ const numberAt = ({ scenario: fields }: Case, key: string): number => {
 
 /** Identical agents of full skill, on a network with negligible latency. */
 const baseScenario = {
-  version: 1,
-  topology: { id: 'complete' },
+  ...defaultScenario,
   network: { id: 'constant', meanSeconds: 0.001 },
   protocol: { id: 'broadcast' },
   population: { id: 'alike', skill: 1 },
@@ -166,7 +164,7 @@ function measureCoordinatorThroughput(testCase: Case, { seed }: Effort): Outcome
     },
   };
   const rates = replicate(THROUGHPUT_RUNS, seed, (runSeed) => {
-    const world = openWorld({ ...setup, seed: runSeed }, [], { checks: false });
+    const world = startWorld({ ...setup, seed: runSeed });
     const answered = () => metricValues(world)['environment.answered-tasks'];
     world.advance(WARM_UP_SECONDS);
     const before = answered();
@@ -225,7 +223,7 @@ function measureHighestLoad(testCase: Case, { reps, seed }: Effort): Outcome {
     },
   };
   const loads = replicate(reps, seed, (runSeed) => {
-    const world = openWorld({ ...setup, seed: runSeed }, [], { checks: false });
+    const world = startWorld({ ...setup, seed: runSeed });
     // The tasks are dispatched when the world opens, so it need not advance.
     const pool = layerState<PoolState>(world, 'architecture');
     return pool.agentQueues.reduce((highest, _, agent) => Math.max(highest, agentLoad(pool, agent)), 0);
@@ -246,7 +244,7 @@ function measureBestSkill(testCase: Case, effort: Effort): Outcome {
     architecture: { id: 'centralized', giving: 'skill' },
   };
   const best = replicateWithin(testCase, effort, (seed) => {
-    const { traits } = openWorld({ ...setup, seed }, [], { checks: false });
+    const { traits } = startWorld({ ...setup, seed });
     return (Math.max(...traits.skill) - mean) / deviation;
   });
   return { ...meanOf(best), scenario: { ...setup, seed: effort.seed } };

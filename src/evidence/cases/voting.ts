@@ -8,7 +8,7 @@ import type { PollState } from '../../engine/modules/protocols/opinions/polling/
 import type { QuorumState } from '../../engine/modules/protocols/replication/partialQuorum/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, startWorld } from '../simulation.ts';
 import { meanOf, proportionOf, textOf } from '../summary.ts';
 import { juryCorrect, weightedJuryCorrect } from '../theory/jury.ts';
 import { majorityAvailability } from '../theory/quorumAvailability.ts';
@@ -67,12 +67,10 @@ function opinionCase(
     ? { id: 'majority-dynamics', samples: Number(samples), itself: true, share, periodSeconds: ROUND_SECONDS }
     : { id: 'voter', timing: 'ticks', share, periodSeconds: n * STEP_SECONDS };
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     agents: n,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: (isSynchronous ? ROUND_SECONDS : STEP_SECONDS) / 10 },
     protocol,
-    environment: singleUpdate,
   };
   const key = JSON.stringify([scenario, reps, seed]);
   if (cache?.key !== key) {
@@ -93,7 +91,7 @@ function opinionCase(
 }
 
 function runToConsensus(scenario: JsonObject, isSynchronous: boolean): Consensus {
-  const world = openWorld(scenario, [], { checks: false });
+  const world = startWorld(scenario);
   const state = layerState<PollState>(world);
   world.advance(MAX_SECONDS, Infinity, () => state.agreedAt < Infinity);
   // Step s starts at s × STEP_SECONDS, and its reply arrives a fifth of a step later. Round r starts at time
@@ -165,13 +163,11 @@ function majorityQuorumCase(fields: JsonObject, { seed }: Effort): Outcome {
 function partialQuorumCase(fields: JsonObject, { seed, reps }: Effort): Outcome {
   const [replicas, read, write] = [Number(fields.N), Number(fields.R), Number(fields.W)];
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     seed,
     agents: replicas,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: STEP_SECONDS },
     protocol: { id: 'partial-quorum', read, write, periodSeconds: ROUND_SECONDS },
-    environment: singleUpdate,
   };
   const world = openWorld(scenario);
   const state = layerState<QuorumState>(world);

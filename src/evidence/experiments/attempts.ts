@@ -1,19 +1,16 @@
 /** The model of repeated attempts against the recorded votes, cascades and debates of real LLMs. */
 import type { JsonObject } from '../../engine/contract/values.ts';
 import { presets } from '../../engine/modules/environments/workloads/attempts/presets.ts';
-import { finalMetric } from '../simulation.ts';
+import { defaultScenario, finalMetric } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
 const TASKS = 10_000;
 const common = { family: 'attempts', how: 'engine', kind: 'published' } as const;
 
 const scenarioOf = (agents: number, environment: JsonObject, strategy: string, seed: number): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents,
-  topology: { id: 'complete' },
-  network: { id: 'constant' },
-  protocol: { id: 'flooding' },
   environment: { id: 'attempts', limit: TASKS, ...environment },
   architecture: { id: 'sampling', strategy },
 });

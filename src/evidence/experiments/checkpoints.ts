@@ -1,4 +1,4 @@
-import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
+import { CLOSED_LOOP, defaultScenario, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
 const TASKS = 4000;
@@ -30,12 +30,9 @@ const checkpointExperiment = (everySeconds: number): Experiment => {
       'M(e^(s/M) − 1) per interval; minimal near √(2 × save × M), here 7: Young, Communications of the ACM 17(9), 1974',
     run({ seed }) {
       const scenario = {
-        version: 1,
+        ...defaultScenario,
         seed,
         agents: 1,
-        topology: { id: 'complete' },
-        network: { id: 'constant' },
-        protocol: { id: 'flooding' },
         environment: {
           id: 'tasks',
           arrivals: CLOSED_LOOP,

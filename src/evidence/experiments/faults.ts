@@ -1,7 +1,7 @@
 /** Compares the fault modules with published results on burst loss, percolation, attacks and cascades. */
 import { exp } from '../../engine/math/index.ts';
 import { openWorld } from '../../engine/open.ts';
-import { singleUpdate } from '../simulation.ts';
+import { defaultScenario, runFor, singleUpdate, startWorld } from '../simulation.ts';
 import { meanOf, replicate } from '../summary.ts';
 import type { Experiment, Outcome } from '../types.ts';
 
@@ -114,13 +114,11 @@ export const faultCases: readonly Experiment[] = [
 
 /** Two agents that exchange a heartbeat every second over a channel with bursts of loss. */
 const burstScenario = (seed: number) => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents: 2,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.01 },
   protocol: { id: 'heartbeat', periodSeconds: 1 },
-  environment: singleUpdate,
   faults: [
     { id: 'loss', share: LOSS_IN_BURST, betweenSeconds: MEAN_GAP_SECONDS, lastsSeconds: MEAN_BURST_SECONDS },
   ],
@@ -134,7 +132,7 @@ interface LossRates {
 
 /** The loss rates of agent 0's messages in one run. */
 function measureLoss(seed: number): LossRates {
-  const world = openWorld(burstScenario(seed), [], { checks: false });
+  const world = startWorld(burstScenario(seed));
   const isLost: boolean[] = [];
   world.onArrival = ({ from }, lost) => {
     if (from === 0) isLost.push(lost);
@@ -161,17 +159,15 @@ function broadcastReach(
   crash: { many: number; who?: 'connected' },
 ): number {
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     seed,
     agents,
     topology,
-    protocol: { id: 'flooding' },
     network: { id: 'constant', meanSeconds: 0.1 },
     environment: { ...singleUpdate, origin: agents - 1 },
     faults: [{ ...permanentCrash, ...crash }],
   };
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(SPREAD_SECONDS);
+  const world = runFor(scenario, SPREAD_SECONDS);
   // The broadcast is the run's only item.
   return world.items.reached[0] / agents;
 }
@@ -199,13 +195,10 @@ function giantComponentFraction(q: number, d: number): number {
 /** The fraction of agents that survive the cascade after the best connected agent, or a random one, crashes. */
 function cascadeSurvival(seed: number, who: 'connected' | 'random'): number {
   const world = openWorld({
-    version: 1,
+    ...defaultScenario,
     seed,
     agents: 200,
     topology: scaleFree,
-    protocol: { id: 'flooding' },
-    network: { id: 'constant' },
-    environment: singleUpdate,
     faults: [
       { ...permanentCrash, who },
       { id: 'cascade', spare: 0.3 },

@@ -6,7 +6,7 @@ import {
   type RelayLoss,
   relayModels,
 } from '../../engine/modules/architectures/teams/relayModels.ts';
-import { CLOSED_LOOP, finalMetric } from '../simulation.ts';
+import { CLOSED_LOOP, defaultScenario, finalMetric } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
 const ITEMS = 10_000;
@@ -22,12 +22,10 @@ const scenarioOf = (
   architecture: JsonObject,
   seed: number,
 ): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.0001 },
-  protocol: { id: 'flooding' },
   population: { id: 'alike', skill: 1, memory: 1000 },
   environment: { id: 'tasks', arrivals: CLOSED_LOOP, difficulty: 0, spread: 0, tools: 1, ...environment },
   architecture: { budget: 100_000, tests: false, ...architecture },

@@ -1,30 +1,18 @@
 /** Compares simulated mitigations with their closed forms. `remedyCases`, at the end, lists the experiments. */
 import { log } from '../../engine/math/index.ts';
 import { metricValues } from '../../engine/kernel/outcome.ts';
-import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { runCorruptedStream, type StreamState, openArqStream } from '../cases/streamed.ts';
 import { reedSolomonFailure } from '../theory/codes.ts';
 import { erlangB } from '../theory/erlang.ts';
 import { hammingBlockError } from '../theory/hamming.ts';
 import { juryCorrect } from '../theory/jury.ts';
-import { serviceScenario } from '../cases/serving.ts';
-import { CLOSED_LOOP, finalMetric } from '../simulation.ts';
-import { proportionOf } from '../summary.ts';
+import { serviceScenario, type ServiceSetup } from '../cases/serving.ts';
+import { CLOSED_LOOP, defaultScenario, finalMetric, runFor } from '../simulation.ts';
+import { proportionOf, proportionTolerance } from '../summary.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
 
-const defineExperiment = (
-  id: string,
-  description: Omit<Case, 'id' | 'family' | 'how' | 'kind'>,
-  run: Experiment['run'],
-): Experiment => ({
-  id: `REMEDY-${id}`,
-  family: 'reliab',
-  how: 'engine',
-  kind: 'closed',
-  ...description,
-  run,
-});
+const caseDefaults = { family: 'reliab', how: 'engine', kind: 'closed' } as const;
 
 const MESSAGES = 20_000;
 /** The propagation delay, in units of a message's transmission time. */
@@ -48,23 +36,21 @@ const arqUtilisation = {
 const arqExperiment = (
   scheme: keyof typeof arqUtilisation,
   { window, loss }: { window: number; loss: number },
-): Experiment =>
-  defineExperiment(
-    `${scheme}-${window}-${loss}`,
-    {
-      scenario: { protocol: scheme, window, loss, delay_in_messages: DELAY },
-      metric: 'link utilization',
-      expected: arqUtilisation[scheme](window, DELAY, loss),
-      tol: { type: 'rel', value: 0.01 },
-      source: 'Stallings, Data and Computer Communications, 2007, appendix 7A',
-    },
-    ({ seed }) => {
-      const world = openArqStream({ scheme, window }, { count: MESSAGES, delay: DELAY, loss, seed });
-      const state = layerState<StreamState>(world);
-      world.advance(1e9, Infinity, () => state.received >= MESSAGES);
-      return { value: state.received / state.lastAt, reps: MESSAGES };
-    },
-  );
+): Experiment => ({
+  ...caseDefaults,
+  id: `REMEDY-${scheme}-${window}-${loss}`,
+  scenario: { protocol: scheme, window, loss, delay_in_messages: DELAY },
+  metric: 'link utilization',
+  expected: arqUtilisation[scheme](window, DELAY, loss),
+  tol: { type: 'rel', value: 0.01 },
+  source: 'Stallings, Data and Computer Communications, 2007, appendix 7A',
+  run({ seed }) {
+    const world = openArqStream({ scheme, window }, { count: MESSAGES, delay: DELAY, loss, seed });
+    const state = layerState<StreamState>(world);
+    world.advance(1e9, Infinity, () => state.received >= MESSAGES);
+    return { value: state.received / state.lastAt, reps: MESSAGES };
+  },
+});
 
 /** The tasks, messages or seconds in one of the experiments below. */
 const TRIALS = 20_000;
@@ -82,11 +68,8 @@ function measureVoteAccuracy(
   seed: number,
 ): Outcome {
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     agents: 1,
-    topology: { id: 'complete' },
-    network: { id: 'constant' },
-    protocol: { id: 'flooding' },
     environment: {
       id: 'tasks',
       arrivals: CLOSED_LOOP,
@@ -105,16 +88,6 @@ function measureVoteAccuracy(
   const accuracy = finalMetric({ ...scenario, seed }, 'environment.stepsRight') / 100;
   return { ...proportionOf(accuracy, TRIALS), scenario: { ...scenario, seed } };
 }
-
-/** Four standard errors of a proportion p. */
-const proportionTolerance = (p: number): Case['tol'] => ({
-  type: 'stat',
-  sd: Math.sqrt(p * (1 - p)),
-  se_ref: 0,
-  z: 4,
-  bias: 0,
-  min_reps: TRIALS,
-});
 
 /**
  * The accuracy of n jurors who find the same tasks hard: Condorcet’s formula averaged over uniformly
@@ -135,24 +108,22 @@ const residualErrorExperiment = (
   code: object,
   { bytes, bitErrors }: { bytes: number; bitErrors: number },
   description: Pick<Case, 'metric' | 'expected' | 'source'> & { expected: number },
-): Experiment =>
-  defineExperiment(
-    `code-${Object.values(code).join('-')}`,
-    {
-      scenario: { ...code, bytes, bit_error: bitErrors },
-      ...description,
-      tol: proportionTolerance(description.expected),
-    },
-    ({ seed }) => {
-      const world = runCorruptedStream([{ id: 'correct', ...code }], {
-        count: TRIALS,
-        bytes,
-        bitErrors,
-        seed,
-      });
-      return proportionOf(1 - layerState<StreamState>(world).received / TRIALS, TRIALS);
-    },
-  );
+): Experiment => ({
+  ...caseDefaults,
+  id: `REMEDY-code-${Object.values(code).join('-')}`,
+  scenario: { ...code, bytes, bit_error: bitErrors },
+  ...description,
+  tol: proportionTolerance(description.expected, TRIALS),
+  run({ seed }) {
+    const world = runCorruptedStream([{ id: 'correct', ...code }], {
+      count: TRIALS,
+      bytes,
+      bitErrors,
+      seed,
+    });
+    return proportionOf(1 - layerState<StreamState>(world).received / TRIALS, TRIALS);
+  },
+});
 
 const SERVERS = 5;
 /** The offered load, in erlangs. */
@@ -160,15 +131,14 @@ const OFFERED = 4;
 
 /** The rejection rate when the concurrency limit equals the number of servers: an Erlang loss system. */
 function measureRejectionRate(seed: number): Outcome {
-  const base = serviceScenario({
+  const setup: ServiceSetup = {
     agents: SERVERS,
     environment: { rate: OFFERED, services: [[1]] },
     architecture: { id: 'monolith', layout: 'pooled' },
-  });
+  };
   // Each server has one place, so no request waits.
-  const scenario = { ...base, seed, remedies: [{ id: 'shed', places: 1 }] };
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(TRIALS);
+  const scenario = { ...serviceScenario(setup, seed), remedies: [{ id: 'shed', places: 1 }] };
+  const world = runFor(scenario, TRIALS);
   return { value: metricValues(world)['remedies.0.turned-away'] / 100, reps: TRIALS * OFFERED, scenario };
 }
 
@@ -178,18 +148,15 @@ const CRASHED_HUBS = 160;
 /** The fraction of survivors that a broadcast reaches after the hubs crash and the topology heals. */
 function measureReachAfterHealing(seed: number): Outcome {
   const scenario = {
-    version: 1,
+    ...defaultScenario,
     seed,
     agents: HEALING_AGENTS,
     topology: { id: 'barabasi-albert', links: 2 },
-    protocol: { id: 'flooding' },
-    network: { id: 'constant' },
     environment: { id: 'facts', limit: 2, origin: HEALING_AGENTS - 1 },
     faults: [{ id: 'crash', law: 'once', lastsSeconds: 0, who: 'connected', many: CRASHED_HUBS }],
     remedies: [{ id: 'heal', noticeSeconds: 0 }],
   };
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(1000);
+  const world = runFor(scenario, 1000);
   // The first broadcast overlaps the crashes, so the second is measured.
   return { value: world.items.reached[1] / (HEALING_AGENTS - CRASHED_HUBS), reps: 1, scenario };
 }
@@ -210,67 +177,63 @@ export const remedyCases: readonly Experiment[] = [
   arqExperiment('back', { window: 4, loss: 0 }),
   arqExperiment('back', { window: 9, loss: 0.05 }),
   arqExperiment('back', { window: 9, loss: 0.2 }),
-  defineExperiment(
-    'triple',
-    {
-      scenario: { system: 'triple modular redundancy, perfect voter', module_reliability: 0.7 },
-      metric: 'reliability p²(3 − 2p)',
-      expected: bestOfThree,
-      tol: proportionTolerance(bestOfThree),
-      source: 'Lyons & Vanderkulk, IBM Journal of Research and Development 6(2), 1962',
+  {
+    ...caseDefaults,
+    id: 'REMEDY-triple',
+    scenario: { system: 'triple modular redundancy, perfect voter', module_reliability: 0.7 },
+    metric: 'reliability p²(3 − 2p)',
+    expected: bestOfThree,
+    tol: proportionTolerance(bestOfThree, TRIALS),
+    source: 'Lyons & Vanderkulk, IBM Journal of Research and Development 6(2), 1962',
+    run: ({ seed }) => measureVoteAccuracy({ copies: 3 }, { p: 0.7, spread: 0 }, seed),
+  },
+  {
+    ...caseDefaults,
+    id: 'REMEDY-ahead-by-three',
+    scenario: { votes: 'until one answer of two is ahead by three', competence: 0.7 },
+    metric: 'P(correct) = p³/(p³ + (1 − p)³)',
+    expected: aheadByThree,
+    tol: proportionTolerance(aheadByThree, TRIALS),
+    source: 'Gambler’s ruin, as in arXiv:2511.09030',
+    run: ({ seed }) =>
+      measureVoteAccuracy({ copies: 99, rule: 'ahead', lead: 3 }, { p: 0.7, spread: 0 }, seed),
+  },
+  {
+    ...caseDefaults,
+    id: 'REMEDY-jury-correlated',
+    scenario: { jurors: 5, competence: 0.7, spread_of_difficulty: 0.3 },
+    metric: 'P(correct) of a majority whose members err on the same tasks',
+    expected: correlated,
+    tol: proportionTolerance(correlated, TRIALS),
+    source:
+      'Condorcet 1785, averaged over tasks of unequal difficulty; Ladha, American Journal of Political Science 36(3), 1992',
+    run: ({ seed }) => measureVoteAccuracy({ copies: 5 }, { p: 0.7, spread: 0.3 }, seed),
+  },
+  {
+    ...caseDefaults,
+    id: 'REMEDY-shed',
+    scenario: { servers: SERVERS, offered: OFFERED, capacity: SERVERS },
+    metric: 'share of requests rejected',
+    expected: erlangB(SERVERS, OFFERED),
+    tol: { type: 'abs', value: 0.01 },
+    source: 'Erlang’s loss formula',
+    run: ({ seed }) => measureRejectionRate(seed),
+  },
+  {
+    ...caseDefaults,
+    id: 'REMEDY-heal',
+    scenario: {
+      graph: 'Barabási–Albert',
+      agents: HEALING_AGENTS,
+      failed: `the ${CRASHED_HUBS} best connected`,
     },
-    ({ seed }) => measureVoteAccuracy({ copies: 3 }, { p: 0.7, spread: 0 }, seed),
-  ),
-  defineExperiment(
-    'ahead-by-three',
-    {
-      scenario: { votes: 'until one answer of two is ahead by three', competence: 0.7 },
-      metric: 'P(correct) = p³/(p³ + (1 − p)³)',
-      expected: aheadByThree,
-      tol: proportionTolerance(aheadByThree),
-      source: 'Gambler’s ruin, as in arXiv:2511.09030',
-    },
-    ({ seed }) => measureVoteAccuracy({ copies: 99, rule: 'ahead', lead: 3 }, { p: 0.7, spread: 0 }, seed),
-  ),
-  defineExperiment(
-    'jury-correlated',
-    {
-      scenario: { jurors: 5, competence: 0.7, spread_of_difficulty: 0.3 },
-      metric: 'P(correct) of a majority whose members err on the same tasks',
-      expected: correlated,
-      tol: proportionTolerance(correlated),
-      source:
-        'Condorcet 1785, averaged over tasks of unequal difficulty; Ladha, American Journal of Political Science 36(3), 1992',
-    },
-    ({ seed }) => measureVoteAccuracy({ copies: 5 }, { p: 0.7, spread: 0.3 }, seed),
-  ),
-  defineExperiment(
-    'shed',
-    {
-      scenario: { servers: SERVERS, offered: OFFERED, capacity: SERVERS },
-      metric: 'share of requests rejected',
-      expected: erlangB(SERVERS, OFFERED),
-      tol: { type: 'abs', value: 0.01 },
-      source: 'Erlang’s loss formula',
-    },
-    ({ seed }) => measureRejectionRate(seed),
-  ),
-  defineExperiment(
-    'heal',
-    {
-      scenario: {
-        graph: 'Barabási–Albert',
-        agents: HEALING_AGENTS,
-        failed: `the ${CRASHED_HUBS} best connected`,
-      },
-      metric: 'share of surviving agents reached by a broadcast',
-      expected: 1,
-      tol: { type: 'exact' },
-      source:
-        'Neighbours of a failed node are relinked and stay connected: Hayes, Rustagi, Saia & Trehan, PODC 2008',
-    },
-    ({ seed }) => measureReachAfterHealing(seed),
-  ),
+    metric: 'share of surviving agents reached by a broadcast',
+    expected: 1,
+    tol: { type: 'exact' },
+    source:
+      'Neighbours of a failed node are relinked and stay connected: Hayes, Rustagi, Saia & Trehan, PODC 2008',
+    run: ({ seed }) => measureReachAfterHealing(seed),
+  },
   residualErrorExperiment(
     { code: 'hamming' },
     { bytes: 8, bitErrors: 0.01 },

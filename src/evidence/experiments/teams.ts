@@ -4,16 +4,11 @@ import { expectedAccuracy } from '../../engine/modules/architectures/teams/share
 import type { TeamState } from '../../engine/modules/architectures/teams/shared/defineTeam.ts';
 import { weightedJuryCorrect } from '../theory/jury.ts';
 import { layerState } from '../layerState.ts';
-import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS, runToVerdict } from '../simulation.ts';
-import { meanOf, proportionOf, replicate } from '../summary.ts';
-import type { Case, Outcome, Experiment } from '../types.ts';
+import { CLOSED_LOOP, defaultScenario, finalMetric, PARALLEL_STEPS, runToVerdict } from '../simulation.ts';
+import { meanOf, meanTolerance, proportionOf, proportionTolerance, replicate } from '../summary.ts';
+import type { Outcome, Experiment } from '../types.ts';
 
-const defineExperiment = (
-  id: string,
-  description: Omit<Case, 'id' | 'family' | 'how'>,
-  run: Experiment['run'],
-  how: Case['how'] = 'engine',
-): Experiment => ({ id: `TEAM-${id}`, family: 'teams', how, ...description, run });
+const caseDefaults = { family: 'teams', how: 'engine' } as const;
 
 const DIFFICULTY = 0.45;
 
@@ -28,9 +23,8 @@ interface Team {
 
 /** A team on a closed loop of equally difficult tasks. */
 const teamScenario = ({ agents, tasks, steps, population, architecture }: Team): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.1 },
   protocol: { id: 'broadcast' },
   environment: {
@@ -129,78 +123,57 @@ function compareIncentives(seed: number): Outcome {
   };
 }
 
-/** Four standard errors of a proportion p, plus `bias`. */
-const proportionTolerance = (p: number, bias: number): Case['tol'] => ({
-  type: 'stat',
-  sd: Math.sqrt(p * (1 - p)),
-  se_ref: 0,
-  z: 4,
-  bias,
-  min_reps: JURY_TASKS,
-});
-
 /** Heterogeneous teams: voting, reputation and incentives. */
 export const teamCases: readonly Experiment[] = [
-  defineExperiment(
-    'jury-majority',
-    {
-      scenario: { competences: JURY, weights: 'equal' },
-      metric: 'P(correct)',
-      expected: 0.877,
-      tol: proportionTolerance(0.877, 0.0005),
-      kind: 'published',
-      source:
-        'Shapley & Grofman, Optimizing group judgmental accuracy in the presence of interdependencies, Public Choice 43, 1984: majority of (.9, .9, .6, .6, .6)',
-    },
-    ({ seed }) => measureJury('alike', seed),
-  ),
-  defineExperiment(
-    'jury-learned',
-    {
-      scenario: { competences: JURY, weights: 'log-odds of beta reputations' },
-      metric: 'P(correct), learning included',
-      expected: 0.927,
-      tol: proportionTolerance(0.927, 0.005),
-      kind: 'closed',
-      source:
-        'Jøsang & Ismail 2002 within Nitzan & Paroush 1982: the estimates converge to the optimal weights at little cost',
-    },
-    ({ seed }) => measureJury('record', seed),
-  ),
-  defineExperiment(
-    'beta-expectation',
-    {
-      scenario: { competence: 0.6, verified: OBSERVED_TASKS },
-      metric: 'mean reputation (r + 1)/(r + s + 2)',
-      expected: (OBSERVED_TASKS * 0.6 + 1) / (OBSERVED_TASKS + 2),
-      tol: {
-        type: 'stat',
-        sd: Math.sqrt(OBSERVED_TASKS * 0.6 * 0.4) / (OBSERVED_TASKS + 2),
-        se_ref: 0,
-        z: 4,
-        bias: 0,
-        min_reps: 400,
-      },
-      kind: 'closed',
-      source: 'Jøsang & Ismail, The beta reputation system, 2002, eq. for E(p), with r binomial',
-    },
-    ({ seed, reps }) => ({
+  {
+    ...caseDefaults,
+    id: 'TEAM-jury-majority',
+    scenario: { competences: JURY, weights: 'equal' },
+    metric: 'P(correct)',
+    expected: 0.877,
+    tol: proportionTolerance(0.877, JURY_TASKS, 0.0005),
+    kind: 'published',
+    source:
+      'Shapley & Grofman, Optimizing group judgmental accuracy in the presence of interdependencies, Public Choice 43, 1984: majority of (.9, .9, .6, .6, .6)',
+    run: ({ seed }) => measureJury('alike', seed),
+  },
+  {
+    ...caseDefaults,
+    id: 'TEAM-jury-learned',
+    scenario: { competences: JURY, weights: 'log-odds of beta reputations' },
+    metric: 'P(correct), learning included',
+    expected: 0.927,
+    tol: proportionTolerance(0.927, JURY_TASKS, 0.005),
+    kind: 'closed',
+    source:
+      'Jøsang & Ismail 2002 within Nitzan & Paroush 1982: the estimates converge to the optimal weights at little cost',
+    run: ({ seed }) => measureJury('record', seed),
+  },
+  {
+    ...caseDefaults,
+    id: 'TEAM-beta-expectation',
+    scenario: { competence: 0.6, verified: OBSERVED_TASKS },
+    metric: 'mean reputation (r + 1)/(r + s + 2)',
+    expected: (OBSERVED_TASKS * 0.6 + 1) / (OBSERVED_TASKS + 2),
+    tol: meanTolerance(Math.sqrt(OBSERVED_TASKS * 0.6 * 0.4) / (OBSERVED_TASKS + 2), 400),
+    kind: 'closed',
+    source: 'Jøsang & Ismail, The beta reputation system, 2002, eq. for E(p), with r binomial',
+    run: ({ seed, reps }) => ({
       ...meanOf(replicate(reps, seed, noviceReputation)),
       scenario: { ...juryScenario(OBSERVED_TASKS, 'record'), seed },
     }),
-  ),
-  defineExperiment(
-    'incentives',
-    {
-      scenario: { members: 7, selfish: 'all', effort_cost: 0.15 },
-      metric: 'ranking of reward schemes by effort',
-      expected: 'equal share < difference rewards; equal share < Shapley',
-      tol: { type: 'order' },
-      kind: 'published',
-      source:
-        'Holmström, Moral hazard in teams, 1982 (an equal share invites free riding); Wolpert & Tumer 2002 (difference rewards align)',
-    },
-    ({ seed }) => compareIncentives(seed),
-    'order',
-  ),
+  },
+  {
+    ...caseDefaults,
+    id: 'TEAM-incentives',
+    scenario: { members: 7, selfish: 'all', effort_cost: 0.15 },
+    metric: 'ranking of reward schemes by effort',
+    expected: 'equal share < difference rewards; equal share < Shapley',
+    tol: { type: 'order' },
+    kind: 'published',
+    source:
+      'Holmström, Moral hazard in teams, 1982 (an equal share invites free riding); Wolpert & Tumer 2002 (difference rewards align)',
+    how: 'order',
+    run: ({ seed }) => compareIncentives(seed),
+  },
 ];

@@ -2,8 +2,11 @@ import type { FullName } from '../../engine/contract/metric.ts';
 import type { JsonObject } from '../../engine/contract/values.ts';
 import { log } from '../../engine/math/index.ts';
 import { meanQueueWait } from '../theory/erlang.ts';
-import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
-import type { Case, Outcome, Experiment } from '../types.ts';
+import { CLOSED_LOOP, defaultScenario, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
+import type { Outcome, Experiment } from '../types.ts';
+import { meanTolerance, proportionTolerance } from '../summary.ts';
+
+const caseDefaults = { family: 'teams', how: 'engine', kind: 'closed' } as const;
 
 const TASKS = 4000;
 const POOL_TASKS = 20 * TASKS;
@@ -20,10 +23,9 @@ interface Team {
 
 /** A team with identical steps, lossless handoffs and an ample budget. */
 const teamScenario = (seed: number, { agents, accuracy, environment, architecture }: Team): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.001 },
   protocol: { id: 'broadcast' },
   environment: {
@@ -95,28 +97,6 @@ const poolScenario = (seed: number): JsonObject =>
     architecture: { id: 'pool', testCatches: 0, testAlarms: 0 },
   });
 
-const defineExperiment = (
-  id: string,
-  description: Pick<Case, 'scenario' | 'metric' | 'expected' | 'tol' | 'source'>,
-  run: (seed: number) => Outcome,
-): Experiment => ({
-  id: `TURN-${id}`,
-  family: 'teams',
-  how: 'engine',
-  kind: 'closed',
-  ...description,
-  run: ({ seed }) => run(seed),
-});
-
-/** Four standard errors, if the result of one task has the deviation `sd`. */
-const statisticalTolerance = (sd: number): Case['tol'] => ({
-  type: 'stat',
-  sd,
-  se_ref: 0,
-  z: 4,
-  bias: 0,
-  min_reps: TASKS,
-});
 const RETRY_SETTINGS = {
   steps: STEPS,
   step_success: STEP_ACCURACY,
@@ -126,64 +106,61 @@ const RETRY_SETTINGS = {
 
 /** Turns, errors and queues of teams against closed forms. */
 export const turnCases: readonly Experiment[] = [
-  defineExperiment(
-    'redo-success',
-    {
-      scenario: RETRY_SETTINGS,
-      metric: 'P(all steps correct)',
-      expected: TASK_SUCCESS,
-      tol: statisticalTolerance(Math.sqrt(TASK_SUCCESS * (1 - TASK_SUCCESS))),
-      source: '(p(1 − a)/(p(1 − a) + (1 − p)(1 − c)))^k: geometric retries until a test passes',
-    },
-    (seed) =>
+  {
+    ...caseDefaults,
+    id: 'TURN-redo-success',
+    scenario: RETRY_SETTINGS,
+    metric: 'P(all steps correct)',
+    expected: TASK_SUCCESS,
+    tol: proportionTolerance(TASK_SUCCESS, TASKS),
+    source: '(p(1 − a)/(p(1 − a) + (1 − p)(1 − c)))^k: geometric retries until a test passes',
+    run: ({ seed }) =>
       measure(
         retryScenario(seed),
         'environment.allRight',
         'One agent retries each independent step until it passes its test. No step is overlooked.',
       ),
-  ),
-  defineExperiment(
-    'redo-turns',
-    {
-      scenario: RETRY_SETTINGS,
-      metric: 'turns per task',
-      expected: STEPS / PASS_PROBABILITY,
-      tol: statisticalTolerance(Math.sqrt((STEPS * (1 - PASS_PROBABILITY)) / PASS_PROBABILITY ** 2)),
-      source: 'k/(p(1 − a) + (1 − p)(1 − c)): mean of a geometric distribution',
-    },
-    (seed) => measure(retryScenario(seed), 'environment.turns', 'Working turns of one agent per task.'),
-  ),
-  defineExperiment(
-    'chain-success',
-    {
-      scenario: { links: STEPS, step_success: STEP_ACCURACY },
-      metric: 'P(correct)',
-      expected: STEP_ACCURACY ** STEPS,
-      tol: statisticalTolerance(Math.sqrt(STEP_ACCURACY ** STEPS * (1 - STEP_ACCURACY ** STEPS))),
-      source: 'p^k',
-    },
-    (seed) =>
+  },
+  {
+    ...caseDefaults,
+    id: 'TURN-redo-turns',
+    scenario: RETRY_SETTINGS,
+    metric: 'turns per task',
+    expected: STEPS / PASS_PROBABILITY,
+    tol: meanTolerance(Math.sqrt((STEPS * (1 - PASS_PROBABILITY)) / PASS_PROBABILITY ** 2), TASKS),
+    source: 'k/(p(1 − a) + (1 − p)(1 − c)): mean of a geometric distribution',
+    run: ({ seed }) =>
+      measure(retryScenario(seed), 'environment.turns', 'Working turns of one agent per task.'),
+  },
+  {
+    ...caseDefaults,
+    id: 'TURN-chain-success',
+    scenario: { links: STEPS, step_success: STEP_ACCURACY },
+    metric: 'P(correct)',
+    expected: STEP_ACCURACY ** STEPS,
+    tol: proportionTolerance(STEP_ACCURACY ** STEPS, TASKS),
+    source: 'p^k',
+    run: ({ seed }) =>
       measure(
         pipelineScenario(seed),
         'environment.allRight',
         'A pipeline without review is correct only if every stage is.',
       ),
-  ),
-  defineExperiment(
-    'pool-erlang',
-    {
-      scenario: { servers: SERVERS, arrivals: ARRIVAL_RATE, service: 1 },
-      metric: 'mean time from arrival to answer',
-      expected: 1 + meanQueueWait(SERVERS, ARRIVAL_RATE, 1),
-      tol: { type: 'abs', value: 0.05 },
-      source: 'M/M/c, Erlang C; Kleinrock, Queueing Systems I, 1975, section 3.4',
-    },
-    (seed) =>
+  },
+  {
+    ...caseDefaults,
+    id: 'TURN-pool-erlang',
+    scenario: { servers: SERVERS, arrivals: ARRIVAL_RATE, service: 1 },
+    metric: 'mean time from arrival to answer',
+    expected: 1 + meanQueueWait(SERVERS, ARRIVAL_RATE, 1),
+    tol: { type: 'abs', value: 0.05 },
+    source: 'M/M/c, Erlang C; Kleinrock, Queueing Systems I, 1975, section 3.4',
+    run: ({ seed }) =>
       measure(
         poolScenario(seed),
         'environment.seconds',
         '4 agents share one queue of single-step tasks with exponential service times.',
         POOL_TASKS,
       ),
-  ),
+  },
 ];

@@ -3,8 +3,8 @@ import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { WorkflowNode } from '../../engine/contract/workflow.ts';
 import { metricValues } from '../../engine/kernel/outcome.ts';
-import { openWorld } from '../../engine/open.ts';
 import type { Experiment } from '../types.ts';
+import { runFor } from '../simulation.ts';
 
 const RUNS = 5000;
 /** The 4th and 16th harmonic numbers. */
@@ -73,8 +73,7 @@ export const workflowCases: readonly Experiment[] = closedForms.map(
       const graph = JSON.stringify({ nodes: { start: { next: [{ to: ['call'] }] }, call: node } });
       const environment = { id: 'workflow', pattern: 'custom', graph, limit: RUNS, ...values };
       const scenario = { ...plainScenario, seed, agents: width, environment };
-      const world = openWorld(scenario, [], { checks: false });
-      world.advance(1e6);
+      const world = runFor(scenario, 1e6);
       return { value: metricValues(world)['environment.seconds'], reps: RUNS, scenario };
     },
   }),

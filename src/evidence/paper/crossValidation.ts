@@ -2,6 +2,7 @@
  * Tests whether the regression predicts an LLM that it was not fitted to, and compares it with simpler
  * predictors. A cell is the success rate of one LLM in one architecture on one benchmark.
  */
+import { group as groupBy } from 'd3';
 import type { Cell } from './rates.ts';
 import { fitRegression, leastSquares, predict } from './regression.ts';
 
@@ -54,7 +55,7 @@ export function rSquared(cells: readonly Cell[], predictRate: Predictor): number
 
 /** Predicts the mean rate of a cell's group, plus `slope` × its LLM's single-agent lead over the group. */
 function groupMeanPredictor(train: readonly Cell[], slope: number): Predictor {
-  const groups = groupCells(train);
+  const groups = groupBy(train, groupKey);
   return (cell) => {
     const group = groups.get(groupKey(cell)) ?? [];
     return meanRate(group) + slope * (cell.single - meanSingleRate(group));
@@ -65,7 +66,7 @@ function groupMeanPredictor(train: readonly Cell[], slope: number): Predictor {
 function fitSlope(cells: readonly Cell[]): number {
   const singleLeads: number[][] = [];
   const teamLeads: number[] = [];
-  for (const group of groupCells(cells).values())
+  for (const group of groupBy(cells, groupKey).values())
     for (const cell of group) {
       singleLeads.push([cell.single - meanSingleRate(group)]);
       teamLeads.push(cell.rate - meanRate(group));
@@ -75,15 +76,6 @@ function fitSlope(cells: readonly Cell[]): number {
 
 /** A group is the cells of all LLMs in one architecture on one benchmark. */
 const groupKey = ({ benchmark, team }: Cell): string => `${benchmark} ${team}`;
-
-function groupCells(cells: readonly Cell[]): Map<string, Cell[]> {
-  const groups = new Map<string, Cell[]>();
-  for (const cell of cells) {
-    const key = groupKey(cell);
-    groups.set(key, [...(groups.get(key) ?? []), cell]);
-  }
-  return groups;
-}
 
 const meanRate = (cells: readonly Cell[]): number =>
   cells.reduce((sum, { rate }) => sum + rate, 0) / cells.length;

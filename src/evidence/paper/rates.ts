@@ -1,13 +1,12 @@
+import { type TeamId, teamIds } from '../../content/questions/architecture/paper.ts';
+
 /** The layout of the paper's repository: benchmark → architecture → LLM → share of tasks solved. */
 export type Rates = Record<string, { success: Record<string, Record<string, number>> }>;
-
-export const TEAMS = ['independent', 'decentralized', 'centralized', 'hybrid'] as const;
-export type TeamName = (typeof TEAMS)[number];
 
 /** One architecture of one model on one benchmark. */
 export interface Cell {
   benchmark: string;
-  team: TeamName;
+  team: TeamId;
   model: string;
   /** The team's success rate, from 0 to 1. */
   rate: number;
@@ -35,7 +34,7 @@ export function singleStepSkill(rates: Rates, model: string): number {
 export function listCells(rates: Rates): Cell[] {
   const cells: Cell[] = [];
   for (const [benchmark, { success }] of Object.entries(rates))
-    for (const team of TEAMS)
+    for (const team of teamIds)
       for (const [model, rate] of Object.entries(success[team] ?? {})) {
         const single = success.single?.[model];
         for (const [name, value] of [[team, rate] as const, ['single', single] as const])

@@ -1,5 +1,6 @@
 import { Matrix, SingularValueDecomposition } from 'ml-matrix';
-import type { Cell, TeamName } from './rates.ts';
+import type { TeamId } from '../../content/questions/architecture/paper.ts';
+import type { Cell } from './rates.ts';
 
 /**
  * A linear regression on the paper's per-LLM success rates. It does not use the engine.
@@ -18,7 +19,7 @@ export interface Regression {
   meanSkill: number;
 }
 
-const communicates = (team: TeamName) => team !== 'independent';
+const communicates = (team: TeamId) => team !== 'independent';
 
 /** Fits the regression by least squares. */
 export function fitRegression(cells: readonly Cell[]): Regression {

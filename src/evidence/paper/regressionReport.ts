@@ -3,9 +3,10 @@
  * (arXiv:2512.08296). `npm run calibrate` prints the report. A cell is the success rate of one LLM in one
  * architecture on one benchmark.
  */
+import { type TeamId, teamIds } from '../../content/questions/architecture/paper.ts';
 import { crossValidate, type LeftOutScores, rSquared } from './crossValidation.ts';
 import { type Regression, fitRegression, predict } from './regression.ts';
-import { type Cell, listCells, type Rates, singleStepSkill, TEAMS, type TeamName } from './rates.ts';
+import { type Cell, listCells, type Rates, singleStepSkill } from './rates.ts';
 
 /** Mean turns by architecture, used to break ties in favour of the cheaper one. */
 const PUBLISHED_TURNS = {
@@ -25,7 +26,7 @@ const RESIDUALS_LISTED = 8;
 /** How much one architecture changes success on one benchmark, in % of a single agent's success. */
 export interface Change {
   benchmark: string;
-  team: TeamName;
+  team: TeamId;
   /** As the paper reports it for nine LLMs. NaN if it does not. */
   published: number;
   /** For the LLMs in the table of rates. */
@@ -91,7 +92,7 @@ function listChanges(
   for (const [benchmark, { success }] of Object.entries(rates)) {
     const singleRate = mean(Object.values(success.single));
     const percentChange = (teamRates: number[]): number => 100 * (mean(teamRates) / singleRate - 1);
-    for (const team of TEAMS) {
+    for (const team of teamIds) {
       const teamCells = cells.filter((cell) => cell.benchmark === benchmark && cell.team === team);
       changes.push({
         benchmark,
@@ -148,7 +149,7 @@ export function predictTeamRates(model: Regression, given: Rates): Rates {
       );
     const llms = Object.keys(success.single ?? {});
     const byArchitecture: Rates[string]['success'] = { single: success.single };
-    for (const team of TEAMS) {
+    for (const team of teamIds) {
       const predictRate = (llm: string): number =>
         predict(model, { benchmark, team, skill: singleStepSkill(given, llm) });
       byArchitecture[team] = Object.fromEntries(llms.map((llm) => [llm, predictRate(llm)]));

@@ -1,19 +1,4 @@
-/**
- * Exponent and logarithm tables of GF(256), with the polynomial x⁸ + x⁴ + x³ + x² + 1 (0x11d). Addition is XOR. The
- * 255 powers are stored twice, so that a sum of two logarithms needs no reduction.
- */
-const POWERS = new Uint8Array(510);
-const LOGS = new Uint8Array(256);
-for (let i = 0, value = 1; i < 255; i++) {
-  POWERS[i] = value;
-  POWERS[i + 255] = value;
-  LOGS[value] = i;
-  value <<= 1;
-  if (value & 0x100) value ^= 0x11d;
-}
-
-const multiply = (a: number, b: number): number => (a === 0 || b === 0 ? 0 : POWERS[LOGS[a] + LOGS[b]]);
-const inverse = (a: number): number => POWERS[255 - LOGS[a]];
+import { divide, multiply } from '../../engine/math/codes/galois.ts';
 
 /**
  * The generator matrix of a systematic Cauchy erasure code, for n ≤ 256. Fragment i < k is data fragment i,
@@ -22,7 +7,7 @@ const inverse = (a: number): number => POWERS[255 - LOGS[a]];
 export function cauchyRows(n: number, k: number): number[][] {
   if (n > 256 || k > n) throw new RangeError(`cauchyRows: ${k} of ${n} fragments; expected k ≤ n ≤ 256`);
   return Array.from({ length: n }, (_, i) =>
-    Array.from({ length: k }, (_unused, j) => (i < k ? Number(i === j) : inverse(i ^ j))),
+    Array.from({ length: k }, (_unused, j) => (i < k ? Number(i === j) : divide(1, i ^ j))),
   );
 }
 
@@ -33,9 +18,8 @@ export function isSolvable(rows: readonly (readonly number[])[]): boolean {
     const pivot = matrix.findIndex((row, i) => i >= column && row[column] !== 0);
     if (pivot < 0) return false;
     [matrix[column], matrix[pivot]] = [matrix[pivot], matrix[column]];
-    const scale = inverse(matrix[column][column]);
     for (let i = column + 1; i < matrix.length; i++) {
-      const factor = multiply(matrix[i][column], scale);
+      const factor = divide(matrix[i][column], matrix[column][column]);
       for (let j = column; j < matrix.length; j++) matrix[i][j] ^= multiply(factor, matrix[column][j]);
     }
   }

@@ -17,13 +17,6 @@ export function shortestQueueSojourn(choices: number, load: number): number {
   }
 }
 
-/** The harmonic number H(n), which is the expected maximum of n exponential variables with mean 1. */
-export function harmonic(n: number): number {
-  let sum = 0;
-  for (let i = n; i >= 1; i--) sum += 1 / i;
-  return sum;
-}
-
 /** The probability that at least one leaf is slow. Dean & Barroso, The tail at scale, CACM 56(2), 2013. */
 export const anySlowProbability = (leaves: number, probability: number): number =>
   1 - (1 - probability) ** leaves;

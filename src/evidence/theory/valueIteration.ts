@@ -5,22 +5,17 @@ import {
   DIRECTIONS,
 } from '../../engine/modules/environments/rl/gridMap.ts';
 
-/** One possible outcome of an action. `next` is -1 if the episode ends. */
-interface Outcome {
-  probability: number;
-  next: number;
-  reward: number;
-}
-
-/** A finite Markov decision process. */
+/** A finite, deterministic Markov decision process. */
 interface DecisionProcess {
   states: number;
   actions: number;
-  outcomes(state: number, action: number): readonly Outcome[];
+  /** `next` is -1 if the episode ends. */
+  outcome(state: number, action: number): { next: number; reward: number };
 }
 
 /** An undiscounted process that cannot terminate never converges, so the number of sweeps is capped. */
 const MAX_SWEEPS = 100_000;
+const TOLERANCE = 1e-12;
 
 /** Q(s, a), by one-step lookahead on the given state values. */
 export function actionValue(
@@ -30,87 +25,45 @@ export function actionValue(
   action: number,
   gamma: number,
 ): number {
-  let value = 0;
-  for (const { probability, next, reward } of process.outcomes(state, action))
-    value += probability * (reward + (next < 0 ? 0 : gamma * values[next]));
-  return value;
+  const { next, reward } = process.outcome(state, action);
+  return reward + (next < 0 ? 0 : gamma * values[next]);
 }
 
 /**
- * The optimal state values, by value iteration until no value changes by more than `tolerance` (Bellman 1957;
+ * The optimal state values, by value iteration until no value changes by more than `TOLERANCE` (Bellman 1957;
  * Sutton & Barto 2018, section 4.4).
  */
-export function optimalValues(process: DecisionProcess, gamma: number, tolerance = 1e-12): Float64Array {
-  return iterateToConvergence(process, tolerance, (values, state) => {
-    let best = -Infinity;
-    for (let action = 0; action < process.actions; action++)
-      best = Math.max(best, actionValue(process, values, state, action, gamma));
-    return best;
-  });
-}
-
-/**
- * Iterative policy evaluation (Sutton & Barto 2018, section 4.1). `policy[s × actions + a]` is the
- * probability of action a in state s.
- */
-export function policyValues(
-  process: DecisionProcess,
-  policy: Float64Array,
-  gamma: number,
-  tolerance = 1e-12,
-): Float64Array {
-  return iterateToConvergence(process, tolerance, (values, state) => {
-    let mean = 0;
-    for (let action = 0; action < process.actions; action++) {
-      const probability = policy[state * process.actions + action];
-      if (probability > 0) mean += probability * actionValue(process, values, state, action, gamma);
-    }
-    return mean;
-  });
-}
-
-/** Applies a Bellman backup to all states, in place, until the values converge. */
-function iterateToConvergence(
-  process: DecisionProcess,
-  tolerance: number,
-  backup: (values: Float64Array, state: number) => number,
-): Float64Array {
+export function optimalValues(process: DecisionProcess, gamma: number): Float64Array {
   const values = new Float64Array(process.states);
   for (let sweeps = 0; sweeps < MAX_SWEEPS; sweeps++) {
     let maxChange = 0;
     for (let state = 0; state < process.states; state++) {
-      const value = backup(values, state);
-      maxChange = Math.max(maxChange, Math.abs(value - values[state]));
-      values[state] = value;
+      let best = -Infinity;
+      for (let action = 0; action < process.actions; action++)
+        best = Math.max(best, actionValue(process, values, state, action, gamma));
+      maxChange = Math.max(maxChange, Math.abs(best - values[state]));
+      values[state] = best;
     }
-    if (maxChange <= tolerance) return values;
+    if (maxChange <= TOLERANCE) return values;
   }
   throw new RangeError(
     `The values have not converged after ${MAX_SWEEPS} sweeps; expected a discount below 1, or a terminal state that is reachable from every state`,
   );
 }
 
-/** The MDP of a gridworld. `slip` is the probability that a move goes in a random direction. */
-export function gridProcess(map: GridMap, rewards: Rewards, slip = 0): DecisionProcess {
+/** The MDP of a gridworld. */
+export function gridProcess(map: GridMap, rewards: Rewards): DecisionProcess {
   return {
     states: map.cells.length,
     actions: DIRECTIONS.length,
-    outcomes: (state, action) =>
-      DIRECTIONS.map((_, direction) => {
-        const { next, reward, done } = transition(map, rewards, state, direction);
-        return {
-          probability: slip / DIRECTIONS.length + (direction === action ? 1 - slip : 0),
-          next: done ? -1 : next,
-          reward,
-        };
-      }).filter(({ probability }) => probability > 0),
+    outcome(state, action) {
+      const { next, reward, done } = transition(map, rewards, state, action);
+      return { next: done ? -1 : next, reward };
+    },
   };
 }
 
-/**
- * The length of the greedy policy's episode in a deterministic MDP, or Infinity if it loops. Ties go to the
- * first action.
- */
+/** The length of the greedy policy's episode, or Infinity if it loops. Ties go to the first action. */
 export function greedySteps(
   process: DecisionProcess,
   start: number,
@@ -121,7 +74,7 @@ export function greedySteps(
     let best = 0;
     for (let action = 1; action < process.actions; action++)
       if (qValue(state, action) > qValue(state, best)) best = action;
-    const next = process.outcomes(state, best)[0].next;
+    const { next } = process.outcome(state, best);
     if (next < 0) return steps;
     state = next;
   }

@@ -2,11 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { erlangB, erlangC, meanQueueWait } from '../../../src/evidence/theory/erlang.ts';
 import { meanValueAnalysis } from '../../helpers/theory/meanValueAnalysis.ts';
 import { pollaczekKhinchine } from '../../helpers/theory/pollaczekKhinchine.ts';
-import {
-  anySlowProbability,
-  harmonic,
-  shortestQueueSojourn,
-} from '../../../src/evidence/theory/queueLimits.ts';
+import { anySlowProbability, shortestQueueSojourn } from '../../../src/evidence/theory/queueLimits.ts';
 import { retryAmplification } from '../../../src/evidence/theory/retries.ts';
 import { amdahl, gustafson, peakSize, universalScalability } from '../../../src/evidence/theory/scaling.ts';
 
@@ -39,7 +35,6 @@ describe('other queueing models', () => {
   });
 
   it('fork-join waits for the slowest branch', () => {
-    expect(harmonic(10)).toBeCloseTo(2.9289682539682538, 12);
     expect(anySlowProbability(100, 0.01)).toBeCloseTo(0.6339676587267709, 12);
   });
 

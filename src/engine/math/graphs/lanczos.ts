@@ -6,8 +6,6 @@ export interface LanczosOptions {
   /** Restricts the search to vectors that sum to 0, which deflates a constant eigenvector. */
   withoutConstant: boolean;
   end: 'smallest' | 'largest';
-  /** Stops at residual <= max(relative × |value|, 1e-13 × norm). */
-  relative?: number;
   /** The maximum number of matrix-vector products. */
   steps?: number;
   /** Whether to compute the eigenvector, which needs a second pass. */
@@ -16,8 +14,6 @@ export interface LanczosOptions {
 
 export interface LanczosResult extends RitzValue {
   converged: boolean;
-  /** An estimate of the rounding error: a few ulps of the matrix norm. */
-  rounding: number;
   vector: Float64Array | null;
 }
 
@@ -30,11 +26,11 @@ export interface LanczosResult extends RitzValue {
 export function* lanczos(operator: SymmetricOperator, options: LanczosOptions): Resumable<LanczosResult> {
   const search = new EigenvalueSearch(operator.n, options);
   yield* iterate(operator, options.withoutConstant, (alpha, beta) => search.addRow(alpha, beta));
-  const { diagonal, offDiagonal, estimate, converged, norm } = search;
+  const { diagonal, offDiagonal, estimate, converged } = search;
   const vector = options.vector
     ? yield* computeEigenvector(operator, options, diagonal, offDiagonal, estimate.value)
     : null;
-  return { ...estimate, converged, rounding: 1e-15 * norm, vector };
+  return { ...estimate, converged, vector };
 }
 
 /**
@@ -47,7 +43,7 @@ class EigenvalueSearch {
   estimate: RitzValue = { value: 0, residual: 0 };
   converged = false;
   /** An estimate of the matrix norm, which sets the scale of rounding errors. */
-  norm = 0;
+  private norm = 0;
   private readonly options: LanczosOptions;
   private readonly maxSteps: number;
   private nextCheck = 2;
@@ -70,9 +66,8 @@ class EigenvalueSearch {
     const isCheckDue = isExhausted || steps >= this.nextCheck || steps >= maxSteps;
     if (!isCheckDue) return true;
     this.nextCheck = Math.ceil(steps * 1.1) + 2;
-    const { end, relative = 1e-9 } = this.options;
-    this.estimate = extremeRitzValue(diagonal, offDiagonal, end);
-    const tolerance = Math.max(relative * Math.abs(this.estimate.value), 1e-13 * this.norm);
+    this.estimate = extremeRitzValue(diagonal, offDiagonal, this.options.end);
+    const tolerance = Math.max(1e-9 * Math.abs(this.estimate.value), 1e-13 * this.norm);
     this.converged = isExhausted || this.estimate.residual <= tolerance;
     return !this.converged && steps < maxSteps;
   }

@@ -1,7 +1,6 @@
 import type { BanditState } from '../../../engine/modules/environments/rl/bandit/index.ts';
-import { openWorld } from '../../../engine/open.ts';
 import { layerState } from '../../layerState.ts';
-import { advanceToStep } from '../../simulation.ts';
+import { advanceToStep, startWorld } from '../../simulation.ts';
 import type { Experiment } from '../../types.ts';
 import { createScenario } from './pairs.ts';
 
@@ -20,7 +19,7 @@ function meanRegret(agents: number, seed: number, { mixing = MIXING, reps = REPS
   let sum = 0;
   for (let i = 0; i < reps; i++) {
     const scenario = createScenario(environment, { id: 'coop-ucb', mixing }, agents, seed + i, topology);
-    const world = openWorld(scenario, [], { checks: false });
+    const world = startWorld(scenario);
     advanceToStep(world, STEPS);
     const { regret } = layerState<BanditState>(world, 'environment');
     for (const agentRegret of regret) sum += agentRegret / agents / reps;

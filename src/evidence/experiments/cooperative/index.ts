@@ -18,8 +18,11 @@ import {
   twoStepReturn,
 } from './pairs.ts';
 
-const trainVdn = (seed: number) => trainPairs(TWO_STEP, { id: 'vdn', alpha: 0.02, steps: 8000 }, seed);
-const trainQmix = (seed: number) => trainPairs(TWO_STEP, { id: 'qmix', alpha: 0.5, steps: 6000 }, seed);
+const TRAINING = {
+  VDN: { id: 'vdn', alpha: 0.02, steps: 8000 },
+  QMIX: { id: 'qmix', alpha: 0.5, steps: 6000 },
+} as const;
+type Learner = keyof typeof TRAINING;
 
 const QMIX_SOURCE =
   'The two-step game of Rashid et al., QMIX, ICML 2018; least squares over all joint actions, worked out';
@@ -33,17 +36,42 @@ const twoStepSetup = (scenario: JsonObject) => ({
   ...scenario,
 });
 
-const outcome = (
-  value: Outcome['value'],
-  { scenario }: Pick<TrainedPairs, 'scenario'>,
-  reading?: string,
-): Outcome => ({
-  value,
-  reps: PAIRS,
-  scenario,
-  ...(reading ? { reading } : {}),
-});
 const TABULAR_READING = 'tables and gradient steps replace the paper’s networks; averaged over pairs';
+
+const returnCase = (learner: Learner, expected: number): Experiment => ({
+  ...caseDefaults,
+  id: `${learner}-two-step-return`,
+  scenario: twoStepSetup({ learner }),
+  metric: `return of the greedy policy learned by ${learner}`,
+  expected,
+  tol: { type: 'exact' },
+  source: QMIX_SOURCE,
+  run({ seed }) {
+    const pairs = trainPairs(TWO_STEP, TRAINING[learner], seed);
+    return { value: twoStepReturn(pairs), reps: PAIRS, scenario: pairs.scenario };
+  },
+});
+
+function reportJointValues(pairs: TrainedPairs, state: number): Outcome {
+  return {
+    value: meanJointValues(pairs, state),
+    reps: PAIRS,
+    scenario: pairs.scenario,
+    reading: TABULAR_READING,
+  };
+}
+
+const jointValueCase = (learner: Learner, state: '1' | '2B', expected: number[][]): Experiment => ({
+  ...caseDefaults,
+  id: `${learner}-two-step-state-${state}`,
+  scenario: twoStepSetup({ learner, state }),
+  metric: `joint values learned by ${learner} in ${state === '1' ? 'the first step' : 'game B'}`,
+  expected,
+  tol: { type: 'abs', value: 0.05 },
+  source: QMIX_SOURCE,
+  run: ({ seed }) =>
+    reportJointValues(trainPairs(TWO_STEP, TRAINING[learner], seed), state === '1' ? STATE_1 : STATE_2B),
+});
 
 /** The best joint action shares its row and column with the worst, so no monotonic factorization fits. */
 const QTRAN = [
@@ -60,110 +88,42 @@ const trainOnQtranGame = (seed: number) =>
     seed,
   );
 
+const qtranCase = {
+  ...caseDefaults,
+  kind: 'published',
+  scenario: { game: 'matrix game of QTRAN', payoff: QTRAN, learner: 'QMIX', exploration: 'uniformly random' },
+  source: QTRAN_SOURCE,
+};
+
 /** Cooperative learning: value factorization by VDN and QMIX, and cooperative bandits. */
 export const marlCases: readonly Experiment[] = [
+  returnCase('VDN', 7),
+  returnCase('QMIX', 8),
   {
-    ...caseDefaults,
-    id: 'VDN-two-step-return',
-    scenario: twoStepSetup({ learner: 'VDN' }),
-    metric: 'return of the greedy policy learned by VDN',
-    expected: 7,
-    tol: { type: 'exact' },
-    source: QMIX_SOURCE,
-    run: ({ seed }) => {
-      const pairs = trainVdn(seed);
-      return outcome(twoStepReturn(pairs), pairs);
-    },
-  },
-  {
-    ...caseDefaults,
-    id: 'QMIX-two-step-return',
-    scenario: twoStepSetup({ learner: 'QMIX' }),
-    metric: 'return of the greedy policy learned by QMIX',
-    expected: 8,
-    tol: { type: 'exact' },
-    source: QMIX_SOURCE,
-    run: ({ seed }) => {
-      const pairs = trainQmix(seed);
-      return outcome(twoStepReturn(pairs), pairs);
-    },
-  },
-  {
-    ...caseDefaults,
-    id: 'VDN-two-step-state-1',
-    scenario: twoStepSetup({ learner: 'VDN', state: '1' }),
-    metric: 'joint values learned by VDN in the first step',
-    expected: [
+    ...jointValueCase('VDN', '1', [
       [6.93, 6.93],
       [6.435, 6.435],
-    ],
-    tol: { type: 'abs', value: 0.05 },
-    source: QMIX_SOURCE,
+    ]),
     note: '0.99 times the best of the next game: 7, or the additive approximation of 8',
-    run: ({ seed }) => {
-      const pairs = trainVdn(seed);
-      return outcome(meanJointValues(pairs, STATE_1), pairs, TABULAR_READING);
-    },
   },
   {
-    ...caseDefaults,
-    id: 'VDN-two-step-state-2B',
-    scenario: twoStepSetup({ learner: 'VDN', state: '2B' }),
-    metric: 'joint values learned by VDN in game B',
-    expected: [
+    ...jointValueCase('VDN', '2B', [
       [-1.5, 2.5],
       [2.5, 6.5],
-    ],
-    tol: { type: 'abs', value: 0.05 },
-    source: QMIX_SOURCE,
+    ]),
     note: 'the best additive fit to the payoffs 0, 1, 1 and 8',
-    run: ({ seed }) => {
-      const pairs = trainVdn(seed);
-      return outcome(meanJointValues(pairs, STATE_2B), pairs, TABULAR_READING);
-    },
   },
+  jointValueCase('QMIX', '1', [
+    [6.93, 6.93],
+    [7.92, 7.92],
+  ]),
+  jointValueCase('QMIX', '2B', [
+    [0, 1],
+    [1, 8],
+  ]),
   {
-    ...caseDefaults,
-    id: 'QMIX-two-step-state-1',
-    scenario: twoStepSetup({ learner: 'QMIX', state: '1' }),
-    metric: 'joint values learned by QMIX in the first step',
-    expected: [
-      [6.93, 6.93],
-      [7.92, 7.92],
-    ],
-    tol: { type: 'abs', value: 0.05 },
-    source: QMIX_SOURCE,
-    run: ({ seed }) => {
-      const pairs = trainQmix(seed);
-      return outcome(meanJointValues(pairs, STATE_1), pairs, TABULAR_READING);
-    },
-  },
-  {
-    ...caseDefaults,
-    id: 'QMIX-two-step-state-2B',
-    scenario: twoStepSetup({ learner: 'QMIX', state: '2B' }),
-    metric: 'joint values learned by QMIX in game B',
-    expected: [
-      [0, 1],
-      [1, 8],
-    ],
-    tol: { type: 'abs', value: 0.05 },
-    source: QMIX_SOURCE,
-    run: ({ seed }) => {
-      const pairs = trainQmix(seed);
-      return outcome(meanJointValues(pairs, STATE_2B), pairs, TABULAR_READING);
-    },
-  },
-  {
-    ...caseDefaults,
+    ...qtranCase,
     id: 'QMIX-qtran-table',
-    kind: 'published',
-    scenario: {
-      game: 'matrix game of QTRAN',
-      payoff: QTRAN,
-      learner: 'QMIX',
-      exploration: 'uniformly random',
-    },
     metric: 'joint values learned by QMIX in a game that no monotonic factorization can represent',
     expected: [
       [-8.1, -8.1, -8.1],
@@ -171,34 +131,24 @@ export const marlCases: readonly Experiment[] = [
       [-8.1, 0, 0],
     ],
     tol: { type: 'abs', value: 0.5 },
-    source: QTRAN_SOURCE,
     note: 'least squares give −8 and 0',
-    run: ({ seed }) => {
-      const pairs = trainOnQtranGame(seed);
-      return outcome(meanJointValues(pairs, ONLY_STATE), pairs, TABULAR_READING);
-    },
+    run: ({ seed }) => reportJointValues(trainOnQtranGame(seed), ONLY_STATE),
   },
   {
-    ...caseDefaults,
+    ...qtranCase,
     id: 'QMIX-qtran-return',
-    kind: 'published',
-    scenario: {
-      game: 'matrix game of QTRAN',
-      payoff: QTRAN,
-      learner: 'QMIX',
-      exploration: 'uniformly random',
-    },
     metric: 'payoff of the greedy joint action learned by QMIX (the best is 8)',
     expected: 0,
     tol: { type: 'exact' },
-    source: QTRAN_SOURCE,
-    run: ({ seed }) => {
+    run({ seed }) {
       const pairs = trainOnQtranGame(seed);
-      return outcome(
-        greedyPayoff(meanJointValues(pairs, ONLY_STATE), QTRAN),
-        pairs,
-        'greedy in the table averaged over pairs',
-      );
+      const value = greedyPayoff(meanJointValues(pairs, ONLY_STATE), QTRAN);
+      return {
+        value,
+        reps: PAIRS,
+        scenario: pairs.scenario,
+        reading: 'greedy in the table averaged over pairs',
+      };
     },
   },
   ...coopUcbCases,

@@ -7,8 +7,8 @@ import { atOnce } from '../../../engine/contract/resumable.ts';
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import { jointValue, type QmixMemory } from '../../../engine/modules/learners/cooperative/qmix/index.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
-import { openWorld } from '../../../engine/open.ts';
-import { learnerMemory } from '../learning/runs.ts';
+import { runFor } from '../../simulation.ts';
+import { learnerMemory, rlScenario } from '../learning/runs.ts';
 
 /** Pairs per world. Each is a replicate. */
 export const PAIRS = 40;
@@ -24,14 +24,9 @@ export const createScenario = (
   seed: number,
   topology = 'complete',
 ): JsonObject => ({
-  version: 1,
-  seed,
-  agents,
+  ...rlScenario(environment, learner, agents, seed),
   topology: { id: topology },
   network: { id: 'constant', meanSeconds: 0.3 },
-  protocol: { id: 'broadcast' },
-  environment,
-  learner,
 });
 
 /** A learner that always explores, as in the paper (ε = 1, γ = 0.99). */
@@ -64,8 +59,7 @@ export function trainPairs(
 ): TrainedPairs {
   const learner = fullyExploring(id, alpha);
   const scenario = createScenario(environment, learner, 2 * PAIRS, seed);
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(steps);
+  const world = runFor(scenario, steps);
   const memory = learnerMemory<QmixMemory>(world);
   const play = world.layer('learner')?.host.play as Play;
   const agentValue = (table: QTable, agent: number, state: number, action: number): number =>

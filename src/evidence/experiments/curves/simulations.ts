@@ -4,7 +4,7 @@
  * constants of the team model. A `budget` is in thousands of tokens per task.
  */
 import type { JsonObject } from '../../../engine/contract/values.ts';
-import { CLOSED_LOOP, finalMetric } from '../../simulation.ts';
+import { CLOSED_LOOP, defaultScenario, finalMetric } from '../../simulation.ts';
 
 /** The number of tasks and the first seed. */
 interface Sample {
@@ -35,12 +35,10 @@ const createScenario = (
   { agents, architecture, environment, population = defaultPopulation }: Setup,
   { limit, seed }: Sample,
 ): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.0001 },
-  protocol: { id: 'flooding' },
   environment: { id: 'tasks', arrivals: CLOSED_LOOP, shape: 'mixed', limit, ...environment },
   population,
   architecture: { budget: 1000, ...stoppingRule(architecture), ...architecture },

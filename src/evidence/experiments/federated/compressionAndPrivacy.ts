@@ -93,71 +93,61 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
     const d = 64;
     const scenario = { compression: 'QSGD', d, s: levels, vector: 'normal' };
     return [
-      {
-        ...federatedCase({
-          id: `QSGD-bound-${d}-${levels}`,
-          scenario,
-          metric: 'E‖Q(v) − v‖² / ‖v‖² ≤ min(d/s², √d/s)',
-          expected: Math.min(d / levels ** 2, Math.sqrt(d) / levels),
-          tol: { type: 'le' },
-          source: QSGD,
-        }),
+      federatedCase({
+        id: `QSGD-bound-${d}-${levels}`,
+        scenario,
+        metric: 'E‖Q(v) − v‖² / ‖v‖² ≤ min(d/s², √d/s)',
+        expected: Math.min(d / levels ** 2, Math.sqrt(d) / levels),
+        tol: { type: 'le' },
+        source: QSGD,
         run: ({ seed }) => ({
           value: measureQsgd(d, levels, seed).variance,
           reps: DRAWS,
           reading: `bound as computed: ${varianceBound(d, levels)}`,
         }),
-      },
-      {
-        ...federatedCase({
-          id: `QSGD-unbiased-${d}-${levels}`,
-          scenario,
-          metric: 'largest deviation of the mean of Q(v) from v, in standard errors',
-          expected: 0,
-          tol: { type: 'le', value: 4.5 },
-          source: `${QSGD}: E Q(v) = v`,
-        }),
+      }),
+      federatedCase({
+        id: `QSGD-unbiased-${d}-${levels}`,
+        scenario,
+        metric: 'largest deviation of the mean of Q(v) from v, in standard errors',
+        expected: 0,
+        tol: { type: 'le', value: 4.5 },
+        source: `${QSGD}: E Q(v) = v`,
         run: ({ seed }) => ({ value: measureQsgd(d, levels, seed).largestBias, reps: DRAWS }),
-      },
+      }),
     ];
   }),
-  {
-    ...federatedCase({
-      id: 'QSGD-variance-64-4',
-      scenario: { compression: 'QSGD', d: 64, s: 4 },
-      metric: 'E‖Q(v) − v‖² / ‖v‖² against Σ p (1 − p) / s², as a ratio',
-      expected: 1,
-      tol: { type: 'abs', value: 0.02 },
-      source: `${QSGD}: each level is a Bernoulli(p) draw`,
-    }),
+  federatedCase({
+    id: 'QSGD-variance-64-4',
+    scenario: { compression: 'QSGD', d: 64, s: 4 },
+    metric: 'E‖Q(v) − v‖² / ‖v‖² against Σ p (1 − p) / s², as a ratio',
+    expected: 1,
+    tol: { type: 'abs', value: 0.02 },
+    source: `${QSGD}: each level is a Bernoulli(p) draw`,
     run({ seed }) {
       const { variance, exact } = measureQsgd(64, 4, seed);
       return { value: variance / exact, reps: DRAWS };
     },
-  },
-  ...[1, 6, 32].map(
-    (k): Experiment => ({
-      ...federatedCase({
-        id: `TOPK-contraction-64-${k}`,
-        scenario: { compression: 'top-k', d: 64, k },
-        metric: 'largest ‖x − C(x)‖² / ‖x‖²',
-        expected: 1 - k / 64,
-        tol: { type: 'abs', value: 1e-12 },
-        source:
-          'Stich, Cordonnier & Jaggi, NeurIPS 2018, eq. 7: a k-contraction, with equality where all coordinates are equal',
-      }),
+  }),
+  ...[1, 6, 32].map((k) =>
+    federatedCase({
+      id: `TOPK-contraction-64-${k}`,
+      scenario: { compression: 'top-k', d: 64, k },
+      metric: 'largest ‖x − C(x)‖² / ‖x‖²',
+      expected: 1 - k / 64,
+      tol: { type: 'abs', value: 1e-12 },
+      source:
+        'Stich, Cordonnier & Jaggi, NeurIPS 2018, eq. 7: a k-contraction, with equality where all coordinates are equal',
       run: () => ({ value: largestTopKError(64, k), reps: RANDOM_VECTORS + 1 }),
     }),
   ),
-  {
-    ...federatedCase({
-      id: 'QSGD-bytes',
-      scenario: { compression: 'QSGD', d: 36, s: 4, clients: 9 },
-      metric: 'bytes uploaded to the server per round',
-      expected: 9 * (8 + 18),
-      tol: { type: 'exact' },
-      source: 'one length of 8 bytes and 36 signs and levels of 4 bits: ⌈log₂(2s + 1)⌉',
-    }),
+  federatedCase({
+    id: 'QSGD-bytes',
+    scenario: { compression: 'QSGD', d: 36, s: 4, clients: 9 },
+    metric: 'bytes uploaded to the server per round',
+    expected: 9 * (8 + 18),
+    tol: { type: 'exact' },
+    source: 'one length of 8 bytes and 36 signs and levels of 4 bits: ⌈log₂(2s + 1)⌉',
     run() {
       const scenario = federatedScenario(
         10,
@@ -170,23 +160,21 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
       const downloadBytes = 9 * 36 * 8;
       return { value: world.transport.bytes - downloadBytes, reps: 1, scenario };
     },
-  },
+  }),
   // The expected values come from minimizing T α / 2σ² + ln(1/δ) / (α − 1) over α numerically, outside this
   // code.
   ...[
     { rounds: 100, sigma: 5, delta: 1e-5, expected: 11.597051824376164 },
     { rounds: 1, sigma: 1, delta: 1e-5, expected: 5.298525912188081 },
     { rounds: 50, sigma: 10, delta: 1e-6, expected: 3.9669221888498387 },
-  ].map(
-    ({ rounds, sigma, delta, expected }): Experiment => ({
-      ...federatedCase({
-        id: `GAUSS-epsilon-T${rounds}-s${sigma}`,
-        scenario: { mechanism: 'Gaussian', releases: rounds, sigma, delta },
-        metric: 'ε',
-        expected,
-        tol: { type: 'abs', value: 1e-9 },
-        source: 'Mironov, Rényi differential privacy, CSF 2017: min over α of T α / 2σ² + ln(1/δ) / (α − 1)',
-      }),
+  ].map(({ rounds, sigma, delta, expected }) =>
+    federatedCase({
+      id: `GAUSS-epsilon-T${rounds}-s${sigma}`,
+      scenario: { mechanism: 'Gaussian', releases: rounds, sigma, delta },
+      metric: 'ε',
+      expected,
+      tol: { type: 'abs', value: 1e-9 },
+      source: 'Mironov, Rényi differential privacy, CSF 2017: min over α of T α / 2σ² + ln(1/δ) / (α − 1)',
       run() {
         const scenario = federatedScenario(4, privateFedAvg(sigma, delta), quadratics);
         return {

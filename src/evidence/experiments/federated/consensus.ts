@@ -52,21 +52,19 @@ interface Spectrum {
 function contractionCase({ name, agents, factor, eigenvalue, rounds }: Spectrum): Experiment {
   const scenario = { graph: `${name} n=${agents}`, weights: 'Metropolis', lambda2: eigenvalue };
   const metric = 'contraction of the consensus distance per round, without gradients';
-  return {
-    ...federatedCase({
-      id: `DPSGD-contraction-${name}-${agents}`,
-      scenario,
-      metric,
-      expected: factor,
-      tol: { type: 'abs', value: 1e-6 },
-      source: SOURCE,
-    }),
+  return federatedCase({
+    id: `DPSGD-contraction-${name}-${agents}`,
+    scenario,
+    metric,
+    expected: factor,
+    tol: { type: 'abs', value: 1e-6 },
+    source: SOURCE,
     run: () => ({
       ...contraction(agents, { id: name }, rounds),
       reps: 1,
       reading: `run in the engine: noise for ${NOISY_SECONDS} rounds, then ${rounds} rounds of averaging alone`,
     }),
-  };
+  });
 }
 
 /** Decentralized SGD reaches consensus at the rate given by the spectral gap. */

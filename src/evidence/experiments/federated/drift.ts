@@ -5,13 +5,18 @@ import type { JsonObject } from '../../../engine/contract/values.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { openWorld } from '../../../engine/open.ts';
 import type { Experiment } from '../../types.ts';
-import { federatedCase, federatedScenario, metricAfter, modelState, quadratics } from './runs.ts';
+import {
+  CURVATURES,
+  federatedCase,
+  federatedScenario,
+  metricAfter,
+  modelState,
+  quadratics,
+  TARGETS,
+} from './runs.ts';
 
 /** A round takes one second, and the runs have converged by this time. */
 const SECONDS = 4000;
-/** Client i minimizes ½ aᵢ (x − bᵢ)². These are the curvatures a and the targets b of `quadratics`. */
-const CURVATURES = [1, 4, 0.5, 2];
-const TARGETS = [0, 1, -2, 3];
 /** The learning rate η. */
 const RATE = 0.1;
 
@@ -76,30 +81,30 @@ const data = 'least squares on label-skewed data (α = 0.3), full gradients';
 
 /** Client drift: FedAvg, FedProx and SCAFFOLD against the centralized optimum. */
 export const driftCases: readonly Experiment[] = [
-  ...[2, 20].map((steps) => ({
-    ...federatedCase({
+  ...[2, 20].map((steps) =>
+    federatedCase({
       id: `FEDAVG-K${steps}-engine`,
       scenario: { algorithm: 'FedAvg', a: CURVATURES, b: TARGETS, local_steps: steps, lr: RATE },
       metric: 'fixed point',
       expected: fedAvgFixedPoint(steps),
       tol: { type: 'abs', value: 1e-9 },
       source: FEDAVG_SOURCE,
+      run: () => runToFixedPoint({ id: 'fedavg', localSteps: steps }),
     }),
-    run: () => runToFixedPoint({ id: 'fedavg', localSteps: steps }),
-  })),
-  ...[1, 5, 20].map((steps) => ({
-    ...federatedCase({
+  ),
+  ...[1, 5, 20].map((steps) =>
+    federatedCase({
       id: `SCAFFOLD-K${steps}`,
       scenario: { algorithm: 'SCAFFOLD, option II', a: CURVATURES, b: TARGETS, local_steps: steps, lr: RATE },
       metric: 'fixed point: the optimum',
       expected: OPTIMUM,
       tol: { type: 'abs', value: 1e-9 },
       source: SCAFFOLD_SOURCE,
+      run: () => runToFixedPoint({ id: 'scaffold', localSteps: steps }),
     }),
-    run: () => runToFixedPoint({ id: 'scaffold', localSteps: steps }),
-  })),
-  ...[0.5, 5].map((mu) => ({
-    ...federatedCase({
+  ),
+  ...[0.5, 5].map((mu) =>
+    federatedCase({
       id: `FEDPROX-mu${mu}`,
       scenario: { algorithm: 'FedProx, local problems solved', a: CURVATURES, b: TARGETS, mu },
       metric: 'fixed point',
@@ -107,55 +112,47 @@ export const driftCases: readonly Experiment[] = [
       tol: { type: 'abs', value: 1e-9 },
       source:
         'Li et al., FedProx, MLSys 2020, eq. 2: each client goes to (ab + μx) / (a + μ), and the mean has its fixed point at Σ ab/(a+μ) / Σ a/(a+μ)',
+      run: () => runToFixedPoint({ id: 'fedavg', localSteps: 300, proximal: mu }, 600),
     }),
-    run: () => runToFixedPoint({ id: 'fedavg', localSteps: 300, proximal: mu }, 600),
-  })),
-  {
-    ...federatedCase({
-      id: 'FEDAVG-central',
-      scenario: { algorithm: 'FedAvg, one local step, weights by samples', data },
-      metric: 'distance from the centralized least-squares solution',
-      expected: 0,
-      tol: { type: 'abs', value: 1e-9 },
-      source:
-        'McMahan et al., AISTATS 2017: with one full-batch step per round FedAvg is gradient descent on all data',
-    }),
+  ),
+  federatedCase({
+    id: 'FEDAVG-central',
+    scenario: { algorithm: 'FedAvg, one local step, weights by samples', data },
+    metric: 'distance from the centralized least-squares solution',
+    expected: 0,
+    tol: { type: 'abs', value: 1e-9 },
+    source:
+      'McMahan et al., AISTATS 2017: with one full-batch step per round FedAvg is gradient descent on all data',
     run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 1, rate: 0.2 }),
-  },
-  {
-    ...federatedCase({
-      id: 'FEDAVG-central-K20',
-      scenario: { algorithm: 'FedAvg, 20 local steps', data },
-      metric: 'distance from the centralized least-squares solution: not 0',
-      expected: 0,
-      tol: { type: 'ge', value: 0.05 },
-      source: FEDAVG_SOURCE,
-    }),
+  }),
+  federatedCase({
+    id: 'FEDAVG-central-K20',
+    scenario: { algorithm: 'FedAvg, 20 local steps', data },
+    metric: 'distance from the centralized least-squares solution: not 0',
+    expected: 0,
+    tol: { type: 'ge', value: 0.05 },
+    source: FEDAVG_SOURCE,
     run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 20, rate: 0.2, weights: 'uniform' }),
-  },
-  {
-    ...federatedCase({
-      id: 'SCAFFOLD-central-K20',
-      scenario: { algorithm: 'SCAFFOLD, 20 local steps', data },
-      metric: 'distance from the centralized least-squares solution',
-      expected: 0,
-      tol: { type: 'abs', value: 1e-9 },
-      source: SCAFFOLD_SOURCE,
-    }),
+  }),
+  federatedCase({
+    id: 'SCAFFOLD-central-K20',
+    scenario: { algorithm: 'SCAFFOLD, 20 local steps', data },
+    metric: 'distance from the centralized least-squares solution',
+    expected: 0,
+    tol: { type: 'abs', value: 1e-9 },
+    source: SCAFFOLD_SOURCE,
     run: () => distanceFromOptimum({ id: 'scaffold', localSteps: 20, rate: 0.05 }),
-  },
-  {
-    ...federatedCase({
-      id: 'FEDAVG-fewer-rounds',
-      scenario: { algorithm: 'FedAvg', local_steps: [1, 5, 20], data: '4 Gaussian clusters, IID split' },
-      metric: 'rounds to 95% accuracy more than halve with each increase in local steps',
-      expected: true,
-      tol: { type: 'exact' },
-      source: 'McMahan et al., AISTATS 2017, table 2: more computation by clients, fewer rounds',
-      how: 'order',
-    }),
+  }),
+  federatedCase({
+    id: 'FEDAVG-fewer-rounds',
+    scenario: { algorithm: 'FedAvg', local_steps: [1, 5, 20], data: '4 Gaussian clusters, IID split' },
+    metric: 'rounds to 95% accuracy more than halve with each increase in local steps',
+    expected: true,
+    tol: { type: 'exact' },
+    source: 'McMahan et al., AISTATS 2017, table 2: more computation by clients, fewer rounds',
+    how: 'order',
     run: fewerRounds,
-  },
+  }),
 ];
 
 /** Rounds until the global model reaches 95% test accuracy. */

@@ -5,7 +5,8 @@ import type { World } from '../../../engine/kernel/world.ts';
 import type { ModelState } from '../../../engine/modules/learners/federated/shared/models.ts';
 import { openWorld } from '../../../engine/open.ts';
 import { layerState } from '../../layerState.ts';
-import type { Case } from '../../types.ts';
+import type { Experiment } from '../../types.ts';
+import { rlScenario } from '../learning/runs.ts';
 
 /** Agents on a complete graph with a latency of 0.1 s. */
 export const federatedScenario = (
@@ -13,23 +14,17 @@ export const federatedScenario = (
   learner: JsonObject,
   environment: JsonObject,
   overrides: JsonObject = {},
-): JsonObject => ({
-  version: 1,
-  seed: 1,
-  agents,
-  topology: { id: 'complete' },
-  network: { id: 'constant', meanSeconds: 0.1 },
-  protocol: { id: 'broadcast' },
-  environment,
-  learner,
-  ...overrides,
-});
+): JsonObject => ({ ...rlScenario(environment, learner, agents, 1), ...overrides });
+
+/** Client i minimizes ½ aᵢ (x − bᵢ)². These are the curvatures a and the targets b. */
+export const CURVATURES = [1, 4, 0.5, 2];
+export const TARGETS = [0, 1, -2, 3];
 
 /** The quadratic objectives of the bundled cases, one per agent. */
 export const quadratics: JsonObject = {
   id: 'quadratics',
-  curvature: [[1, 4, 0.5, 2]],
-  target: [[0, 1, -2, 3]],
+  curvature: [CURVATURES],
+  target: [TARGETS],
   noise: 0,
   start: 10,
 };
@@ -43,14 +38,12 @@ export function metricAfter(scenario: JsonObject, seconds: number, id: FullName)
   return metricValues(world)[id];
 }
 
-type CaseFields = Pick<Case, 'id' | 'scenario' | 'metric' | 'expected' | 'tol' | 'source'> & {
-  how?: Case['how'];
-};
+type CaseFields = Omit<Experiment, 'family' | 'kind' | 'how'> & Partial<Pick<Experiment, 'how'>>;
 
 /** Fills in the fields that all federated learning cases share. */
-export const federatedCase = ({ how = 'engine', ...fields }: CaseFields): Case => ({
-  ...fields,
+export const federatedCase = (fields: CaseFields): Experiment => ({
   family: 'fed',
   kind: 'closed',
-  how,
+  how: 'engine',
+  ...fields,
 });

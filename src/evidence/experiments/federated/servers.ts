@@ -43,21 +43,20 @@ function toleratedAttackers(merging: string): number {
 }
 
 /** The breakdown point of an aggregation rule, which the learner's parameter `merging` selects. */
-const breakdownCase = (merging: string, expected: number, source: string): Experiment => ({
-  ...federatedCase({
+const breakdownCase = (merging: string, expected: number, source: string): Experiment =>
+  federatedCase({
     id: `BREAKDOWN-engine-${merging}`,
     scenario: { merging, n: AGENTS, attack: `all attackers send ${ATTACK_VALUE}` },
     metric: 'Byzantine clients tolerated with a bounded model',
     expected,
     tol: { type: 'exact' },
     source,
-  }),
-  run: () => ({
-    value: toleratedAttackers(merging),
-    reps: 1,
-    reading: 'three rounds of federated averaging in the engine for each number of Byzantine clients',
-  }),
-});
+    run: () => ({
+      value: toleratedAttackers(merging),
+      reps: 1,
+      reading: 'three rounds of federated averaging in the engine for each number of Byzantine clients',
+    }),
+  });
 
 const YIN = 'Yin et al., ICML 2018: fewer than half';
 
@@ -113,51 +112,44 @@ export const serverCases: readonly Experiment[] = [
     9,
     'the centre is the coordinate-wise median (Yin et al. 2018), and each attacker moves it by at most the median distance',
   ),
-  {
-    ...federatedCase({
-      id: 'BREAKDOWN-engine-krum',
-      scenario: { merging: 'krum', n: AGENTS, attack: `all attackers send ${ATTACK_VALUE}` },
-      metric: 'Byzantine clients tolerated with a bounded model, at least',
-      expected: 8,
-      tol: { type: 'ge' },
-      source: 'Blanchard et al., NeurIPS 2017: 2f + 2 < n',
-    }),
+  federatedCase({
+    id: 'BREAKDOWN-engine-krum',
+    scenario: { merging: 'krum', n: AGENTS, attack: `all attackers send ${ATTACK_VALUE}` },
+    metric: 'Byzantine clients tolerated with a bounded model, at least',
+    expected: 8,
+    tol: { type: 'ge' },
+    source: 'Blanchard et al., NeurIPS 2017: 2f + 2 < n',
     run: () => ({
       value: toleratedAttackers('krum'),
       reps: 1,
       reading:
         'the guarantee is 8 of 20; colluding attackers win only when n − f − 2 of them send the same update',
     }),
-  },
-  ...[4, 12].map(
-    (agents): Experiment => ({
-      ...federatedCase({
-        id: `PS-staleness-${agents}`,
-        scenario: { algorithm: 'asynchronous SGD', workers: agents, speeds: 'equal' },
-        metric: 'mean staleness',
-        expected: agents - 1,
-        tol: { type: 'abs', value: 0.05 },
-        source:
-          'Zhang, Gupta, Lian & Liu, IJCAI 2016: with λ equal workers each update waits for λ − 1 others',
-      }),
+  }),
+  ...[4, 12].map((agents) =>
+    federatedCase({
+      id: `PS-staleness-${agents}`,
+      scenario: { algorithm: 'asynchronous SGD', workers: agents, speeds: 'equal' },
+      metric: 'mean staleness',
+      expected: agents - 1,
+      tol: { type: 'abs', value: 0.05 },
+      source: 'Zhang, Gupta, Lian & Liu, IJCAI 2016: with λ equal workers each update waits for λ − 1 others',
       run: () => measureStaleness(agents),
     }),
   ),
-  ...[0, 3].map(
-    (bound): Experiment => ({
-      ...federatedCase({
-        id: `SSP-bound-${bound}`,
-        scenario: {
-          algorithm: 'stale synchronous parallel',
-          s: bound,
-          workers: 8,
-          speeds: 'log-normal, σ = 1',
-        },
-        metric: 'maximum lead of an active worker over the slowest, in updates',
-        expected: bound,
-        tol: { type: 'exact' },
-        source: 'Ho et al., NeurIPS 2013: at most s clocks apart; the fastest uses all of it',
-      }),
+  ...[0, 3].map((bound) =>
+    federatedCase({
+      id: `SSP-bound-${bound}`,
+      scenario: {
+        algorithm: 'stale synchronous parallel',
+        s: bound,
+        workers: 8,
+        speeds: 'log-normal, σ = 1',
+      },
+      metric: 'maximum lead of an active worker over the slowest, in updates',
+      expected: bound,
+      tol: { type: 'exact' },
+      source: 'Ho et al., NeurIPS 2013: at most s clocks apart; the fastest uses all of it',
       run: () => ({ value: largestLead(bound), reps: 1, reading: 'checked after every event for 60 s' }),
     }),
   ),

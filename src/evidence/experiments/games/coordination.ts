@@ -1,15 +1,8 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { JointActionMemory } from '../../../engine/modules/learners/cooperative/jointAction.ts';
-import { advanceToStep } from '../../simulation.ts';
+import { advanceToStep, startWorld } from '../../simulation.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import {
-  defineExperiment,
-  greedyAction,
-  learnerMemory,
-  rlScenario,
-  rlState,
-  startWorld,
-} from '../learning/runs.ts';
+import { defineExperiment, greedyAction, learnerMemory, rlScenario, rlState } from '../learning/runs.ts';
 
 const PAPER =
   'Claus & Boutilier, The dynamics of reinforcement learning in cooperative multiagent systems, AAAI 1998';

@@ -5,7 +5,8 @@ import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { GradientPlayMemory } from '../../../engine/modules/learners/games/gradientPlay.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, learnerMemory, rlScenario, rlState, startWorld } from '../learning/runs.ts';
+import { runFor, startWorld } from '../../simulation.ts';
+import { defineExperiment, learnerMemory, rlScenario, rlState } from '../learning/runs.ts';
 
 const pennies = { id: 'matrix-game', game: 'matching-pennies' };
 /** Each player's initial probabilities of heads and tails, at a distance of 0.1 from the equilibrium. */
@@ -96,8 +97,7 @@ export const gradientCases: readonly Experiment[] = [
     setup: { table: 'matching pennies', eta: ETA, steps: 3000 },
     run(seed) {
       const scenario = { ...penniesScenario({}, seed), agents: 2 * PAIRS };
-      const world = startWorld(scenario);
-      world.advance(3000.5);
+      const world = runFor(scenario, 3000.5);
       const { totalReward, stepCounts } = rlState(world);
       let mean = 0;
       for (let agent = 0; agent < 2 * PAIRS; agent += 2)

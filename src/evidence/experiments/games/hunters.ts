@@ -1,7 +1,8 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import { meanOf, replicate } from '../../summary.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, episodeReturns, rlScenario, startWorld } from '../learning/runs.ts';
+import { startWorld } from '../../simulation.ts';
+import { defineExperiment, defineRanking, episodeReturns, rlScenario } from '../learning/runs.ts';
 
 const PAPER = 'M. Tan, Multi-agent reinforcement learning: independent vs. cooperative agents, ICML 1993';
 
@@ -113,14 +114,11 @@ export const hunterCases: readonly Experiment[] = [
     setup: { hunters: 2, prey: 1, policy: 'Q-learning' },
     hunt: { ...testPhase, hunters: 2 },
   }),
-  defineExperiment({
+  defineRanking({
     id: 'TAN-sharing-order',
     family: 'games',
     metric:
       'two hunters that share a policy or their episodes need fewer steps over trials 1 to 100 than two that learn independently',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${PAPER}, section 6, figure 3 onwards`,
     note: 'the figure’s curves differ at first and converge after a few hundred trials',
     setup: { hunters: 2, prey: 1, policies: ['apart', 'same policy', 'episodes'] },
@@ -133,10 +131,8 @@ export const hunterCases: readonly Experiment[] = [
       const independent = trainWith({});
       const sharedTable = trainWith({ tables: 'common' });
       const sharedEpisodes = trainWith({ shares: 'episode' });
-      const inOrder = sharedTable.value < independent.value && sharedEpisodes.value < independent.value;
       return {
-        value: inOrder,
-        inOrder,
+        inOrder: sharedTable.value < independent.value && sharedEpisodes.value < independent.value,
         reps: 60,
         scenario: sharedEpisodes.scenario,
         reading: `${independent.value.toFixed(1)} apart, ${sharedTable.value.toFixed(1)} with a shared policy, ${sharedEpisodes.value.toFixed(1)} with shared episodes`,

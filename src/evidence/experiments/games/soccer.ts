@@ -5,7 +5,8 @@ import { MOVES, STATE_COUNT } from '../../../engine/modules/environments/games/s
 import { layerState } from '../../layerState.ts';
 import { type GameResults, evaluateAgainstBestResponse } from '../../theory/soccerBestResponse.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, rlScenario, startWorld } from '../learning/runs.ts';
+import { startWorld } from '../../simulation.ts';
+import { defineExperiment, rlScenario } from '../learning/runs.ts';
 
 const PAPER =
   'Littman, Markov games as a framework for multi-agent reinforcement learning, ICML 1994, table 3';

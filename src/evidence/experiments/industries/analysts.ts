@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import { averageMetrics, industryScenario } from './run.ts';
+import { averageMetrics, caseDefaults, industryScenario } from './run.ts';
 
 const DECISIONS = 5000;
 /** Far longer than the decisions take. */
@@ -38,42 +38,36 @@ export const analystCases: readonly Experiment[] = [
   ...[0.55, 0.65, 0.8].map((p): Experiment => {
     const pNoCascade = (p - p * p) ** (CASCADE_ANALYSTS / 2);
     return {
+      ...caseDefaults,
       id: `domains-cascade-wrong-p${Math.round(100 * p)}`,
-      family: 'domains',
       scenario: { analysts: CASCADE_ANALYSTS, signalAccuracy: p, tieBreak: 'coin' },
       metric: 'share of questions on which ten analysts in sequence end in a wrong cascade (%)',
       expected: (100 * (p - 2) * (p - 1) * (1 - pNoCascade)) / (2 * (1 - p + p * p)),
       tol: { type: 'abs', value: 0.8 },
-      kind: 'closed form',
       source: `${CASCADE_SOURCE}: (p − 2)(p − 1)(1 − (p − p²)^(n/2)) / 2(1 − p + p²).`,
-      how: 'engine',
       run: ({ seed }) => measureAnalysts({ precision: p }, CASCADE_ANALYSTS, seed, 'wrong-cascades'),
     };
   }),
   {
+    ...caseDefaults,
     id: 'domains-analysts-precision-weights',
-    family: 'domains',
     scenario: { analysts: 5, noise: noises, prior: PRIOR_DEVIATION, combine: 'weights by precision' },
     metric: 'mean squared error of the estimate by precision weights',
     expected: 1 / (1 / PRIOR_DEVIATION ** 2 + totalPrecision),
     tol: { type: 'rel', value: 0.03 },
-    kind: 'closed form',
     source:
       'DeGroot, Optimal Statistical Decisions, 1970, section 9.5: posterior variance 1 / (1/σ₀² + Σ 1/σᵢ²).',
-    how: 'engine',
     run: ({ seed }) => measureForecastError('precision', seed),
   },
   {
+    ...caseDefaults,
     id: 'domains-analysts-mean',
-    family: 'domains',
     scenario: { analysts: 5, noise: noises, combine: 'plain mean' },
     metric: 'mean squared error of the plain mean',
     expected: noises.reduce((sum, noise) => sum + noise * noise, 0) / noises.length ** 2,
     tol: { type: 'rel', value: 0.03 },
-    kind: 'closed form',
     source:
       'Bates & Granger, The combination of forecasts, OR Quarterly 20, 1969: Σσᵢ²/n² for independent errors.',
-    how: 'engine',
     run: ({ seed }) => measureForecastError('equal', seed),
   },
 ];

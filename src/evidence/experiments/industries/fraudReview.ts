@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import { averageMetrics, industryScenario } from './run.ts';
+import { averageMetrics, caseDefaults, industryScenario } from './run.ts';
 
 /** One reviewer serves a FIFO queue, and every payment has the amount 100. */
 function measureFraudReview(
@@ -21,8 +21,8 @@ const expiredFraction = (0.9 * decay) / (1 + 9 * (1 - decay) + 0.9 * decay);
 /** Alert expiry and alert recall, compared with their closed forms. */
 export const fraudCases: readonly Experiment[] = [
   {
+    ...caseDefaults,
     id: 'domains-fraud-settled-unseen',
-    family: 'domains',
     scenario: {
       alertsASecond: 0.9,
       reviewSeconds: 1,
@@ -33,10 +33,8 @@ export const fraudCases: readonly Experiment[] = [
     metric: 'share of alerts that settle before a review begins (%)',
     expected: 100 * expiredFraction,
     tol: { type: 'abs', value: 0.5 },
-    kind: 'closed form',
     source:
       'Barrer, Queuing with impatient customers and ordered service, Operations Research 5(5), 1957: λP₀e^(−(μ−λ)T)/μ.',
-    how: 'engine',
     run: ({ seed }) =>
       measureFraudReview(
         { rate: 0.9, alertFrom: 0, reviewSeconds: 1, settleSeconds: 3 },
@@ -44,17 +42,15 @@ export const fraudCases: readonly Experiment[] = [
       ),
   },
   {
+    ...caseDefaults,
     id: 'domains-fraud-held-by-score',
-    family: 'domains',
     scenario: { separation: 2, fraudShare: 0.1, amounts: 'all 100', alertFrom: 50 },
     metric: 'share of frauds blocked when the expected loss must reach half the amount (%)',
     // The posterior reaches 1/2 at the score ln(9)/2 = 1.0986, so the recall is Φ(1 − 1.0986) = Φ(−0.0986).
     expected: 46.0724,
     tol: { type: 'abs', value: 1 },
-    kind: 'closed form',
     source:
       'Elkan, The foundations of cost-sensitive learning, IJCAI 2001, equation 2; Green & Swets, Signal Detection Theory, 1966, chapter 1.',
-    how: 'engine',
     run: ({ seed }) =>
       measureFraudReview(
         { rate: 10, separation: 2, fraudShare: 0.1, alertFrom: 50, reviewSeconds: 0.01, settleSeconds: 0 },

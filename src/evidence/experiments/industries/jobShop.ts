@@ -5,8 +5,9 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { JobShopState } from '../../../engine/modules/environments/industries/jobShop/state.ts';
 import { layerState } from '../../layerState.ts';
-import { industryScenario, simulate, readMetric } from './run.ts';
+import { caseDefaults, industryScenario, readMetric } from './run.ts';
 import type { Experiment } from '../../types.ts';
+import { runFor } from '../../simulation.ts';
 
 /**
  * Formats a flow shop in OR-Library format. Each row holds one job's durations on machines 0, 1, and so on.
@@ -48,25 +49,26 @@ const ONE_MACHINE = [[7], [2], [9], [4], [1], [6]];
 const shopScenario = (values: JsonObject, agents: number) =>
   industryScenario({ id: 'job-shop', transport: 'at-once', unitSeconds: 1, ...values }, agents);
 
+const FT06_SOURCE =
+  'Fisher & Thompson 1963, the 6 × 6 problem; optimum 55: Florian, Trépant & McMahon, Management Science 17(12), 1971.';
+
 const RULES = ['first', 'shortest', 'longest', 'most-work-left', 'least-next', 'plan'];
 
 /** Makespans and flow times of small shops whose optimum is known. */
 export const jobShopCases: readonly Experiment[] = [
   {
+    ...caseDefaults,
     id: 'domains-ft06-optimum',
-    family: 'domains',
     scenario: { instance: 'ft06', rule: 'central plan by simulated annealing', seeds: 5 },
     metric: 'makespan of the worst of five plans, executed by the machine agents',
     expected: 55,
     tol: { type: 'exact' },
     kind: 'published optimum',
-    source:
-      'Fisher & Thompson 1963, the 6 × 6 problem; optimum 55: Florian, Trépant & McMahon, Management Science 17(12), 1971.',
-    how: 'engine',
+    source: FT06_SOURCE,
     run: ({ seed }) => {
       const scenario = shopScenario({ rule: 'plan' }, 6);
       const makespans = Array.from({ length: 5 }, (_, i) =>
-        readMetric(simulate({ ...scenario, seed: seed + i }, 1e4), 'makespan'),
+        readMetric(runFor({ ...scenario, seed: seed + i }, 1e4), 'makespan'),
       );
       return {
         value: Math.max(...makespans),
@@ -77,18 +79,16 @@ export const jobShopCases: readonly Experiment[] = [
     },
   },
   {
+    ...caseDefaults,
     id: 'domains-ft06-no-rule-below',
-    family: 'domains',
     scenario: { instance: 'ft06', rules: RULES },
     metric: 'minimum makespan over all dispatching rules (cannot be below the optimum)',
     expected: 55,
     tol: { type: 'ge', value: 55 },
     kind: 'published optimum',
-    source:
-      'Fisher & Thompson 1963, the 6 × 6 problem; optimum 55: Florian, Trépant & McMahon, Management Science 17(12), 1971.',
-    how: 'engine',
+    source: FT06_SOURCE,
     run: () => {
-      const makespans = RULES.map((rule) => readMetric(simulate(shopScenario({ rule }, 6), 1e4), 'makespan'));
+      const makespans = RULES.map((rule) => readMetric(runFor(shopScenario({ rule }, 6), 1e4), 'makespan'));
       return {
         value: Math.min(...makespans),
         reps: RULES.length,
@@ -98,20 +98,18 @@ export const jobShopCases: readonly Experiment[] = [
     },
   },
   {
+    ...caseDefaults,
     id: 'domains-johnson-two-stages',
-    family: 'domains',
     scenario: { items: TWO_STAGES, stages: 2 },
     metric: 'total elapsed time of the five items in the best order',
     expected: johnsonMakespan(TWO_STAGES),
     tol: { type: 'exact' },
-    kind: 'closed form',
     source:
       'Johnson’s rule gives the optimal order: Optimal two- and three-stage production schedules with setup times included, NRLQ 1(1), 1954.',
-    how: 'engine',
     run: () => {
       const scenario = shopScenario({ shop: 'file', instance: formatFlowShop(TWO_STAGES), rule: 'plan' }, 2);
       return {
-        value: readMetric(simulate(scenario, 1e4), 'makespan'),
+        value: readMetric(runFor(scenario, 1e4), 'makespan'),
         reps: 1,
         scenario,
         reading: 'The planner does not use Johnson’s rule.',
@@ -119,27 +117,25 @@ export const jobShopCases: readonly Experiment[] = [
     },
   },
   {
+    ...caseDefaults,
     id: 'domains-smith-shortest-first',
-    family: 'domains',
     scenario: { durations: ONE_MACHINE.flat(), machines: 1 },
     metric: 'mean flow time of shortest processing time first on one machine',
     expected: shortestFirstFlowTime(ONE_MACHINE.flat()),
     tol: { type: 'abs', value: 1e-9 },
-    kind: 'closed form',
     source:
       'Smith, Various optimizers for single-stage production, NRLQ 3, 1956: Σ (n − k + 1) p₍k₎ / n in increasing order, which is optimal.',
-    how: 'engine',
     run: () => {
       const scenario = shopScenario(
         { shop: 'file', instance: formatFlowShop(ONE_MACHINE), rule: 'shortest' },
         1,
       );
-      return { value: readMetric(simulate(scenario, 1e4), 'flow'), reps: 1, scenario };
+      return { value: readMetric(runFor(scenario, 1e4), 'flow'), reps: 1, scenario };
     },
   },
   {
+    ...caseDefaults,
     id: 'domains-one-machine-one-job',
-    family: 'domains',
     scenario: { jobs: 100, machines: 20, rule: 'most work left' },
     metric: 'pairs of operations that overlap on a machine or violate a job’s precedence',
     expected: 0,
@@ -147,11 +143,10 @@ export const jobShopCases: readonly Experiment[] = [
     kind: 'invariant',
     source:
       'Definition of the job shop: Muth & Thompson 1963; Baker, Introduction to Sequencing and Scheduling, 1974, chapter 7.',
-    how: 'engine',
     run: () => {
       const scenario = shopScenario({ shop: 'random', jobs: 100, machines: 20, transport: 'network' }, 20);
       return {
-        value: countViolations(layerState<JobShopState>(simulate(scenario, 1e6), 'environment')),
+        value: countViolations(layerState<JobShopState>(runFor(scenario, 1e6), 'environment')),
         reps: 1,
         scenario,
         reading: '100 jobs of 20 operations, transferred over the network.',

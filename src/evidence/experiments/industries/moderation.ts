@@ -3,9 +3,10 @@
 
 import type { ModerationState } from '../../../engine/modules/environments/industries/moderation/state.ts';
 import { layerState } from '../../layerState.ts';
-import { industryScenario, simulate } from './run.ts';
+import { caseDefaults, industryScenario } from './run.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Experiment } from '../../types.ts';
+import { runFor } from '../../simulation.ts';
 
 const ATTRACTION = 0.3;
 const SLOTS = 5;
@@ -13,20 +14,18 @@ const RANDOM_RANKING = 'chance';
 const CASCADE_UCB1 = 'explore';
 
 const stateAfter = (scenario: Scenario, seconds: number): ModerationState =>
-  layerState<ModerationState>(simulate(scenario, seconds), 'environment');
+  layerState<ModerationState>(runFor(scenario, seconds), 'environment');
 
 /** The cascade click model and the convergence of CascadeUCB1. */
 export const moderationCases: readonly Experiment[] = [
   {
+    ...caseDefaults,
     id: 'domains-cascade-clicks-by-slot',
-    family: 'domains',
     scenario: { slots: SLOTS, appeal: ATTRACTION, visits: 200_000 },
     metric: 'share of visits that click at slots 1 to 5 (%)',
     expected: Array.from({ length: SLOTS }, (_, slot) => 100 * ATTRACTION * (1 - ATTRACTION) ** slot),
     tol: { type: 'abs', value: 0.4 },
-    kind: 'closed form',
     source: 'Craswell, Zoeter, Taylor & Ramsey, WSDM 2008, cascade model, equation 6: r_i Π_(j<i)(1 − r_j).',
-    how: 'engine',
     run: ({ seed }) => {
       const environment = {
         id: 'moderation',
@@ -46,8 +45,8 @@ export const moderationCases: readonly Experiment[] = [
     },
   },
   {
+    ...caseDefaults,
     id: 'domains-cascade-feed-finds-best',
-    family: 'domains',
     scenario: { items: 20, slots: 4, ranking: 'CascadeUCB1', visits: 1_200_000 },
     metric: 'click-through rate relative to the best four items, in the second half of the run',
     expected: 0.95,
@@ -55,7 +54,6 @@ export const moderationCases: readonly Experiment[] = [
     kind: 'theorem',
     source:
       'Kveton, Szepesvári, Wen & Ashkan, Cascading bandits, ICML 2015, theorem 2: regret of CascadeUCB1 grows as the logarithm of visits.',
-    how: 'engine',
     run: ({ seed }) => {
       const environment = {
         id: 'moderation',

@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import { priorityWaits } from '../../theory/priorityWaits.ts';
 import type { Outcome, Experiment } from '../../types.ts';
-import { averageMetrics, industryScenario } from './run.ts';
+import { averageMetrics, caseDefaults, industryScenario } from './run.ts';
 
 const HOUR = 3600;
 const NO_DETERIORATION = [[0, 0, 0, 0, 0]];
@@ -41,8 +41,8 @@ const COBHAM = 'Cobham, Priority assignment in waiting line problems, Operations
 /** Waits by acuity level and the sensitivity of combined opinions, compared with their closed forms. */
 export const triageCases: readonly Experiment[] = [
   {
+    ...caseDefaults,
     id: 'domains-triage-cobham-one',
-    family: 'domains',
     scenario: {
       clinicians: 1,
       patientsAnHour: 1.8,
@@ -52,34 +52,28 @@ export const triageCases: readonly Experiment[] = [
     metric: 'mean wait in minutes for acuity levels 1 to 5',
     expected: priorityWaits(1, ratesPerMinute(1.8), TREATMENT_MINUTES),
     tol: { type: 'rel', value: 0.06 },
-    kind: 'closed form',
     source: `${COBHAM}, one channel: W_k = Σλ_iE[S_i²]/2 / ((1 − σ_(k−1))(1 − σ_k)).`,
-    how: 'engine',
     run: ({ seed }) => measureTriage(oneClinician, WAIT_METRICS, seed),
   },
   {
+    ...caseDefaults,
     id: 'domains-triage-cobham-many',
-    family: 'domains',
     scenario: { clinicians: 6, patientsPerHour: 16.2, minutes: 20, worsening: 'none' },
     metric: 'mean wait in minutes for acuity levels 1 to 5',
     expected: sixCliniciansWaits,
     tol: { type: 'rel', value: 0.05 },
-    kind: 'closed form',
     source: `${COBHAM}, several channels: W_k = C(c, a)E[S]/c / ((1 − σ_(k−1))(1 − σ_k)).`,
-    how: 'engine',
     run: ({ seed }) => measureTriage(sixClinicians, WAIT_METRICS, seed),
   },
   {
+    ...caseDefaults,
     id: 'domains-triage-first-come',
-    family: 'domains',
     scenario: { clinicians: 6, patientsPerHour: 16.2, minutes: 20, order: 'first come, first served' },
     metric: 'sum over levels of share × mean wait: equal for all queue disciplines that ignore service time',
     expected: overallMeanWait(sixCliniciansWaits),
     tol: { type: 'rel', value: 0.04 },
-    kind: 'closed form',
     source:
       'Kleinrock, A conservation law for a wide class of queueing disciplines, Naval Research Logistics Quarterly 12, 1965.',
-    how: 'engine',
     run: ({ seed }) => {
       const clinic = { ...sixClinicians, values: { ...sixClinicians.values, order: 'first' } };
       const outcome = measureTriage(clinic, WAIT_METRICS, seed);
@@ -133,15 +127,13 @@ function secondOpinionCases(): Experiment[] {
     },
   ];
   return rules.map(({ combine, readers, metric, expected, source }) => ({
+    ...caseDefaults,
     id: `domains-readers-${combine}`,
-    family: 'domains',
     scenario: { readers, combine, separation: 2, prevalence: 0.5 },
     metric: `${metric} (%)`,
     expected: 100 * expected,
     tol: { type: 'abs', value: 0.5 },
-    kind: 'closed form',
     source,
-    how: 'engine',
     run({ seed }) {
       const values = {
         perHour: 60,

@@ -1,17 +1,17 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
+import { sum } from '../../../engine/math/sum.ts';
 import { OPTIMAL_RIGHT_PROBABILITY, corridorReturn } from '../../theory/corridor.ts';
 import type { Experiment } from '../../types.ts';
+import { startWorld } from '../../simulation.ts';
 import {
   defineExperiment,
+  defineRanking,
   episodeReturns,
   learningCurve,
   meanBetween,
   rlScenario,
-  startWorld,
-  sum,
+  SUTTON_BARTO,
 } from './runs.ts';
-
-const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 
 /** Each agent learns alone, and is a replicate. */
 const CAR_AGENTS = 20;
@@ -26,23 +26,18 @@ const mountainCarScenario = (alpha: number, seed: number): JsonObject =>
   rlScenario({ id: 'mountain-car' }, { id: 'linear-td', alpha, gamma: 1, epsilon: 0 }, CAR_AGENTS, seed);
 
 const carCases: readonly Experiment[] = [
-  defineExperiment({
+  defineRanking({
     id: 'SB-10.2-order',
     family: 'games',
     metric: 'in Mountain Car, α = 0.5/8 learns faster than 0.2/8, and that faster than 0.1/8',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, figure 10.2`,
     setup: { world: 'mountain car', alpha: [0.5, 0.2, 0.1], episodes: 100 },
     run(seed) {
       const means = [0.5, 0.2, 0.1].map((alpha) =>
         meanEpisodeLength(mountainCarScenario(alpha, seed), { from: 0, to: 100 }),
       );
-      const inOrder = means[0] < means[1] && means[1] < means[2];
       return {
-        value: inOrder,
-        inOrder,
+        inOrder: means[0] < means[1] && means[1] < means[2],
         reps: CAR_AGENTS,
         reading: `${means.map((x) => x.toFixed(0)).join(' < ')} steps over 100 episodes`,
       };
@@ -114,13 +109,10 @@ const corridorCases: readonly Experiment[] = [
       };
     },
   }),
-  defineExperiment({
+  defineRanking({
     id: 'SB-13.2-baseline',
     family: 'games',
     metric: 'REINFORCE learns faster with a baseline than without',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, figure 13.2`,
     note: 'mean return over the first 500 episodes; α 2⁻⁹ with the baseline, 2⁻¹³ without, the best of each in the book',
     setup: { world: 'short corridor', algorithm: 'REINFORCE', baseline: [true, false] },
@@ -131,7 +123,6 @@ const corridorCases: readonly Experiment[] = [
         meanEpisodeLength(variant, { from: 0, to: 500 }),
       );
       return {
-        value: withBaseline < withoutBaseline,
         inOrder: withBaseline < withoutBaseline,
         reps: REINFORCE_AGENTS,
         scenario,

@@ -3,9 +3,9 @@ import type { JsonObject } from '../../../engine/contract/values.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { ucbRegretBound } from '../../../engine/modules/environments/rl/bandit/theory.ts';
 import { exp3Gamma, exp3RegretBound, laiRobbinsConstant } from '../../theory/bandits.ts';
-import { advanceToStep } from '../../simulation.ts';
+import { advanceToStep, startWorld } from '../../simulation.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import { defineExperiment, rlScenario, startWorld } from './runs.ts';
+import { defineExperiment, defineRanking, rlScenario } from './runs.ts';
 
 interface Trial {
   /** The parameters of the bandit environment. */
@@ -122,13 +122,10 @@ export const regretCases: readonly Experiment[] = [
       tuning: 'discount γ = 1 − 1/(4 √T)',
     },
   ].map(({ name, overrides, tuning }) =>
-    defineExperiment({
+    defineRanking({
       id: `GM11-${name}-UCB`,
       family: 'bandit',
       metric: `${name}-UCB has lower regret than UCB1 where the best arm changes at steps 3000 and 5000 of 10 000`,
-      expected: true,
-      tol: { type: 'order' },
-      how: 'order',
       source:
         'Garivier & Moulines, On upper-confidence bound policies for switching bandit problems, ALT 2011: made for arms that change at unknown times. The comparison is this project’s',
       note: `${tuning}, ξ = 0.6; UCB1 with the bonus √(ln t / 2N); arms 0.5, 0.3 and 0.4, the last 0.9 from step 3000 to 5000`,
@@ -139,7 +136,6 @@ export const regretCases: readonly Experiment[] = [
         const forgetting = meanRegret({ id: 'discounted-ucb', ...overrides }, trial);
         const plain = meanRegret({ id: 'ucb1', width: 0.5 }, trial);
         return {
-          value: forgetting < plain,
           inOrder: forgetting < plain,
           reps: 40,
           reading: `${forgetting.toFixed(0)} against ${plain.toFixed(0)}`,
@@ -147,14 +143,11 @@ export const regretCases: readonly Experiment[] = [
       },
     }),
   ),
-  defineExperiment({
+  defineRanking({
     id: 'LINUCB-features',
     family: 'bandit',
     metric:
       'regret of LinUCB over five attributes grows more slowly than that of UCB1 over 32 contexts, 3000 steps',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source:
       'Li, Chu, Langford & Schapire, WWW 2010, section 5: LinUCB above context-free and per-context UCB on sparse data',
     setup: { arms: 'two arms, base and five attributes', learners: ['LinUCB', 'UCB1'] },
@@ -175,7 +168,6 @@ export const regretCases: readonly Experiment[] = [
       const linear = meanRegret({ id: 'lin-ucb', width: 0.5 }, trial);
       const perContext = meanRegret({ id: 'ucb1' }, trial);
       return {
-        value: linear < perContext,
         inOrder: linear < perContext,
         reps: 50,
         reading: `${linear.toFixed(1)} against ${perContext.toFixed(1)}`,

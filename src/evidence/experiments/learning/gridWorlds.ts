@@ -3,17 +3,17 @@ import { boards, parseMap } from '../../../engine/modules/environments/rl/gridMa
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import { greedySteps, gridProcess } from '../../theory/valueIteration.ts';
 import type { Experiment, Outcome } from '../../types.ts';
+import { startWorld } from '../../simulation.ts';
 import {
   defineExperiment,
+  defineRanking,
   episodeReturns,
   learnerMemory,
   learningCurve,
   meanBetween,
   rlScenario,
-  startWorld,
+  SUTTON_BARTO,
 } from './runs.ts';
-
-const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 
 /** Each agent learns alone, and is a replicate. */
 const CLIFF_AGENTS = 50;
@@ -54,13 +54,10 @@ function meanGreedyPathLength(scenario: JsonObject, episodes: number): number {
 }
 
 const cliffCases: readonly Experiment[] = [
-  defineExperiment({
+  defineRanking({
     id: 'SB-6.4-paths',
     family: 'games',
     metric: 'Q-learning walks the optimal path of 13 steps beside the cliff, SARSA a longer and safer one',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, example 6.6, drawing of the two paths`,
     note: 'greedy paths after 1000 episodes, the mean over 50 agents; Q-learning within half a step of 13, SARSA above 14',
     setup: { world: 'cliff', algorithms: ['Q-learning', 'SARSA'], eps: 0.1, alpha: 0.5, episodes: 1000 },
@@ -71,10 +68,8 @@ const cliffCases: readonly Experiment[] = [
       );
       const scenario = rlScenario(cliff, cliffLearner('sarsa', { alpha: 0.1 }), CLIFF_AGENTS, seed);
       const safe = meanGreedyPathLength(scenario, 1000);
-      const inOrder = Math.abs(optimal - 13) < 0.5 && safe > 14;
       return {
-        value: inOrder,
-        inOrder,
+        inOrder: Math.abs(optimal - 13) < 0.5 && safe > 14,
         reps: CLIFF_AGENTS,
         scenario,
         reading: `${optimal.toFixed(2)} and ${safe.toFixed(2)} steps; α = 0.1 for SARSA, whose paths at α = 0.5 depend on its most recent falls`,

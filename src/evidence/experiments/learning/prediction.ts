@@ -8,9 +8,16 @@ import { parseMap } from '../../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import { actionValue, gridProcess, optimalValues } from '../../theory/valueIteration.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import { defineExperiment, learnerMemory, meanByEpisode, rlScenario, startWorld } from './runs.ts';
+import { runFor, startWorld } from '../../simulation.ts';
+import {
+  defineExperiment,
+  defineRanking,
+  learnerMemory,
+  meanByEpisode,
+  rlScenario,
+  SUTTON_BARTO,
+} from './runs.ts';
 
-const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 const EPISODES = 100;
 const STATES = 5;
 /** Each agent learns on its own, and so is a replicate. */
@@ -48,14 +55,11 @@ const DISCOUNT = 0.9;
 
 /** Learned values against true ones: the random walk and exact dynamic programming. */
 export const predictionCases: readonly Experiment[] = [
-  defineExperiment({
+  defineRanking({
     id: 'SB-6.2-td-beats-mc',
     family: 'games',
     metric:
       'RMS error over episodes 1 to 100 of the random walk: TD(0) with its best α below Monte Carlo with its best α',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, example 6.2, right-hand plot`,
     note: 'α of TD: 0.05, 0.1, 0.15; of Monte Carlo: 0.01, 0.02, 0.03, 0.04, as in the plot. Text: "the TD method was consistently better than the MC method on this task"',
     setup: { world: 'random walk, 5 states', methods: ['TD(0)', 'constant-α MC'] },
@@ -65,7 +69,6 @@ export const predictionCases: readonly Experiment[] = [
       const td = Math.min(...[0.05, 0.1, 0.15].map((alpha) => meanError(td0(alpha))));
       const mc = Math.min(...[0.01, 0.02, 0.03, 0.04].map((alpha) => meanError(monteCarlo(alpha))));
       return {
-        value: td < mc,
         inOrder: td < mc,
         reps: AGENTS,
         scenario: randomWalkScenario(td0(0.1), seed),
@@ -73,24 +76,19 @@ export const predictionCases: readonly Experiment[] = [
       };
     },
   }),
-  defineExperiment({
+  defineRanking({
     id: 'SB-6.2-td-large-step',
     family: 'games',
     metric:
       'RMS error of TD(0) after 100 episodes: α = 0.15 ends above α = 0.05, though it falls faster at first',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, example 6.2, right-hand plot`,
     setup: { world: 'random walk, 5 states', alpha: [0.15, 0.05] },
     run(seed) {
       const [large, small] = [0.15, 0.05].map((alpha) =>
         errorCurve(startWorld(randomWalkScenario(td0(alpha), seed))),
       );
-      const inOrder = large[9] < small[9] && large[EPISODES - 1] > small[EPISODES - 1];
       return {
-        value: inOrder,
-        inOrder,
+        inOrder: large[9] < small[9] && large[EPISODES - 1] > small[EPISODES - 1],
         reps: AGENTS,
         reading: `after 10: ${large[9].toFixed(3)} and ${small[9].toFixed(3)}; after 100: ${large[EPISODES - 1].toFixed(3)} and ${small[EPISODES - 1].toFixed(3)}`,
       };
@@ -129,8 +127,7 @@ function compareWithValueIteration(id: string, seed: number): Outcome {
     1,
     seed,
   );
-  const world = startWorld(scenario);
-  world.advance(60_000);
+  const world = runFor(scenario, 60_000);
   const { q } = learnerMemory<QTable>(world);
   let largestError = 0;
   for (let state = 0; state < process.states; state++) {

@@ -2,7 +2,6 @@
  * Helpers with which the reinforcement learning experiments set up runs and read what the agents have
  * learned.
  */
-import type { Command } from '../../../engine/contract/command.ts';
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Returns } from '../../../engine/modules/environments/rl/episodeReturns.ts';
@@ -12,32 +11,27 @@ import {
 } from '../../../engine/modules/learners/cooperative/jointAction.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import type { RlState } from '../../../engine/modules/learners/shared/state.ts';
-import { openWorld } from '../../../engine/open.ts';
 import { layerState } from '../../layerState.ts';
 import type { Case, Experiment, Outcome } from '../../types.ts';
+import { defaultScenario } from '../../simulation.ts';
 
-/**
- * Agents on a complete graph. Unless the learner shares experience, each agent is an independent replicate.
- */
+export const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
+
+/** Agents on a complete graph. Unless the learner shares experience, each agent is an independent replicate. */
 export const rlScenario = (
   environment: JsonObject,
   learner: JsonObject,
   agents: number,
   seed: number,
 ): JsonObject => ({
-  version: 1,
+  ...defaultScenario,
   seed,
   agents,
-  topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.1 },
   protocol: { id: 'broadcast' },
   environment,
   learner,
 });
-
-/** Opens a world without invariant checks, for speed. */
-export const startWorld = (scenario: JsonObject, commands: readonly Command[] = []): World =>
-  openWorld(scenario, commands, { checks: false });
 
 export const episodeReturns = (world: World): Returns => layerState<Returns>(world, 'environment');
 
@@ -59,12 +53,6 @@ export function greedyAction(world: World, agent: number): number {
   else values.set(memory.q.subarray(agent * memory.actions, (agent + 1) * memory.actions));
   return values.indexOf(Math.max(...values));
 }
-
-export const sum = (values: ArrayLike<number>): number => {
-  let total = 0;
-  for (let i = 0; i < values.length; i++) total += values[i];
-  return total;
-};
 
 /** The run is abandoned if its episodes have not ended by this time. */
 const MAX_SECONDS = 3e6;
@@ -126,3 +114,20 @@ export const defineExperiment = ({
   scenario: setup,
   run: ({ seed }) => run(seed),
 });
+
+type RankingSpec = Omit<ExperimentSpec, 'expected' | 'tol' | 'how' | 'run'> & {
+  run: (seed: number) => Omit<Outcome, 'value'> & { inOrder: boolean };
+};
+
+/** An experiment whose `metric` states an order, which the simulation either keeps or does not. */
+export const defineRanking = ({ run, ...spec }: RankingSpec): Experiment =>
+  defineExperiment({
+    ...spec,
+    expected: true,
+    tol: { type: 'order' },
+    how: 'order',
+    run(seed) {
+      const outcome = run(seed);
+      return { value: outcome.inOrder, ...outcome };
+    },
+  });

@@ -1,11 +1,10 @@
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { BanditState } from '../../../engine/modules/environments/rl/bandit/index.ts';
 import { layerState } from '../../layerState.ts';
-import { advanceToStep } from '../../simulation.ts';
+import { advanceToStep, startWorld } from '../../simulation.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, meanBetween, rlScenario, rlState, startWorld } from './runs.ts';
+import { defineExperiment, defineRanking, meanBetween, rlScenario, rlState, SUTTON_BARTO } from './runs.ts';
 
-const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 /** Each agent plays a bandit problem of its own. */
 const PROBLEMS = 2000;
 const ARMS = 10;
@@ -105,35 +104,27 @@ export const testbedCases: readonly Experiment[] = [
     curve: 'optimal',
     note: 'text: "it never selected that action more than 91% of the time", which is 1 − ε + ε/10',
   }),
-  defineExperiment({
+  defineRanking({
     id: 'SB-2.2-order',
     family: 'bandit',
     metric: 'order of rewards at step 1000: ε = 0 below 0.01 below 0.1',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, figure 2.2, upper plot`,
     setup: { testbed: '10 arms', epsilon: [0, 0.01, 0.1], steps: 1000 },
     run(seed) {
       const [greedy, lowEpsilon, highEpsilon] = [0, 0.01, 0.1].map((epsilon) =>
         finalValue(runTestbed(epsilonGreedy(epsilon), 1000, seed).reward),
       );
-      const inOrder = greedy < lowEpsilon && lowEpsilon < highEpsilon;
       return {
-        value: inOrder,
-        inOrder,
+        inOrder: greedy < lowEpsilon && lowEpsilon < highEpsilon,
         reps: PROBLEMS,
         reading: [greedy, lowEpsilon, highEpsilon].map((x) => x.toFixed(3)).join(' < '),
       };
     },
   }),
-  defineExperiment({
+  defineRanking({
     id: 'SB-2.4-ucb-beats-greedy',
     family: 'bandit',
     metric: 'UCB with c = 2 earns more per step than ε = 0.1, at step 1000 and over steps 200 to 1000',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, section 2.7, figure 2.4`,
     note: 'text: "UCB generally performs better than ε-greedy action selection, except in the first k steps"',
     setup: { testbed: '10 arms', c: 2, epsilon: 0.1 },
@@ -141,23 +132,18 @@ export const testbedCases: readonly Experiment[] = [
       const ucb = runTestbed(ucbLearner, 1000, seed);
       const epsilon = runTestbed(epsilonGreedy(0.1), 1000, seed).reward;
       const mean = (curve: Float64Array): number => meanBetween(curve, 200, 1000);
-      const inOrder = finalValue(ucb.reward) > finalValue(epsilon) && mean(ucb.reward) > mean(epsilon);
       return {
-        value: inOrder,
-        inOrder,
+        inOrder: finalValue(ucb.reward) > finalValue(epsilon) && mean(ucb.reward) > mean(epsilon),
         reps: PROBLEMS,
         scenario: ucb.scenario,
         reading: `${finalValue(ucb.reward).toFixed(3)} against ${finalValue(epsilon).toFixed(3)} at the end`,
       };
     },
   }),
-  defineExperiment({
+  defineRanking({
     id: 'SB-2.4-spike',
     family: 'bandit',
     metric: 'reward of UCB with c = 2 has a spike at step 11: above steps 10 and 12',
-    expected: true,
-    tol: { type: 'order' },
-    how: 'order',
     source: `${SUTTON_BARTO}, exercise 2.8 and figure 2.4`,
     setup: { testbed: '10 arms', c: 2 },
     run(seed) {
@@ -165,7 +151,7 @@ export const testbedCases: readonly Experiment[] = [
       const [tenth, eleventh, twelfth] = reward.subarray(9);
       const inOrder = eleventh > tenth && eleventh > twelfth;
       const rewards = [tenth, eleventh, twelfth].map((mean) => mean.toFixed(3)).join(', ');
-      return { value: inOrder, inOrder, reps: PROBLEMS, scenario, reading: `steps 10 to 12: ${rewards}` };
+      return { inOrder, reps: PROBLEMS, scenario, reading: `steps 10 to 12: ${rewards}` };
     },
   }),
 ];

@@ -2,7 +2,6 @@ import { max } from 'd3';
 import { degree, type Graph } from '../../../engine/contract/graph.ts';
 import { BreadthFirst } from '../../../engine/math/graphs/breadthFirst.ts';
 import { components } from '../../../engine/math/graphs/components.ts';
-import type { Estimate } from './estimate.ts';
 
 /**
  * Bounds the diameter (the longest distance within any component) with a limited number of breadth-first
@@ -11,7 +10,7 @@ import type { Estimate } from './estimate.ts';
  * central and the most peripheral candidate. The bounds meet quickly if eccentricities vary widely, and stay
  * loose if they are all similar.
  */
-export function boundedDiameter(graph: Graph, searches: number): Estimate {
+export function boundedDiameter(graph: Graph, searches: number): { lower: number; upper: number } {
   const { n } = graph;
   const { of: componentOf, sizes } = components(graph);
   const lowerBounds = new Int32Array(n);
@@ -34,7 +33,7 @@ export function boundedDiameter(graph: Graph, searches: number): Estimate {
     }
     upper = Math.max(lower, max(upperBounds) ?? 0);
   }
-  return { value: lower, exact: lower === upper, lower, upper };
+  return { lower, upper };
 }
 
 /**

@@ -4,12 +4,9 @@ import { degree, type Graph } from '../../../engine/contract/graph.ts';
 /**
  * Fits a power law to the degrees k ≥ kMin: α = 1 + N / Σ ln(k / (kMin - ½)), the discrete approximation to
  * the maximum-likelihood estimate (Clauset, Shalizi & Newman, SIAM Review 51 (2009) 661, eq. 3.7; Hill 1975).
- * `error` is the standard error, (α - 1) / √N. Both are NaN if no degree reaches kMin, or if kMin < 1.
+ * It is NaN if no degree reaches kMin, or if kMin < 1.
  */
-export function powerLawExponent(
-  graph: Graph,
-  kMin: number,
-): { exponent: number; error: number; count: number } {
+export function powerLawExponent(graph: Graph, kMin: number): number {
   let count = 0;
   let sum = 0;
   if (graph.complete) {
@@ -23,7 +20,5 @@ export function powerLawExponent(
       sum += log(k / (kMin - 0.5));
     }
   }
-  if (count === 0) return { exponent: Number.NaN, error: Number.NaN, count };
-  const exponent = 1 + count / sum;
-  return { exponent, error: (exponent - 1) / Math.sqrt(count), count };
+  return 1 + count / sum;
 }

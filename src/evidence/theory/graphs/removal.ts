@@ -6,14 +6,7 @@ export type RemovalOrder = 'random' | 'degree';
 
 /** The agents in the order in which they are removed. */
 export function removalOrder(graph: Graph, order: RemovalOrder, chance: Chance): Int32Array {
-  const { n } = graph;
-  const agents = Int32Array.from({ length: n }, (_, i) => i);
-  for (let i = n - 1; i > 0; i--) {
-    const j = chance.below(i + 1);
-    const agent = agents[i];
-    agents[i] = agents[j];
-    agents[j] = agent;
-  }
+  const agents = chance.shuffle(Int32Array.from({ length: graph.n }, (_, i) => i));
   if (order === 'random' || graph.complete) return agents;
   // The sort is stable, so ties keep their shuffled order.
   return agents.toSorted((a, b) => degree(graph, b) - degree(graph, a));

@@ -1,17 +1,11 @@
 /**
- * Extreme eigenvalues of a graph's matrices. An `Estimate` is exact, or has lower and upper bounds. The constant vector
- * gives the trivial eigenvalue, which is 0 for the Laplacian and 1 for averaging weights. `withoutConstant` leaves it
- * out, so that the Lanczos method finds the next one.
+ * Extreme eigenvalues of a graph's matrices. The constant vector gives the trivial eigenvalue, which is 0 for the
+ * Laplacian and 1 for averaging weights. `withoutConstant` leaves it out, so that the Lanczos method finds the next one.
  */
 import { edgeCount, type Graph } from '../../../engine/contract/graph.ts';
 import { atOnce } from '../../../engine/contract/resumable.ts';
 import { components } from '../../../engine/math/graphs/components.ts';
-import {
-  laplacianOperator,
-  maximumDegree,
-  type SymmetricOperator,
-} from '../../../engine/math/graphs/operator.ts';
-import { type Estimate, exactly } from './estimate.ts';
+import { laplacianOperator, type SymmetricOperator } from '../../../engine/math/graphs/operator.ts';
 import { type LanczosOptions, lanczos } from '../../../engine/math/graphs/lanczos.ts';
 import { symmetricEigenvalues } from './symmetricEigenvalues.ts';
 import { type Weights, weightOperator } from './weights.ts';
@@ -53,80 +47,56 @@ export function dense(operator: SymmetricOperator): Float64Array {
  * and n if it is complete. Above 512 nodes it is approximated from above, to a relative error of 1e-9 unless
  * the step limit is reached.
  */
-export function algebraicConnectivity(graph: Graph): Estimate {
+export function algebraicConnectivity(graph: Graph): number {
   const { n } = graph;
-  if (n === 1) return exactly(0);
-  if (graph.complete) return exactly(n);
-  if (components(graph).count > 1) return exactly(0);
+  if (n === 1) return 0;
+  if (graph.complete) return n;
+  if (components(graph).count > 1) return 0;
   const operator = laplacianOperator(graph);
-  if (n <= DENSE_LIMIT) return exactly(symmetricEigenvalues(dense(operator), n)[1]);
-  return estimateByLanczos(graph, operator, { withoutConstant: true, end: 'smallest' }, 0);
+  if (n <= DENSE_LIMIT) return symmetricEigenvalues(dense(operator), n)[1];
+  return estimateByLanczos(graph, operator, { withoutConstant: true, end: 'smallest' });
 }
 
 /** The largest eigenvalue λ₁ of the adjacency matrix; an epidemic dies out below 1 / λ₁ (Wang et al., SRDS 2003). */
-export function spectralRadius(graph: Graph): Estimate {
+export function spectralRadius(graph: Graph): number {
   const { n } = graph;
-  if (graph.complete) return exactly(n - 1);
-  if (edgeCount(graph) === 0) return exactly(0);
+  if (graph.complete) return n - 1;
+  if (edgeCount(graph) === 0) return 0;
   const operator = adjacencyOperator(graph);
-  if (n <= DENSE_LIMIT) return exactly(symmetricEigenvalues(dense(operator), n)[n - 1]);
-  return estimateByLanczos(graph, operator, { withoutConstant: false, end: 'largest' }, maximumDegree(graph));
+  if (n <= DENSE_LIMIT) return symmetricEigenvalues(dense(operator), n)[n - 1];
+  return estimateByLanczos(graph, operator, { withoutConstant: false, end: 'largest' });
 }
 
 /**
  * The second-largest eigenvalue modulus of W, which is the asymptotic convergence factor of x ← W x (Xiao &
  * Boyd, Systems & Control Letters 53 (2004) 65). It is 1 for a disconnected graph and 0 for a complete one.
  */
-export function secondLargestModulus(weights: Weights): Estimate {
+export function secondLargestModulus(weights: Weights): number {
   const { graph } = weights;
   const { n } = graph;
-  if (n === 1 || graph.complete) return exactly(0);
-  if (components(graph).count > 1) return exactly(1);
+  if (n === 1 || graph.complete) return 0;
+  if (components(graph).count > 1) return 1;
   const operator = weightOperator(weights);
   if (n <= DENSE_LIMIT) {
     const values = symmetricEigenvalues(dense(operator), n);
-    return exactly(Math.max(Math.abs(values[0]), Math.abs(values[n - 2])));
+    return Math.max(Math.abs(values[0]), Math.abs(values[n - 2]));
   }
-  const high = estimateByLanczos(graph, operator, { withoutConstant: true, end: 'largest' }, 1);
-  const low = estimateByLanczos(graph, operator, { withoutConstant: true, end: 'smallest' }, -1);
-  return {
-    value: Math.max(Math.abs(high.value), Math.abs(low.value)),
-    exact: false,
-    lower: Math.max(high.lower, -low.upper),
-    upper: Math.max(high.upper, -low.lower),
-  };
+  const high = estimateByLanczos(graph, operator, { withoutConstant: true, end: 'largest' });
+  const low = estimateByLanczos(graph, operator, { withoutConstant: true, end: 'smallest' });
+  return Math.max(Math.abs(high), Math.abs(low));
 }
 
 /** The second-largest eigenvalue of averaging weights, with its sign; n >= 2. */
-export function secondLargestEigenvalue(weights: Weights): Estimate {
+export function secondLargestEigenvalue(weights: Weights): number {
   const { graph } = weights;
   const { n } = graph;
   if (n < 2) throw new RangeError('secondLargestEigenvalue: a matrix of one entry has one eigenvalue');
-  if (graph.complete) return exactly(0);
-  if (components(graph).count > 1) return exactly(1);
+  if (graph.complete) return 0;
+  if (components(graph).count > 1) return 1;
   const operator = weightOperator(weights);
-  if (n <= DENSE_LIMIT) return exactly(symmetricEigenvalues(dense(operator), n)[n - 2]);
-  return estimateByLanczos(graph, operator, { withoutConstant: true, end: 'largest' }, 1);
+  if (n <= DENSE_LIMIT) return symmetricEigenvalues(dense(operator), n)[n - 2];
+  return estimateByLanczos(graph, operator, { withoutConstant: true, end: 'largest' });
 }
 
-/**
- * Estimates an extreme eigenvalue. The Ritz value lies inside the spectrum, so it bounds the eigenvalue on
- * one side. The other bound comes from the residual, or is `priorBound` if the iteration did not converge.
- */
-function estimateByLanczos(
-  graph: Graph,
-  operator: SymmetricOperator,
-  options: LanczosOptions,
-  priorBound: number,
-): Estimate {
-  const { value, residual, rounding, converged } = atOnce(
-    lanczos(operator, { ...options, steps: maxLanczosSteps(graph) }),
-  );
-  const isSmallest = options.end === 'smallest';
-  const ritzBound = isSmallest ? value + rounding : value - rounding;
-  const width = residual + rounding;
-  if (isSmallest) {
-    return { value, exact: false, lower: converged ? value - width : priorBound, upper: ritzBound };
-  }
-  return { value, exact: false, lower: ritzBound, upper: converged ? value + width : priorBound };
-}
+const estimateByLanczos = (graph: Graph, operator: SymmetricOperator, options: LanczosOptions): number =>
+  atOnce(lanczos(operator, { ...options, steps: maxLanczosSteps(graph) })).value;

@@ -5,7 +5,7 @@ import { meanClustering } from '../../../../src/evidence/theory/graphs/clusterin
 import { isConnected } from '../../../../src/engine/math/graphs/components.ts';
 import { giantFraction } from '../../../../src/evidence/theory/graphs/giant.ts';
 import { degreeShare } from '../../../../src/evidence/theory/graphs/degrees.ts';
-import { meanPathLength, pathLengths } from '../../../../src/evidence/theory/graphs/paths.ts';
+import { pathLengths } from '../../../../src/evidence/theory/graphs/paths.ts';
 import { powerLawExponent } from '../../../../src/evidence/theory/graphs/powerLaw.ts';
 import { criticalShare, removeAgents } from '../../../../src/evidence/theory/graphs/removal.ts';
 import {
@@ -37,7 +37,7 @@ describe('small worlds (Watts & Strogatz 1998, figure 2: n = 1000, k = 10)', () 
 
   it('C(0) = 2/3 and L(0) = 50.45', () => {
     expect(Math.abs(meanClustering(smallWorld(0)) - 2 / 3)).toBeLessThan(1e-9);
-    expect(Math.abs(meanPathLength(smallWorld(0)).value - 50.450450450450454)).toBeLessThan(1e-6);
+    expect(Math.abs(pathLengths(smallWorld(0)).mean - 50.450450450450454)).toBeLessThan(1e-6);
   });
 
   it('C(0.01) / C(0) = 0.971', () => {
@@ -47,11 +47,7 @@ describe('small worlds (Watts & Strogatz 1998, figure 2: n = 1000, k = 10)', () 
 
   it('L(0.01) / L(0) = 0.177', () => {
     const published = { value: 0.17742, sd: 0.01206, error: 0.00246, bias: 0.003 };
-    expectPublished(
-      12,
-      published,
-      (seed) => meanPathLength(smallWorld(0.01, seed)).value / 50.450450450450454,
-    );
+    expectPublished(12, published, (seed) => pathLengths(smallWorld(0.01, seed)).mean / 50.450450450450454);
   });
 });
 
@@ -68,7 +64,7 @@ describe('preferential attachment (Barabási & Albert 1999; P(k) = 2m(m + 1) / k
     [2, 8],
     [4, 16],
   ])('m = %i gives an exponent within 0.25 of 3', (links, lowest) => {
-    const { mean } = meanOverSeeds(10, (seed) => powerLawExponent(scaleFree(links, seed), lowest).exponent);
+    const { mean } = meanOverSeeds(10, (seed) => powerLawExponent(scaleFree(links, seed), lowest));
     expect(Math.abs(mean - 3)).toBeLessThan(0.25);
   });
 });
@@ -128,19 +124,19 @@ describe('closed forms for deterministic topologies', () => {
     (id, links, diameter, mean) => {
       const graph = buildGraph(id, 100);
       const paths = pathLengths(graph);
-      expect([edgeCount(graph), paths.diameter.value]).toEqual([links, diameter]);
-      expect(Math.abs(paths.mean.value - mean)).toBeLessThan(1e-9);
+      expect([edgeCount(graph), paths.diameter]).toEqual([links, diameter]);
+      expect(Math.abs(paths.mean - mean)).toBeLessThan(1e-9);
     },
   );
 
   it('an epidemic on a ring dies out below 1 / λ₁ = 1/2 (Wang et al. 2003)', () => {
-    expect(Math.abs(1 / spectralRadius(buildGraph('ring', 100)).value - 0.5)).toBeLessThan(1e-9);
+    expect(Math.abs(1 / spectralRadius(buildGraph('ring', 100)) - 0.5)).toBeLessThan(1e-9);
   });
 
   it.each([16, 64, 256])('algebraic connectivity at n = %i', (n) => {
     const expected = { ring: 2 - 2 * Math.cos((2 * Math.PI) / n), complete: n, star: 1, hypercube: 2 };
     for (const [id, value] of Object.entries(expected)) {
-      expect(Math.abs(algebraicConnectivity(buildGraph(id, n)).value - value), id).toBeLessThan(1e-9);
+      expect(Math.abs(algebraicConnectivity(buildGraph(id, n)) - value), id).toBeLessThan(1e-9);
     }
   });
 
@@ -150,12 +146,12 @@ describe('closed forms for deterministic topologies', () => {
     ['hypercube', 16, 0.6],
     ['complete', 20, 0],
   ])('Metropolis weights on a %s of %i shrink disagreement by %d (Xiao & Boyd 2004)', (id, n, modulus) => {
-    const found = secondLargestModulus(metropolisWeights(buildGraph(id, n))).value;
+    const found = secondLargestModulus(metropolisWeights(buildGraph(id, n)));
     expect(Math.abs(found - modulus)).toBeLessThan(1e-9);
   });
 
   it.each([10, 50, 200])('weights of 1/3 on a ring of %i have λ₂ = (1 + 2 cos(2π/n)) / 3', (n) => {
-    const found = secondLargestEigenvalue(maximumDegreeWeights(buildGraph('ring', n))).value;
+    const found = secondLargestEigenvalue(maximumDegreeWeights(buildGraph('ring', n)));
     expect(Math.abs(found - (1 + 2 * Math.cos((2 * Math.PI) / n)) / 3)).toBeLessThan(1e-9);
   });
 
@@ -166,7 +162,7 @@ describe('closed forms for deterministic topologies', () => {
   ])(
     'pairwise averaging on a %s of 20 shrinks disagreement by %d per step (Boyd et al. 2006)',
     (id, factor) => {
-      expect(Math.abs(pairwiseAveragingFactor(buildGraph(id, 20)).value - factor)).toBeLessThan(1e-9);
+      expect(Math.abs(pairwiseAveragingFactor(buildGraph(id, 20)) - factor)).toBeLessThan(1e-9);
     },
   );
 });

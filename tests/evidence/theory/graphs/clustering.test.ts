@@ -82,16 +82,13 @@ describe('the exponent of a power law', () => {
     const star = buildGraph('star', 10);
     // Nine nodes of degree 1 and one of degree 9, with kMin = 1.
     const sum = 9 * Math.log(2) + Math.log(18);
-    const { exponent, error, count } = powerLawExponent(star, 1);
-    expect(count).toBe(10);
-    expect(exponent).toBeCloseTo(1 + 10 / sum, 12);
-    expect(error).toBeCloseTo(10 / sum / Math.sqrt(10), 12);
-    expect(powerLawExponent(star, 10).exponent).toBeNaN();
+    expect(powerLawExponent(star, 1)).toBeCloseTo(1 + 10 / sum, 12);
+    expect(powerLawExponent(star, 10)).toBeNaN();
   });
 
   it('is large when all degrees are equal', () => {
     const ring = buildGraph('ring', 50);
     expect(degree(ring, 0)).toBe(2);
-    expect(powerLawExponent(ring, 2).exponent).toBeCloseTo(1 + 1 / Math.log(2 / 1.5), 12);
+    expect(powerLawExponent(ring, 2)).toBeCloseTo(1 + 1 / Math.log(2 / 1.5), 12);
   });
 });

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import Undirected from 'graphology';
 import oracleDiameter from 'graphology-metrics/graph/diameter.js';
 import { describe, expect, it } from 'vitest';
-import { Chance } from '../../../../src/engine/math/chance.ts';
 import type { Graph } from '../../../../src/engine/contract/graph.ts';
 import { BreadthFirst } from '../../../../src/engine/math/graphs/breadthFirst.ts';
 import { components, isConnected } from '../../../../src/engine/math/graphs/components.ts';
@@ -21,41 +20,36 @@ function toGraphology(graph: Graph): Undirected {
 describe('path lengths', () => {
   it('match known values for a path, a hypercube and the karate club', () => {
     const path = pathLengths(buildGraph('path', 10));
-    expect([path.mean.value, path.diameter.value, path.reachable.value]).toEqual([11 / 3, 9, 1]);
+    expect([path.mean, path.diameter]).toEqual([11 / 3, 9]);
     const cube = pathLengths(buildGraph('hypercube', 16));
-    expect([cube.mean.value, cube.diameter.value]).toEqual([32 / 15, 4]);
+    expect([cube.mean, cube.diameter]).toEqual([32 / 15, 4]);
     const club = pathLengths(buildGraph('given', 34));
-    expect(club.mean.value).toBeCloseTo(2.408199643493761, 12);
-    expect(club.diameter).toEqual({ value: 5, exact: true, lower: 5, upper: 5 });
+    expect(club.mean).toBeCloseTo(2.408199643493761, 12);
+    expect(club.diameter).toBe(5);
   });
 
   it('handle an edgeless graph, a single node and an implicit complete graph', () => {
     const edgeless = pathLengths(buildGraph('gnp', 3, { meanDegree: 0 }));
-    expect([edgeless.mean.value, edgeless.diameter.value, edgeless.reachable.value]).toEqual([
-      Number.NaN,
-      0,
-      0,
-    ]);
-    expect(pathLengths(buildGraph('ring', 1)).diameter.value).toBe(0);
+    expect([edgeless.mean, edgeless.diameter]).toEqual([Number.NaN, 0]);
+    expect(pathLengths(buildGraph('ring', 1)).diameter).toBe(0);
     const complete = pathLengths(buildGraph('complete', 100_000));
-    expect([complete.mean.value, complete.diameter.value]).toEqual([1, 1]);
+    expect([complete.mean, complete.diameter]).toEqual([1, 1]);
   });
 
   it('count only pairs that can reach each other', () => {
     const twoComponents = buildGraph('given', 5, { graph: '1 2\n2 3\n4 5' });
-    const { mean, diameter, reachable } = pathLengths(twoComponents);
-    expect([mean.value, diameter.value, reachable.value]).toEqual([10 / 8, 2, 0.4]);
+    expect(pathLengths(twoComponents)).toEqual({ mean: 10 / 8, diameter: 2 });
   });
 
   it('have the diameter that graphology finds', () => {
     for (let seed = 1; seed <= 8; seed++) {
       const graph = buildGraph('watts-strogatz', 60, { eachSide: 2, rewired: 0.1 }, seed);
       if (!isConnected(graph)) continue;
-      expect(pathLengths(graph).diameter.value).toBe(oracleDiameter(toGraphology(graph)));
+      expect(pathLengths(graph).diameter).toBe(oracleDiameter(toGraphology(graph)));
     }
   });
 
-  it('are marked inexact when sampled, with bounds that contain the exact values', () => {
+  it('are close to the exact values when sampled', () => {
     const cases: [string, number][] = [
       ['watts-strogatz', 2000],
       ['barabasi-albert', 2000],
@@ -66,28 +60,12 @@ describe('path lengths', () => {
     for (const [id, n] of cases) {
       const graph = buildGraph(id, n, id === 'gnp' ? { meanDegree: 2 } : {});
       const exact = pathLengths(graph);
-      const sampled = pathLengths(graph, new Chance(5, 'sources'), 60 * (n + graph.targets.length / 2));
-      expect(exact.mean.exact).toBe(true);
-      expect(sampled.mean.exact).toBe(false);
-      expect(sampled.mean.lower).toBeLessThanOrEqual(exact.mean.value);
-      expect(sampled.mean.upper).toBeGreaterThanOrEqual(exact.mean.value);
-      expect(sampled.reachable.lower).toBeLessThanOrEqual(exact.reachable.value);
-      expect(sampled.reachable.upper).toBeGreaterThanOrEqual(exact.reachable.value);
-      expect(sampled.diameter.lower).toBeLessThanOrEqual(exact.diameter.value);
-      expect(sampled.diameter.upper).toBeGreaterThanOrEqual(exact.diameter.value);
+      const sampled = pathLengths(graph, 60 * (n + graph.targets.length / 2));
+      expect(sampled.mean, id).not.toBe(exact.mean);
+      // The mean distance from one source varies by up to a fifth, so that of 30 sources varies by under 4%.
+      expect(Math.abs(sampled.mean / exact.mean - 1), id).toBeLessThan(0.1);
+      expect(sampled.diameter, id).toBeLessThanOrEqual(exact.diameter);
     }
-  });
-
-  it('have confidence intervals with about 95% coverage', () => {
-    const graph = buildGraph('barabasi-albert', 400);
-    const exact = pathLengths(graph).mean.value;
-    let covered = 0;
-    for (let seed = 1; seed <= 200; seed++) {
-      const { mean } = pathLengths(graph, new Chance(seed, 'sources'), 40 * (400 + graph.targets.length / 2));
-      if (mean.lower <= exact && exact <= mean.upper) covered++;
-    }
-    // The expected count is 190 with a standard deviation of 3. Skewed samples of 20 cover slightly less.
-    expect(covered).toBeGreaterThan(175);
   });
 });
 
@@ -103,23 +81,17 @@ describe('the bounded diameter', () => {
       fc.property(setting, ([n, meanDegree, seed, searches]) => {
         const graph = buildGraph('gnp', n, { meanDegree }, seed);
         if (graph.complete) return;
-        const exact = pathLengths(graph).diameter.value;
+        const exact = pathLengths(graph).diameter;
         const bounded = boundedDiameter(graph, searches);
         expect(bounded.lower).toBeLessThanOrEqual(exact);
         expect(bounded.upper).toBeGreaterThanOrEqual(exact);
-        const exhaustive = boundedDiameter(graph, n);
-        expect([exhaustive.value, exhaustive.exact]).toEqual([exact, true]);
+        expect(boundedDiameter(graph, n)).toEqual({ lower: exact, upper: exact });
       }),
     );
   });
 
   it('is exact after a few searches on a tree', () => {
-    expect(boundedDiameter(buildGraph('tree', 100_000), 20)).toEqual({
-      value: 32,
-      exact: true,
-      lower: 32,
-      upper: 32,
-    });
+    expect(boundedDiameter(buildGraph('tree', 100_000), 20)).toEqual({ lower: 32, upper: 32 });
   });
 });
 

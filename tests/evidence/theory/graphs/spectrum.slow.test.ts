@@ -110,21 +110,15 @@ const closedFormCases: [string, Graph, number][] = [
 ];
 
 describe('algebraic connectivity', () => {
-  it.each(closedFormCases)(
-    'matches the closed form for a %s to a relative 1e-9, within the reported bounds',
-    (_, graph, expected) => {
-      const found = algebraicConnectivity(graph);
-      expect(Math.abs(found.value / expected - 1)).toBeLessThan(1e-9);
-      expect(found.lower).toBeLessThanOrEqual(expected);
-      expect(found.upper).toBeGreaterThanOrEqual(expected);
-    },
-  );
+  it.each(closedFormCases)('matches the closed form for a %s to a relative 1e-9', (_, graph, expected) => {
+    expect(Math.abs(algebraicConnectivity(graph) / expected - 1)).toBeLessThan(1e-9);
+  });
 
   it('is 0 if disconnected, n if complete', () => {
-    expect(algebraicConnectivity(buildGraph('gnp', 20, { meanDegree: 0 })).value).toBe(0);
-    expect(algebraicConnectivity(buildGraph('complete', 100_000)).value).toBe(100_000);
-    expect(algebraicConnectivity(buildGraph('ring', 1)).value).toBe(0);
-    expect(algebraicConnectivity(buildGraph('path', 2)).value).toBeCloseTo(2, 12);
+    expect(algebraicConnectivity(buildGraph('gnp', 20, { meanDegree: 0 }))).toBe(0);
+    expect(algebraicConnectivity(buildGraph('complete', 100_000))).toBe(100_000);
+    expect(algebraicConnectivity(buildGraph('ring', 1))).toBe(0);
+    expect(algebraicConnectivity(buildGraph('path', 2))).toBeCloseTo(2, 12);
   });
 
   it('is the eigenvalue of the Fiedler vector', () => {
@@ -138,7 +132,7 @@ describe('algebraic connectivity', () => {
       const vector = atOnce(fiedlerVector(graph));
       const product = new Float64Array(n);
       laplacianOperator(graph).multiply(vector, product);
-      const { value } = algebraicConnectivity(graph);
+      const value = algebraicConnectivity(graph);
       const squaredResidual = product.reduce((sum, entry, i) => sum + (entry - value * vector[i]) ** 2, 0);
       expect(Math.sqrt(squaredResidual), id).toBeLessThan(1e-8);
       expect(Math.abs(vector.reduce((sum, entry) => sum + entry, 0))).toBeLessThan(1e-9);
@@ -152,11 +146,11 @@ describe('algebraic connectivity', () => {
 
 describe('spectral radius', () => {
   it('is the square root of the leaf count for a star, and the degree for a regular graph', () => {
-    expect(spectralRadius(buildGraph('star', 101)).value).toBeCloseTo(10, 10);
-    expect(spectralRadius(buildGraph('star', 10_001)).value).toBeCloseTo(100, 9);
-    expect(spectralRadius(buildGraph('random-regular', 1000, { degree: 6 })).value).toBeCloseTo(6, 9);
-    expect(spectralRadius(buildGraph('complete', 1000)).value).toBe(999);
-    expect(spectralRadius(buildGraph('gnp', 9, { meanDegree: 0 })).value).toBe(0);
+    expect(spectralRadius(buildGraph('star', 101))).toBeCloseTo(10, 10);
+    expect(spectralRadius(buildGraph('star', 10_001))).toBeCloseTo(100, 9);
+    expect(spectralRadius(buildGraph('random-regular', 1000, { degree: 6 }))).toBeCloseTo(6, 9);
+    expect(spectralRadius(buildGraph('complete', 1000))).toBe(999);
+    expect(spectralRadius(buildGraph('gnp', 9, { meanDegree: 0 }))).toBe(0);
   });
 });
 
@@ -185,8 +179,8 @@ describe('averaging weights', () => {
     for (const n of [30, 900]) {
       const weights = maximumDegreeWeights(buildGraph('ring', n));
       const expected = (1 + 2 * Math.cos((2 * Math.PI) / n)) / 3;
-      expect(Math.abs(secondLargestModulus(weights).value - expected)).toBeLessThan(1e-12);
-      expect(Math.abs(secondLargestEigenvalue(weights).value - expected)).toBeLessThan(1e-12);
+      expect(Math.abs(secondLargestModulus(weights) - expected)).toBeLessThan(1e-12);
+      expect(Math.abs(secondLargestEigenvalue(weights) - expected)).toBeLessThan(1e-12);
     }
   });
 
@@ -197,17 +191,17 @@ describe('averaging weights', () => {
       edgeWeights: Float64Array.of(0.9, 0.9),
       selfWeights: Float64Array.of(0.1, 0.1),
     };
-    expect(secondLargestModulus(weights).value).toBeCloseTo(0.8, 12);
-    expect(secondLargestEigenvalue(weights).value).toBeCloseTo(-0.8, 12);
+    expect(secondLargestModulus(weights)).toBeCloseTo(0.8, 12);
+    expect(secondLargestEigenvalue(weights)).toBeCloseTo(-0.8, 12);
   });
 
   it('have modulus 1 in a disconnected graph and 0 in a complete graph', () => {
-    expect(secondLargestModulus(metropolisWeights(buildGraph('gnp', 9, { meanDegree: 0 }))).value).toBe(1);
-    expect(secondLargestModulus(metropolisWeights(buildGraph('complete', 50_000))).value).toBe(0);
+    expect(secondLargestModulus(metropolisWeights(buildGraph('gnp', 9, { meanDegree: 0 })))).toBe(1);
+    expect(secondLargestModulus(metropolisWeights(buildGraph('complete', 50_000)))).toBe(0);
   });
 
   it('give the closed-form contraction factor for pairwise averaging', () => {
-    expect(pairwiseAveragingFactor(buildGraph('star', 20)).value).toBeCloseTo(1 - 1 / 38, 12);
-    expect(pairwiseAveragingFactor(buildGraph('complete', 20)).value).toBeCloseTo(1 - 20 / 380, 12);
+    expect(pairwiseAveragingFactor(buildGraph('star', 20))).toBeCloseTo(1 - 1 / 38, 12);
+    expect(pairwiseAveragingFactor(buildGraph('complete', 20))).toBeCloseTo(1 - 20 / 380, 12);
   });
 });

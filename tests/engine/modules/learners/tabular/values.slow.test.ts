@@ -16,7 +16,6 @@ import {
   greedySteps,
   gridProcess,
   optimalValues,
-  policyValues,
 } from '../../../../../src/evidence/theory/valueIteration.ts';
 import { trialCount } from '../../../../helpers/sample.ts';
 import { rlScenario } from '../helpers.ts';
@@ -65,7 +64,14 @@ describe('tabular learners against dynamic programming', () => {
     const gamma = 0.5;
     const world = createWorld(environment, { id, alpha, gamma, epsilon: 1 });
     world.advance(steps);
-    const values = policyValues(process, new Float64Array(process.states * 4).fill(0.25), gamma);
+    // Iterative policy evaluation. Each sweep at least halves the error.
+    const values = new Float64Array(process.states);
+    for (let sweep = 0; sweep < 60; sweep++)
+      for (let state = 0; state < process.states; state++)
+        values[state] = [0, 1, 2, 3].reduce(
+          (mean, action) => mean + actionValue(process, values, state, action, gamma) / 4,
+          0,
+        );
     const q = qValues(world);
     for (let action = 0; action < 4; action++)
       expect(
