@@ -31,6 +31,7 @@ import {
   type Values,
 } from './state.ts';
 import { agreementScaling } from '../shared/scaling.ts';
+import { reportViolation } from '../shared/violation.ts';
 
 /** Builds the protocol. Mutation tests pass `overrides` to replace individual thresholds. */
 export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof params, State> {
@@ -113,10 +114,7 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
       startResendTimer(host, values, agent);
     },
 
-    check(state, host) {
-      if (state.decisions.violation !== null)
-        host.violate(state.decisions.violation.invariant, state.decisions.violation.text);
-    },
+    check: (state, host) => reportViolation(state.decisions, host),
   });
 }
 

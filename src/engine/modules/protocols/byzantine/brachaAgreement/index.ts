@@ -32,6 +32,7 @@ import {
   type Values,
 } from './state.ts';
 import { agreementScaling } from '../shared/scaling.ts';
+import { reportViolation } from '../shared/violation.ts';
 
 const context = (state: State, host: Host, values: Values): Bracha => ({
   state,
@@ -116,8 +117,5 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
     startResendTimer(host, values, agent);
   },
 
-  check(state, host) {
-    if (state.decisions.violation !== null)
-      host.violate(state.decisions.violation.invariant, state.decisions.violation.text);
-  },
+  check: (state, host) => reportViolation(state.decisions, host),
 });

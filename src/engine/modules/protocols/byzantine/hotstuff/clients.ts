@@ -1,12 +1,11 @@
 // HotStuff's clients, one at every agent, and how a replica receives their requests.
 
 import { requestKey } from '../../shared/replicatedLog/sessions.ts';
-import { listOverdueRequests, recordReply, REQUEST_HEADER_BYTES, startRequest } from '../shared/clients.ts';
+import { listOverdueRequests, REQUEST_HEADER_BYTES, startRequest } from '../shared/clients.ts';
 import type { Request } from '../shared/requests.ts';
 import { unicast } from '../shared/send.ts';
 import { resendReply } from './commit.ts';
-import { checkReply } from './invariants.ts';
-import { type Reply, REQUEST } from './messages.ts';
+import { REQUEST } from './messages.ts';
 import { startViewTimer } from './replica.ts';
 import type { HotStuff } from './rules.ts';
 import { CLIENT_TIMER } from './state.ts';
@@ -51,12 +50,4 @@ export function handleRequest(hotstuff: HotStuff, agent: number, request: Reques
   pendingRequests.set(key, request);
   startViewTimer(hotstuff, agent);
   tryPropose(hotstuff, agent);
-}
-
-/** A client accepts a result after f + 1 matching replies, since at least one is from an honest replica. */
-export function handleReply(hotstuff: HotStuff, agent: number, from: number, { key, result }: Reply): void {
-  const { state, host, rules, n, f } = hotstuff;
-  const needed = rules.repliesNeeded(f);
-  const isAccepted = recordReply(state.clients, n, agent, from, key, result, needed, host.now);
-  if (isAccepted) checkReply(hotstuff, agent, result);
 }

@@ -18,7 +18,7 @@ import { forcedTimeOutAction } from '../../shared/timeOutAction.ts';
 import { basicHotstuffDemo, chainedHotstuffDemo } from '../demos.ts';
 import type { Request } from '../shared/requests.ts';
 import { handleBlockRequest, handleBlockResponse } from './blockSync.ts';
-import { handleReply, handleRequest, retransmitRequests, submitRequest } from './clients.ts';
+import { handleRequest, retransmitRequests, submitRequest } from './clients.ts';
 import { glyphs, listRules } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, createVerdict, createWarnings, metrics } from './metrics.ts';
@@ -32,7 +32,7 @@ import {
 } from './pacemaker.ts';
 import { createParams, type HotStuffParams, type Values } from './params.ts';
 import { startViewTimer } from './replica.ts';
-import { type Callbacks, createContext, type HotStuff, type Rules, standardRules } from './rules.ts';
+import { type Callbacks, type HotStuff, type Rules, standardRules } from './rules.ts';
 import { createScenes } from './scenes.ts';
 import {
   CLIENT_TIMER,
@@ -46,6 +46,9 @@ import {
 import { handleNewView, handlePhaseQC, handleProposal, handleVote } from './voting.ts';
 import * as kinds from './messages.ts';
 import { hotstuffScaling } from '../shared/scaling.ts';
+import { handleReply } from '../shared/clients.ts';
+import { reportViolation } from '../shared/violation.ts';
+import { maxFaulty } from '../shared/quorums.ts';
 
 const callbacks: Callbacks = { enterView, handleVote };
 
@@ -54,9 +57,18 @@ export function createHotStuff(
   chained: boolean,
   overrides: Partial<Rules> = {},
 ): Protocol<HotStuffParams, State> {
-  const activeRules: Rules = { ...standardRules, ...overrides };
-  const context = (state: State, host: Host, values: Values): HotStuff =>
-    createContext(state, host, values, activeRules, callbacks, chained);
+  const rules: Rules = { ...standardRules, ...overrides };
+  const context = (state: State, host: Host, values: Values): HotStuff => ({
+    state,
+    host,
+    values,
+    rules,
+    callbacks,
+    chained,
+    n: host.n,
+    f: maxFaulty(host.n),
+    quorum: rules.quorum(host.n),
+  });
 
   return defineProtocol<HotStuffParams, State>({
     id: chained ? 'hotstuff' : 'basic-hotstuff',
@@ -124,9 +136,7 @@ export function createHotStuff(
         host.after(agent, CLIENT_TIMER, values.retryDelays * host.expectedLatencySeconds);
     },
 
-    check(state, host) {
-      if (state.violation !== null) host.violate(state.violation.invariant, state.violation.text);
-    },
+    check: reportViolation,
   });
 }
 

@@ -6,20 +6,16 @@
 import { HONEST } from '../../../../contract/host.ts';
 import { appendToHistory } from '../../shared/replicatedLog/history.ts';
 import { markApplied } from '../../shared/replicatedLog/sessions.ts';
-import { countCommands, countCommandsUpTo, executedAt } from '../shared/executed.ts';
+import { countCommandsUpTo, executedAt } from '../shared/executed.ts';
 import type { Request } from '../shared/requests.ts';
 import { pruneSignatures } from '../shared/signatures.ts';
+import { recordViolation } from '../shared/violation.ts';
 import type { Block, QuorumCertificate } from './messages.ts';
 import type { HotStuff } from './rules.ts';
 import { certificateKey, MIN_PRUNE_THRESHOLD } from './state.ts';
 
 /** When `certifiedBlocks` reaches this size, keys more than half of it below the newest are dropped. */
 const MAX_CERTIFIED_BLOCKS = 8192;
-
-/** Keeps the first violation, which the `check` hook reports after the event. */
-function recordViolation({ state }: HotStuff, invariant: string, text: string): void {
-  state.violation ??= { invariant, text };
-}
 
 /** Two quorums share an honest replica, so only one block is certified per view and phase (Lemma 1). */
 export function checkQC(hotstuff: HotStuff, agent: number, { phase, view, block }: QuorumCertificate): void {
@@ -32,7 +28,7 @@ export function checkQC(hotstuff: HotStuff, agent: number, { phase, view, block 
     state.certificates += 1;
   } else if (other !== block)
     recordViolation(
-      hotstuff,
+      state,
       'Quorum intersection',
       `agent ${agent} accepts a certificate for view ${view} that conflicts with an honest replica’s.`,
     );
@@ -47,7 +43,7 @@ export function checkCommitted(hotstuff: HotStuff, agent: number, { id, height, 
   const executed = executedAt(state.history, height);
   if (host.byzantine[agent] !== HONEST || executed === undefined || executed.block.id === id) return;
   recordViolation(
-    hotstuff,
+    state,
     'Commit safety',
     `agent ${agent} commits the block of view ${view} at height ${height}, but an honest replica committed that of view ${executed.block.view}.`,
   );
@@ -65,7 +61,7 @@ export function checkExecuted(hotstuff: HotStuff, agent: number, block: Block, c
   else if (executed.block.id !== block.id) checkCommitted(hotstuff, agent, block);
   else if (executed.commandCount !== commandCount)
     recordViolation(
-      hotstuff,
+      state,
       'Integrity',
       `agent ${agent} has executed ${commandCount} requests up to height ${block.height}, but an honest replica executed ${executed.commandCount}.`,
     );
@@ -77,7 +73,7 @@ function recordFirstExecution(hotstuff: HotStuff, agent: number, block: Block, c
   for (const request of block.batch.requests) {
     if (!request.authentic)
       recordViolation(
-        hotstuff,
+        state,
         'Validity',
         `agent ${agent} executes a request at height ${block.height} that no client has signed.`,
       );
@@ -85,7 +81,7 @@ function recordFirstExecution(hotstuff: HotStuff, agent: number, block: Block, c
   }
   if (countCommandsUpTo(state.history, block.height - 1) + newRequests.length !== commandCount)
     recordViolation(
-      hotstuff,
+      state,
       'Integrity',
       `agent ${agent} executes a request a second time at height ${block.height}.`,
     );
@@ -105,17 +101,4 @@ function pruneOldSignatures({ state }: HotStuff): void {
     oldestView = Math.min(oldestView, lockedQC.view, highQC.view);
   pruneSignatures(state.signatures, oldestView);
   state.pruneThreshold = Math.max(MIN_PRUNE_THRESHOLD, 2 * state.signatures.size);
-}
-
-/** A client accepts only a position at which something was executed. */
-export function checkReply(hotstuff: HotStuff, agent: number, result: number): void {
-  const { state, host } = hotstuff;
-  if (host.byzantine[agent] !== HONEST) return;
-  const wasExecuted = Number.isInteger(result) && result >= 0 && result < countCommands(state.history);
-  if (!wasExecuted)
-    recordViolation(
-      hotstuff,
-      'Reply validity',
-      `the client at agent ${agent} accepts a reply for position ${result}, where nothing was executed.`,
-    );
 }

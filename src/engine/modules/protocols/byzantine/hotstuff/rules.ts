@@ -5,7 +5,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { markApplied, type Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { countAgents, hasAgent } from '../shared/agentSet.ts';
-import { byzantineQuorum, maxFaulty } from '../shared/quorums.ts';
+import { byzantineQuorum } from '../shared/quorums.ts';
 import type { Request } from '../shared/requests.ts';
 import { verifySignatures } from '../shared/signatures.ts';
 import { type Block, COMMIT_PHASE, type QuorumCertificate, type Vote, voteStatement } from './messages.ts';
@@ -115,22 +115,3 @@ export const leaderOfView = ({ n, values }: Pick<HotStuff, 'n' | 'values'>, view
 /** The replica that counts the votes of a view: its leader or, in the chained protocol, the next view's. */
 export const voteCollector = (hotstuff: HotStuff, view: number): number =>
   leaderOfView(hotstuff, hotstuff.chained ? view + 1 : view);
-
-export const createContext = (
-  state: State,
-  host: Host,
-  values: Values,
-  rules: Rules,
-  callbacks: Callbacks,
-  chained: boolean,
-): HotStuff => ({
-  state,
-  host,
-  values,
-  rules,
-  callbacks,
-  chained,
-  n: host.n,
-  f: maxFaulty(host.n),
-  quorum: rules.quorum(host.n),
-});

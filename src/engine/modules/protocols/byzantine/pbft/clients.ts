@@ -2,12 +2,11 @@
 // client and a replica. A replica is `active` unless it is in the middle of a view change.
 
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
-import { listOverdueRequests, recordReply, REQUEST_HEADER_BYTES, startRequest } from '../shared/clients.ts';
+import { listOverdueRequests, REQUEST_HEADER_BYTES, startRequest } from '../shared/clients.ts';
 import type { Request } from '../shared/requests.ts';
 import { unicast } from '../shared/send.ts';
 import { resendReply } from './execution.ts';
-import { checkReply } from './invariants.ts';
-import { type Reply, REQUEST } from './messages.ts';
+import { REQUEST } from './messages.ts';
 import { propose } from './normalCase.ts';
 import { startStatusTimer, startViewChangeTimer } from './replica.ts';
 import type { Pbft } from './rules.ts';
@@ -59,12 +58,4 @@ export function handleRequest(pbft: Pbft, agent: number, request: Request): void
   } else if (replica.active) {
     sendRequest(pbft, agent, primaryOfView(n, replica.view), request);
   }
-}
-
-/** A client accepts a result after f + 1 matching replies, since at least one is from an honest replica. */
-export function handleReply(pbft: Pbft, agent: number, from: number, { key, result }: Reply): void {
-  const { state, host, rules, n, f } = pbft;
-  const needed = rules.repliesNeeded(f);
-  const isAccepted = recordReply(state.clients, n, agent, from, key, result, needed, host.now);
-  if (isAccepted) checkReply(pbft, agent, result);
 }

@@ -20,7 +20,7 @@ import { forcedTimeOutAction } from '../../shared/timeOutAction.ts';
 import { pbftDemo } from '../demos.ts';
 import type { Request } from '../shared/requests.ts';
 import { handleCheckpoint } from './checkpoints.ts';
-import { handleReply, handleRequest, retransmitRequests, submitRequest } from './clients.ts';
+import { handleRequest, retransmitRequests, submitRequest } from './clients.ts';
 import { glyphs, isWrongMessage, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
@@ -35,19 +35,30 @@ import {
 } from './recovery.ts';
 import { restartTimers } from './replica.ts';
 import { scenes } from './scenes.ts';
-import { type Callbacks, createContext, type Pbft, type Rules, standardRules } from './rules.ts';
+import { type Callbacks, type Pbft, type Rules, standardRules } from './rules.ts';
 import { CLIENT_TIMER, createReplica, createState, type State, timers, VIEW_CHANGE_TIMER } from './state.ts';
 import { handleNewView, handleViewChange, startViewChange } from './viewChange.ts';
 import * as kinds from './messages.ts';
 import { pbftScaling } from '../shared/scaling.ts';
+import { handleReply } from '../shared/clients.ts';
+import { reportViolation } from '../shared/violation.ts';
+import { maxFaulty } from '../shared/quorums.ts';
 
 const callbacks: Callbacks = { propose };
 
 /** Builds the protocol. Mutation tests pass `overrides` to replace individual rules. */
 export function createPbft(overrides: Partial<Rules> = {}): Protocol<typeof params, State> {
-  const activeRules: Rules = { ...standardRules, ...overrides };
-  const context = (state: State, host: Host, values: Values): Pbft =>
-    createContext(state, host, values, activeRules, callbacks);
+  const rules: Rules = { ...standardRules, ...overrides };
+  const context = (state: State, host: Host, values: Values): Pbft => ({
+    state,
+    host,
+    values,
+    rules,
+    callbacks,
+    n: host.n,
+    f: maxFaulty(host.n),
+    quorum: rules.quorum(host.n),
+  });
 
   return defineProtocol<typeof params, State>({
     id: 'pbft',
@@ -108,9 +119,7 @@ export function createPbft(overrides: Partial<Rules> = {}): Protocol<typeof para
       restartTimers(context(state, host, values), agent);
     },
 
-    check(state, host) {
-      if (state.violation !== null) host.violate(state.violation.invariant, state.violation.text);
-    },
+    check: reportViolation,
   });
 }
 

@@ -5,17 +5,13 @@
 import { HONEST } from '../../../../contract/host.ts';
 import { appendToHistory } from '../../shared/replicatedLog/history.ts';
 import { markApplied } from '../../shared/replicatedLog/sessions.ts';
-import { countCommands, countCommandsUpTo, executedAt } from '../shared/executed.ts';
+import { countCommandsUpTo, executedAt } from '../shared/executed.ts';
 import type { Batch, Request } from '../shared/requests.ts';
 import { pruneSignatures } from '../shared/signatures.ts';
+import { recordViolation } from '../shared/violation.ts';
 import type { StableCheckpoint } from './messages.ts';
 import type { Pbft } from './rules.ts';
 import type { ExecutedBatch } from './state.ts';
-
-/** Keeps the first violation, which the `check` hook reports after the event. */
-function recordViolation({ state }: Pbft, invariant: string, text: string): void {
-  state.violation ??= { invariant, text };
-}
 
 /** Two quorums share an honest replica, so only one digest is prepared per view and sequence number. */
 export function checkPrepared(pbft: Pbft, agent: number, view: number, sequence: number, batch: Batch): void {
@@ -30,7 +26,7 @@ export function checkPrepared(pbft: Pbft, agent: number, view: number, sequence:
   if (other === undefined) digestByView.set(view, batch.digest);
   else if (other !== batch.digest)
     recordViolation(
-      pbft,
+      state,
       'Quorum intersection',
       `agent ${agent} prepared a conflicting batch at sequence number ${sequence} in view ${view}.`,
     );
@@ -46,7 +42,7 @@ export function checkCommitted(pbft: Pbft, agent: number, sequence: number, batc
   if (other === undefined) state.committedDigests.set(sequence, batch.digest);
   else if (other !== batch.digest)
     recordViolation(
-      pbft,
+      state,
       'Commit safety',
       `agent ${agent} committed a conflicting batch at sequence number ${sequence}.`,
     );
@@ -82,38 +78,37 @@ interface Execution {
 }
 
 function checkSameExecution(
-  pbft: Pbft,
+  { state }: Pbft,
   { agent, sequence, batch, commandCount, stateDigest }: Execution,
   executed: ExecutedBatch,
 ): void {
   if (executed.batch.digest !== batch.digest)
     recordViolation(
-      pbft,
+      state,
       'Agreement',
       `agent ${agent} executes a conflicting batch at sequence number ${sequence}.`,
     );
   else if (executed.stateDigest !== stateDigest)
     recordViolation(
-      pbft,
+      state,
       'Agreement',
       `the state of agent ${agent} after sequence number ${sequence} differs from an honest replica’s.`,
     );
   else if (executed.commandCount !== commandCount)
     recordViolation(
-      pbft,
+      state,
       'Integrity',
       `agent ${agent} has executed ${commandCount} requests up to sequence number ${sequence}, but an honest replica executed ${executed.commandCount}.`,
     );
 }
 
 function recordFirstExecution(
-  pbft: Pbft,
+  { state, host }: Pbft,
   { agent, sequence, batch, commandCount, stateDigest }: Execution,
 ): void {
-  const { state, host } = pbft;
   if (state.history.length !== sequence - 1) {
     recordViolation(
-      pbft,
+      state,
       'Order',
       `agent ${agent} executes sequence number ${sequence}, but no replica has executed ${state.history.length + 1}.`,
     );
@@ -123,7 +118,7 @@ function recordFirstExecution(
   for (const request of batch.requests) {
     if (!request.authentic)
       recordViolation(
-        pbft,
+        state,
         'Validity',
         `agent ${agent} executes a request at sequence number ${sequence} that no client has signed.`,
       );
@@ -131,7 +126,7 @@ function recordFirstExecution(
   }
   if (countCommandsUpTo(state.history, sequence - 1) + newRequests.length !== commandCount)
     recordViolation(
-      pbft,
+      state,
       'Integrity',
       `agent ${agent} executes a request a second time at sequence number ${sequence}.`,
     );
@@ -174,7 +169,7 @@ export function checkStableCheckpoint(
   const executed = executedAt(state.history, sequence);
   if (sequence > 0 && executed?.stateDigest !== digest)
     recordViolation(
-      pbft,
+      state,
       'Checkpoint',
       `agent ${agent} accepts a stable checkpoint at sequence number ${sequence} that no honest replica reached.`,
     );
@@ -191,17 +186,4 @@ function pruneOldRecords(pbft: Pbft, sequence: number): void {
   pruneSignatures(state.signatures, pruneBelow);
   for (const preparedSequence of state.preparedDigests.keys())
     if (preparedSequence < pruneBelow) state.preparedDigests.delete(preparedSequence);
-}
-
-/** A client accepts only a position at which something was executed. */
-export function checkReply(pbft: Pbft, agent: number, result: number): void {
-  const { state, host } = pbft;
-  if (host.byzantine[agent] !== HONEST) return;
-  const wasExecuted = Number.isInteger(result) && result >= 0 && result < countCommands(state.history);
-  if (!wasExecuted)
-    recordViolation(
-      pbft,
-      'Reply validity',
-      `the client at agent ${agent} accepts a reply for position ${result}, where nothing was executed.`,
-    );
 }

@@ -4,7 +4,7 @@
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { markApplied, type Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { countAgents, hasAgent } from '../shared/agentSet.ts';
-import { byzantineQuorum, maxFaulty } from '../shared/quorums.ts';
+import { byzantineQuorum } from '../shared/quorums.ts';
 import { type Batch, NULL_BATCH, type Request } from '../shared/requests.ts';
 import { verifySignatures } from '../shared/signatures.ts';
 import type { Certificate, NewView, StableCheckpoint, ViewChange } from './messages.ts';
@@ -24,23 +24,6 @@ export interface Pbft {
   /** 2f + 1 when n = 3f + 1. */
   readonly quorum: number;
 }
-
-export const createContext = (
-  state: State,
-  host: Host,
-  values: Values,
-  rules: Rules,
-  callbacks: Callbacks,
-): Pbft => ({
-  state,
-  host,
-  values,
-  rules,
-  callbacks,
-  n: host.n,
-  f: maxFaulty(host.n),
-  quorum: rules.quorum(host.n),
-});
 
 /** Lets checkpoints.ts call back into normalCase.ts without an import cycle. */
 export interface Callbacks {

@@ -3,6 +3,7 @@
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { choice, integer, number } from '../../../../contract/params.ts';
 import { mixDigest } from './requests.ts';
+import { recordViolation } from './violation.ts';
 
 export const binaryAgreementParams = {
   ones: number({
@@ -178,10 +179,6 @@ export function decide(decisions: Decisions, host: Host, agent: number, value: n
       'Validity',
       `agent ${agent} decides ${value}, which no honest agent has proposed.`,
     );
-}
-
-function recordViolation(decisions: Decisions, invariant: string, text: string): void {
-  decisions.violation ??= { invariant, text };
 }
 
 /** The number of honest running agents, and how many of them have decided. */

@@ -1,9 +1,13 @@
 // The client side of PBFT and HotStuff. Every agent hosts a client, which accepts a result once enough
 // replicas have sent matching replies.
 
+import { HONEST, type Host } from '../../../../contract/host.ts';
 import { createRequest, requestKey } from '../../shared/replicatedLog/sessions.ts';
+import type { History } from '../../shared/replicatedLog/history.ts';
 import { addAgent, createAgentSet, hasAgent } from './agentSet.ts';
 import type { Request } from './requests.ts';
+import { countCommands, type Executed } from './executed.ts';
+import { recordViolation, type ViolationRecord } from './violation.ts';
 
 /** What a request message carries besides its command, such as the client's signature. */
 export const REQUEST_HEADER_BYTES = 64;
@@ -61,30 +65,47 @@ export function listOverdueRequests(
   return overdue;
 }
 
-/** Returns true if this reply completes the request by bringing the matching replies up to `needed`. */
-export function recordReply(
-  clients: Clients,
-  n: number,
+interface ReplyContext {
+  readonly state: ViolationRecord & { readonly clients: Clients; readonly history: History<Executed> };
+  readonly host: Host;
+  readonly rules: { repliesNeeded(f: number): number };
+  readonly f: number;
+}
+
+/** A client accepts a result after f + 1 matching replies, since at least one is from an honest replica. */
+export function handleReply(
+  context: ReplyContext,
   agent: number,
   from: number,
-  key: number,
-  result: number,
-  needed: number,
-  now: number,
-): boolean {
+  { key, result }: { key: number; result: number },
+): void {
+  const { state, host, rules, f } = context;
+  const { clients } = state;
   const pending = clients.pending[agent].get(key);
-  if (pending === undefined) return false;
+  if (pending === undefined) return;
   let matching = pending.replies.find((group) => group.result === result);
   if (matching === undefined) {
-    matching = { result, repliers: createAgentSet(n), count: 0 };
+    matching = { result, repliers: createAgentSet(host.n), count: 0 };
     pending.replies.push(matching);
   }
-  if (hasAgent(matching.repliers, from)) return false;
+  if (hasAgent(matching.repliers, from)) return;
   addAgent(matching.repliers, from);
   matching.count += 1;
-  if (matching.count < needed) return false;
+  if (matching.count < rules.repliesNeeded(f)) return;
   clients.pending[agent].delete(key);
   clients.completed += 1;
-  clients.latencySum += now - pending.request.submittedAt;
-  return true;
+  clients.latencySum += host.now - pending.request.submittedAt;
+  checkReply(context, agent, result);
+}
+
+/** A client accepts only a position at which something was executed. */
+function checkReply({ state, host }: ReplyContext, agent: number, result: number): void {
+  if (host.byzantine[agent] !== HONEST) return;
+  const wasExecuted = Number.isInteger(result) && result >= 0 && result < countCommands(state.history);
+  if (!wasExecuted)
+    recordViolation(
+      state,
+      'Reply validity',
+      `the client at agent ${agent} accepts a reply for position ${result}, where nothing was executed.`,
+    );
 }
