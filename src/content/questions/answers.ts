@@ -17,8 +17,6 @@ export interface Sensitivity {
   /** The claim holds in `holds` of the `settings` combinations of constants that were tried. */
   holds: number;
   settings: number;
-  /** Scenario path of the constant with the largest effect on the lead. */
-  strongest?: string;
 }
 
 /** The contents of `public/answers/ID.json`, written by `npm run answers`. */

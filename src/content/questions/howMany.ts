@@ -1,5 +1,7 @@
 /** The main question about LLM teams, and the parts that other team questions reuse. question.ts documents the fields. */
 import type { MetricLabel } from '../../analysis/studies/sweep/sweep.ts';
+import { plainScenario } from '../../engine/contract/demo.ts';
+import { MAJORITY_VOTE } from '../examples/teamSettings.ts';
 import { numberOptions, percentMetric, percentOptions, sizeAxis } from './common.ts';
 import type { Design, Parameter, Patch, Question } from './question.ts';
 
@@ -33,8 +35,16 @@ export function singleAgents(changes: Patch = {}, passes?: number): Design[] {
   ];
 }
 
-/** Indexes into the chart palette, so that a design has the same colour in every question. */
-export const teamColours = { decentralized: 0, centralized: 1, independent: 2 };
+/** `colour` indexes the chart palette, so that a design has the same colour in every question. */
+export const teams = {
+  decentralized: { label: 'Decentralized', colour: 0, patch: { 'architecture.id': 'decentralized' } },
+  centralized: { label: 'Centralized', colour: 1, patch: { 'architecture.id': 'centralized' } },
+  voting: {
+    label: 'Independent (voting)',
+    colour: 2,
+    patch: { 'architecture.id': 'independent', 'architecture.voting': MAJORITY_VOTE },
+  },
+};
 
 export const decomposability: Parameter = {
   id: 'work',
@@ -73,13 +83,10 @@ export const howMany: Question = {
   notes:
     'More agents work in parallel, but each spends tokens on reading the task and on messages. The orchestrator of a Centralized team counts as an agent and does no steps. Independent agents make full-length attempts and concatenate their results. A deadline under 13 turns is too short for any single agent. The full-budget single agent retries failed steps and, without a deadline, votes over 3 passes; the other stops after one try. All agents compact their context, except that on fully sequential work single agents keep it and make one pass, which suits them better.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 1,
-    topology: { id: 'complete' },
     // Writing a message takes a quarter of a turn; network latency is negligible beside that.
     network: { id: 'constant', meanSeconds: 0.0001 },
-    protocol: { id: 'flooding' },
     environment: {
       id: 'tasks',
       // 50 tasks, one after another.
@@ -99,22 +106,12 @@ export const howMany: Question = {
   },
   axis: { ...sizeAxis('Agents', [1, 2, 3, 4, 6, 8, 12, 16, 24]), baselineAt: 1 },
   designs: [
-    {
-      id: 'talk',
-      label: 'Decentralized',
-      colour: teamColours.decentralized,
-      patch: { 'architecture.id': 'decentralized' },
-    },
-    {
-      id: 'lead',
-      label: 'Centralized',
-      colour: teamColours.centralized,
-      patch: { 'architecture.id': 'centralized' },
-    },
+    { id: 'talk', ...teams.decentralized },
+    { id: 'lead', ...teams.centralized },
     {
       id: 'apart',
       label: 'Independent',
-      colour: teamColours.independent,
+      colour: teams.voting.colour,
       // The token budget is the limit here, so attempts are not shortened as well.
       patch: { 'architecture.id': 'independent', 'architecture.splitsBudget': false },
     },

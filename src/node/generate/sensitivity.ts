@@ -5,13 +5,12 @@
  */
 import { Chance } from '../../engine/math/chance.ts';
 import { meanOf } from '../../analysis/statistics/interval.ts';
-import { effectsOf, walksWithin } from '../../analysis/studies/findings/morris.ts';
 import { settingsWithin } from '../../analysis/studies/findings/settings.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { compareDesigns, direction, type Lead } from '../../analysis/studies/sweep/comparison.ts';
 import { answerKey, questionHeadline, type Sensitivity } from '../../content/questions/answers.ts';
 import type { Question, Setting } from '../../content/questions/question.ts';
-import { defaultSetting, presetSettings } from '../../content/questions/setting.ts';
+import { presetSettings } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
 import { readAnswers, writeAnswers } from './answerFiles.ts';
 import { computeSamples } from '../tools/computeSamples.ts';
@@ -21,13 +20,8 @@ import { rangesOf } from './ranges.ts';
 const SETTINGS = 50;
 const SEEDS = 2;
 const FIRST_SEED = 100_001;
-/** Trajectories of the Morris screening that finds the most influential constant. */
-const WALKS = 6;
 
-/**
- * Counts the random settings of the constants in which the first design stays ahead of the second. For the
- * question's default setting, it also finds the constant with the strongest effect.
- */
+/** Counts the random settings of the constants in which the first design stays ahead of the second. */
 function analyse(question: Question, setting: Setting, { first, second }: Lead): Sensitivity {
   const study = questionStudy(question, setting);
   const ranges = rangesOf(question, study);
@@ -47,12 +41,7 @@ function analyse(question: Question, setting: Setting, { first, second }: Lead):
   const holds = settingsWithin(ranges, SETTINGS, random).filter(
     (point, i) => leadAt(point, FIRST_SEED + i * SEEDS) > 0,
   ).length;
-  const sensitivity = { winner, loser, at, holds, settings: SETTINGS };
-  if (answerKey(question, setting) !== answerKey(question, defaultSetting(question))) return sensitivity;
-  const walks = walksWithin(ranges, WALKS, random);
-  const leads = walks.map((point) => leadAt(point, FIRST_SEED));
-  const [{ path }] = effectsOf(ranges, walks, leads);
-  return { ...sensitivity, strongest: path };
+  return { winner, loser, at, holds, settings: SETTINGS };
 }
 
 // The other task questions hinge on constants without a sourced range, such as the cost of effort.

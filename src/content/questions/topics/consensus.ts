@@ -3,6 +3,7 @@
  * updates to spread. A fault with `law: 'once'` strikes at `atSeconds`, and with `lastsSeconds: 0` it is permanent.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
 import { MAJORITY_VOTE, REPUTATION_VOTE } from '../../examples/teamSettings.ts';
 import {
   messagesSent,
@@ -38,10 +39,8 @@ const leader: Question = {
   notes:
     'Similar timeouts make servers stand for election together and split the vote. Timeouts shorter than a round trip restart the election before votes arrive. Long timeouts avoid both but notice the crash late.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 9,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.015 },
     protocol: { id: 'raft', leaderAtStart: 0 },
     environment: { id: 'records', rate: 4 },
@@ -100,10 +99,8 @@ const liars: Question = {
   notes:
     'The designs solve different problems. PBFT orders commands while Byzantine nodes, including the first primary, send conflicting values. Voting has a trusted counter, and honest voters sometimes err. Reputation also needs the true answer after each vote.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 10,
-    topology: { id: 'complete' },
     network: { id: 'uniform', meanSeconds: 0.015 },
     protocol: { id: 'pbft' },
     environment: { id: 'records' },
@@ -163,10 +160,8 @@ const votesToOne: Question = {
   notes:
     'Collecting votes at the leader makes traffic linear instead of quadratic, but adds round trips. Both batch up to 16 commands, and a slower protocol fills larger batches.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 4,
-    topology: { id: 'complete' },
     network: { id: 'uniform', meanSeconds: 0.015 },
     protocol: { id: 'hotstuff' },
     environment: { id: 'records' },
@@ -211,10 +206,8 @@ const howManyCopies: Question = {
   notes:
     'A read is sure to see the latest write only if R + W exceeds the number of replicas, N. Majority quorums ensure this: W=2 R=2 for 3 replicas, W=3 R=3 for 5. Larger quorums take longer and time out more often under packet loss.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'exponential', meanSeconds: 0.05, loss: 0 },
     protocol: { id: 'partial-quorum', periodSeconds: 2 },
     environment: { id: 'facts', limit: 1 },
@@ -254,10 +247,8 @@ const whoIsStillThere: Question = {
   notes:
     'SWIM probes one peer per period, while the others send heartbeats to all peers and so use far more messages. The fixed heartbeat timeout is 6 s; phi accrual learns its own. Faster detection risks more false suspicions. Phi accrual never suspects a node that crashes before three of its heartbeats have arrived, and a detector that misses a crash in any run ranks last.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 8,
-    topology: { id: 'complete' },
     network: { id: 'uniform', meanSeconds: 0.05, loss: 0 },
     protocol: { id: 'swim', periodSeconds: 2 },
     environment: { id: 'facts', meanSeconds: 1000 },

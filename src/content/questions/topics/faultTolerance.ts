@@ -4,6 +4,8 @@
  * `who: 'connected'` picks those with the most links. `remedies` are mitigations.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
+import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import {
   bytesSent,
   messagesSent,
@@ -28,10 +30,8 @@ const moreFailures: Question = {
   notes:
     'If each node is down for a share p of the time, all n are up for only (1 − p)ⁿ of it: at 5%, that is 86% for 3 nodes and 18% for 33. Two-phase commit aborts a request if any node misses it, and tries again within 4 s. Raft goes on while a majority is up. In both, a request is lost if the node that holds it crashes, since clients do not retry.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.005 },
     protocol: { id: 'two-phase-commit' },
     environment: { id: 'records', rate: 10, limit: 100, timeoutSeconds: 1000 },
@@ -81,12 +81,10 @@ const onePoint: Question = {
     'Scale-free graphs tolerate random failures but depend on their hubs (Albert, Jeong & Barabási, Nature 406, 2000). They have 4 links per node here, like the regular graph; a star has only 2. Crashed nodes count as not reached.',
   // The update starts at the last node, because the first nodes are the hubs.
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 100,
     topology: { id: 'random-regular' },
     network: { id: 'constant', meanSeconds: 0.1 },
-    protocol: { id: 'flooding' },
     environment: { id: 'facts', limit: 1, origin: 99 },
     faults: [{ id: 'crash', law: 'once', lastsSeconds: 0, who: 'connected', many: 10 }],
   },
@@ -141,12 +139,10 @@ const selfRepair: Question = {
   notes:
     'Self-healing links connect the neighbours of a crashed node. Retransmission recovers lost messages but cannot cross a gap in the graph.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 25,
     topology: { id: 'barabasi-albert' },
     network: { id: 'constant', meanSeconds: 0.1, loss: 0 },
-    protocol: { id: 'flooding' },
     environment: { id: 'facts', meanSeconds: 2, limit: 10 },
     faults: [{ id: 'crash', law: 'once', atSeconds: 0, lastsSeconds: 0, who: 'connected', many: 0.2 }],
   },
@@ -177,12 +173,9 @@ const save: Question = {
   notes:
     'Frequent checkpoints waste time on saving, and rare ones lose work in crashes. Young (1974) puts the optimum near √(2 × checkpoint cost × time between crashes). The standby is a second machine whose idle time is not counted.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 1,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
-    protocol: { id: 'flooding' },
     environment: { id: 'tasks', arrivals: 'one', limit: 50, shape: 'apart', steps: 1, work: 100 },
     population: { id: 'alike', skill: 0.6, memory: 24 },
     architecture: { id: 'single', budget: 1000, turnSeconds: 1, tests: false, tries: 'once' },
@@ -240,6 +233,11 @@ const save: Question = {
   seeds: 20,
 };
 
+const transactionsDecided: SweepMetric = {
+  ...percentMetric('environment.decided', 'Transactions decided', 10),
+  phrase: 'decided # of transactions',
+};
+
 const receipts: Question = {
   id: 'receipts',
   title: 'What do acknowledgements buy?',
@@ -250,10 +248,8 @@ const receipts: Question = {
   notes:
     'Two-phase commit needs every vote, so loss hurts more in a larger group. Retransmission repeats unacknowledged messages. Erasure coding sends 6 fragments, of which any 4 suffice.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'uniform', meanSeconds: 0.015, loss: 0.1 },
     protocol: { id: 'two-phase-commit' },
     environment: { id: 'records', rate: 10, limit: 20 },
@@ -265,10 +261,7 @@ const receipts: Question = {
     { id: '3', label: 'Erasure coding', patch: { 'remedies.0.id': 'parity' } },
   ],
   parameters: [packetLoss([0.05, 0.1, 0.25, 0.5])],
-  metric: {
-    ...percentMetric('environment.decided', 'Transactions decided', 10),
-    phrase: 'decided # of transactions',
-  },
+  metric: transactionsDecided,
   details: [messagesSent, bytesSent],
   headline: 'contrast',
   subject: { design: '2', reference: '1', others: ['3'] },
@@ -292,10 +285,8 @@ const repeatOrCorrect: Question = {
   notes:
     'The code repairs flipped bits but not lost messages, while retransmission covers both. Set packet loss to 0% to compare them on bit errors alone.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'uniform', meanSeconds: 0.015, loss: 0.05 },
     protocol: { id: 'two-phase-commit' },
     environment: { id: 'records', rate: 10, limit: 20 },
@@ -308,10 +299,7 @@ const repeatOrCorrect: Question = {
     { id: '3', label: 'Reed–Solomon code', patch: { 'remedies.0.id': 'correct' } },
   ],
   parameters: [packetLoss([0, 0.05, 0.1])],
-  metric: {
-    ...percentMetric('environment.decided', 'Transactions decided', 10),
-    phrase: 'decided # of transactions',
-  },
+  metric: transactionsDecided,
   details: [messagesSent, bytesSent],
   condition: SOLE_PARAMETER,
   guess: {

@@ -3,11 +3,22 @@
  * pooled at one agent ('one'). `privacy` says who adds the noise, and each `noise` option is labelled with its ε.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
+import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import { messagesSent, noLinks, numberOptions, percentMetric, sizeAxis, SOLE_PARAMETER } from '../common.ts';
 import type { Question } from '../question.ts';
 
 const accuracy = { ...percentMetric('learner.accuracy', 'Test accuracy'), phrase: 'reached # accuracy' };
 const epsilon = { id: 'learner.epsilon', label: 'Privacy loss ε (0: no guarantee)', unit: '' };
+const trainingLoss: SweepMetric = {
+  id: 'learner.loss',
+  label: 'Training loss',
+  phrase: 'reached a loss of #',
+  unit: '',
+  better: 'less',
+  logScale: true,
+};
+
 /** Keeps the number of clients, and so the amount of data, equal to that of the designs without a server. */
 const serverIsClient = { 'learner.serverTrains': true };
 
@@ -21,8 +32,7 @@ const data: Question = {
   notes:
     'ε covers a client’s whole dataset over all rounds, at δ = 0.00001. Values far above 8 give no meaningful guarantee. Only DP-FedAvg depends on ε. All designs take 5 gradient steps per second, and the cost of moving raw data is not counted.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 8,
     topology: { id: 'star' },
     network: { id: 'constant', meanSeconds: 0.05 },
@@ -108,8 +118,7 @@ const privacy: Question = {
   notes:
     'Both private designs have the same ε and clip updates. Central DP needs a trusted server. Noise averages out as clients are added. One of the clients also acts as the server.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 6,
     topology: { id: 'star' },
     network: { id: 'constant', meanSeconds: 0.35 },
@@ -164,8 +173,7 @@ const noServer: Question = {
   notes:
     'Accuracy is that of the averaged model. Without a server no client holds that model, and each client’s own model is usually worse. In FedAvg, one of the clients also acts as the server.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 6,
     topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.2 },
     network: { id: 'constant', meanSeconds: 0.35 },
@@ -213,8 +221,7 @@ const poisoned: Question = {
   notes:
     'One extreme value can move a mean arbitrarily far. The coordinate-wise median stays among the honest values while most clients are honest. One of the clients also acts as the server.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 7,
     topology: { id: 'star' },
     network: { id: 'constant', meanSeconds: 0.35 },
@@ -236,14 +243,7 @@ const poisoned: Question = {
       options: numberOptions([7.5, 15, 30, 60, 120]),
     },
   ],
-  metric: {
-    id: 'learner.loss',
-    label: 'Training loss',
-    phrase: 'reached a loss of #',
-    unit: '',
-    better: 'less',
-    logScale: true,
-  },
+  metric: trainingLoss,
   details: [],
   guess: { kind: 'design', at: 48, prompt: 'Which aggregation gives the lower loss with 48 clients?' },
   run: { pace: 1, start: 2, panel: 'Loss surface' },
@@ -261,8 +261,7 @@ const stragglers: Question = {
   notes:
     'All use the same learning rate. Synchronous SGD averages a round’s updates into one step, while the others apply each in full, so they also take more steps. A speed spread of 0 shows that part of the gap.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
     topology: { id: 'star' },
     network: { id: 'constant', meanSeconds: 0.1 },
@@ -286,14 +285,7 @@ const stragglers: Question = {
       options: numberOptions([0, 0.25, 0.5, 0.8, 1]),
     },
   ],
-  metric: {
-    id: 'learner.loss',
-    label: 'Training loss',
-    phrase: 'reached a loss of #',
-    unit: '',
-    better: 'less',
-    logScale: true,
-  },
+  metric: trainingLoss,
   details: [
     { id: 'learner.staleness', label: 'Staleness', unit: '' },
     { id: 'learner.idle', label: 'Idle time', unit: '%' },

@@ -3,6 +3,7 @@
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
+import { plainScenario } from '../../../engine/contract/demo.ts';
 import {
   bytesSent,
   messagesSent,
@@ -37,10 +38,8 @@ const gossip: Question = {
   notes:
     'A broadcast is limited by one sender, so its time grows linearly. With gossip every informed node sends, so time grows logarithmically at the price of duplicate messages. Plain broadcast never repeats a lost message.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 8,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.1, bandwidth: 20000, loss: 0 },
     protocol: { id: 'broadcast' },
     environment: { id: 'facts', limit: 1, bytes: 1000 },
@@ -97,10 +96,8 @@ const talk: Question = {
   notes:
     'A constant factor per doubling is polynomial growth, not exponential: 2× is linear and 4× is quadratic. The hub and gossip bundle many updates into one message, so they save messages but not bytes.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 8,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.4 },
     protocol: { id: 'broadcast' },
     environment: { id: 'facts', own: 1, memory: 1024, bytes: 1000 },
@@ -153,8 +150,7 @@ const hubs: Question = {
     'Each informed node tells one random neighbour per second. All graphs have about 6 links per node.',
   notes: 'Hubs shorten paths, but a hub also sends only one message per round, so its many neighbours wait.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 25,
     topology: { id: 'barabasi-albert' },
     network: { id: 'constant', loss: 0 },
@@ -202,8 +198,7 @@ const fourVillages: Question = {
   notes:
     'Few links cross between the 4 communities, and a ring has no shortcuts at all. With 20 nodes a community is too small for 6 links per node. The mean counts only nodes that are reached.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 20,
     topology: { id: 'stochastic-block', inside: 5.5 },
     network: { id: 'constant', loss: 0 },
@@ -245,8 +240,7 @@ const crowdAverage: Question = {
   notes:
     'Periods are set for equal traffic: push-sum sends 1 message every second, a pairwise exchange takes 2 every 2 s, and average consensus sends 4 every 4 s.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 15,
     topology: { id: 'random-regular' },
     network: { id: 'constant', loss: 0 },

@@ -3,6 +3,7 @@
  * `kinds` counts the skill types, and `giving` is how the orchestrator assigns steps.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
 import { MAJORITY_VOTE, REPUTATION_VOTE } from '../../examples/teamSettings.ts';
 import { numberOptions, percentOptions, sizeAxis } from '../common.ts';
 import {
@@ -83,12 +84,9 @@ const experts: Question = {
   notes:
     'Specialists help only if steps are routed by skill and the team covers every skill type. Generalists are identical, so routing does not affect them. The single agents are generalists; with the full budget, one votes over 3 passes.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 9,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
-    protocol: { id: 'flooding' },
     environment: { ...parallelTasks(50), difficulty: 0.34 },
     population: { id: 'specialists', kinds: 4 },
     architecture: { id: 'centralized', budget: 30, notes: true },
@@ -148,12 +146,9 @@ const assign: Question = {
   notes:
     'Contract net asks every agent for a bid, which costs more tokens in a larger team. Reputation is learned over 50 tasks and costs none. The full-budget single agent votes over 3 passes.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 17,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
-    protocol: { id: 'flooding' },
     environment: parallelTasks(50),
     population: { id: 'spread', kinds: 4, deviation: 0.2 },
     architecture: { id: 'centralized', budget: 30, notes: true },
@@ -195,12 +190,9 @@ const pay: Question = {
   notes:
     'A piece rate pays for every step, right or wrong. An equal share also pays free riders. A difference reward is the agent’s marginal contribution. The cost of effort, 15% of the reward for a correct step, is assumed and not measured. Single agents always work at full effort, so they are shown but not ranked; with the full budget, one votes over 3 passes.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 6,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
-    protocol: { id: 'flooding' },
     environment: parallelTasks(200),
     population: { id: 'alike', selfish: 1 },
     architecture: { id: 'decentralized', notes: true },

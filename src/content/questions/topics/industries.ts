@@ -2,6 +2,7 @@
  * Questions about healthcare, finance and entertainment.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
 import {
   numberOptions,
   percentMetric,
@@ -21,12 +22,9 @@ const doctors: Question = {
   notes:
     'Clinicians make independent errors, which favours pooling. By default every opinion comes from any clinician. Referring to specialists adds a second advantage, because the first opinion is not matched to the case.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 4,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 10 },
-    protocol: { id: 'flooding' },
     environment: { id: 'triage', perHour: 15, readers: 1, refer: 'anyone' },
     population: { id: 'specialists', kinds: 4 },
   },
@@ -81,12 +79,9 @@ const analysts: Question = {
   notes:
     'In sequence, the last analyst decides after hearing all earlier forecasts, and soon everyone ignores their own signal. Independent forecasts are combined by a vote.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 5,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.1 },
-    protocol: { id: 'flooding' },
     environment: { id: 'analysts', thinkSeconds: 0.3, precision: 0.65 },
   },
   axis: sizeAxis('Analysts', [5, 10, 20, 40]),
@@ -124,12 +119,8 @@ const payments: Question = {
   notes:
     'Cost adds up missed fraud, reviews and wrongly refused payments. Queue order matters only when reviewers cannot keep up.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 4,
-    topology: { id: 'complete' },
-    network: { id: 'constant' },
-    protocol: { id: 'flooding' },
     environment: { id: 'fraud-review', alertFrom: 2, separation: 2.5 },
   },
   axis: sizeAxis('Reviewers', [4, 8, 12, 16]),
@@ -170,12 +161,8 @@ const posts: Question = {
   notes:
     'Downranking also uses harm-first review, and lowers suspicious posts in the feed until then. One viral post can dominate a run, so results vary widely between seeds.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 8,
-    topology: { id: 'complete' },
-    network: { id: 'constant' },
-    protocol: { id: 'flooding' },
     environment: {
       id: 'moderation',
       visits: 200,

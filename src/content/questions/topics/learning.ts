@@ -3,6 +3,7 @@
  * `gamma` its discount. `ends: 'known'` stops a run when the way to the goal is learned.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
 import {
   messagesSent,
   numberOptions,
@@ -26,10 +27,8 @@ const learn: Question = {
     'Steps are counted per agent, so a team takes more in total. The sharing interval applies only to Q-values; episodes are shared as they end.',
   // Sutton & Barto 2018, example 8.1, with a learning rate of 0.5 instead of 0.1.
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 1,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.001 },
     protocol: { id: 'broadcast' },
     environment: { id: 'grid-world', board: 'maze', ends: 'known' },
@@ -142,11 +141,8 @@ const climbing: Question = {
   notes:
     'Independent Q-learning averages in the penalties caused by a partner’s exploration. Hysteretic and lenient learners discount them. All use the same Boltzmann exploration; the hysteretic rate for bad outcomes stays at 0.01. Pairs do not interact, so more agents only average over more pairs.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 10,
-    topology: { id: 'complete' },
-    network: { id: 'constant' },
     protocol: { id: 'broadcast' },
     environment: { id: 'matrix-game' },
     learner: { id: 'q-learning', exploration: 'boltzmann', decay: 0.995, least: 0.05, alpha: 0.1 },
@@ -190,10 +186,8 @@ const hunters: Question = {
   notes:
     'Both designs use the same learner and state space. Shared observations let a predator approach prey that it cannot see.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 4,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.03 },
     protocol: { id: 'broadcast' },
     environment: { id: 'pursuit', size: 7, captors: 'two', depth: 1, senses: 'told' },
@@ -247,8 +241,7 @@ const neighbours: Question = {
   notes:
     'Without communication each agent runs UCB1, with its exploration constant matched to that of cooperative UCB. Sharing saves exploration if agents face the same rewards, and misleads them if rewards differ.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 4,
     topology: { id: 'ring' },
     network: { id: 'constant', meanSeconds: 0.03 },

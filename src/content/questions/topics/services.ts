@@ -3,6 +3,7 @@
  * `forEach` its `rate` is per machine. `routing: 'shortest'` prefers short queues, and `remedies` are mitigations.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
 import {
   messagesSent,
   numberOptions,
@@ -25,12 +26,9 @@ const services: Question = {
   notes:
     'A monolith has no network calls, and any machine can replace any other. That wins when machines are few, because a microservice then has only 1 or 2, and restarting one leaves a gap. But each core needs a copy of the code: 3.5 GB for the monolith, 1.5 GB for one service. With little memory the monolith leaves cores idle, and a crash in its optional code stops required work too. A deploy changes one service, which restarts every monolith machine for 3 s, but only a third of the others.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'exponential', meanSeconds: 0.02 },
-    protocol: { id: 'flooding' },
     environment: {
       id: 'requests',
       rate: 3,
@@ -138,12 +136,9 @@ const whyFall: Question = {
   notes:
     'Servers keep working on calls that have timed out, and retries add more, so overload can outlast the spike (Bronson et al., HotOS 2021). Both retry designs try up to 3 more times. The budget limits retries to 10% of calls and adds a 0.2 s backoff.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 12,
-    topology: { id: 'complete' },
     network: { id: 'exponential', meanSeconds: 0.005 },
-    protocol: { id: 'flooding' },
     environment: {
       id: 'requests',
       rate: 16,
@@ -222,12 +217,9 @@ const askTwice: Question = {
   notes:
     'Hedging sends one more copy of a call that is unusually slow. Retransmission acknowledges every message and can repeat it several times.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'exponential', meanSeconds: 0.005, loss: 0.02 },
-    protocol: { id: 'flooding' },
     environment: {
       id: 'requests',
       rate: 1.5,
@@ -271,12 +263,9 @@ const turnAway: Question = {
   notes:
     'An unbounded queue makes every request late. Load shedding rejects the excess at once. A circuit breaker opens only after calls have become late, and then rejects everything for 5 s while the queues drain, so machines stand idle.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'exponential', meanSeconds: 0.005 },
-    protocol: { id: 'flooding' },
     environment: {
       id: 'requests',
       rate: 10,

@@ -2,6 +2,7 @@
  * Questions about LLM teams. In their scenarios, `budget` is in thousands of tokens, a turn takes one second, and a
  * `deadlineSeconds` of 0 means no deadline. Links use the ids, which is why some differ from their labels.
  */
+import { plainScenario } from '../../../engine/contract/demo.ts';
 import { MAJORITY_VOTE } from '../../examples/teamSettings.ts';
 import {
   numberOptions,
@@ -17,7 +18,7 @@ import {
   howMany,
   outOfTokens,
   singleAgents,
-  teamColours,
+  teams,
   tokensPerTask,
 } from '../howMany.ts';
 import type { Question } from '../question.ts';
@@ -46,24 +47,9 @@ const redundancy: Question = {
   },
   axis: { ...sizeAxis('Agents', [1, 2, 3, 5, 7, 9]), baselineAt: 1 },
   designs: [
-    {
-      id: 'vote',
-      label: 'Independent (voting)',
-      colour: teamColours.independent,
-      patch: { 'architecture.id': 'independent', 'architecture.voting': MAJORITY_VOTE },
-    },
-    {
-      id: 'talk',
-      label: 'Decentralized',
-      colour: teamColours.decentralized,
-      patch: { 'architecture.id': 'decentralized' },
-    },
-    {
-      id: 'check',
-      label: 'Centralized',
-      colour: teamColours.centralized,
-      patch: { 'architecture.id': 'centralized' },
-    },
+    { id: 'vote', ...teams.voting },
+    { id: 'talk', ...teams.decentralized },
+    { id: 'check', ...teams.centralized },
   ],
   // The budget of the largest team, 9 agents, and 8 passes with a vote.
   baselines: singleAgents({ 'architecture.budget': 9 * 19 }, 8),
@@ -275,12 +261,9 @@ const turned: Question = {
   notes:
     'A compromised agent returns wrong results and spreads the injection for the rest of the 20 tasks. Independent agents never read each other’s messages and the model assumes that their final vote cannot be injected, so their advantage is built in.',
   scenario: {
-    version: 1,
-    seed: 1,
+    ...plainScenario,
     agents: 3,
-    topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
-    protocol: { id: 'flooding' },
     environment: { id: 'tasks', arrivals: 'one', limit: 20, steps: 10 },
     architecture: { id: 'independent', turnSeconds: 1 },
     // Agent 2 starts compromised, and `turning` is the chance that one of its messages compromises the reader.
@@ -288,24 +271,9 @@ const turned: Question = {
   },
   axis: sizeAxis('Agents', [3, 5, 7, 9]),
   designs: [
-    {
-      id: '1',
-      label: 'Independent (voting)',
-      colour: teamColours.independent,
-      patch: { 'architecture.id': 'independent', 'architecture.voting': MAJORITY_VOTE },
-    },
-    {
-      id: '2',
-      label: 'Decentralized',
-      colour: teamColours.decentralized,
-      patch: { 'architecture.id': 'decentralized' },
-    },
-    {
-      id: '3',
-      label: 'Centralized',
-      colour: teamColours.centralized,
-      patch: { 'architecture.id': 'centralized' },
-    },
+    { id: '1', ...teams.voting },
+    { id: '2', ...teams.decentralized },
+    { id: '3', ...teams.centralized },
   ],
   parameters: [
     {
