@@ -6,10 +6,10 @@ import { mutants } from '../swarm/mutants/index.ts';
 import type { Profile } from '../swarm/profile.ts';
 import { profiles } from '../swarm/profiles.ts';
 import { randomScenario } from '../swarm/randomScenario.ts';
-import { checkLinearizability } from '../../src/programs/checks/linearizability/recordsHistory.ts';
 import { shrink } from '../swarm/shrink.ts';
 import { parseProgress, type ProgressByProtocol } from '../swarm/sweepProgress.ts';
 import { runTrial, type Trial } from '../swarm/trial.ts';
+import { checkLinearizability } from '../helpers/linearizability.ts';
 
 const HELP = `Runs random scenarios with crashes, restarts, lost writes, partitions, loss, duplication, reordering, clock skew and Byzantine agents; safety is checked after every event.
   --seeds N         seeds per protocol (default 1000)

@@ -9,7 +9,8 @@ import { baseScenario, settingPatch, defaultSetting } from '../../src/content/qu
 import { installCompiler } from '../../src/engine/programs.ts';
 import { starters } from '../../src/programs/starters.ts';
 import { createCompiler } from '../../src/programs/sandbox/compile.ts';
-import { boundaryValues, everyEntry, scenarioWith } from '../../src/analysis/conformance/scenarios.ts';
+import { boundaryValues, scenarioWith } from '../../src/analysis/conformance/scenarios.ts';
+import { everyEntry } from '../helpers/catalogEntries.ts';
 
 /** A named digest of 16 hexadecimal digits, which must be the same in every JavaScript engine. */
 export interface Row {

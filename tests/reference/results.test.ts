@@ -9,7 +9,7 @@ import { Digest } from '../../src/engine/kernel/recording/digest.ts';
 import { metricValues } from '../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import { examples } from '../../src/content/examples/index.ts';
-import { everyEntry } from '../../src/analysis/conformance/scenarios.ts';
+import { everyEntry } from '../helpers/catalogEntries.ts';
 import { otherValues, referenceScenario, withFaults } from './cases.ts';
 
 const MODULE_SECONDS = 600;

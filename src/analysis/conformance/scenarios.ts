@@ -1,6 +1,4 @@
 /** The scenarios and parameter values with which the conformance checks exercise each module of the catalog. */
-import { catalog } from '../../engine/catalog.ts';
-import type { Entry } from '../../engine/contract/entry.ts';
 import type { Param, Value } from '../../engine/contract/params.ts';
 import {
   type Choice,
@@ -30,13 +28,6 @@ export function scenarioWith(family: Family, id: string, values: Record<string, 
   const choice: Choice = { id, ...values };
   return { ...base, [family]: isSeveral(family) ? [choice] : choice };
 }
-
-/** Every catalog entry with its family. */
-export const everyEntry: readonly { family: Family; entry: Entry; name: string }[] = (
-  Object.keys(catalog) as Family[]
-).flatMap((family) =>
-  [...catalog[family].values()].map((entry) => ({ family, entry, name: `${family} ${entry.id}` })),
-);
 
 /** The limits of a numeric range, every option of a choice, and both values of a toggle. */
 export function boundaryValues(param: Param): Value[] {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { actionChecks } from '../../../src/analysis/conformance/actions.ts';
-import { everyEntry } from '../../../src/analysis/conformance/scenarios.ts';
 import type { Module } from '../../../src/engine/contract/module.ts';
 import { sampled } from '../../helpers/sample.ts';
+import { everyEntry } from '../../helpers/catalogEntries.ts';
 
 const withActions = everyEntry.filter(({ entry }) => (entry as Module).actions?.some(({ apply }) => apply));
 

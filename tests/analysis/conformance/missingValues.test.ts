@@ -1,12 +1,13 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { missingValueCheck } from './missingValueCheck.ts';
-import { base, everyEntry } from '../../../src/analysis/conformance/scenarios.ts';
+import { base } from '../../../src/analysis/conformance/scenarios.ts';
 import { add, catalog } from '../../../src/engine/catalog.ts';
 import type { Metric } from '../../../src/engine/contract/metric.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { define } from '../../../src/node/package/define.ts';
 import { contract } from '../../../src/node/package/testing.ts';
+import { everyEntry } from '../../helpers/catalogEntries.ts';
 
 const { says, check } = missingValueCheck;
 

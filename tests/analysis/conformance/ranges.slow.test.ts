@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { pairingCheck, rangeChecks } from '../../../src/analysis/conformance/ranges.ts';
-import { everyEntry } from '../../../src/analysis/conformance/scenarios.ts';
 import type { Entry } from '../../../src/engine/contract/entry.ts';
 import { sampled } from '../../helpers/sample.ts';
+import { everyEntry } from '../../helpers/catalogEntries.ts';
 
 const paired = new Set<Entry>();
 

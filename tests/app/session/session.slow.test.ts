@@ -12,7 +12,8 @@ import { findHorizon } from '../../../src/analysis/conformance/worlds.ts';
 import { run } from '../../../src/node/package/index.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { sampled } from '../../helpers/sample.ts';
-import { everyEntry, scenarioWith } from '../../../src/analysis/conformance/scenarios.ts';
+import { scenarioWith } from '../../../src/analysis/conformance/scenarios.ts';
+import { everyEntry } from '../../helpers/catalogEntries.ts';
 import { driveSlowly, gossip, raft, serialsInFlight } from './helpers.ts';
 
 function expectSameAsReplay({ session, data }: ReturnType<typeof driveSlowly>): void {

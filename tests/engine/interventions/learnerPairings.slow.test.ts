@@ -7,9 +7,10 @@ import type { World } from '../../../src/engine/kernel/world.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
 import type { SoccerState } from '../../../src/engine/modules/environments/games/soccer/index.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { episodeReturns, rlState, sum } from '../../../src/evidence/experiments/learning/runs.ts';
+import { episodeReturns, rlState } from '../../../src/evidence/experiments/learning/runs.ts';
 import { layerState } from '../../../src/evidence/layerState.ts';
 import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
+import { sum } from '../../../src/engine/math/sum.ts';
 import { sampled } from '../../helpers/sample.ts';
 import {
   demoOf,

@@ -8,7 +8,7 @@ import { Links } from '../../../src/engine/kernel/transport/links.ts';
 import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import { advanceResumable } from '../../../src/engine/kernel/advanceResumable.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { everyEntry } from '../../../src/analysis/conformance/scenarios.ts';
+import { everyEntry } from '../../helpers/catalogEntries.ts';
 
 const ringScenario = (id: string, overrides = {}) => ({
   ...{ version: 1, seed: 1, agents: 100, topology: { id: 'ring' }, network: { id: 'constant' } },

@@ -4,8 +4,8 @@ import { catalog } from '../../../src/engine/catalog.ts';
 import { checkValue } from '../../../src/engine/contract/values.ts';
 import { migrate } from '../../../src/engine/scenario/migrate.ts';
 import { parseScenario } from '../../../src/engine/scenario/parse.ts';
-import { everyEntry } from '../../../src/analysis/conformance/scenarios.ts';
 import { scenarioSchema } from '../../../src/node/generate/schema.ts';
+import { everyEntry } from '../../helpers/catalogEntries.ts';
 
 const minimal = {
   version: 1,

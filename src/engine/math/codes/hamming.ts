@@ -6,20 +6,8 @@
  * Position p, counted from 1, is bit p − 1 of the codeword. The parity bits at positions 1, 2 and 4 each
  * cover the positions whose number has that bit set, so the syndrome equals the position of a single error.
  */
-const DATA_POSITIONS = [3, 5, 6, 7];
-const PARITY_POSITIONS = [1, 2, 4];
+export const DATA_POSITIONS = [3, 5, 6, 7];
 const SEVEN_BITS = 0b1111111;
-
-/** Encodes 4 data bits as a 7-bit codeword, or an 8-bit one if extended. */
-export function encodeHamming(data: number, isExtended: boolean): number {
-  let word = 0;
-  DATA_POSITIONS.forEach((position, i) => {
-    word |= ((data >> i) & 1) << (position - 1);
-  });
-  const syndrome = computeSyndrome(word);
-  for (const position of PARITY_POSITIONS) if (syndrome & position) word |= 1 << (position - 1);
-  return isExtended ? word | (parity(word) << 7) : word;
-}
 
 /**
  * Returns the 4 data bits, or −1 if the extended code detects a double error. Two errors in a 7-bit codeword,
@@ -33,13 +21,13 @@ export function decodeHamming(word: number, isExtended: boolean): number {
 }
 
 /** The XOR of the positions of all set bits. It is 0 for a valid codeword. */
-function computeSyndrome(word: number): number {
+export function computeSyndrome(word: number): number {
   let sum = 0;
   for (let position = 1; position <= 7; position++) if ((word >> (position - 1)) & 1) sum ^= position;
   return sum;
 }
 
-function parity(word: number): number {
+export function parity(word: number): number {
   let odd = 0;
   for (let remaining = word; remaining !== 0; remaining >>= 1) odd ^= remaining & 1;
   return odd;

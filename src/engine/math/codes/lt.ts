@@ -47,12 +47,6 @@ export function symbolBlocks(symbol: number, soliton: Float64Array): Int32Array 
   return rng.sample(blockCount, degree);
 }
 
-export function encodeLt(blocks: readonly Uint8Array[], symbol: number, soliton: Float64Array): Uint8Array {
-  const sum = new Uint8Array(blocks[0].length);
-  for (const block of symbolBlocks(symbol, soliton)) xorInto(sum, blocks[block]);
-  return sum;
-}
-
 /**
  * The peeling decoder: a symbol with one unknown block reveals it, and that block is then removed from the
  * other symbols. `symbols` maps symbol numbers to their data. Returns null if they are not enough.
@@ -86,6 +80,6 @@ export function decodeLt(
   return recovered === soliton.length ? blocks : null;
 }
 
-function xorInto(sum: Uint8Array, operand: Uint8Array): void {
+export function xorInto(sum: Uint8Array, operand: Uint8Array): void {
   for (let i = 0; i < sum.length; i++) sum[i] ^= operand[i];
 }

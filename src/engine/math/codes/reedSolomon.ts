@@ -5,24 +5,6 @@ import { alphaPower, divide, multiply, evaluate } from './galois.ts';
  * codes over certain finite fields, SIAM Journal 8(2), 1960). A codeword has at most 255 bytes. Read as a
  * polynomial with the highest power first, it has the roots α⁰ … α^(checks − 1).
  */
-const MAX_LENGTH = 255;
-
-/** Systematic encoding: returns the data followed by `checks` parity bytes. */
-export function encodeReedSolomon(data: Uint8Array, checks: number): Uint8Array {
-  const length = data.length + checks;
-  if (length > MAX_LENGTH)
-    throw new RangeError(`A Reed–Solomon codeword has ${length} bytes; expected at most ${MAX_LENGTH}`);
-  const codeword = new Uint8Array(length);
-  codeword.set(data);
-  const divisor = generatorPolynomial(checks);
-  for (let i = 0; i < data.length; i++) {
-    const factor = codeword[i];
-    for (let j = 0; j <= checks; j++) codeword[i + j] ^= multiply(divisor[j], factor);
-  }
-  // The long division left the remainder in the parity bytes and zeroed the data, so restore it.
-  codeword.set(data);
-  return codeword;
-}
 
 /**
  * Corrects a codeword in place and returns the number of byte errors. Returns −1 and leaves it unchanged if
@@ -65,16 +47,6 @@ function derivativeAt(locator: readonly number[], exponent: number): number {
   let sum = 0;
   for (let j = 1; j < locator.length; j += 2) sum ^= multiply(locator[j], alphaPower(exponent * (j - 1)));
   return sum;
-}
-
-/** The generator polynomial Π (x − αⁱ) for i < checks, highest power first. */
-function generatorPolynomial(checks: number): number[] {
-  let product = [1];
-  for (let i = 0; i < checks; i++)
-    product = [...product, 0].map(
-      (coefficient, j) => coefficient ^ multiply(product[j - 1] ?? 0, alphaPower(i)),
-    );
-  return product;
 }
 
 /**

@@ -17,14 +17,6 @@ export function registerHistory(world: World): RegisterOperation[] {
   }));
 }
 
-/** A final check for `runTrial`. Returns a description of the violation, or null. */
-export function checkLinearizability(world: World): string | null {
-  const { verdict, key } = checkRegisters(registerHistory(world));
-  return verdict === 'not linearizable'
-    ? `Linearizability: no sequential order matches the client history of register ${key}.`
-    : null;
-}
-
 /** The first reply after which the history is no longer linearizable, or null. */
 export function findUnexplainedReply(world: World): { time: number; text: string } | null {
   const history = registerHistory(world);

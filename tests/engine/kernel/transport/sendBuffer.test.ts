@@ -3,8 +3,8 @@ import type { Command } from '../../../../src/engine/contract/command.ts';
 import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
 import { metaOf } from '../../../../src/engine/kernel/queue/events.ts';
 import type { World } from '../../../../src/engine/kernel/world.ts';
-import { everyEntry } from '../../../../src/analysis/conformance/scenarios.ts';
 import { countInFlight, fingerprint, openCheckedWorld } from '../../../../src/analysis/conformance/worlds.ts';
+import { everyEntry } from '../../../helpers/catalogEntries.ts';
 
 const gossip: Scenario = {
   version: 1,

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeHamming, encodeHamming } from '../../../../src/engine/math/codes/hamming.ts';
-import { decodeReedSolomon, encodeReedSolomon } from '../../../../src/engine/math/codes/reedSolomon.ts';
+import { decodeHamming } from '../../../../src/engine/math/codes/hamming.ts';
+import { decodeReedSolomon } from '../../../../src/engine/math/codes/reedSolomon.ts';
+import { encodeHamming, encodeReedSolomon } from '../../../helpers/encoders.ts';
 
 /** Counts the decoding outcomes for all 16 data words under every error pattern with the given weight. */
 function countOutcomes(

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { symbolBlocks, decodeLt, encodeLt, robustSoliton } from '../../../../src/engine/math/codes/lt.ts';
+import { symbolBlocks, decodeLt, robustSoliton } from '../../../../src/engine/math/codes/lt.ts';
+import { encodeLt } from '../../../helpers/encoders.ts';
 
 describe('the robust soliton distribution', () => {
   it('matches Luby’s formula at degrees 1 to 3 and around the spike', () => {

@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeHamming, encodeHamming } from '../../../../src/engine/math/codes/hamming.ts';
-import { decodeReedSolomon, encodeReedSolomon } from '../../../../src/engine/math/codes/reedSolomon.ts';
+import { decodeHamming } from '../../../../src/engine/math/codes/hamming.ts';
+import { decodeReedSolomon } from '../../../../src/engine/math/codes/reedSolomon.ts';
 import {
   createHammingCodec,
   createReedSolomonCodec,
   type DecodeOutcome,
 } from '../../../../src/engine/modules/remedies/correct/codecs.ts';
+import { encodeHamming, encodeReedSolomon } from '../../../helpers/encoders.ts';
 
 /** Generates a message and the positions of bit errors in its encoding. */
 const corruptedMessage = (length: (data: number) => number, flips: number) =>

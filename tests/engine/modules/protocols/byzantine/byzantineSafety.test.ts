@@ -15,8 +15,8 @@ import type { Mutant } from '../../../../swarm/mutants/mutant.ts';
 import { pbftMutants } from '../../../../swarm/mutants/pbft.ts';
 import { findProfile } from '../../../../swarm/profiles.ts';
 import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { checkLinearizability } from '../../../../../src/programs/checks/linearizability/recordsHistory.ts';
 import { runTrial } from '../../../../swarm/trial.ts';
+import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 /** Only a few seeds run here. `npm run swarm` runs more. */
 const SEEDS = trialCount(15, 40);

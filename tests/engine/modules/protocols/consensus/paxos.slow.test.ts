@@ -10,8 +10,8 @@ import { fingerprint } from '../../../../../src/analysis/conformance/worlds.ts';
 import { paxosMutants, rarePaxosMutant } from '../../../../swarm/mutants/paxos.ts';
 import { findProfile } from '../../../../swarm/profiles.ts';
 import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { checkLinearizability } from '../../../../../src/programs/checks/linearizability/recordsHistory.ts';
 import { runTrial } from '../../../../swarm/trial.ts';
+import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 interface ClusterOptions {
   agents?: number;

@@ -4,8 +4,8 @@ import type { Mutant } from '../../../../swarm/mutants/mutant.ts';
 import { equivalentRaftMutant, raftMutants } from '../../../../swarm/mutants/raft.ts';
 import { findProfile } from '../../../../swarm/profiles.ts';
 import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { checkLinearizability } from '../../../../../src/programs/checks/linearizability/recordsHistory.ts';
 import { runTrial } from '../../../../swarm/trial.ts';
+import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 const profile = findProfile('raft');
 const SEEDS = trialCount(20, 60);

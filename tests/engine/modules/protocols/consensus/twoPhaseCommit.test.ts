@@ -9,8 +9,8 @@ import { trialCount } from '../../../../helpers/sample.ts';
 import { twoPhaseMutants } from '../../../../swarm/mutants/twoPhaseCommit.ts';
 import { findProfile } from '../../../../swarm/profiles.ts';
 import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { checkLinearizability } from '../../../../../src/programs/checks/linearizability/recordsHistory.ts';
 import { runTrial } from '../../../../swarm/trial.ts';
+import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 function twoPhaseWorld(commands: Command[] = [], protocol: Record<string, unknown> = {}, rate = 10): World {
   return openWorld(
