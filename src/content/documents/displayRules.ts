@@ -3,6 +3,7 @@ import { isObject } from '../../engine/contract/values.ts';
 import type { DisplaySettings } from './display.ts';
 import {
   type FieldRule,
+  limits,
   listOf,
   nonNegative,
   objectOf,
@@ -12,6 +13,11 @@ import {
   shortText,
   wholeNumber,
 } from './fields.ts';
+import { MAX_PINNED_RUNS } from './document.ts';
+
+/** Each alternative gets a scaling curve, as a compared run does. */
+const MAX_ALTERNATIVES = 1 + MAX_PINNED_RUNS;
+const MAX_OBSTACLES = 8;
 
 /** A parameter of a module that the scenario has: "learner.waits" or "faults.0.enabled". */
 const pathIn = (scenario: Scenario): FieldRule => ({
@@ -23,12 +29,6 @@ const pathIn = (scenario: Scenario): FieldRule => ({
   },
   expected: 'the path of a parameter of the scenario’s modules, such as environment.drawing',
 });
-
-const range: FieldRule = {
-  accepts: (value) =>
-    Array.isArray(value) && value.length === 2 && value.every(Number.isFinite) && value[0] < value[1],
-  expected: 'two ascending numbers',
-};
 
 export function displayRules(scenario: Scenario): Record<keyof DisplaySettings, FieldRule> {
   const path = pathIn(scenario);
@@ -47,6 +47,8 @@ export function displayRules(scenario: Scenario): Record<keyof DisplaySettings, 
     picture: oneOf(['network', 'environment']),
     panel: optional(shortText),
   });
+  const options = recordOf(shortText, `at most ${MAX_ALTERNATIVES} options`, MAX_ALTERNATIVES);
+  const alternatives = objectOf({ label: shortText, path, options });
   return {
     mainFigure: shortText,
     figures: listOf(shortText, 'a list of metric ids'),
@@ -59,9 +61,13 @@ export function displayRules(scenario: Scenario): Record<keyof DisplaySettings, 
     menu: oneOf(single),
     designs: listOf(shortText, 'a list of architecture ids'),
     conditionalControls: listOf(path, 'a list of parameter paths'),
-    sliderRanges: recordOf(range, 'ascending limits by parameter path, such as { "agents": [2, 64] }'),
-    alternatives: objectOf({ label: shortText, path, options: recordOf(shortText, 'labels by value') }),
-    obstacles: listOf(obstacle, `a list, each item ${obstacle.expected}`),
+    sliderRanges: recordOf(limits, 'ascending limits by parameter path, such as { "agents": [2, 64] }'),
+    alternatives: { ...alternatives, expected: `${alternatives.expected}, and ${options.expected}` },
+    obstacles: listOf(
+      obstacle,
+      `a list of at most ${MAX_OBSTACLES}, each ${obstacle.expected}`,
+      MAX_OBSTACLES,
+    ),
     offersEvaluation: oneOf([true, false]),
     stillAt: nonNegative,
     replayAt: {

@@ -35,18 +35,32 @@ export const wholeNumber: FieldRule = {
   expected: 'a whole number, 0 or more',
 };
 
+export const finite: FieldRule = { accepts: Number.isFinite, expected: 'a number' };
+
+export const between = (min: number, max: number): FieldRule => ({
+  accepts: (value) => wholeNumber.accepts(value) && Number(value) >= min && Number(value) <= max,
+  expected: `a whole number from ${min} to ${max}`,
+});
+
+export const limits: FieldRule = {
+  accepts: (value) =>
+    Array.isArray(value) && value.length === 2 && value.every(Number.isFinite) && value[0] < value[1],
+  expected: 'two ascending numbers',
+};
+
 export const oneOf = (options: readonly unknown[]): FieldRule => ({
   accepts: (value) => options.includes(value),
   expected: `one of ${options.join(', ')}`,
 });
 
-export const listOf = (item: FieldRule, expected: string): FieldRule => ({
-  accepts: (value) => Array.isArray(value) && value.every((element) => item.accepts(element)),
+export const listOf = (item: FieldRule, expected: string, maxLength = Infinity): FieldRule => ({
+  accepts: (value) =>
+    Array.isArray(value) && value.length <= maxLength && value.every((element) => item.accepts(element)),
   expected,
 });
 
-export const recordOf = (item: FieldRule, expected: string): FieldRule => ({
-  accepts: (value) => isObject(value) && Object.values(value).every((element) => item.accepts(element)),
+export const recordOf = (item: FieldRule, expected: string, maxLength = Infinity): FieldRule => ({
+  accepts: (value) => isObject(value) && listOf(item, expected, maxLength).accepts(Object.values(value)),
   expected,
 });
 

@@ -15,13 +15,18 @@ import {
   type ViewSettings,
 } from './document.ts';
 import {
+  between,
   type FieldRule,
+  finite,
+  limits,
   listOf,
   nonNegative,
   oneOf,
+  optional,
   optionalList,
   optionalText,
   positive,
+  recordOf,
   requireObject,
   shortText,
   wholeNumber,
@@ -34,12 +39,6 @@ const MAX_SEEDS = 1000;
 
 const runKeys = ['label', 'scenario', 'commands'];
 const documentKeys = ['format', 'version', 'models', 'example', ...runKeys, 'pinned', 'view', 'display'];
-
-const finite: FieldRule = { accepts: Number.isFinite, expected: 'a number' };
-const between = (min: number, max: number): FieldRule => ({
-  accepts: (value) => wholeNumber.accepts(value) && Number(value) >= min && Number(value) <= max,
-  expected: `a whole number from ${min} to ${max}`,
-});
 
 const scalingRules: Record<keyof ScalingSettings, FieldRule> = {
   measure: shortText,
@@ -70,12 +69,8 @@ const scalingRules: Record<keyof ScalingSettings, FieldRule> = {
   tile: oneOf([true, false]),
 };
 
-/** Absent, or an ascending pair of numbers. */
-function areLimits(value: unknown): boolean {
-  if (value === undefined) return true;
-  const isPair = Array.isArray(value) && value.length === 2 && value.every(Number.isFinite);
-  return isPair && value[0] < value[1];
-}
+const areLimits = (value: unknown): boolean => optional(limits).accepts(value);
+const chartAliases = recordOf(shortText, 'metric ids by chart');
 
 /** The limits and scale that the user chose for one chart. */
 function isChartRange(range: unknown): boolean {
@@ -115,7 +110,7 @@ const viewRules: Record<keyof ViewSettings, FieldRule> = {
   duration: positive,
   time: nonNegative,
   start: nonNegative,
-  fastForward: { accepts: areLimits, expected: 'two ascending times in seconds, such as [0, 400]' },
+  fastForward: { ...limits, expected: 'two ascending times in seconds, such as [0, 400]' },
   pauseAt: shortText,
   agent: wholeNumber,
   speed: positive,
@@ -165,9 +160,6 @@ function readRun(json: JsonObject, prefix: string): PinnedRun {
   };
 }
 
-const isTextRecord = (value: unknown): value is Record<string, string> =>
-  isObject(value) && Object.values(value).every(shortText.accepts);
-
 export function readDocument(json: JsonObject): LoadedDocument {
   const notices: string[] = [];
   reportUnknownKeys(json, documentKeys, '', notices);
@@ -178,7 +170,9 @@ export function readDocument(json: JsonObject): LoadedDocument {
     return {
       ...readRun(fields, `pinned.${i}.`),
       ...(fields.linked === true && { linked: true }),
-      ...(isTextRecord(fields.chartAliases) && { chartAliases: fields.chartAliases }),
+      ...(chartAliases.accepts(fields.chartAliases) && {
+        chartAliases: fields.chartAliases as PinnedRun['chartAliases'],
+      }),
     };
   });
   const view = readView(requireObject(json.view ?? {}, 'view'), notices);

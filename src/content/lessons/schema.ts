@@ -1,11 +1,14 @@
 /** Checks the shape of a lesson's JSON. What depends on the catalog is checked in `load.ts`. */
 import { readCommands } from '../documents/commands.ts';
 import {
+  between,
   type FieldRule,
+  finite,
   invalidField,
   listOf,
   nonNegative,
   oneOf,
+  optional,
   positive,
   requireObject,
   shortText,
@@ -33,11 +36,6 @@ import {
   setupPictures,
 } from './lesson.ts';
 
-export const optional = (rule: FieldRule): FieldRule => ({
-  ...rule,
-  accepts: (value) => value === undefined || rule.accepts(value),
-});
-
 const list = (min: number, max: number, noun: string): FieldRule => ({
   accepts: (value) => Array.isArray(value) && value.length >= min && value.length <= max,
   expected: `a list of ${min} to ${max} ${noun}`,
@@ -54,14 +52,9 @@ const prose = optional({
 const texts = optional(listOf(shortText, 'a list of short texts'));
 export const flag = optional(oneOf([true, false]));
 export const object = optional({ accepts: isObject, expected: 'an object' });
-const bound = optional({ accepts: Number.isFinite, expected: 'a number' });
+const bound = optional(finite);
 
-const overviewRules = {
-  agents: {
-    accepts: (value: unknown) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= MAX_AGENTS,
-    expected: `a whole number from 1 to ${MAX_AGENTS}`,
-  },
-};
+const overviewRules = { agents: between(1, MAX_AGENTS) };
 
 /**
  * Returns `json` if it has only the fields of `rules`, and each is valid. Errors put `prefix` before a field's

@@ -50,12 +50,32 @@ it('a link leaves out only the example’s own settings', () => {
   expect(omitDefaultDisplay({ ...runs, example, display: { stillAt: 2 } }).display).toEqual({ stillAt: 2 });
 });
 
+const namedSwitch = {
+  label: 'Loss',
+  path: 'network.loss',
+  help: 'Loses messages.',
+  effect: 'messages are lost',
+};
+const obstacle = { ...namedSwitch, remedy: namedSwitch };
+const alternatives = (length: number) => ({
+  label: 'Loss',
+  path: 'network.loss',
+  options: Object.fromEntries(Array.from({ length }, (_, i) => [i, `Option ${i}`])),
+});
+
+it('keeps as many obstacles and alternatives as are allowed', () => {
+  const display = { obstacles: Array.from({ length: 8 }, () => obstacle), alternatives: alternatives(7) };
+  expect(loadJson({ ...runs, models: 1000, display })).toMatchObject({ document: { display }, notices: [] });
+});
+
 it.each([
   [{ tally: { count: 'environment.have' } }, /display\.tally: .*count, of, text/],
   [{ sliderRanges: { agents: [9, 2] } }, /display\.sliderRanges: .*ascending/],
   [{ drawing: 'environment.id' }, /display\.drawing: "environment\.id"; expected the path/],
   [{ drawing: 'architecture.drawing' }, /display\.drawing: /],
   [{ obstacles: [{ label: 'Liars' }] }, /display\.obstacles: /],
+  [{ obstacles: Array.from({ length: 9 }, () => obstacle) }, /display\.obstacles: .*at most 8/],
+  [{ alternatives: alternatives(8) }, /display\.alternatives: .*at most 7 options/],
   [{ colour: 'red' }, /unknown field "display\.colour"/],
 ])('%j is ignored with a notice, and the rest is kept', (invalid, notice) => {
   const { document, notices } = loadJson({ ...runs, models: 1000, display: { stillAt: 2, ...invalid } });
