@@ -117,3 +117,13 @@ export function decodeVerbatim(file: Uint8Array, maxUnpackedBytes = MAX_DECOMPRE
 
 /** Decodes a UTF-8, UTF-16 or Windows-1252 file, optionally compressed, to normalized text. Throws a RangeError for binary files. */
 export const decodeText = (file: Uint8Array): string => normalizeText(decodeVerbatim(file));
+
+/** The text of a file of at most `maxBytes`. An error starts with the file's name. */
+export async function readFileText(file: File, maxBytes: number): Promise<string> {
+  if (file.size > maxBytes)
+    throw new RangeError(
+      `${file.name}: ${Math.ceil(file.size / 1e6)} MB; expected at most ${maxBytes / 1e6} MB`,
+    );
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return withContext(file.name, () => decodeText(bytes));
+}

@@ -15,7 +15,7 @@ const changes = {
   'topology.id': 'given',
   'topology.graph': '1 2',
 };
-const commands = [{ time: 2.5, do: 'slow' as const, from: 1, to: 2, value: 10 }];
+const command = 'hand=slow_from_1_to_2_value_10_at_2.5';
 
 /** A damaged question link opens or gets a readable error, and what it opens survives a round trip. */
 export const links: Fuzzer = {
@@ -26,7 +26,7 @@ export const links: Fuzzer = {
     const state = initialQuestionState(random.pick(questions));
     const setting = { ...state.setting, ...(random.chance(0.5) && { changes }) };
     const link = mutateText(
-      formatQuestionLink({ ...state, setting, view: 'map', metric: 'spent', commands }),
+      `${formatQuestionLink({ ...state, setting, view: 'map', metric: 'spent' })}&${command}`,
       random,
     );
     try {

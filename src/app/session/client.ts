@@ -39,27 +39,12 @@ export const sessionPlanner = {
 export const openSeries = (spec: RunSpec, options?: MetricRunOptions): SeriesRun =>
   new SeriesRun(connect('series'), spec, options);
 
-export interface SeriesOptions {
-  signal?: AbortSignal;
-  onProgress?: (partial: MetricSeries) => void;
-}
-
 /** The metrics of a run up to `seconds`, computed in the background. */
-export async function computeSeries(
-  spec: RunSpec,
-  seconds: number,
-  { signal, onProgress }: SeriesOptions = {},
-): Promise<MetricSeries> {
-  signal?.throwIfAborted();
+export async function computeSeries(spec: RunSpec, seconds: number): Promise<MetricSeries> {
   const run = openSeries(spec);
-  const close = (): void => run.close();
-  signal?.addEventListener('abort', close);
   try {
-    const series = await run.extend(seconds, onProgress);
-    signal?.throwIfAborted();
-    return series;
+    return await run.extend(seconds);
   } finally {
-    signal?.removeEventListener('abort', close);
-    close();
+    run.close();
   }
 }

@@ -1,9 +1,10 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
 import { isProgramFile } from '../../programs/file.ts';
 import { showError } from '../common/store/errors.ts';
 import { offerToSections, openInPlayground } from '../common/store/handover.ts';
 import { sectionOf } from '../common/store/route.ts';
 import { droppedFiles } from '../traces/store/droppedFiles.ts';
+import { useDropAndPaste } from '../common/useDropAndPaste.ts';
 
 /** A cheap first test for a Mermaid diagram, which avoids loading the reader for other text. */
 const MERMAID_KEYWORD = /graph|flowchart|stateDiagram/;
@@ -38,21 +39,7 @@ function openPasted({ target, clipboardData }: ClipboardEvent): void {
 
 /** Opens files that are dropped anywhere on the page, in any section. */
 export function DropTarget({ showsHint }: { showsHint: boolean }): ReactNode {
-  const [isDragging, setDragging] = useState(false);
-  useEffect(() => {
-    const handle = (event: DragEvent): void => {
-      if (!event.dataTransfer?.types.includes('Files')) return;
-      event.preventDefault();
-      // A drag that leaves the window or ends has no related target.
-      setDragging(event.type === 'dragover' || event.relatedTarget !== null);
-      if (event.type === 'drop') openDropped(event.dataTransfer);
-    };
-    const listening = new AbortController();
-    for (const type of ['dragover', 'dragleave', 'drop'] as const)
-      addEventListener(type, handle, { signal: listening.signal });
-    addEventListener('paste', openPasted, { signal: listening.signal });
-    return () => listening.abort();
-  }, []);
+  const isDragging = useDropAndPaste(openDropped, openPasted);
   return (
     isDragging &&
     showsHint && (

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { formatLabels } from '../../traces/formats.ts';
 import { isTableFileName, MAX_TRACE_BYTES } from '../../traces/limits.ts';
@@ -14,6 +14,7 @@ import { followHistory, library, openExamples, openFiles, openSample, reportErro
 import { startListening } from './store/live.ts';
 import { closeWorkflow, showLatestWorkflow } from './store/workflow.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
+import { useDropAndPaste } from '../common/useDropAndPaste.ts';
 import { RunsPage } from './runs/RunsPage.tsx';
 import { StatusBar } from './StatusBar.tsx';
 import { TraceList, useListedRuns } from './TraceList.tsx';
@@ -102,30 +103,14 @@ function onPaste({ target, clipboardData }: ClipboardEvent): void {
   else if (text) void openText(text);
 }
 
-/** Opens whatever is dropped or pasted anywhere on the page. Returns whether files are being dragged over it. */
-function useDropAndPaste(): boolean {
-  const [isDragging, setDragging] = useState(false);
-  useEffect(() => {
-    const onDrag = (event: DragEvent): void => {
-      if (!event.dataTransfer?.types.includes('Files')) return;
-      event.preventDefault();
-      // A drag that leaves the window or ends has no related target.
-      setDragging(event.type === 'dragover' || event.relatedTarget !== null);
-      if (event.type === 'drop') droppedFiles(event.dataTransfer).then(openDropped).catch(reportError);
-    };
-    const listening = new AbortController();
-    for (const type of ['dragover', 'dragleave', 'drop'] as const) addEventListener(type, onDrag, listening);
-    addEventListener('paste', onPaste, listening);
-    return () => listening.abort();
-  }, []);
-  return isDragging;
-}
+const onDrop = (transfer: DataTransfer): void =>
+  void droppedFiles(transfer).then(openDropped).catch(reportError);
 
 /** The Traces section: the open traces or else the list of imports. Files can be dropped or pasted anywhere on it. */
 export function TracesPage({ hash, visit }: Route): ReactNode {
   // While the user is choosing a trace, to open or to compare, the list takes the place of those that are open.
   const shown = useStore(library, (state) => (state.choosing ? null : state.shown));
-  const isDragging = useDropAndPaste();
+  const isDragging = useDropAndPaste(onDrop, onPaste);
   // The trace's name stays out of the title, which browsers keep in their history.
   usePageTitle('Traces');
   useEffect(() => openLink({ hash, visit }), [hash, visit]);

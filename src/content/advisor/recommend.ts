@@ -61,16 +61,6 @@ export interface Candidate extends TradeOff {
   failures: Record<string, number>;
 }
 
-export interface Recommendation<T> {
-  design: T;
-  /** The design with the highest success rate. */
-  best: T;
-  /** The lowest success rate that is not clearly behind the best. */
-  minSuccess: number;
-  /** The lowest cost per success at that rate or above. */
-  minCost: number;
-}
-
 export const fails = ({ success }: Candidate): boolean => success < MIN_SUCCESS;
 
 /** In dollars. */
@@ -162,15 +152,14 @@ const nearLowest = <T>(designs: readonly T[], measure: (design: T) => number): T
   designs.filter((design) => isNear(measure(design), lowest(designs, measure)));
 
 /** Narrows the Pareto front by success, then cost per success, then time, keeping ties each time, and takes the cheapest left. */
-export function recommend<T extends TradeOff>(all: readonly T[]): Recommendation<T> | undefined {
+export function recommend<T extends TradeOff>(all: readonly T[]): T | undefined {
   const front = paretoFront(all).toSorted((a, b) => b.success - a.success);
   if (front.length === 0) return undefined;
   const close = front.filter((design) => !isBehind(design, front[0]));
   const minSuccess = lowest(close, ({ success }) => success);
   const reliable = front.filter(({ success }) => success >= minSuccess);
   const finalists = nearLowest(nearLowest(reliable, costPerSuccess), ({ minutes }) => minutes);
-  const [design] = finalists.toSorted((a, b) => costPerSuccess(a) - costPerSuccess(b));
-  return { design, best: front[0], minSuccess, minCost: lowest(reliable, costPerSuccess) };
+  return finalists.toSorted((a, b) => costPerSuccess(a) - costPerSuccess(b))[0];
 }
 
 /** Set if the single agent's retries clearly made it worse than one try, by spending tokens that it needed later. */

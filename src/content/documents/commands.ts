@@ -10,7 +10,7 @@ import {
   shortText,
   wholeNumber,
 } from './fields.ts';
-import { formatLinkValue, parseValue } from './valueText.ts';
+import { parseValue } from './valueText.ts';
 
 const MAX_COMMANDS = 1_000_000;
 
@@ -52,18 +52,7 @@ export function readCommands(json: unknown, path: string): Command[] {
   return optionalList(json, path, MAX_COMMANDS).map((command, i) => readCommand(command, `${path}.${i}`));
 }
 
-/** A command as it appears in a question link: `crash_agent_3_at_12.5`. */
-export function formatCommand({ time, do: name, ...fields }: Command): string {
-  const tokens = Object.entries(fields).flatMap(([key, value]) => {
-    if (value === undefined) return [];
-    const text = formatLinkValue(value);
-    // Underscores separate the tokens, so one inside a value is written as a JSON escape.
-    return [key, text.includes('_') ? JSON.stringify(value).replaceAll('_', '\\u005f') : text];
-  });
-  return [name, ...tokens, 'at', time].join('_');
-}
-
-/** Reverses `formatCommand`. Returns null if the text is not a command. */
+/** Reads a command as it appears in a question link: `crash_agent_3_at_12.5`. Null if the text is none. */
 export function parseCommand(text: string): Command | null {
   const [name, ...tokens] = text.split('_');
   if (tokens.length % 2 !== 0) return null;

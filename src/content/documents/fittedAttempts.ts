@@ -1,6 +1,7 @@
 /** Opens the model that was fitted to an evaluation in the Playground. */
 import { representativeCurve } from '../../analysis/attempts/describe.ts';
 import { type ModelReport, UNNAMED_MODEL } from '../../analysis/attempts/report.ts';
+import { plainScenario } from '../../engine/contract/demo.ts';
 import { teamNetwork } from '../examples/teamSettings.ts';
 import type { MeasuredData } from './document.ts';
 import { encodeLink } from './link.ts';
@@ -39,13 +40,10 @@ export function fittedModelLink(report: ModelReport): string {
   const kind = sameError === null ? 'pass' : 'vote';
   return encodeLink({
     scenario: {
-      version: 1,
+      ...plainScenario,
       title: 'Attempts fitted to your evaluation',
-      seed: 1,
       agents: 5,
-      topology: { id: 'complete' },
       network: teamNetwork,
-      protocol: { id: 'flooding' },
       environment: {
         id: 'attempts',
         preset: 'custom',

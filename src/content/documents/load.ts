@@ -31,11 +31,9 @@ export interface LoadOptions {
 /** The text is neither a link nor the id of an example or question. It may still be a file name. */
 export class UnknownLinkError extends RangeError {}
 
-const exampleIds = (): string => examples.map(({ id }) => id).join(', ');
-
 /** All ids that can be opened, for error messages. */
 export const describeKnownIds = (): string =>
-  `an example (${exampleIds()}) or a question (${questionIds.join(', ')})`;
+  `an example (${examples.map(({ id }) => id).join(', ')}) or a question (${questionIds.join(', ')})`;
 
 function unknownExample(id: string): RangeError {
   const nearest = findNearest(id, examples);

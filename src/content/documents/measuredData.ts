@@ -5,6 +5,7 @@
  */
 import { isListOf, isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { MAX_MEASUREMENT_ROWS, pairsOf } from '../../input/measurements/table.ts';
+import { plainScenario } from '../../engine/contract/demo.ts';
 import type { MeasuredData, PlaygroundDocument } from './document.ts';
 import type { FieldRule } from './fields.ts';
 import { encodeLink } from './link.ts';
@@ -62,12 +63,8 @@ export const measuredDataRule: FieldRule = {
 
 /** A team to compare measurements with. It is hidden while the data is shown alone. */
 const scenario: PlaygroundDocument['scenario'] = {
-  version: 1,
-  seed: 1,
+  ...plainScenario,
   agents: 4,
-  topology: { id: 'complete' },
-  network: { id: 'constant' },
-  protocol: { id: 'flooding' },
   environment: { id: 'tasks', arrivals: 'one' },
   architecture: { id: 'centralized' },
 };

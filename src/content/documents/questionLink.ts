@@ -5,7 +5,7 @@ import { several, single } from '../../engine/contract/scenario.ts';
 import { allDesigns } from '../../analysis/studies/sweep/sweep.ts';
 import type { Question, Setting } from '../questions/question.ts';
 import { acceptedOptions, defaultSetting, withValue } from '../questions/setting.ts';
-import { formatCommand, parseCommand } from './commands.ts';
+import { parseCommand } from './commands.ts';
 import { type FieldRule, oneOf, shortText } from './fields.ts';
 import { splitFragment } from './fragment.ts';
 import { isLongText, textReference } from './longTexts.ts';
@@ -162,7 +162,7 @@ function pageFields({ parameters, task }: Question): LinkField[] {
   ];
 }
 
-/** The URL fragment of a question's state, without the "#". */
+/** The URL fragment of a question's state, without the "#". Manual actions are only read, from older links. */
 export function formatQuestionLink(state: QuestionState): string {
   const query = new URLSearchParams();
   for (const field of linkFields(state.question)) {
@@ -172,9 +172,6 @@ export function formatQuestionLink(state: QuestionState): string {
   for (const [path, value] of Object.entries(state.setting.changes ?? {})) {
     query.set(path, isLongText(value) ? textReference(value) : formatLinkValue(value));
   }
-  for (const command of state.commands) query.append('hand', formatCommand(command));
-  for (const { design, command } of state.designActions ?? [])
-    query.append(DESIGN_ACTION_PREFIX + design, formatCommand(command));
   return `${state.question.id}?${query}`;
 }
 

@@ -9,7 +9,7 @@ import { programsOf } from '../../engine/contract/program.ts';
 import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
 import { findProgramProblem } from '../../engine/programs.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
-import { decodeText } from '../../input/decode.ts';
+import { readFileText } from '../../input/decode.ts';
 import { withContext } from '../../input/report.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
 import { metricsOf } from '../../analysis/studies/metrics.ts';
@@ -175,10 +175,6 @@ function parseJson(text: string): unknown {
 }
 
 export async function loadLessonFile(file: File): Promise<LoadedLesson> {
-  if (file.size > MAX_UNPACKED_BYTES)
-    throw new RangeError(
-      `${file.name}: ${Math.ceil(file.size / 1e6)} MB; expected at most ${MAX_UNPACKED_BYTES / 1e6} MB`,
-    );
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return withContext(file.name, () => loadLesson(parseJson(decodeText(bytes))));
+  const text = await readFileText(file, MAX_UNPACKED_BYTES);
+  return withContext(file.name, () => loadLesson(parseJson(text)));
 }

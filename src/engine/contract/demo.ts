@@ -74,10 +74,13 @@ export const plainScenario: Omit<Scenario, 'agents' | 'environment'> = {
   protocol: { id: 'flooding' },
 };
 
+/** The id of the environment of a demo that names none. */
+export const DEFAULT_ENVIRONMENT = 'facts';
+
 /** The whole scenario of a module's demo. */
 export const demoScenario = (family: DemoFamily, id: string, { scenario, values }: Demo): Scenario => ({
   ...plainScenario,
-  environment: { id: 'facts' },
+  environment: { id: DEFAULT_ENVIRONMENT },
   ...scenario,
   [family]: { id, ...values },
 });

@@ -40,10 +40,6 @@ export class GraphBuilder {
     return this.indexById.has(id);
   }
 
-  hasGroup(id: string): boolean {
-    return this.groups.has(id);
-  }
-
   /** A warning about the groups that became nodes, if there are any. */
   describeGroups(): string[] {
     const linked = [...this.groups].filter(([id]) => this.indexById.has(id));

@@ -3,11 +3,10 @@
  */
 import type { LoadedDocument, ViewSettings } from '../../content/documents/document.ts';
 import { loadText } from '../../content/documents/load.ts';
-import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
 import { workflowView } from '../../content/documents/workflowView.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
-import { decodeText, normalizeText } from '../../input/decode.ts';
+import { normalizeText, readFileText } from '../../input/decode.ts';
 import { UnknownColumnError } from '../../input/delimited.ts';
 import { importData } from '../../input/importData.ts';
 import { importFile } from '../../input/importFile.ts';
@@ -15,6 +14,7 @@ import { type ColumnChoice, type ImportOptions, kindOfPath } from '../../input/k
 import { type ImportReport, withContext } from '../../input/report.ts';
 import { readColumnChoice } from '../../input/scenario.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
+import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
 import { spreadsUpdates } from './compatibility.ts';
 import { withCurrentNames } from './currentNames.ts';
 
@@ -25,15 +25,6 @@ export interface ImportedScenario {
   view?: ViewSettings;
 }
 
-export async function readFileText(file: File): Promise<string> {
-  if (file.size > MAX_FILE_BYTES)
-    throw new RangeError(
-      `${file.name}: ${Math.ceil(file.size / 1e6)} MB; expected at most ${MAX_FILE_BYTES / 1e6} MB`,
-    );
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return withContext(file.name, () => decodeText(bytes));
-}
-
 /** Reads a saved file or a data file. `path` names the parameter for which the user chose it, if any. */
 export async function openFile(
   file: File,
@@ -41,7 +32,7 @@ export async function openFile(
   path = '',
   options: ImportOptions = {},
 ): Promise<LoadedDocument | ImportedScenario> {
-  const text = await readFileText(file);
+  const text = await readFileText(file, MAX_FILE_BYTES);
   const requestedKind = options.kind ?? kindOfPath(path) ?? undefined;
   // A flowchart could be a workflow or a network. Unless the user has said which, arrows mean a workflow.
   const isWorkflow = !requestedKind && isDirectedFlowchart(normalizeText(text));

@@ -1,10 +1,10 @@
-import { normalizeText } from '../../input/decode.ts';
+import { normalizeText, readFileText } from '../../input/decode.ts';
 import { guessKind } from '../../input/detectKind.ts';
 import { importFile } from '../../input/importFile.ts';
 import type { DataKind, ImportOptions } from '../../input/kinds.ts';
 import { createReport, type FieldReport, type ImportReport } from '../../input/report.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
-import { readFileText } from './openFile.ts';
+import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
 
 /** What importing a file with some options would give. It has either a report or an error. */
 export interface ImportPreview {
@@ -23,7 +23,7 @@ const PREVIEW_LINES = 10;
 const MAX_LINE_LENGTH = 200;
 
 export async function previewFile(file: File, options: ImportOptions): Promise<ImportPreview> {
-  const text = await readFileText(file);
+  const text = await readFileText(file, MAX_FILE_BYTES);
   const lines = text.split('\n', PREVIEW_LINES).map((line) => line.slice(0, MAX_LINE_LENGTH));
   const chosen = options.kind ?? (isDirectedFlowchart(normalizeText(text)) ? 'workflow' : undefined);
   const kind = chosen ?? guessKind(text, file.name)?.kind;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatCommand, parseCommand } from '../../../src/content/documents/commands.ts';
+import { parseCommand } from '../../../src/content/documents/commands.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/content/documents/load.ts';
@@ -134,15 +134,20 @@ describe('invalid input', () => {
 });
 
 describe('commands in question links', () => {
-  it.each<Command>([
-    ...commands,
-    { time: 1e-7, do: 'slow', from: 1, to: 2, value: 10 },
-    { time: 1, do: 'place', cell: 4, value: 'wall' },
-    { time: 1, do: 'freeze', value: false },
-    { time: 1, do: 'set', path: 'faults.0.named', value: '7' },
-    { time: 1, do: 'set', path: 'faults.0.named', value: 'a_b' },
-  ])('$do round-trips', (command) => {
-    expect(parseCommand(formatCommand(command))).toEqual(command);
+  it.each<[string, Command]>([
+    ['crash_agent_3_at_12.5', { time: 12.5, do: 'crash', agent: 3 }],
+    ['partition_groups_[0,1,1]_at_2', { time: 2, do: 'partition', groups: [0, 1, 1] }],
+    ['set_path_network.loss_value_0.1_at_1', { time: 1, do: 'set', path: 'network.loss', value: 0.1 }],
+    ['slow_from_1_to_2_value_10_at_1e-7', { time: 1e-7, do: 'slow', from: 1, to: 2, value: 10 }],
+    ['place_cell_4_value_wall_at_1', { time: 1, do: 'place', cell: 4, value: 'wall' }],
+    ['freeze_value_false_at_1', { time: 1, do: 'freeze', value: false }],
+    ['set_path_faults.0.named_value_"7"_at_1', { time: 1, do: 'set', path: 'faults.0.named', value: '7' }],
+    [
+      'set_path_faults.0.named_value_"a\\u005fb"_at_1',
+      { time: 1, do: 'set', path: 'faults.0.named', value: 'a_b' },
+    ],
+  ])('%s is read', (text, command) => {
+    expect(parseCommand(text)).toEqual(command);
   });
 
   it.each(['', 'crash_agent_1', 'crash_agent_x_at_1', 'crash_at_-1', '_at_1', 'crash_time_1_at_2'])(

@@ -25,10 +25,9 @@ describe('question links', () => {
     expect(aliveIn(link)).toBe(alive);
   });
 
-  it('keep parameters, commands and the view in both directions', () => {
-    const link =
-      'how-many?agents=4&side=lead&work=1&bell=8&scale=map&environment.steps=20&hand=crash_agent_3_at_0.5';
-    expect(loadLink(link).document).toMatchObject({
+  it('keep parameters and the view in both directions, and read commands', () => {
+    const link = 'how-many?agents=4&side=lead&work=1&bell=8&scale=map&environment.steps=20';
+    expect(loadLink(`${link}&hand=crash_agent_3_at_0.5`).document).toMatchObject({
       scenario: {
         agents: 4,
         environment: { steps: 20, parallelShare: 1 },

@@ -38,13 +38,13 @@ describe('the recommendation', () => {
     const costly = design(90.5, 40, 5);
     const all = [design(89, 60, 1.89), design(90, 50, 1.84), pair, cheap, costly];
     expect(paretoFront(all)).toEqual([pair, cheap, costly]);
-    expect(recommend(all)?.design).toBe(pair);
+    expect(recommend(all)).toBe(pair);
     expect(recommend([])).toBeUndefined();
   });
 
   it('does not trade 99.9% for 99% to save money', () => {
     const accurate = design(99.9, 1, 2, 0.05);
-    expect(recommend([design(99, 1, 1, 0.2), accurate])?.design).toBe(accurate);
+    expect(recommend([design(99, 1, 1, 0.2), accurate])).toBe(accurate);
   });
 
   it('does not pay for a lead in success that is within noise', () => {
@@ -56,22 +56,17 @@ describe('the recommendation', () => {
       fast,
       design(99.83, 2110, 1050, 0.074),
     ];
-    expect(recommend(all)).toEqual({
-      design: fast,
-      best: all[0],
-      minSuccess: 99.96,
-      minCost: 106_000 / 99.96,
-    });
+    expect(recommend(all)).toBe(fast);
   });
 
   it('ranks tied designs by cost per success, not per task', () => {
     const better = design(10, 1, 1.1, 3);
-    expect(recommend([design(7, 1, 1, 3), better])?.design).toBe(better);
+    expect(recommend([design(7, 1, 1, 3), better])).toBe(better);
   });
 
   it('does not pay for a negligible gain in time', () => {
     const cheap = design(90, 80, 1);
-    expect(recommend([design(90, 79.9, 1.04), cheap])?.design).toBe(cheap);
+    expect(recommend([design(90, 79.9, 1.04), cheap])).toBe(cheap);
   });
 });
 
@@ -146,7 +141,7 @@ describe('the shipped runs', () => {
 
   it('recommend a team only if one agent overlooks subtasks', () => {
     const [fitted, none] = shipped.map(
-      (samples) => advise(defaultInputs, samples, true).recommendation?.design.agents,
+      (samples) => advise(defaultInputs, samples, true).recommendation?.agents,
     );
     expect(fitted).toBeGreaterThan(1);
     expect(none).toBe(1);
@@ -186,11 +181,11 @@ describe('failing designs', () => {
 
   it('lose to a design that solves the task', () => {
     const advice = adviceFor([sample({ quality: 90 }), sample({ agents: 6, success: 30 })]);
-    expect(advice.recommendation?.design.agents).toBe(6);
+    expect(advice.recommendation?.agents).toBe(6);
     expect(advice.failure).toBeUndefined();
   });
 
   it('are not explained while runs are pending', () => {
-    expect(advise(defaultInputs, [], false)).toEqual({ all: [], front: [] });
+    expect(advise(defaultInputs, [], false)).toEqual({ all: [] });
   });
 });

@@ -9,7 +9,6 @@ import { currentDraftId, draftOf, draftStore, emptyLesson, saveDraft } from '../
 import { newStep } from '../store/newParts.ts';
 import type { Catalog } from '../../playground/store/parameters.ts';
 import { stageChoices } from '../../share/store/choices.ts';
-import { needsLocalData } from '../../share/store/links.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { navigate } from '../../common/store/route.ts';
 import type { Capture, CaptureProps } from '../../common/capture.ts';
@@ -137,11 +136,5 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
 /** The dialog that saves the Playground or question on screen as a step of a draft lesson. */
 export function AddToLesson(props: CaptureProps): ReactNode {
   const catalog = useCatalog();
-  if (needsLocalData(props.capture.stage.question ?? ''))
-    return (
-      <p>
-        The data in this question is too large for a link. Open it in the Playground and add it from there.
-      </p>
-    );
   return catalog ? <AddForm {...props} catalog={catalog} /> : <p className="muted">Loading…</p>;
 }

@@ -1,5 +1,5 @@
 /** Reads a file of the user's own measurements, such as throughput by number of threads, into the Scaling tab. */
-import { decodeText } from '../../../input/decode.ts';
+import { readFileText } from '../../../input/decode.ts';
 import {
   looksLikeMeasurements,
   type Measurements,
@@ -12,17 +12,8 @@ import { showError } from '../../common/store/errors.ts';
 import type { PlaygroundController } from './controller.ts';
 import type { ImportRequest } from './state.ts';
 
-async function readText(file: File): Promise<string> {
-  if (file.size > MAX_MEASUREMENT_BYTES)
-    throw new RangeError(
-      `${file.name}: ${Math.ceil(file.size / 1e6)} MB; expected at most ${MAX_MEASUREMENT_BYTES / 1e6} MB`,
-    );
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return withContext(file.name, () => decodeText(bytes));
-}
-
 export async function readMeasurementFile(file: File): Promise<Measurements> {
-  const text = await readText(file);
+  const text = await readFileText(file, MAX_MEASUREMENT_BYTES);
   return withContext(file.name, () => readMeasurements(text));
 }
 
@@ -55,5 +46,5 @@ export async function isMeasurementFile({ state }: PlaygroundController, file: F
   if (!/\.(?:csv|tsv|txt|dat|md|log|out|jsonl?)$/i.test(file.name) || file.size > MAX_MEASUREMENT_BYTES)
     return false;
   if (state.document.view.main === 'scaling' && /\.[ct]sv$/i.test(file.name)) return true;
-  return readText(file).then(looksLikeMeasurements, () => false);
+  return readFileText(file, MAX_MEASUREMENT_BYTES).then(looksLikeMeasurements, () => false);
 }

@@ -7,7 +7,7 @@ import {
   finderOf,
   type PartDescription,
 } from '../../../engine/contract/description.ts';
-import type { Demo } from '../../../engine/contract/demo.ts';
+import { DEFAULT_ENVIRONMENT, type Demo } from '../../../engine/contract/demo.ts';
 import { type Listing, type ModuleTopic, moduleTopics } from '../../../engine/contract/listing.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { fitsSystem } from '../../../worker/playground/fit.ts';
@@ -59,8 +59,7 @@ function rateFit(
   if (family === 'environment') return rateEnvironment(catalog, scenario, demo);
   const isAlternative = family === subjectOf(scenario) && topicOf(catalog, scenario, family) === demo.topic;
   if (isAlternative) return FIT.best;
-  // A demo that names no environment has the default one.
-  const demoEnvironment = demo.scenario.environment?.id ?? 'facts';
+  const demoEnvironment = demo.scenario.environment?.id ?? DEFAULT_ENVIRONMENT;
   return demoEnvironment === scenario.environment.id ? FIT.related : FIT.none;
 }
 

@@ -49,7 +49,7 @@ export function Advisor({ link }: { link: string }): ReactNode {
   const [state, setState] = useState(opened.state);
   const { advice, isFinal, measuring, sentence, note } = useAdvice(state);
   const { all, recommendation, failure } = advice;
-  const best = isFinal ? (recommendation?.design ?? all.at(0)) : undefined;
+  const best = isFinal ? (recommendation ?? all.at(0)) : undefined;
   const address = formatAdvisorLink(state, best);
   useEffect(() => replaceHash(address), [address]);
   const runs = useAsync(address, async () => best && playgroundLink(state, best, findRival(all, best)));

@@ -39,14 +39,17 @@ function describeAdvice({ all, recommendation, failure }: Advice, { isStopped }:
     return isStopped
       ? 'Stopped before all designs had run.'
       : 'Simulating single agents and teams of every size on your task…';
-  const { design } = recommendation;
-  return describeRecommendation(design, findRival(all, design), describeEffort(design));
+  return describeRecommendation(
+    recommendation,
+    findRival(all, recommendation),
+    describeEffort(recommendation),
+  );
 }
 
 /** Simulates the recommendation and its rival again, without the fitted loss that favours the first. */
 function useNote(state: AdvisorState, { all, recommendation, failure }: Advice): string {
-  const rival = recommendation && findRival(all, recommendation.design);
-  const pair: Pair | undefined = rival && [recommendation.design, rival];
+  const rival = recommendation && findRival(all, recommendation);
+  const pair: Pair | undefined = rival && [recommendation, rival];
   const { results, progress } = useMeasurements(pair ? [losslessStudy(state, pair)] : []);
   if (!pair) return failure?.cause ?? '';
   const lossless = progress === 1 ? advise(state.inputs, results[0].samples, false).all : [];

@@ -22,7 +22,7 @@ export function stageLink({ playground, question = '' }: Stage): string {
 }
 
 /** True if a link only refers to data that is stored in this browser. */
-export function needsLocalData(link: string): boolean {
+function needsLocalData(link: string): boolean {
   const { query } = splitFragment(link);
   if (query === null) return false;
   // These keys take the place of a whole state that is too long for a link.

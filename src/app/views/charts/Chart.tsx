@@ -40,8 +40,6 @@ export interface ChartProps extends ChartSpec, FigureProps {
   onZoom?(zoom: Zoom): void;
   /** HTML laid over the plot, such as a handle for guessing. */
   overlay?(geometry: ChartGeometry): ReactNode;
-  /** HTML under the chart that lines up with its x-axis. */
-  footer?(geometry: ChartGeometry): ReactNode;
   /** Replaces the generated description for screen readers. */
   description?: string;
   /** The accessible name, where another chart on the screen may have the same title. */
@@ -166,7 +164,7 @@ export function Chart(props: ChartProps): ReactNode {
     );
   };
 
-  const figure = (
+  return (
     <FigureFrame
       {...props}
       className={props.title ? 'viz-chart titled' : 'viz-chart'}
@@ -212,11 +210,5 @@ export function Chart(props: ChartProps): ReactNode {
         </PlotTooltip>
       )}
     </FigureFrame>
-  );
-  return (
-    <>
-      {figure}
-      {props.footer?.(geometryOf(layout, size.scale))}
-    </>
   );
 }

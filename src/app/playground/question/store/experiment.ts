@@ -9,6 +9,7 @@ import { splitFragment } from '../../../../content/documents/fragment.ts';
 import { isLongText } from '../../../../content/documents/longTexts.ts';
 import {
   formatQuestionLink,
+  initialQuestionState,
   parseQuestionLink,
   type QuestionState,
 } from '../../../../content/documents/questionLink.ts';
@@ -55,15 +56,7 @@ export function formatExperiment(experiment: Experiment): string {
   const changes = Object.fromEntries(
     Object.entries(setting.changes ?? {}).filter(([, value]) => !isLongText(value)),
   );
-  const state = {
-    question,
-    setting: { ...setting, changes },
-    view,
-    mapRows,
-    metric: null,
-    commands: [],
-    panel: null,
-  };
+  const state = { ...initialQuestionState(question), setting: { ...setting, changes }, view, mapRows };
   return formatQuestionLink(state) + (sole && `&${sole}`);
 }
 
