@@ -235,7 +235,7 @@ export const robustnessExamples: Example[] = defineExamples([
             own,
             MISSED,
             'Retries feed it',
-            `without a limit on them, ${own.text(MISSED)} of requests still fail or are late at the end. With one, it passes`,
+            `without a limit, ${own.text(MISSED)} of requests still fail or are late at the end. With one, it passes`,
           );
         const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
         return conclude(own, MISSED, verdict, facts);

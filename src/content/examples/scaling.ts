@@ -26,7 +26,7 @@ export const scalingExamples: Example[] = defineExamples([
         const sharesNothing =
           base.setting('architecture.lockShare') === 0 && base.setting('architecture.coherency') === 0;
         const perSecond = (one: Reading): string => formatNumber(Math.round(one.value(rate)));
-        const rival = `${perSecond(base)} ${sharesNothing ? 'if they share nothing' : `for “${base.label}”`}`;
+        const rival = `${perSecond(base)} ${sharesNothing ? 'with nothing shared' : `for “${base.label}”`}`;
         const own = `${numberOf(run, 'agents')} handle${run.setting('agents') === 1 ? 's' : ''} ${perSecond(run)} requests a second, or ${rival}`;
         const top = findTop(run, rate);
         if (!top) return `The servers handle ${perSecond(run)} requests a second, or ${rival}.`;
