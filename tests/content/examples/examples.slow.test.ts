@@ -75,8 +75,8 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     );
   },
   'small-world-gossip'(read) {
-    expect(read('environment.spread')).toBeGreaterThan(
-      read('environment.spread', { pinned: 'No shortcuts' }) + 20,
+    expect(read('environment.spread', { at: 30 })).toBeGreaterThan(
+      read('environment.spread', { at: 30, pinned: 'No shortcuts' }) + 20,
     );
     expect(read('environment.spread', { at: 10, set: { 'topology.rewired': 0.8 } })).toBeGreaterThan(
       read('environment.spread', { at: 10 }),

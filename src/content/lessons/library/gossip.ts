@@ -63,7 +63,7 @@ export const gossip: BuiltInLesson = {
         ...fromExample('small-world-gossip', {
           views: ['compare', 'network', 'charts'],
           controls: ['topology.rewired'],
-          view: { charts: ['environment.spread'], pace: 2 },
+          view: { charts: ['environment.spread'], pace: 2, duration: 30 },
         }),
         prediction: {
           prompt: 'What do the shortcuts change?',
