@@ -43,14 +43,15 @@ function describeSharing(neighbours: Line, nobody: Line, everyone: Line): string
   ];
 }
 
-function describeVotes({ best: [enough], first, last }: Line, _stoppingEarly: Line): string[] {
+function describeVotes({ best: [enough], first, last, setting }: Line, _stoppingEarly: Line): string[] {
   if (enough.n === last.n)
     return [
       `More votes still help: ${last.size} solve ${last.text} of tasks, against ${first.text} with ${first.size}.`,
     ];
   const verdict =
     enough.n === 1 ? 'One is enough: it solves' : `About ${enough.size} votes are enough: they solve`;
-  const cause = last.mean < 90 ? ', because on some tasks the most common answer is wrong' : '';
+  const errTogether = !setting('environment.equalTasks') && setting('environment.correlation') !== 0;
+  const cause = errTogether && last.mean < 90 ? ', because copies of one model make the same mistakes' : '';
   return [
     `${verdict} ${enough.text} of tasks. Even ${last.size} solve ${cause && 'only '}${last.text}${cause}.`,
   ];

@@ -114,9 +114,10 @@ function listPredictions(laws: readonly ChartSeries[], axes: Axes, highest: numb
 }
 
 /** The law that all curves share, or else each curve's label with its own law or note. */
-function nameLaws({ curves, subject, notes = {} }: LawChartProps): string {
+function nameLaws({ curves, subject, notes = {}, hidesLaws }: LawChartProps): string {
+  const lawOf = (curve: ColouredCurve) => (hidesLaws ? undefined : describeLaw(curve, subject).at(0));
   const names = curves.map((curve) =>
-    Object.hasOwn(notes, curve.label) ? notes[curve.label] : describeLaw(curve, subject).at(0),
+    Object.hasOwn(notes, curve.label) ? notes[curve.label] : lawOf(curve),
   );
   if (names.every((name) => name === names[0])) return names[0] ?? '';
   return names.flatMap((name, i) => (name === undefined ? [] : `${curves[i].label}: ${name}`)).join(' · ');

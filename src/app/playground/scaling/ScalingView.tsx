@@ -77,7 +77,7 @@ function GeneralScaling({ editable }: ScalingViewProps): ReactNode {
     if (rowParameter && settings.mapBy)
       return <ParameterMap scaling={scaling} rows={settings.mapBy} parameter={rowParameter.param} />;
     if (isAgainstCost) return <CostScaling scaling={scaling} cost={cost} />;
-    return <SimulatedScaling scaling={scaling} measured={overlay} />;
+    return <SimulatedScaling scaling={scaling} measured={overlay} editable={editable} />;
   };
   return (
     <div className="scaling">

@@ -91,6 +91,7 @@ interface SimulatedChartsProps {
   /** Says how the curves were measured. */
   method: string;
   isBusy: boolean;
+  hidesLaws: boolean;
   /** `x` is given if a point was clicked, and not just its curve. */
   onSelect(variant: PlannedVariant, x?: number): void;
 }
@@ -119,7 +120,7 @@ function useSecondChart({ scaling, curves, chosen }: SimulatedChartsProps): Seco
 
 /** The charts of `SimulatedScaling`: the curves with their laws and markers, and a second chart for the cause. */
 export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
-  const { scaling, curves, chosen, ownCurve, currentX, method, isBusy, onSelect } = props;
+  const { scaling, curves, chosen, ownCurve, currentX, method, isBusy, hidesLaws, onSelect } = props;
   const isPresenting = useStore(presentingStore);
   const document = usePlayground('document');
   const secondChart = useSecondChart(props);
@@ -147,7 +148,7 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
 
   return (
     <LawDisplay
-      {...{ failing, axes, show, subject, method, isBusy }}
+      {...{ failing, axes, show, subject, method, isBusy, hidesLaws }}
       {...secondChart}
       curves={ownCurve?.points.length ? [...styled, ownCurve] : styled}
       x={chartAxis(scaling, axes, drawn, ownCurve?.points ?? [])}

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { remedies } from '../../../content/overview/remedies.ts';
 import { scaledValues } from '../../../analysis/studies/scaling/scaledParameter.ts';
+import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController, usePlayground } from '../context.ts';
@@ -31,18 +32,24 @@ interface WhyProps {
   chosen: SimulatedCurve;
   /** The chosen curve's shape, if the headline leaves it to be said here. */
   shape?: string;
+  /** The headline is in the example's own words. */
+  isOwn?: boolean;
 }
 
 /** Explains the chosen curve: its shape, the cause that its runs support, and what helps. */
-function Why({ scaling, curves, chosen, shape }: WhyProps): ReactNode {
+function Why({ scaling, curves, chosen, shape, isOwn }: WhyProps): ReactNode {
   const { cause, found } = explainCurve(scaling, chosen, curves);
   const remedy = found && findRemedy(scaling, chosen.variant, found);
-  const opening = shape || (curves.length > 1 && `${chosen.label}.`);
   if (!cause && !shape) return null;
+  // An example's own headline has already said what the curve does.
+  const sentences =
+    isOwn && cause
+      ? [curves.length > 1 ? `For “${chosen.label}”, ${inSentence(cause)}` : cause]
+      : [shape, cause];
   return (
     <p className="scaling-why">
       {cause && <strong>Why? </strong>}
-      {opening} {cause}{' '}
+      {sentences.filter(Boolean).join(' ')}{' '}
       {remedy && (
         <a className="link" href={`#overview?remedies=on&system=${remedy}`}>
           What helps: {remedies[remedy].action.toLowerCase()}
@@ -94,13 +101,18 @@ function WatchRunButton({
  * with a fitted law. A headline compares them. The curve that the user has chosen also gets an explanation and a
  * prediction that can be tested. `measured` is the user's own data, which is drawn over the curves.
  */
-export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredData }): ReactNode {
-  const { measured } = props;
+export function SimulatedScaling(props: {
+  scaling: Scaling;
+  measured?: MeasuredData;
+  editable: boolean;
+}): ReactNode {
+  const { measured, editable } = props;
   const controller = useController();
   const changeSettings = useChangeSettings();
   const isPresenting = useStore(presentingStore);
   const { scenario } = usePlayground('document');
-  const [run, chooseRun] = useState(0);
+  const [chosenRun, chooseRun] = useState<number>();
+  const run = chosenRun ?? 0;
   // While new curves are being simulated, `shown` can hold the previous ones with their own settings.
   const { shown, isDrawn, lastFinal, measuring } = useSimulatedCurves(props.scaling);
   const { scaling } = shown;
@@ -123,8 +135,16 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   );
   const answer = lastFinal && readAnswer(lastFinal, run, hasForecast);
   const isOutdated = measuring.progress < 1;
+  // A card keeps its laws and causes until the user asks why, or chooses a curve. A lesson's text may refer to them.
+  const isPlain = editable && answer?.isOwn === true && chosenRun === undefined;
+  const explains = showsCause(scaling) && !isPlain;
   const method = describeMethod(scaling, shown.curves);
   const currentX = axis.path === 'agents' ? scenario.agents : Number(scaling.parameter.value);
+
+  function askWhy(): void {
+    chooseRun(run);
+    if (!showsCause(scaling)) changeSettings({ breakdown: undefined });
+  }
 
   /** A click on a curve chooses its run. A click on one of its points also runs it with that x. */
   function select(variant: PlannedVariant, x?: number): void {
@@ -158,15 +178,16 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
       <SimulatedCharts
         {...{ scaling, curves, chosen, ownCurve, currentX, method }}
         isBusy={!isDrawn}
+        hidesLaws={isPlain}
         onSelect={select}
       />
       <div className="scaling-footer">
-        {!showsCause(scaling) && (
-          <button type="button" className="link" onClick={() => changeSettings({ breakdown: undefined })}>
+        {!explains && (
+          <button type="button" className="link" onClick={askWhy}>
             Why?
           </button>
         )}
-        {showsCause(scaling) && answer && !isOutdated && <Why {...answer} />}
+        {explains && answer && !isOutdated && <Why {...answer} />}
         {chosen.prediction && (
           <PredictionTest prediction={chosen.prediction} subject={subjectOf(scaling)} test={test} />
         )}

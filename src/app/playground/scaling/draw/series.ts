@@ -42,6 +42,8 @@ export interface CurveStyle {
   subject: Subject;
   /** Labels a curve with its law's name only, for an audience. */
   hidesParameters?: boolean;
+  /** Leaves out the law's name too. */
+  hidesLaws?: boolean;
 }
 
 export interface ColouredCurve extends ScalingCurve {
@@ -75,7 +77,7 @@ export function describeLaw(curve: ColouredCurve, { format, parameter }: Subject
 /** A curve's points with their intervals. They are joined directly if there is no law to draw. */
 export function pointSeries(
   curve: ColouredCurve,
-  { show, kind, unit, subject, hidesParameters }: CurveStyle,
+  { show, kind, unit, subject, hidesParameters, hidesLaws }: CurveStyle,
 ): ChartSeries {
   const { label, colour, formula, tested } = curve;
   const points = tested ? [...curve.points, tested] : curve.points;
@@ -94,7 +96,7 @@ export function pointSeries(
       low: limits.map((pair) => Math.min(...pair)),
       high: limits.map((pair) => Math.max(...pair)),
     }),
-    notes: describeLaw(curve, subject).slice(0, hidesParameters ? 1 : undefined),
+    notes: hidesLaws ? [] : describeLaw(curve, subject).slice(0, hidesParameters ? 1 : undefined),
   };
 }
 

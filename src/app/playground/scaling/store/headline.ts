@@ -61,13 +61,13 @@ export function describeCurves(
   curves: readonly SimulatedCurve[],
   chosen: SimulatedCurve,
   named = curves.length > 1,
-): { headline: string; shape?: string } {
+): { headline: string; shape?: string; isOwn?: boolean } {
   const { settings, measure, range, parameter } = setup;
   const { show } = presentationFor(settings, measure, range);
   const own = show === 'value' && describeExample(setup, curves);
-  if (own) return { headline: own };
   const subject = subjectOf(setup);
   const shape = describeCurve(chosen, subject, { named, show, kind: measure.kind });
+  if (own) return { headline: own, shape, isOwn: true };
   // Each curve's speed-up has a base of its own, so the highest need not be the best design.
   const compared = show === 'speed-up' ? [] : curves.filter(({ points }) => points.length > 0);
   const comparison = describeDesigns(compared, subject, Number(parameter.value));
