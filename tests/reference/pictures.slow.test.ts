@@ -12,7 +12,6 @@ const ACCEPTED_LOSSES: Record<string, string[]> = {
   // The lowest rows of the stage have room for one note, and this is the second.
   'cheap-or-strong.phone': ['dropped: no right answer given'],
   // Both timelines share the screen, so nine lanes are too low for text. The legend names the bar.
-  'more-failures.phone': ['dropped: aborts'],
   // The minority's caption, "no majority", takes the only room.
   'partition.phone': ['dropped: blocked'],
   // A bar is as long as its wait, and the asynchronous workers hardly wait.
