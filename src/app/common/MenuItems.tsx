@@ -2,6 +2,7 @@
 import { Check, ChevronDown, ChevronRight } from 'lucide-react';
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
 import { type PageCommand, useCommand } from './commands.ts';
+import { Select, type SelectChoice } from './controls/Select.tsx';
 import './menuItems.css';
 
 type RowText = Omit<PageCommand, 'run'>;
@@ -41,31 +42,14 @@ export function MenuItem({ checked, disabled, onSelect, ...text }: MenuItemProps
   );
 }
 
-interface MenuSelectProps<T> extends RowText {
-  value: T;
-  options: readonly { value: T; label: string }[];
-  onChange(value: T): void;
-}
-
 /** A setting with its current choice. */
-export function MenuSelect<T>({ value, options, onChange, ...text }: MenuSelectProps<T>): ReactNode {
+export function MenuSelect<T>({ value, options, onChange, ...text }: RowText & SelectChoice<T>): ReactNode {
   const select = useRef<HTMLSelectElement>(null);
   useCommand({ ...text, run: () => revealInMenu(select) });
   return (
     <label className="menu-row" title={text.help}>
       {text.label}
-      <select
-        ref={select}
-        aria-label={text.label}
-        value={String(value)}
-        onChange={(event) => onChange(options[event.target.selectedIndex].value)}
-      >
-        {options.map((option) => (
-          <option key={String(option.value)} value={String(option.value)}>
-            {option.label}
-          </option>
-        ))}
-      </select>
+      <Select ref={select} className={undefined} aria-label={text.label} {...{ value, options, onChange }} />
       <ChevronRight />
     </label>
   );

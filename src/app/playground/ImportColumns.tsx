@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { ColumnChoice } from '../../input/kinds.ts';
 import type { ColumnType, FieldReport } from '../../input/report.ts';
+import { Select } from '../common/controls/Select.tsx';
 
 const TYPE_LABELS: Record<ColumnType, string> = {
   number: 'number',
@@ -81,15 +82,11 @@ export function EndpointColumns({ names, used, options, onChange }: EndpointColu
   return ['Edges from', 'to'].map((label, end) => (
     <label key={label} className="import-field">
       {label}
-      <select
-        className="select"
+      <Select
         value={chosen[end]}
-        onChange={({ target }) => onChange(chosen.with(end, target.value))}
-      >
-        {names.map((name) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
+        options={names.map((name) => ({ value: name, label: name }))}
+        onChange={(name) => onChange(chosen.with(end, name))}
+      />
     </label>
   ));
 }

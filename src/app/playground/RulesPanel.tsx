@@ -4,6 +4,7 @@ import { findStarterId } from '../../programs/twins.ts';
 import type { LiveSession } from '../session/liveSession.ts';
 import { RuleList } from '../views/inspector/RuleList.tsx';
 import { selectedAgent } from '../views/network/draw/selection.ts';
+import { Select } from '../common/controls/Select.tsx';
 import { useController, usePlayground, useRunLabels, useSession } from './context.ts';
 import { subjectOf } from './store/presentation.ts';
 import { usePinnedSession } from './usePinnedSession.ts';
@@ -50,18 +51,12 @@ export function RulesPanel({
   return (
     <div className="playground-rules">
       {isComparing && (
-        <select
-          className="select"
+        <Select
           aria-label="Run"
           value={runIndex}
-          onChange={(event) => setRunIndex(event.target.selectedIndex)}
-        >
-          {labels.map((label, index) => (
-            <option key={label} value={index}>
-              Run: {label}
-            </option>
-          ))}
-        </select>
+          options={labels.map((label, index) => ({ value: index, label: `Run: ${label}` }))}
+          onChange={setRunIndex}
+        />
       )}
       {pinned ? (
         <PinnedRules key={runIndex} run={pinned} />

@@ -23,7 +23,6 @@ export interface ServiceSetup {
 
 /** Measurements over the part of a run after its warm-up. Times are in seconds and shares are fractions. */
 export interface ServiceMeasurement {
-  completions: number;
   throughput: number;
   /** The mean time from a request's arrival to its answer. */
   sojourn: number;
@@ -75,7 +74,6 @@ export function measureService(
   const completions = delta('answered');
   const meanInSystem = delta('occupancyIntegral') / seconds;
   return {
-    completions,
     throughput: completions / seconds,
     sojourn: delta('sojournSeconds') / completions,
     lateShare: delta('late') / completions,

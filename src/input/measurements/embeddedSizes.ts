@@ -1,6 +1,5 @@
 /** Takes sizes out of names such as "BM_Queue/threads:4" or "./pack -j 4", so that the rest names a curve. */
-import type { CellTable } from '../tables/cells.ts';
-import { checkWidth } from '../tables/cells.ts';
+import { type CellTable, checkWidth } from '../tables/cells.ts';
 import { isLabelName, sizeNameScore } from './names.ts';
 import { parseQuantity } from '../tables/quantity.ts';
 

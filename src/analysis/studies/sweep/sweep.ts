@@ -31,8 +31,6 @@ export interface MetricLabel {
 /** The metric by which designs are compared. */
 export interface SweepMetric extends MetricLabel {
   better: 'more' | 'less';
-  /** Follows a value, where the label would not do. */
-  noun?: string;
   /** What a design did, in the past tense; # stands for the value: "got # of steps right". */
   phrase?: string;
   /** What happened in a run that has no value: "missed nodes". */

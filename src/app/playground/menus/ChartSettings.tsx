@@ -7,6 +7,7 @@ import { agentChartId, RATE_PREFIX } from '../store/presentation.ts';
 import { defaultWindow } from '../../session/trailingWindow.ts';
 import { describeWindow } from '../../views/charts/draw/span.ts';
 import { capitalize, formatTime } from '../../common/format.ts';
+import { Select } from '../../common/controls/Select.tsx';
 import { ChartRange } from '../ChartRange.tsx';
 import { useCharts, useController, usePlayground, useSession } from '../context.ts';
 
@@ -105,19 +106,16 @@ function WindowSetting(): ReactNode {
   const choose = (seconds: number): void =>
     controller.setView({ window: seconds === automatic ? undefined : seconds });
   return (
-    <select
-      className="select"
+    <Select
       aria-label="Window"
       title="The period over which rates, means and percentiles are taken. It is extended where it has too few samples."
       value={chosen}
-      onChange={(event) => choose(Number(event.target.value))}
-    >
-      {[...lengths].map((seconds) => (
-        <option key={seconds} value={seconds}>
-          Window: {seconds === 0 ? 'since start' : describe(seconds)}
-        </option>
-      ))}
-    </select>
+      options={[...lengths].map((value) => ({
+        value,
+        label: `Window: ${value === 0 ? 'since start' : describe(value)}`,
+      }))}
+      onChange={choose}
+    />
   );
 }
 
@@ -127,19 +125,16 @@ function CountSetting(props: { name: 'smoothing' | 'seeds'; options: number[]; h
   const controller = useController();
   const value = usePlayground('document').view[name] || 1;
   return (
-    <select
-      className="select"
+    <Select
       aria-label={capitalize(name)}
       title={help}
       value={value}
-      onChange={(event) => controller.setView({ [name]: Number(event.target.value) })}
-    >
-      {[...new Set([...options, value])].map((option) => (
-        <option key={option} value={option}>
-          {capitalize(name)}: {name === 'smoothing' && option === 1 ? 'off' : option}
-        </option>
-      ))}
-    </select>
+      options={[...new Set([...options, value])].map((option) => ({
+        value: option,
+        label: `${capitalize(name)}: ${name === 'smoothing' && option === 1 ? 'off' : option}`,
+      }))}
+      onChange={(option) => controller.setView({ [name]: option })}
+    />
   );
 }
 
@@ -159,19 +154,15 @@ function SharedSettings(): ReactNode {
   return (
     <>
       {counters.length > 0 && (
-        <select
-          className="select"
+        <Select
           aria-label="X-axis"
           value={view.xAxis ?? ''}
-          onChange={(event) => controller.setView({ xAxis: event.target.value || undefined })}
-        >
-          <option value="">X-axis: time</option>
-          {counters.map((counter) => (
-            <option key={counter.id} value={counter.id}>
-              X-axis: {countedNoun(counter) ?? counter.label}
-            </option>
-          ))}
-        </select>
+          options={[
+            { value: '', label: 'X-axis: time' },
+            ...counters.map((one) => ({ value: one.id, label: `X-axis: ${countedNoun(one) ?? one.label}` })),
+          ]}
+          onChange={(id) => controller.setView({ xAxis: id || undefined })}
+        />
       )}
       <WindowSetting />
       <CountSetting

@@ -21,6 +21,7 @@ import { RunView } from '../RunView.tsx';
 import type { WorkspaceOptions } from '../Workspace.tsx';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { Lazy } from '../../common/Lazy.tsx';
+import { Select } from '../../common/controls/Select.tsx';
 import { FittedText } from './FittedText.tsx';
 import { SlideLegend, SlideLegendScope } from './SlideLegend.tsx';
 
@@ -58,18 +59,12 @@ interface ViewSelectProps {
 
 function ViewSelect({ views, current, onChange }: ViewSelectProps): ReactNode {
   return (
-    <select
-      className="select"
+    <Select
       aria-label="View"
       value={current}
-      onChange={({ target }) => onChange(views[target.selectedIndex])}
-    >
-      {views.map((name) => (
-        <option key={name} value={name}>
-          {capitalize(name)}
-        </option>
-      ))}
-    </select>
+      options={views.map((name) => ({ value: name, label: capitalize(name) }))}
+      onChange={onChange}
+    />
   );
 }
 

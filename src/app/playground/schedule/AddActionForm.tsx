@@ -11,6 +11,7 @@ import { findAgentByName, listAgentNames } from '../../session/findAgents.ts';
 import type { RunData } from '../../session/runData.ts';
 import { announce } from '../../common/store/announce.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
+import { Select } from '../../common/controls/Select.tsx';
 import { useController, useSession } from '../context.ts';
 import { FOREVER, formatSeconds, parseDuration, parseTime, snapTime } from './seconds.ts';
 
@@ -101,22 +102,16 @@ export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNod
     <form className="schedule-form" aria-label="Add an action" onSubmit={submit}>
       <div className="schedule-field">
         <label htmlFor="schedule-action">Action</label>
-        <select
+        <Select
           id="schedule-action"
-          className="select"
           value={index}
+          options={choices.map(({ label }, option) => ({ value: option, label }))}
           data-autofocus={takesFocus || undefined}
-          onChange={(event) => {
-            setIndex(Number(event.target.value));
+          onChange={(option) => {
+            setIndex(option);
             setValue(null);
           }}
-        >
-          {choices.map(({ label }, option) => (
-            <option key={label} value={option}>
-              {label}
-            </option>
-          ))}
-        </select>
+        />
       </div>
       <div className="schedule-field">
         <label htmlFor="schedule-agent">Agent</label>

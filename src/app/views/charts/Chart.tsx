@@ -24,11 +24,10 @@ import { usePalette } from '../drawing/usePalette.ts';
 import { pointerPosition, usePlotSize } from '../drawing/usePlotSize.ts';
 import { useZoomDrag, type Zoom } from './useZoomDrag.ts';
 
-/** The chart's scales and plot area, in CSS pixels from the overlay's top left corner. */
+/** The chart's scales, in CSS pixels from the overlay's top left corner. */
 export interface ChartGeometry {
   x: Scale;
   y: Scale;
-  plot: Rect;
 }
 
 export interface ChartProps extends ChartSpec, FigureProps {
@@ -47,13 +46,9 @@ export interface ChartProps extends ChartSpec, FigureProps {
 }
 
 /** Converts a layout from drawing units, each of which is `scale` CSS pixels. */
-function geometryOf({ x, y, plot }: ChartLayout, scale: number): ChartGeometry {
+function geometryOf({ x, y }: ChartLayout, scale: number): ChartGeometry {
   const toPixels = (axis: Scale): Scale => axis.copy().range(axis.range().map((end) => end * scale));
-  return {
-    x: toPixels(x.scale),
-    y: toPixels(y.scale),
-    plot: { x: plot.x * scale, y: plot.y * scale, width: plot.width * scale, height: plot.height * scale },
-  };
+  return { x: toPixels(x.scale), y: toPixels(y.scale) };
 }
 
 /** The heading of a tooltip: the point's own label, if it has one, and its x value. */

@@ -7,6 +7,7 @@ import { presentingStore } from '../../common/store/presentation.ts';
 import { SeedField } from './SeedField.tsx';
 import { useCommand } from '../../common/commands.ts';
 import { formatClock } from '../../common/format.ts';
+import { Select } from '../../common/controls/Select.tsx';
 import { Timeline, type TimelineMarker } from './Timeline.tsx';
 import './transport.css';
 
@@ -118,22 +119,17 @@ export function Transport(props: TransportProps): ReactNode {
         <span className="transport-clock" role="timer" data-counted={props.clock !== undefined}>
           {clock}
         </span>
-        <select
+        <Select
           className="select transport-speed"
           aria-label="Speed"
           title="Speed"
           data-fast={props.isFastForward}
           value={speed}
-          onChange={(event) => onSpeed(Number(event.target.value))}
-        >
-          {[...new Set([...speeds, speed])]
+          options={[...new Set([...speeds, speed])]
             .sort((a, b) => a - b)
-            .map((option) => (
-              <option key={option} value={option}>
-                {option}×
-              </option>
-            ))}
-        </select>
+            .map((option) => ({ value: option, label: `${option}×` }))}
+          onChange={onSpeed}
+        />
         {seed !== undefined && onSeed && <SeedField seed={seed} onSeed={onSeed} />}
       </div>
       {children && <div className="transport-buttons">{children}</div>}

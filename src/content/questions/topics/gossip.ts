@@ -168,7 +168,6 @@ const hubs: Question = {
   metric: {
     id: 'environment.delay',
     label: 'Mean delivery time',
-    noun: 'delivery time',
     phrase: 'averaged #',
     unit: 's',
     better: 'less',
@@ -215,7 +214,6 @@ const fourVillages: Question = {
   metric: {
     id: 'environment.delay',
     label: 'Mean delivery time',
-    noun: 'delivery time',
     phrase: 'took # on average',
     unit: 's',
     better: 'less',

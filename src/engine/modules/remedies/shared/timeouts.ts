@@ -1,6 +1,5 @@
 import type { Host } from '../../../contract/host.ts';
-import type { ValuesOf } from '../../../contract/params.ts';
-import { choice, integer, number } from '../../../contract/params.ts';
+import { choice, integer, number, type ValuesOf } from '../../../contract/params.ts';
 import { estimateTimeout, type RttEstimate } from './roundTrip.ts';
 
 /** The size parameter of mitigations that acknowledge messages. */

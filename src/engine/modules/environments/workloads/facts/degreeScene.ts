@@ -4,6 +4,7 @@ import { degree, edgeCount, type Graph, minHubDegree } from '../../../../contrac
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { cos, pow, sin } from '../../../../math/index.ts';
+import { sum } from '../../../../math/sum.ts';
 import { readReceivedAt } from './arrivalTimes.ts';
 import { roundPercent } from './hubScene.ts';
 import type { FactsState } from './state.ts';
@@ -47,8 +48,6 @@ interface Place extends Member {
   reach: number;
   radius: number;
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** The bands that have members, each in descending order of links. */
 function listBands(graph: Graph): { name: string; members: Member[] }[] {
