@@ -1,10 +1,9 @@
 /** Opens a file of unknown kind, in the same way for the page, the CLI and the library. */
 import { csvFormatRow } from 'd3-dsv';
-import { isObject } from '../engine/contract/values.ts';
+import { isObject, rejectValue } from '../engine/contract/values.ts';
 import { guessKind, type KindGuess } from './detectKind.ts';
 import { withFormatDirective } from './graph/formats.ts';
 import { importData, type ImportedData } from './importData.ts';
-import { rejectValue } from './json.ts';
 import { DATA_KINDS, type ImportOptions, KIND_NOUNS, pathOfKind } from './kinds.ts';
 import { createReport, type ImportReport } from './report.ts';
 

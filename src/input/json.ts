@@ -1,5 +1,5 @@
 import { atOnce } from '../engine/contract/resumable.ts';
-import { isObject, type JsonObject, show } from '../engine/contract/values.ts';
+import { isObject, type JsonObject, rejectValue } from '../engine/contract/values.ts';
 import { readJson } from '../engine/parsing/json.ts';
 import { withContext } from './report.ts';
 
@@ -10,10 +10,6 @@ export function parseJson(text: string): unknown {
   } catch {
     return withContext('invalid JSON', () => atOnce(readJson(text)));
   }
-}
-
-export function rejectValue(path: string, value: unknown, expected: string): never {
-  throw new RangeError(`${path}: ${show(value)}; expected ${expected}`);
 }
 
 export const expectObject = (value: unknown, path: string): JsonObject =>

@@ -85,3 +85,7 @@ export function fill(params: Params, given: Readonly<Record<string, unknown>>): 
     values[key] = Object.hasOwn(given, key) ? (given[key] as Value) : param.default;
   return values;
 }
+
+export function rejectValue(path: string, value: unknown, expected: string): never {
+  throw new RangeError(`${path}: ${show(value)}; expected ${expected}`);
+}

@@ -4,6 +4,7 @@
  * architecture on one benchmark.
  */
 import { type TeamId, teamIds } from '../../content/questions/architecture/paper.ts';
+import { meanOf } from '../summary.ts';
 import { crossValidate, type LeftOutScores, rSquared } from './crossValidation.ts';
 import { type Regression, fitRegression, predict } from './regression.ts';
 import { type Cell, listCells, type Rates, singleStepSkill } from './rates.ts';
@@ -53,9 +54,6 @@ export interface Report {
   unexplained: { cell: Cell; expected: number }[];
 }
 
-const mean = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / values.length;
-
 /** Published changes in %, by benchmark and then by architecture. */
 type PublishedChanges = Record<string, Record<string, number>>;
 
@@ -72,7 +70,7 @@ export function createRegressionReport(rates: Rates, published: PublishedChanges
     leftOut: crossValidate(cells),
     changes,
     signs: compareSigns(changes),
-    error: mean(changes.map(({ calibrated, observed }) => Math.abs(calibrated - observed))),
+    error: meanOf(changes.map(({ calibrated, observed }) => Math.abs(calibrated - observed))).value,
     picks: Object.keys(rates).map((benchmark) => ({
       benchmark,
       calibrated: bestArchitecture(changes, benchmark, 'calibrated'),
@@ -90,8 +88,8 @@ function listChanges(
 ): Change[] {
   const changes: Change[] = [];
   for (const [benchmark, { success }] of Object.entries(rates)) {
-    const singleRate = mean(Object.values(success.single));
-    const percentChange = (teamRates: number[]): number => 100 * (mean(teamRates) / singleRate - 1);
+    const singleRate = meanOf(Object.values(success.single)).value;
+    const percentChange = (teamRates: number[]): number => 100 * (meanOf(teamRates).value / singleRate - 1);
     for (const team of teamIds) {
       const teamCells = cells.filter((cell) => cell.benchmark === benchmark && cell.team === team);
       changes.push({

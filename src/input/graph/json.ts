@@ -1,6 +1,6 @@
 /** JSON graph formats other than node-link, which the engine reads itself. */
-import { isObject, type JsonObject } from '../../engine/contract/values.ts';
-import { expectList, expectObject, rejectValue } from '../json.ts';
+import { isObject, type JsonObject, rejectValue } from '../../engine/contract/values.ts';
+import { expectList, expectObject } from '../json.ts';
 import type { GraphBuilder } from './builder.ts';
 
 /** NetworkX writes a tuple node as a list. */

@@ -1,5 +1,5 @@
-import type { JsonObject } from '../../engine/contract/values.ts';
-import { expectList, expectObject, expectText, rejectValue } from '../json.ts';
+import { type JsonObject, rejectValue } from '../../engine/contract/values.ts';
+import { expectList, expectObject, expectText } from '../json.ts';
 
 /** Step difficulty rises from 0.4 to 0.6 at this many distractor items. */
 const MAX_DISTRACTORS = 32;

@@ -1,5 +1,5 @@
-import { isObject, type JsonObject } from '../../engine/contract/values.ts';
-import { expectList, expectObject, expectText, rejectValue } from '../json.ts';
+import { isObject, type JsonObject, rejectValue } from '../../engine/contract/values.ts';
+import { expectList, expectObject, expectText } from '../json.ts';
 
 /** Limits on a step's work relative to the median, so that one long job does not hide all the others. */
 const MIN_WORK = 0.01;

@@ -5,7 +5,7 @@ import {
   type Workflow,
   type WorkflowNode,
 } from '../../engine/contract/workflow.ts';
-import { rejectValue } from '../json.ts';
+import { rejectValue } from '../../engine/contract/values.ts';
 import { listSome, quote } from '../report.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS } from './kinds.ts';
 

@@ -7,13 +7,12 @@ import {
   analyzeAttempts,
   type AttemptsReport,
 } from '../../analysis/attempts/report.ts';
-import { isObject } from '../../engine/contract/values.ts';
+import { isObject, rejectValue } from '../../engine/contract/values.ts';
 import { tabulateJson } from '../../input/attempts/jsonRows.ts';
 import { holdsAttempts } from '../../input/attempts/layout.ts';
 import { type AttemptColumns, NO_COLUMN } from '../../input/attempts/names.ts';
 import { type Attempt, type AttemptSet, readAttempts } from '../../input/attempts/read.ts';
 import { type AttemptTable, readAttemptFiles } from '../../input/attempts/table.ts';
-import { rejectValue } from '../../input/json.ts';
 import { withContext } from '../../input/report.ts';
 import { listPrice } from '../../traces/analysis/priceTable.ts';
 import { attemptsOfRuns } from '../../traces/groups/attempts.ts';

@@ -4,7 +4,6 @@ import { counterexampleDocument } from '../../content/documents/counterexample.t
 import { encodeLink } from '../../content/documents/link.ts';
 import { PROGRAM_ID } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { rejectValue } from '../../input/json.ts';
 import type {
   CheckProgress,
   CheckReport,
@@ -16,6 +15,7 @@ import { runCheck } from '../../programs/runCheck.ts';
 import { patched } from '../../analysis/studies/patched.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { isProgramFile } from '../../programs/file.ts';
+import { rejectValue } from '../../engine/contract/values.ts';
 import { isFileSource, loadSource } from './source.ts';
 import { createThreadPool } from './threads.ts';
 import { typedValues } from './typedValues.ts';

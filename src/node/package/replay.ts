@@ -1,6 +1,5 @@
 import type { Bounded } from '../../analysis/statistics/regression.ts';
-import { show } from '../../engine/contract/values.ts';
-import { rejectValue } from '../../input/json.ts';
+import { rejectValue, show } from '../../engine/contract/values.ts';
 import { listSome } from '../../input/report.ts';
 import type { Trace } from '../../traces/model.ts';
 import { withoutSerial } from '../../traces/values.ts';

@@ -3,10 +3,9 @@
  * table.
  */
 import { availableParallelism } from 'node:os';
-import { show } from '../../engine/contract/values.ts';
+import { rejectValue, show } from '../../engine/contract/values.ts';
 import { openWorld } from '../../engine/open.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
-import { rejectValue } from '../../input/json.ts';
 import { countOf, summarizeReport, withContext } from '../../input/report.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
 import { runStudy } from '../../analysis/studies/runStudy.ts';

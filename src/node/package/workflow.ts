@@ -6,13 +6,12 @@
 import { learnedWorkflowDocument } from '../../content/documents/learnedWorkflow.ts';
 import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { checkValue, show } from '../../engine/contract/values.ts';
+import { checkValue, rejectValue, show } from '../../engine/contract/values.ts';
 import { MAX_COPIES } from '../../engine/contract/workflow.ts';
 import { warnOfExtrapolation } from '../../engine/modules/environments/workloads/workflow/crowding.ts';
 import { params } from '../../engine/modules/environments/workloads/workflow/params.ts';
 import { checkSize, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
 import { type ServerLaw, serverValues } from '../../engine/modules/environments/workloads/workflow/server.ts';
-import { rejectValue } from '../../input/json.ts';
 import { listSome } from '../../input/report.ts';
 import type { Price } from '../../traces/analysis/cost.ts';
 import { createPricing } from '../../traces/analysis/summary.ts';

@@ -9,10 +9,11 @@
 import type { Value } from '../../../engine/contract/params.ts';
 import { unescapeCell } from '../../../input/csv.ts';
 import { cleanCell, columnKey, type Delimiter, isIndexName, splitRecord } from '../../../input/delimited.ts';
-import { expectObject, rejectValue } from '../../../input/json.ts';
+import { expectObject } from '../../../input/json.ts';
 import { type DecimalMark, isMissing, parseNumber } from '../../../input/numbers.ts';
 import { quote } from '../../../input/report.ts';
 import type { Row, Study } from '../../../analysis/studies/study.ts';
+import { rejectValue } from '../../../engine/contract/values.ts';
 import { columnNames, type TableFormat, valueText, variedPaths } from './format.ts';
 import { tryParseJson } from './parseHeader.ts';
 

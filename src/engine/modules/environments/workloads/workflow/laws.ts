@@ -7,7 +7,7 @@
  */
 import type { Chance } from '../../../../contract/chance.ts';
 import type { Amount, Law } from '../../../../contract/workflow.ts';
-import { refuse } from './read.ts';
+import { rejectValue } from '../../../../contract/values.ts';
 
 /** Below this coefficient of variation, a factor is taken as constant. */
 const MIN_VARIATION = 1e-6;
@@ -86,7 +86,7 @@ export function planLaw(
   const expected = `${['width', '1/width', ...drawnTokens].join(', ')}, or NODE.output for a node of this workflow`;
   const terms = Object.entries(per).map(([key, coefficient]) => ({
     coefficient,
-    ...(planTerm(key, nodeNames, drawnTokens) ?? refuse(`${path}.per`, key, expected)),
+    ...(planTerm(key, nodeNames, drawnTokens) ?? rejectValue(`${path}.per`, key, expected)),
   }));
   return { base, terms, noise: [...noise, ...noiseByRun.flat()], noiseByRun, isRelative, variation };
 }

@@ -14,8 +14,9 @@ import {
   type Workflow,
   type WorkflowNode,
 } from '../../../../contract/workflow.ts';
+import { rejectValue } from '../../../../contract/values.ts';
 import { type PlannedLaw, planLaw } from './laws.ts';
-import { assertWorkflow, refuse } from './read.ts';
+import { assertWorkflow } from './read.ts';
 
 /** Probabilities that were rounded may miss 1 by this much. */
 const PROBABILITY_TOLERANCE = 0.02;
@@ -64,7 +65,9 @@ export const nameCopy = (node: PlannedNode, copy: number, width: number): string
 /** The index of a node other than the start. `path` names the field for the error. */
 function findNode(names: readonly string[], name: string, path: string): number {
   const index = names.indexOf(name);
-  return index > START_NODE ? index : refuse(path, name, `one of the nodes ${names.slice(1).join(', ')}`);
+  return index > START_NODE
+    ? index
+    : rejectValue(path, name, `one of the nodes ${names.slice(1).join(', ')}`);
 }
 
 /** Branches without a probability share equally what the others leave. */
@@ -74,7 +77,7 @@ function planBranches(names: readonly string[], name: string, { next = [] }: Wor
   // A sum below 1 is an error only if no branch is left to take the rest.
   const error = unstatedCount > 0 ? statedSum - 1 : Math.abs(statedSum - 1);
   if (next.length > 0 && error > PROBABILITY_TOLERANCE + 1e-9)
-    refuse(`${name}.next`, Number(statedSum.toPrecision(3)), 'probabilities that sum to 1');
+    rejectValue(`${name}.next`, Number(statedSum.toPrecision(3)), 'probabilities that sum to 1');
   const equalShare = Math.max(0, 1 - statedSum) / unstatedCount;
   return next.map(({ to, p = equalShare, atMost = Infinity }, index) => ({
     to: [...new Set(to)]
@@ -126,7 +129,7 @@ function checkJoins(nodes: readonly PlannedNode[]): void {
   for (const [index, { name, join }] of nodes.entries())
     for (const source of join)
       if (!nodes[source].branches.some(({ to }) => to.includes(index)))
-        refuse(`${name}.join`, nodes[source].name, `a node that has "${name}" in its next`);
+        rejectValue(`${name}.join`, nodes[source].name, `a node that has "${name}" in its next`);
 }
 
 export const unboundedTargets = ({ branches }: PlannedNode): number[] =>

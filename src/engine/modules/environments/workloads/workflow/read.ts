@@ -5,7 +5,7 @@
  *     { "nodes": { "start": { "next": [{ "to": ["Worker"] }] },
  *                  "Worker": { "output": 200, "seconds": { "base": 1, "per": { "output": 0.02 } } } } }
  */
-import { checkValue, isObject, type JsonObject, show } from '../../../../contract/values.ts';
+import { checkValue, isObject, type JsonObject, rejectValue } from '../../../../contract/values.ts';
 import {
   assumableFields,
   END,
@@ -24,10 +24,6 @@ const MAX_VARIATION = 3;
 /** Throws a RangeError that names `path` if the value is invalid. */
 type Check = (value: unknown, path: string) => void;
 
-export function refuse(path: string, value: unknown, expected: string): never {
-  throw new RangeError(`${path}: ${show(value)}; expected ${expected}`);
-}
-
 const numberIn =
   (min: number, max: number, { integer = false } = {}): Check =>
   (value, path) => {
@@ -40,14 +36,14 @@ const numberIn =
 const oneOf =
   (...options: readonly unknown[]): Check =>
   (value, path) => {
-    if (!options.includes(value)) refuse(path, value, `one of ${options.join(', ')}`);
+    if (!options.includes(value)) rejectValue(path, value, `one of ${options.join(', ')}`);
   };
 
 const listOf =
   (check: Check, minLength = 0): Check =>
   (value, path) => {
     if (!Array.isArray(value) || value.length < minLength)
-      refuse(path, value, minLength > 0 ? 'a list that is not empty' : 'a list');
+      rejectValue(path, value, minLength > 0 ? 'a list that is not empty' : 'a list');
     for (const [index, item] of value.entries()) check(item, `${path}[${index}]`);
   };
 
@@ -55,7 +51,7 @@ const objectOf =
   (fields: Readonly<Record<string, Check>>, ...required: string[]): Check =>
   (value, path) => {
     const within = (key: string): string => (path ? `${path}.${key}` : key);
-    if (!isObject(value)) refuse(path || 'workflow', value, 'an object');
+    if (!isObject(value)) rejectValue(path || 'workflow', value, 'an object');
     for (const key of Object.keys(value))
       if (!Object.hasOwn(fields, key))
         throw new RangeError(`${within(key)}: no such field; expected ${Object.keys(fields).join(', ')}`);
@@ -71,13 +67,13 @@ const signed = numberIn(-MAX_AMOUNT, MAX_AMOUNT);
 
 const name: Check = (value, path) => {
   if (typeof value !== 'string' || value === '' || value.length > MAX_NAME_LENGTH)
-    refuse(path, value, `a name of 1 to ${MAX_NAME_LENGTH} characters`);
+    rejectValue(path, value, `a name of 1 to ${MAX_NAME_LENGTH} characters`);
 };
 
 const law = objectOf({
   base: signed,
   per(value, path) {
-    if (!isObject(value)) refuse(path, value, 'an object');
+    if (!isObject(value)) rejectValue(path, value, 'an object');
     for (const [term, coefficient] of Object.entries(value)) signed(coefficient, `${path}.${term}`);
   },
   noise: listOf(signed),
@@ -98,7 +94,7 @@ const node = objectOf({
   copies(value, path) {
     const isCount = Number.isInteger(value) && Number(value) >= 1 && Number(value) <= MAX_COPIES;
     if (value !== 'width' && !isCount)
-      refuse(path, value, `"width" or a whole number from 1 to ${MAX_COPIES}`);
+      rejectValue(path, value, `"width" or a whole number from 1 to ${MAX_COPIES}`);
   },
   input: amount,
   output: amount,
@@ -127,8 +123,8 @@ const startNode = objectOf({ next, assumed }, 'next');
 function checkNodes(nodes: JsonObject): void {
   const names = Object.keys(nodes).filter((key) => key !== START);
   if (names.length < 1 || names.length > MAX_NODES)
-    refuse('nodes', names.length, `1 to ${MAX_NODES} nodes besides "${START}"`);
-  if (names.includes(END)) refuse('nodes', END, 'another name, because this one ends a branch');
+    rejectValue('nodes', names.length, `1 to ${MAX_NODES} nodes besides "${START}"`);
+  if (names.includes(END)) rejectValue('nodes', END, 'another name, because this one ends a branch');
   startNode(nodes[START], START);
   for (const key of names) {
     name(key, 'nodes');
@@ -140,7 +136,8 @@ const workflow = objectOf(
   {
     schedule: oneOf('steps', 'eager'),
     joins: oneOf('strict', 'inclusive'),
-    nodes: (value, path) => (isObject(value) ? checkNodes(value) : refuse(path, value, 'an object of nodes')),
+    nodes: (value, path) =>
+      isObject(value) ? checkNodes(value) : rejectValue(path, value, 'an object of nodes'),
   },
   'nodes',
 );
