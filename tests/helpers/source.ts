@@ -20,22 +20,30 @@ export const read = (path: string): string => readFileSync(join(root, path), 'ut
 
 export type Node = ESTree.Node;
 
-const trees = new Map<string, ESTree.Program>();
+/** The files whose text matches. A rule parses only those that could break it. */
+export const filesMatching = (paths: readonly string[], pattern: RegExp): string[] =>
+  paths.filter((path) => pattern.test(read(path)));
+
+function parse(path: string, text = read(path)): ReturnType<typeof parseSync> {
+  const result = parseSync(path, text);
+  if (result.errors.length > 0) throw new Error(`${path} does not parse: ${result.errors[0].message}`);
+  return result;
+}
+
+/** Held weakly, because the worker goes on to other tests, whose garbage collections the trees would slow down. */
+const trees = new Map<string, WeakRef<ESTree.Program>>();
 
 /** The cached syntax tree of a file. Throws on a syntax error. */
 export function parseFile(path: string): ESTree.Program {
-  const known = trees.get(path);
-  if (known) return known;
-  const { program, errors } = parseSync(path, read(path));
-  if (errors.length > 0) throw new Error(`${path} does not parse: ${errors[0].message}`);
-  trees.set(path, program);
+  const program = trees.get(path)?.deref() ?? parse(path).program;
+  trees.set(path, new WeakRef(program));
   return program;
 }
 
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && typeof (value as { type?: unknown }).type === 'string';
 
-const nodeLists = new Map<Node, Node[]>();
+const nodeLists = new WeakMap<Node, Node[]>();
 
 /** Visits a node and all its descendants, parents first. */
 export function walk(node: Node, visit: (node: Node) => void): void {
@@ -81,6 +89,7 @@ export function listImports(path: string): Import[] {
   return imports;
 }
 
+/** Reads the parser's summary of the module, which costs a fraction of its syntax tree. */
 function findImports(path: string): Import[] {
   const found: Import[] = [];
   const add = (written: string, typeOnly: boolean): void => {
@@ -88,32 +97,21 @@ function findImports(path: string): Import[] {
     const to = bare.startsWith('.') ? posix.join(dirname(path), bare) : bare;
     found.push({ from: path, to, written, typeOnly });
   };
-  walk(parseFile(path), (node) => {
-    if (node.type === 'ImportDeclaration') {
-      const specifiers = node.specifiers;
-      const hasOnlyTypes =
-        specifiers.length > 0 &&
-        specifiers.every(
-          (specifier) => specifier.type === 'ImportSpecifier' && specifier.importKind === 'type',
-        );
-      add(node.source.value, node.importKind === 'type' || hasOnlyTypes);
-    }
-    if (node.type === 'ExportAllDeclaration') add(node.source.value, node.exportKind === 'type');
-    else if (node.type === 'ExportNamedDeclaration' && node.source)
-      add(node.source.value, node.exportKind === 'type');
-    else if (node.type === 'ImportExpression' && node.source.type === 'Literal')
-      add(String(node.source.value), false);
-    else if (
-      node.type === 'NewExpression' &&
-      node.callee.type === 'Identifier' &&
-      node.callee.name === 'URL'
-    ) {
-      // new URL('./layout.worker.ts', import.meta.url) loads a file as an import does.
-      const [first] = node.arguments;
-      if (first?.type === 'Literal' && typeof first.value === 'string' && /^\..*\.tsx?$/.test(first.value))
-        add(first.value, false);
-    }
-  });
+  const text = read(path);
+  const { staticImports, staticExports, dynamicImports } = parse(path, text).module;
+  for (const { moduleRequest, entries } of staticImports)
+    add(moduleRequest.value, entries.length > 0 && entries.every(({ isType }) => isType));
+  for (const { start, entries } of staticExports) {
+    const source = entries[0]?.moduleRequest;
+    // An imported name that is exported again is listed here too, at its import.
+    if (source && text.startsWith('export', start)) add(source.value, text.startsWith('export type', start));
+  }
+  for (const { moduleRequest } of dynamicImports) {
+    const literal = /^['"](.*)['"]$/.exec(text.slice(moduleRequest.start, moduleRequest.end));
+    if (literal) add(literal[1], false);
+  }
+  // A worker's file, named in a `new URL`, is loaded as an import is.
+  for (const [, written] of text.matchAll(/new URL\(\s*'(\.[^']*\.tsx?)'/g)) add(written, false);
   return found;
 }
 

@@ -27,9 +27,20 @@ function findCycleThrough(
   return null;
 }
 
+/** The files that lead to a cycle: what remains when those that import nothing are removed, again and again. */
+function listSuspects(imports: ReadonlyMap<string, readonly string[]>): Set<string> {
+  const suspects = new Set(imports.keys());
+  for (let before = Infinity; suspects.size < before; ) {
+    before = suspects.size;
+    for (const file of suspects)
+      if (!imports.get(file)?.some((to) => suspects.has(to))) suspects.delete(file);
+  }
+  return suspects;
+}
+
 function findShortestCycle(imports: ReadonlyMap<string, readonly string[]>): string[] {
   let shortest: string[] = [];
-  for (const file of imports.keys())
+  for (const file of listSuspects(imports))
     shortest = findCycleThrough(file, imports, shortest.length || Infinity) ?? shortest;
   return shortest;
 }

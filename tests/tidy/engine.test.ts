@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { filesUnder, findGlobalUses, formatLocation, parseFile, walk } from '../helpers/source.ts';
+import {
+  filesMatching,
+  filesUnder,
+  findGlobalUses,
+  formatLocation,
+  parseFile,
+  walk,
+} from '../helpers/source.ts';
 
 const engine = filesUnder('src/engine');
 
@@ -18,10 +25,15 @@ const forbiddenGlobals = new Set([
 
 const localeMethods = new Set(['localeCompare', 'toLocaleString', 'toLocaleUpperCase', 'toLocaleLowerCase']);
 
+const anyOf = (words: Iterable<string>): RegExp => new RegExp(`\\b(${[...words].join('|')})\\b`);
+
 describe('the engine', () => {
   it('uses only the exact members of Math', () => {
     const violations: string[] = [];
-    for (const path of engine) {
+    for (const path of filesMatching(
+      engine,
+      new RegExp(`Math(?!\\.(${[...exactMathMembers].join('|')})\\b)`),
+    )) {
       walk(parseFile(path), (node) => {
         if (
           node.type === 'MemberExpression' &&
@@ -44,7 +56,7 @@ describe('the engine', () => {
 
   it('does not use **, which JavaScript engines round differently', () => {
     const violations: string[] = [];
-    for (const path of engine) {
+    for (const path of filesMatching(engine, /(?<!\/)\*\*/)) {
       walk(parseFile(path), (node) => {
         // Powers of integer literals, such as 2 ** 32, are exact.
         if (node.type === 'BinaryExpression' && node.operator === '**') {
@@ -61,12 +73,13 @@ describe('the engine', () => {
   });
 
   it('uses no clock, DOM, network or locale global', () => {
-    expect(engine.flatMap((path) => findGlobalUses(path, forbiddenGlobals))).toEqual([]);
+    const suspects = filesMatching(engine, anyOf(forbiddenGlobals));
+    expect(suspects.flatMap((path) => findGlobalUses(path, forbiddenGlobals))).toEqual([]);
   });
 
   it('compares and prints text without a locale', () => {
     const violations: string[] = [];
-    for (const path of engine) {
+    for (const path of filesMatching(engine, anyOf(localeMethods))) {
       walk(parseFile(path), (node) => {
         if (node.type === 'MemberExpression' && !node.computed && localeMethods.has(nameOf(node.property)))
           violations.push(formatLocation(path, node));
@@ -77,7 +90,7 @@ describe('the engine', () => {
 
   it('is synchronous', () => {
     const violations: string[] = [];
-    for (const path of engine) {
+    for (const path of filesMatching(engine, anyOf(['async', 'await']))) {
       walk(parseFile(path), (node) => {
         if (node.type === 'AwaitExpression' || ('async' in node && node.async))
           violations.push(formatLocation(path, node));

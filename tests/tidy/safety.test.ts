@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { filesUnder, formatLocation, read, parseFile, walk } from '../helpers/source.ts';
+import { filesMatching, filesUnder, formatLocation, read, parseFile, walk } from '../helpers/source.ts';
 
 const sources = filesUnder('src');
 
@@ -12,7 +12,10 @@ const namespaces =
 describe('the sources', () => {
   it('never parse text as markup', () => {
     const violations: string[] = [];
-    for (const path of sources) {
+    for (const path of filesMatching(
+      sources,
+      new RegExp([...markup, 'document\\s*\\??\\.write'].join('|')),
+    )) {
       walk(parseFile(path), (node) => {
         const named = 'name' in node && typeof node.name === 'string' ? node.name : '';
         const key = node.type === 'Literal' && typeof node.value === 'string' ? node.value : '';
@@ -30,7 +33,7 @@ describe('the sources', () => {
 
   it('never evaluate text as script', () => {
     const violations: string[] = [];
-    for (const path of sources) {
+    for (const path of filesMatching(sources, /\b(eval|Function|setTimeout|setInterval)\b/)) {
       walk(parseFile(path), (node) => {
         if (node.type !== 'CallExpression' && node.type !== 'NewExpression') return;
         const name = node.callee.type === 'Identifier' ? node.callee.name : '';
@@ -45,7 +48,7 @@ describe('the sources', () => {
 
   it('contain no URL of another origin', () => {
     const violations: string[] = [];
-    for (const path of sources) {
+    for (const path of filesMatching(sources, /:\/\/|['"`}]\/\//)) {
       walk(parseFile(path), (node) => {
         const text =
           node.type === 'Literal' && typeof node.value === 'string'
