@@ -3,30 +3,17 @@
  * intended, run `npm run reference` and give the reason in the commit.
  */
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../src/engine/contract/command.ts';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import { Digest } from '../../src/engine/kernel/recording/digest.ts';
-import { metricValues } from '../../src/engine/kernel/outcome.ts';
-import { openWorld } from '../../src/engine/open.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { everyEntry } from '../helpers/catalogEntries.ts';
 import { otherValues, referenceScenario, withFaults } from './cases.ts';
+import { simulate } from './simulate.ts';
 
 const MODULE_SECONDS = 600;
 const MODULE_WORK = 20_000;
 const VARIANT_WORK = 2000;
 const EXAMPLE_WORK = 100_000;
-
-function simulate(scenario: Scenario, seconds: number, work: number, commands: readonly Command[] = []) {
-  const world = openWorld(scenario, commands, { digest: true });
-  world.advance(seconds, work);
-  return {
-    digest: world.digest.toString(),
-    events: world.events,
-    seconds: world.now,
-    ...metricValues(world),
-  };
-}
 
 /** One hash of the event digests and metrics of several short runs. A refused scenario counts without its text. */
 function hashRuns(scenarios: readonly Scenario[]): string {
