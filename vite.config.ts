@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { buildConstants } from './src/node/tools/build.mjs';
 import { chunkGroups } from './src/node/tools/chunks.ts';
 import { policy } from './src/node/server/headers.mjs';
@@ -85,6 +86,14 @@ const contentsForOffline: Plugin = {
   },
 };
 
+/** Starts the slow test files first, so that no worker is left with a long one at the end. A fresh clone has no timings. */
+class SlowFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (moduleId.endsWith('.slow.test.ts') ? 0 : 1);
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+  }
+}
+
 export default defineConfig({
   // One build serves any folder.
   base: './',
@@ -128,6 +137,8 @@ export default defineConfig({
   },
   test: {
     include: ['tests/**/*.test.ts'],
+    sequence: { sequencer: SlowFirst },
+    globalSetup: 'tests/helpers/sharedResults.ts',
     // Each worker reads the engine once, and not for every file.
     isolate: false,
     // Vitest turns every use of an import into a getter call, which slows simulations, so Node loads the engine.

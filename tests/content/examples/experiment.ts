@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { patched } from '../../../src/analysis/studies/patched.ts';
+import { computeOnce } from '../../helpers/sharedResults.ts';
 
 export interface Variation {
   /** Label of a pinned run to use in place of the main one. */
@@ -17,9 +17,6 @@ export interface Variation {
 
 export type ReadMetric = (metric: string, variation?: Variation) => number;
 
-/** By a hash of the run. Examples and lesson steps share many runs. */
-const results = new Map<string, Record<string, number>>();
-
 /** Reads metrics from an example as it ships, or with another seed or variation. Equal runs are simulated once. */
 export function experiment({ id, document }: Example, seed?: number): ReadMetric {
   return (metric, { pinned, set = {}, commands = [], at = document.view.duration ?? 0 } = {}) => {
@@ -27,16 +24,11 @@ export function experiment({ id, document }: Example, seed?: number): ReadMetric
     if (!run) throw new Error(`${id} has no pinned run "${pinned}"`);
     const scenario = patched(run.scenario, { ...(seed !== undefined && { seed }), ...set });
     const allCommands = [...run.commands, ...commands];
-    const key = createHash('sha1')
-      .update(JSON.stringify([scenario, allCommands, at]))
-      .digest('hex');
-    let values = results.get(key);
-    if (!values) {
+    const values = computeOnce<Record<string, number>>(['metrics', scenario, allCommands, at], () => {
       const world = openWorld(scenario, allCommands);
       world.advance(at);
-      values = metricValues(world);
-      results.set(key, values);
-    }
+      return metricValues(world);
+    });
     return values[metric];
   };
 }
