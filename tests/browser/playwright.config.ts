@@ -1,5 +1,10 @@
+import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
 import { chromiumFlags, findChromium } from '../../src/node/tools/chromium.mjs';
+
+// Specs import the engine, whose thousand files would take Playwright's compiler a minute.
+const sources = new URL('../../src/', import.meta.url).href;
+register('../helpers/stripTypes.mjs', import.meta.url, { data: sources });
 
 /** The built page, served with its headers, in a real Chromium. `npm test` finds or installs one first. */
 export default defineConfig({

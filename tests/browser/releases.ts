@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { serve } from '../../src/node/server/serve.mjs';
+import { skipCompression } from './server.ts';
 
 const build = fileURLToPath(new URL('../../dist', import.meta.url));
 const isText = /\.(js|css|html|json|webmanifest)$/;
@@ -20,7 +21,7 @@ export async function host(keeps: 'nothing' | 'anything'): Promise<Host> {
   cpSync(build, folder, { recursive: true });
   const { address, close } = await serve({
     folder,
-    answer(_request, response) {
+    answer(request, response) {
       const { setHeader } = response;
       // Without cache headers, browsers may keep an old file for weeks; max-age has the same effect.
       const [name, value] =
@@ -29,7 +30,7 @@ export async function host(keeps: 'nothing' | 'anything'): Promise<Host> {
         asked === 'Cache-Control'
           ? setHeader.call(response, name, value)
           : setHeader.call(response, asked, given);
-      return false;
+      return skipCompression(request);
     },
   });
   return {

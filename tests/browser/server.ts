@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { serve } from '../../src/node/server/serve.mjs';
 
 /** Every test starts with an empty cache, and compressing the scripts anew would take a tenth of its time. */
-function skipCompression({ headers }: IncomingMessage): boolean {
+export function skipCompression({ headers }: IncomingMessage): boolean {
   delete headers['accept-encoding'];
   return false;
 }

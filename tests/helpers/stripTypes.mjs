@@ -17,9 +17,23 @@ async function compile(source, path) {
   return `${code}\n//# sourceMappingURL=${mapUrl}`;
 }
 
+/** The URL of the folder whose files this hook loads. */
+let folder = '';
+
+/** @type {import('node:module').InitializeHook<string | undefined>} */
+export function initialize(only = '') {
+  folder = only;
+}
+
+/** Relative imports name their files in full, so they need no search. @type {import('node:module').ResolveHook} */
+export function resolve(specifier, context, nextResolve) {
+  const url = /^\..*\.ts$/.test(specifier) ? new URL(specifier, context.parentURL).href : '';
+  return url && url.startsWith(folder) ? { url, shortCircuit: true } : nextResolve(specifier, context);
+}
+
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, nextLoad) {
-  if (!url.endsWith('.ts')) return nextLoad(url, context);
+  if (!url.startsWith(folder) || !url.endsWith('.ts')) return nextLoad(url, context);
   const path = fileURLToPath(url);
   const source = readFileSync(path, 'utf8');
   const file = join(cache, createHash('sha256').update(path).update(source).digest('hex'));

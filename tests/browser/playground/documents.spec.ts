@@ -37,7 +37,7 @@ test('a dropped edge list is reported, drawn and runs gossip live', async ({ pla
   await expect(playground.detail('Neighbours')).toHaveText('3');
 });
 
-test('the address holds actions and pinned runs, and the engine reproduces them @quick', async ({
+test('the address holds actions and pinned runs, and the engine reproduces them', async ({
   playground,
   page,
 }) => {
