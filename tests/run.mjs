@@ -1,9 +1,10 @@
 /**
- * `npm test`: runs the types, format, lint, unit, build, browser and firefox steps, even if one fails, and prints the totals.
- * `npm test -- unit browser` selects steps. `--all` adds the webkit step, the unit tests named `*.slow.test.ts`,
- * the browser tests that are not tagged `@quick`, and every case of the sampled suites.
+ * `npm test`: runs the types, format, lint, build, unit, browser and firefox steps, even if one fails, and prints the totals.
+ * `npm test -- unit browser` selects steps. `--all` adds the webkit step, the lint rules that need types, the unit tests
+ * named `*.slow.test.ts`, the browser tests that are not tagged `@quick`, and every case of the sampled suites.
  */
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,14 +19,32 @@ const runsAll = process.argv.includes('--all');
 /** By default, other browsers compute one digest in this many. */
 const DIGEST_SAMPLING = 16;
 /** @typedef {{ passed: number, failed: number, skipped: number }} Tally */
+/** @typedef {(text: string) => void} Write */
 
-/** Runs a tool from node_modules and returns whether it succeeded. @param {string} script @param {string[]} options */
-function runTool(script, options, environment = {}) {
-  const { status } = spawnSync(process.execPath, [join(root, 'node_modules', script), ...options], {
+/** The steps of a stage run side by side. The long steps of the full run each keep the cores busy alone. */
+const stages = runsAll
+  ? [['types', 'format', 'lint', 'build'], ['unit'], ['browser'], ['firefox'], ['webkit']]
+  : [
+      ['types', 'format', 'lint', 'build', 'unit'],
+      ['browser', 'firefox', 'webkit'],
+    ];
+const chosen = process.argv.slice(2).filter((argument) => argument !== '--all');
+/** @param {string} name */
+const isSelected = (name) => (chosen.length > 0 ? chosen.includes(name) : runsAll || name !== 'webkit');
+
+/** The type checker and the linter are Go programs, which this lets collect garbage less often. */
+const rareCollection = { GOGC: '400' };
+const checkedPaths = ['src', 'tests', 'vite.config.ts'];
+
+/** Runs a tool from node_modules and returns whether it succeeded. @param {Write} write @param {string} script @param {string[]} options */
+async function runTool(write, script, options, environment = {}) {
+  const child = spawn(process.execPath, [join(root, 'node_modules', script), ...options], {
     cwd: root,
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...environment },
   });
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', write);
+  const [status] = await once(child, 'close');
   return status === 0;
 }
 
@@ -36,16 +55,17 @@ const check = (succeeded) => ({ passed: succeeded ? 1 : 0, failed: succeeded ? 0
 const withExitStatus = (tally, succeeded) =>
   succeeded || tally.failed > 0 ? tally : { ...tally, failed: 1 };
 
-/** @returns {Tally} */
-function unit() {
+/** @param {Write} write @returns {Promise<Tally>} */
+async function unit(write) {
   const file = join(output, 'vitest.json');
   rmSync(file, { force: true });
-  const succeeded = runTool('vitest/vitest.mjs', [
+  const succeeded = await runTool(write, 'vitest/vitest.mjs', [
     'run',
     '--reporter=default',
     '--reporter=json',
     `--outputFile.json=${file}`,
-    ...(runsAll ? [] : ['--exclude=**/*.slow.test.ts']),
+    // Each worker loads and compiles the engine, and other steps need cores too.
+    ...(runsAll ? [] : ['--exclude=**/*.slow.test.ts', '--maxWorkers=50%']),
   ]);
   if (!existsSync(file)) return check(false);
   const report = JSON.parse(readFileSync(file, 'utf8'));
@@ -74,24 +94,24 @@ function listQuickSpecs() {
     .map((path) => `browser/${path.replaceAll('\\', '/')}`);
 }
 
-/** @returns {Tally} */
-function browser() {
+/** @param {Write} write @returns {Promise<Tally>} */
+async function browser(write) {
   if (!existsSync(join(root, 'dist', 'index.html'))) {
-    console.error('dist/index.html is missing; the build step must succeed first.');
+    write('dist/index.html is missing; the build step must succeed first.\n');
     return check(false);
   }
   let chromium;
   try {
     chromium = chromiumOrInstall();
   } catch (error) {
-    console.error(error instanceof Error ? error.message : error);
+    write(`${error instanceof Error ? error.message : error}\n`);
     return check(false);
   }
   const file = join(output, 'playwright.json');
   rmSync(file, { force: true });
   const selection = runsAll ? [] : [...listQuickSpecs(), '--grep', '@quick'];
   const options = ['test', '-c', 'tests/browser/playwright.config.ts', ...selection];
-  const succeeded = runTool('@playwright/test/cli.js', options, {
+  const succeeded = await runTool(write, '@playwright/test/cli.js', options, {
     MURMURATION_CHROMIUM: chromium,
     PLAYWRIGHT_JSON_OUTPUT_FILE: file,
   });
@@ -106,50 +126,61 @@ function browser() {
 /** @type {ReturnType<typeof prepareDigests> | undefined} */
 let nodeDigests;
 
-/** The smoke test and the digests in another browser, if it is installed. @param {string} name @returns {Promise<Tally>} */
-async function otherBrowser(name) {
+/** The smoke test and the digests in another browser, if it is installed. @param {string} name @param {Write} write @returns {Promise<Tally>} */
+async function otherBrowser(name, write) {
+  /** @param {string} line */
+  const log = (line) => write(`${line}\n`);
   const tests = [
-    () => runSmokeTest(name),
-    async () => compareDigests(name, await (nodeDigests ??= prepareDigests(runsAll ? 1 : DIGEST_SAMPLING))),
+    () => runSmokeTest(name, log),
+    async () =>
+      compareDigests(name, await (nodeDigests ??= prepareDigests(runsAll ? 1 : DIGEST_SAMPLING)), log),
   ];
   if (!browsers[name].find()) {
-    console.log(`Skipped: ${name} was not found. Install ${browsers[name].requirement}.`);
+    log(`Skipped: ${name} was not found. Install ${browsers[name].requirement}.`);
     return { passed: 0, failed: 0, skipped: tests.length };
   }
   let passed = 0;
   for (const test of tests)
-    if (await test().catch((error) => console.error(`${name}: FAILED, ${error.message}`))) passed++;
+    if (await test().catch((error) => log(`${name}: FAILED, ${error.message}`))) passed++;
   return { passed, failed: tests.length - passed, skipped: 0 };
 }
 
-/** @type {Record<string, () => Tally | Promise<Tally>>} */
+/** @type {Record<string, (write: Write) => Promise<Tally>>} */
 const steps = {
-  types: () => check(runTool('typescript/bin/tsc', ['-p', '.'])),
+  // Each further checker would work out the shared types again.
+  types: (write) =>
+    runTool(write, 'typescript/bin/tsc', ['-p', '.', '--checkers', '1'], rareCollection).then(check),
   // `npm run format` fixes these errors.
-  format: () => check(runTool('@biomejs/biome/bin/biome', ['format', 'src', 'tests', 'vite.config.ts'])),
-  lint: () =>
-    check(
-      runTool('oxlint/bin/oxlint', [
-        '--tsconfig=tsconfig.json',
-        '--type-aware',
-        'src',
-        'tests',
-        'vite.config.ts',
-      ]),
-    ),
-  unit,
-  build: () => {
+  format: (write) => runTool(write, '@biomejs/biome/bin/biome', ['format', ...checkedPaths]).then(check),
+  lint(write) {
+    // The rules that need types work them all out again, which takes ten times as long as the other rules.
+    const options = ['--tsconfig=tsconfig.json', ...(runsAll ? ['--type-aware'] : []), ...checkedPaths];
+    return runTool(write, 'oxlint/bin/oxlint', options, rareCollection).then(check);
+  },
+  build(write) {
     // Remove the previous build, so that browser tests never run against stale files.
     rmSync(join(root, 'dist'), { recursive: true, force: true });
-    return check(runTool('vite/bin/vite.js', ['build', '--logLevel=warn']));
+    return runTool(write, 'vite/bin/vite.js', ['build', '--logLevel=warn']).then(check);
   },
+  unit,
   browser,
-  firefox: () => otherBrowser('Firefox'),
-  webkit: () => otherBrowser('WebKit'),
+  firefox: (write) => otherBrowser('Firefox', write),
+  webkit: (write) => otherBrowser('WebKit', write),
 };
 
+/** A step that runs alone prints as it goes. Beside others, it prints when it ends. @param {string} name @param {boolean} isAlone */
+async function runStep(name, isAlone) {
+  let held = '';
+  /** @type {Write} */
+  const write = isAlone ? (text) => process.stdout.write(text) : (text) => (held += text);
+  write(`\n── ${name} ${'─'.repeat(60 - name.length)}\n`);
+  const start = Date.now();
+  const tally = await steps[name](write);
+  process.stdout.write(held);
+  return { name, seconds: (Date.now() - start) / 1000, ...tally };
+}
+
 if (runsAll) process.env.MURMURATION_SAMPLE = 'all';
-const chosen = process.argv.slice(2).filter((argument) => argument !== '--all');
 const unknown = chosen.filter((name) => !(name in steps));
 if (unknown.length > 0) {
   console.error(`Unknown step: ${unknown.join(', ')}; expected one of ${Object.keys(steps).join(', ')}.`);
@@ -157,23 +188,23 @@ if (unknown.length > 0) {
 }
 
 mkdirSync(output, { recursive: true });
-const total = { passed: 0, failed: 0, skipped: 0 };
-const rows = [];
-for (const [name, step] of Object.entries(steps)) {
-  if (chosen.length > 0 ? !chosen.includes(name) : name === 'webkit' && !runsAll) continue;
-  console.log(`\n── ${name} ${'─'.repeat(60 - name.length)}`);
-  const start = Date.now();
-  const tally = await step();
-  const seconds = ((Date.now() - start) / 1000).toFixed(0).padStart(4);
-  total.passed += tally.passed;
-  total.failed += tally.failed;
-  total.skipped += tally.skipped;
-  const skipped = tally.skipped > 0 ? `, ${tally.skipped} skipped` : '';
-  rows.push(`${name.padEnd(8)}${seconds} s  ${tally.passed} passed, ${tally.failed} failed${skipped}`);
+const results = [];
+for (const stage of stages) {
+  const names = stage.filter(isSelected);
+  if (names.length > 1) console.log(`\nRunning ${names.join(', ')} side by side…`);
+  results.push(...(await Promise.all(names.map((name) => runStep(name, names.length === 1)))));
 }
 
 console.log(`\n── summary ${'─'.repeat(53)}`);
-for (const row of rows) console.log(row);
+const total = { passed: 0, failed: 0, skipped: 0 };
+for (const { name, seconds, passed, failed, skipped } of results) {
+  total.passed += passed;
+  total.failed += failed;
+  total.skipped += skipped;
+  const counts = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+  console.log(`${name.padEnd(8)}${seconds.toFixed(0).padStart(4)} s  ${counts}`);
+}
+console.log(`${'in all'.padEnd(8)}${process.uptime().toFixed(0).padStart(4)} s`);
 if (total.skipped > 0) console.log(`${total.skipped} skipped; see the output above.`);
 console.log(`${total.passed} passed, ${total.failed} failed`);
 process.exitCode = total.failed > 0 ? 1 : 0;

@@ -6,8 +6,8 @@ import { collectReport } from './browsers.mjs';
 
 const folder = fileURLToPath(new URL('../../dist', import.meta.url));
 
-/** Prints each step's result and returns whether all passed. @param {string} browser */
-export async function runSmokeTest(browser) {
+/** Prints each step's result and returns whether all passed. @param {string} browser @param {(line: string) => void} log */
+export async function runSmokeTest(browser, log) {
   const page = readFileSync(`${folder}/index.html`, 'utf8');
   /** @type {Record<string, [type: string, body: string]>} */
   const files = {
@@ -27,7 +27,7 @@ export async function runSmokeTest(browser) {
       return true;
     },
   });
-  for (const step of passed) console.log(`${browser}: ${step}`);
-  for (const problem of problems) console.log(`${browser}: FAILED, ${problem}`);
+  for (const step of passed) log(`${browser}: ${step}`);
+  for (const problem of problems) log(`${browser}: FAILED, ${problem}`);
   return passed.length > 0 && problems.length === 0;
 }

@@ -6,41 +6,46 @@ import { build } from 'vite';
 import { collectReport } from '../crossBrowser/browsers.mjs';
 
 /** @typedef {import('./rows.ts').Row} Row */
-/** @typedef {{ oneIn: number, rows: Row[] }} Reference */
+/** @typedef {{ oneIn: number, computeRows: () => Promise<Row[]> }} Reference */
+/** @typedef {(line: string) => void} Log */
 
 /** @param {string} path */
 const locate = (path) => fileURLToPath(new URL(path, import.meta.url));
 
-/** Builds the digest page and computes every `oneIn`-th digest in Node. @param {number} oneIn @returns {Promise<Reference>} */
+/** @param {number} oneIn @returns {Promise<Row[]>} */
+async function computeInNode(oneIn) {
+  const program = locate('../output/digest/node/node.js');
+  return JSON.parse((await promisify(execFile)(process.execPath, [program, String(oneIn)])).stdout);
+}
+
+/** Builds the programs for every `oneIn`-th digest. Node runs its own once, beside the first browser. @param {number} oneIn @returns {Promise<Reference>} */
 export async function prepareDigests(oneIn) {
   const configFile = locate('vite.config.ts');
   await build({ configFile, logLevel: 'warn', build: { ssr: true } });
-  const [{ stdout }] = await Promise.all([
-    promisify(execFile)(process.execPath, [locate('../output/digest/node/node.js'), String(oneIn)]),
-    build({ configFile, logLevel: 'warn' }),
-  ]);
-  const rows = JSON.parse(stdout);
-  console.log(`Node ${process.version}: ${rows.length} digests`);
-  return { oneIn, rows };
+  await build({ configFile, logLevel: 'warn' });
+  /** @type {Promise<Row[]> | undefined} */
+  let rows;
+  return { oneIn, computeRows: () => (rows ??= computeInNode(oneIn)) };
 }
 
-/** @param {string} name @param {Row[]} rows @param {Row[]} expected */
-function compareRows(name, rows, expected) {
+/** @param {string} name @param {Row[]} rows @param {Row[]} expected @param {Log} log */
+function compareRows(name, rows, expected, log) {
   const digests = new Map(rows.map((row) => [row.name, row.digest]));
   const mismatches = expected.filter((row) => digests.get(row.name) !== row.digest);
-  for (const row of mismatches)
-    console.log(`  ${row.name}: Node ${row.digest}, ${name} ${digests.get(row.name)}`);
-  console.log(`${name}: ${expected.length - mismatches.length} of ${expected.length} equal`);
+  for (const row of mismatches) log(`  ${row.name}: Node ${row.digest}, ${name} ${digests.get(row.name)}`);
+  log(`${name}: ${expected.length - mismatches.length} of ${expected.length} equal`);
   return mismatches.length === 0;
 }
 
-/** Prints the comparison for the browser's page and worker, and returns whether all are equal. @param {string} browser @param {Reference} reference */
-export async function compareDigests(browser, { oneIn, rows }) {
-  /** @type {{ agent: string, error?: string, page?: Row[], worker?: Row[] }} */
-  const report = await collectReport(browser, { folder: locate('../output/digest/page') }, `?oneIn=${oneIn}`);
+/** Prints the comparison for the browser's page and worker, and returns whether all are equal. @param {string} browser @param {Reference} reference @param {Log} log */
+export async function compareDigests(browser, { oneIn, computeRows }, log = console.log) {
+  /** @type {Promise<{ agent: string, error?: string, page?: Row[], worker?: Row[] }>} */
+  const reported = collectReport(browser, { folder: locate('../output/digest/page') }, `?oneIn=${oneIn}`);
+  const [report, rows] = await Promise.all([reported, computeRows()]);
+  log(`Node ${process.version}: ${rows.length} digests`);
   if (!report.page || !report.worker) throw new Error(report.error ?? 'an empty report');
-  const isPageEqual = compareRows(`${browser}, page`, report.page, rows);
-  const isWorkerEqual = compareRows(`${browser}, worker`, report.worker, rows);
-  console.log(`  ${report.agent}`);
+  const isPageEqual = compareRows(`${browser}, page`, report.page, rows, log);
+  const isWorkerEqual = compareRows(`${browser}, worker`, report.worker, rows, log);
+  log(`  ${report.agent}`);
   return isPageEqual && isWorkerEqual;
 }

@@ -17,17 +17,20 @@ interface Policies {
 
 try {
   const oneIn = new URLSearchParams(location.search).get('oneIn') ?? '1';
-  const page = computeDigests(Number(oneIn));
   const policy = (globalThis as Policies).trustedTypes?.createPolicy('murmuration', {
     createScriptURL: (url) => url,
   });
   const worker = new Worker(policy?.createScriptURL(workerUrl) ?? workerUrl, { type: 'module', name: oneIn });
-  worker.addEventListener('error', (event) => {
-    void report({ agent: navigator.userAgent, error: `worker: ${event.message}` });
-  });
-  worker.addEventListener('message', (event: MessageEvent<unknown>) => {
-    void report({ agent: navigator.userAgent, page, worker: event.data });
-  });
+  const nextMessage = (): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      worker.onmessage = ({ data }) => resolve(data);
+      worker.onerror = ({ message }) => reject(new Error(`worker: ${message}`));
+    });
+  // A worker needs the main thread to start. After that, both compute at once.
+  await nextMessage();
+  const fromWorker = nextMessage();
+  const page = computeDigests(Number(oneIn));
+  await report({ agent: navigator.userAgent, page, worker: await fromWorker });
 } catch (error) {
   await report({ agent: navigator.userAgent, error: String(error) });
 }
