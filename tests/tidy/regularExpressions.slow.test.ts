@@ -33,11 +33,14 @@ function isSlow(expression: RegExp): boolean {
 
 it('no regular expression takes quadratic time on a long run of one character', () => {
   const slow: string[] = [];
+  const tried = new Set<string>();
   // The evidence code parses the project's own reference cases, not users' files.
   for (const path of filesUnder('src').filter((file) => !file.startsWith('src/evidence/')))
     walk(parseFile(path), (node) => {
       if (node.type !== 'Literal' || !('regex' in node)) return;
       const { pattern, flags } = node.regex;
+      if (tried.has(`${pattern}/${flags}`)) return;
+      tried.add(`${pattern}/${flags}`);
       if (!Object.hasOwn(exemptions, pattern) && isSlow(new RegExp(pattern, flags)))
         slow.push(formatLocation(path, node));
     });
