@@ -33,7 +33,8 @@ describe.each(demoModules)('$name', ({ family, id }) => {
     expect({ ...opened, ...document.view.scaling }).toMatchObject(opened);
     const [study] = scalingStudies({ ...setup, seeds: 1 }, axis.values.slice(0, 1));
     const [curve] = simulatedCurves(setup, [{ samples: computeSamples(study, 1), progress: 1 }]);
-    expect(curve.points).toHaveLength(1);
+    const cause = `the measure "${measure.id}" (${measure.metric}) has no result with ${axis.path} = ${axis.values[0]}; a module that does not do its environment's work must declare its own measure in \`scaling\``;
+    expect(curve.points, cause).toHaveLength(1);
   });
 });
 
