@@ -3,8 +3,8 @@ import { Chance } from '../../../src/engine/math/chance.ts';
 import { describeParameters, describeVerdict } from '../../../src/analysis/statistics/scaling/describe.ts';
 import { fitIfPossible, type FitOptions, fitScaling } from '../../../src/analysis/statistics/scaling/fit.ts';
 import { lawIds } from '../../../src/analysis/statistics/scaling/laws.ts';
-import { findShape } from '../../../src/analysis/statistics/scaling/shape.ts';
 import type { Measurement } from '../../../src/analysis/statistics/scaling/sizes.ts';
+import { findShape } from '../../helpers/shape.ts';
 
 type Curve = (n: number) => number;
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { fitExponent } from '../../../src/analysis/statistics/scaling/exponent.ts';
 import { allLaws } from '../../../src/analysis/statistics/scaling/laws.ts';
-import { findShape } from '../../../src/analysis/statistics/scaling/shape.ts';
 import {
   groupByValue,
   type Measurement,
@@ -11,6 +10,7 @@ import {
   varianceOfMean,
 } from '../../../src/analysis/statistics/scaling/sizes.ts';
 import { expectClose } from '../../helpers/layers.ts';
+import { findShape } from '../../helpers/shape.ts';
 
 const sizes = [4, 6, 9, 16, 25, 40];
 const measure = (means: number[], spreads = [0]): Measurement[] =>

@@ -2,9 +2,9 @@ import { range } from 'd3';
 import { expect, it } from 'vitest';
 import { describeVerdict } from '../../../src/analysis/statistics/scaling/describe.ts';
 import { fitScaling, type ValueKind } from '../../../src/analysis/statistics/scaling/fit.ts';
-import { findShape } from '../../../src/analysis/statistics/scaling/shape.ts';
 import type { Measurement } from '../../../src/analysis/statistics/scaling/sizes.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
+import { findShape } from '../../helpers/shape.ts';
 
 type Curve = (n: number) => number;
 

@@ -5,7 +5,6 @@ import { fitLaw } from '../../../src/analysis/statistics/scaling/candidate.ts';
 import { fitExponent } from '../../../src/analysis/statistics/scaling/exponent.ts';
 import { type FitOptions, fitIfPossible, fitScaling } from '../../../src/analysis/statistics/scaling/fit.ts';
 import { allLaws, type LawId } from '../../../src/analysis/statistics/scaling/laws.ts';
-import { findShape } from '../../../src/analysis/statistics/scaling/shape.ts';
 import {
   groupBySize,
   logLogSlope,
@@ -14,6 +13,7 @@ import {
   relativeErrors,
 } from '../../../src/analysis/statistics/scaling/sizes.ts';
 import { findCurveShape } from '../../../src/analysis/studies/scaling/curveShape.ts';
+import { findShape } from '../../helpers/shape.ts';
 
 const SIZES = [1, 2, 4, 8, 16, 32];
 const NOISE = [-1.5, -0.5, 0.5, 1.5];

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { LawId } from '../../../src/analysis/statistics/scaling/laws.ts';
-import { findShape } from '../../../src/analysis/statistics/scaling/shape.ts';
 import { findMechanism } from '../../../src/analysis/studies/scaling/causes.ts';
 import { createCurve, type ScalingCurve } from '../../../src/analysis/studies/scaling/curve.ts';
 import { findDoubt } from '../../../src/analysis/studies/scaling/lawEvidence.ts';
@@ -10,6 +9,7 @@ import { behaveAlike, compareDesigns } from '../../../src/analysis/studies/scali
 import { decideTrend } from '../../../src/analysis/studies/scaling/trend.ts';
 import { withWeighedFit } from '../../../src/app/playground/scaling/store/fits.ts';
 import type { ScalingMeasure } from '../../../src/engine/contract/scaling.ts';
+import { findShape } from '../../helpers/shape.ts';
 
 const NOISE = [-1.5, -0.5, 0.5, 1.5];
 

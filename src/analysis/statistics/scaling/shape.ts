@@ -1,15 +1,7 @@
 /** What measurements show without any law: a trend, a turn, or a level stretch. */
 import { meanOf } from '../interval.ts';
 import { quantile95, studentQuantile } from '../tDistribution.ts';
-import {
-  countRepeats,
-  logLogSlope,
-  type Measurement,
-  noiseScales,
-  poolSizes,
-  relativeErrors,
-  type Size,
-} from './sizes.ts';
+import { countRepeats, logLogSlope, noiseScales, relativeErrors, type Size } from './sizes.ts';
 
 export interface Shape {
   /** "flat": any change is shown to be small. "unclear": no trend is shown, but the noise could hide one. */
@@ -138,7 +130,3 @@ export function shapeOfSizes(sizes: readonly Size[]): Shape {
   const levelFrom = findLevelSize(points);
   return { trend: change > 0 ? 'rises' : 'falls', ...(levelFrom !== undefined && { levelFrom }) };
 }
-
-/** The shape of measurements along any axis, which may include 0. */
-export const findShape = (measurements: readonly Measurement[]): Shape =>
-  shapeOfSizes(poolSizes(measurements));
