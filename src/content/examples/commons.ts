@@ -86,7 +86,7 @@ export const commonsExamples = defineExamples([
       panel: 'Boats',
       charts: [CATCH],
       controls: ['agents', 'environment.crowding', FEE],
-      scaling: { measure: CATCH, from: 1, to: 23, steps: 12, spacing: 'linear', seeds: 4, axes: 'linear' },
+      scaling: { measure: CATCH, from: 1, to: 24, steps: 12, spacing: 'linear', seeds: 4, axes: 'linear' },
       window: 0,
       start: 2,
       pace: 0.4,

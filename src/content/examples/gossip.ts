@@ -118,7 +118,7 @@ export const gossipExamples: Example[] = defineExamples([
     pinned: { 'No shortcuts': { topology: { id: 'ring', eachSide: 2 } } },
     view: {
       charts: ['environment.spread'],
-      scaling: { measure: 'time', from: 64, to: 1024, steps: 5 },
+      scaling: { measure: 'time', from: 64, to: 1024, steps: 5, axes: 'linear' },
       controls: ['agents', 'topology.rewired', 'protocol.fanout', 'network.loss'],
       layout: 'ring',
       pace: 2,

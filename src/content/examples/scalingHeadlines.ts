@@ -2,9 +2,9 @@
  * The cards' own headlines on the Scaling tab, by example. Each states a lesson if the measured lines bear it out,
  * and figures in words that hold whichever line wins.
  */
-import { formatNumber, formatQuantity, formatShare } from '../../engine/contract/format.ts';
+import { formatNumber, formatShare } from '../../engine/contract/format.ts';
 import { CROWDED_AGENTS } from './hiddenPictureResult.ts';
-import { count } from './resultPhrases.ts';
+import { count, roughly } from './resultPhrases.ts';
 import {
   beats,
   findEnough,
@@ -20,6 +20,9 @@ type Scope = Omit<ScalingHeadline, 'state'>;
 const headline = (scope: Scope | Scope['measure'], state: ScalingHeadline['state']): ScalingHeadline =>
   typeof scope === 'string' ? { measure: scope, state } : { ...scope, state };
 
+/** A line's last value without its unit, for a sentence that has the unit in words. */
+const amountOf = ({ last }: Line): string => formatNumber(roughly(last.mean));
+
 /** A match from this percentage on shows the picture. */
 const GOOD_MATCH = 80;
 
@@ -28,19 +31,15 @@ function describeSharing(neighbours: Line, nobody: Line, everyone: Line): string
   const enough = findEnough(neighbours);
   const withNeighbours =
     enough && enough.mean >= GOOD_MATCH
-      ? `About ${enough.size} agents are enough: sharing with neighbours, they match ${enough.text} of the picture.`
-      : `${last.size} agents match ${neighbours.last.text} of the picture if they share with neighbours, and ${nobody.last.text} alone.`;
+      ? `Sharing with neighbours, about ${enough.size} agents are enough to get ${enough.text} of the picture.`
+      : `A group of ${last.size} gets ${neighbours.last.text} of the picture by sharing with neighbours, and ${nobody.last.text} alone.`;
   if (everyone.trend !== 'peaks' && everyone.trend !== 'falls')
-    return [withNeighbours, `Sharing with everyone, ${last.size} agents match ${last.text}.`];
+    return [withNeighbours, `Sharing with everyone, a group of ${last.size} gets ${last.text}.`];
   const hasObstacle = [0, 1, 2, 3].some((fault) => setting(`faults.${fault}.enabled`));
   const isCrowded = !hasObstacle && last.n >= CROWDED_AGENTS && beats(neighbours, everyone);
-  const limit = formatQuantity(Number(setting('network.bandwidth')), 'B/s');
-  const cause = isCrowded ? `, because at ${limit} sending takes longer than learning` : '';
+  const cause = isCrowded ? ', because the time goes on sending' : '';
   const falls = last.mean < best[0].mean / 2 ? 'collapses' : 'falls';
-  return [
-    withNeighbours,
-    `Sharing with everyone ${falls} from ${best[0].text} to ${last.text} at ${last.size} agents${cause}.`,
-  ];
+  return [withNeighbours, `Sharing with everyone ${falls} to ${last.text} with ${last.size} agents${cause}.`];
 }
 
 function describeVotes({ best: [enough], first, last, setting }: Line, _stoppingEarly: Line): string[] {
@@ -57,12 +56,21 @@ function describeVotes({ best: [enough], first, last, setting }: Line, _stopping
   ];
 }
 
-function describeLocks(updates: Line, nothing: Line, lock: Line): (string | false)[] {
-  const peak = [...new Set([updates.best[0].size, updates.best.at(-1)?.size])].join(' to ');
+function describeLocks(updates: Line, nothing: Line, lock: Line): string[] {
   return [
-    updates.trend === 'peaks' &&
-      `With a lock and updates, throughput peaks at ${peak} servers and then falls.`,
-    `${lock.last.size} servers handle ${nothing.last.text} if they share nothing, ${lock.last.text} with a lock, and ${updates.last.text} with updates too.`,
+    updates.peak && findEnough(lock) && powerOf(nothing) > 0.9
+      ? `With nothing shared, throughput keeps growing. With a lock it levels off, and with updates too it falls beyond about ${count(updates.peak, 'server')}.`
+      : `With ${lock.last.size} servers, the system handles ${amountOf(nothing)} requests a second if nothing is shared, ${amountOf(lock)} with a lock, and ${amountOf(updates)} with updates too.`,
+  ];
+}
+
+function describeCatch(selfish: Line, paying: Line): (string | false)[] {
+  const gain = beats(selfish, paying) ? 'less' : 'about the same';
+  return [
+    !!selfish.peak && `Beyond about ${count(selfish.peak, 'boat')}, more boats catch fewer fish.`,
+    selfish.peak && beats(paying, selfish) && paying.last.mean > 0.9 * selfish.best[0].mean
+      ? 'If each pays for the harm it does, the catch stays near its peak.'
+      : `A fleet of ${paying.last.size} catches ${beats(paying, selfish) ? 'more' : gain} if each boat pays for the harm it does.`,
   ];
 }
 
@@ -75,7 +83,7 @@ function describeOpinions(many: Line, one: Line): (string | undefined)[] {
     lastLead &&
       `With ${lastLead.size} clinicians one opinion wins, because ${opinions} keep patients waiting.`,
     takeover
-      ? `From about ${takeover.size} clinicians on, ${opinions} win: with ${many.last.size}, they help ${many.last.text} of patients, against ${one.last.text}.`
+      ? `From about ${takeover.size} clinicians on, ${opinions} clearly win. With ${many.last.size} they help ${many.last.text} of patients, against ${one.last.text}.`
       : `With ${many.last.size} clinicians, ${opinions} help ${many.last.text} of patients, and one helps ${one.last.text}.`,
   ];
 }
@@ -109,17 +117,14 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
 
   'how-far': headline('throughput', describeLocks),
   'hot-service': headline('environment.missed', (services, monolith) => [
-    services.best[0].n < monolith.best[0].n &&
-      !beats(monolith, services) &&
-      'Copying only the busy service takes fewer machines.',
-    `Microservices get down to ${services.best[0].text} missed requests with ${services.best[0].size} machines, and the monolith to ${monolith.best[0].text} with ${monolith.best[0].size}.`,
+    services.best[0].n < monolith.best[0].n && !beats(monolith, services) && !beats(services, monolith)
+      ? `Copying only the busy service takes fewer machines: microservices need ${services.best[0].size}, and the monolith needs ${monolith.best[0].size}.`
+      : `With ${services.last.size} machines, microservices miss ${services.last.text} of requests, and the monolith misses ${monolith.last.text}.`,
   ]),
   'larger-tasks': headline('environment.largest', (team) => [
-    team.trend === 'rises' &&
-      powerOf(team) < 0.8 &&
-      team.setting('environment.parallelShare') !== 1 &&
-      `${formatNumber(team.last.n / team.first.n, 2)} times the agents finish only ${formatNumber(team.last.mean / team.first.mean, 2)} times the task, because some steps must go in order.`,
-    `The largest task has ${team.first.text} with ${count(team.first.n, 'agent')}, and ${team.last.text} with ${team.last.size}.`,
+    team.trend === 'rises' && powerOf(team) < 0.8 && team.setting('environment.parallelShare') !== 1
+      ? `With ${team.last.size} agents the task can be only ${formatNumber(team.last.mean / team.first.mean, 2)} times as large as with ${count(team.first.n, 'agent')}, because some steps must go in order.`
+      : `The largest task has ${team.first.text} with ${count(team.first.n, 'agent')}, and ${team.last.text} with ${team.last.size} agents.`,
   ]),
   'retry-storm': headline(
     { measure: 'goodput-after-spike', axis: 'environment.rate' },
@@ -128,10 +133,9 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
         unlimited.points.findLastIndex(({ n, mean }) => mean > n / 20) + 1,
       );
       return [
-        collapse &&
-          budget.last.mean > budget.last.n / 2 &&
-          `From ${formatNumber(collapse.n)} requests a second on, only a retry budget lets the system recover.`,
-        `With ${formatNumber(budget.last.n)} requests a second, the system serves ${budget.last.text} after the spike with a budget, and ${unlimited.last.text} without.`,
+        collapse && collapse.n < budget.last.n && budget.last.mean > budget.last.n / 2
+          ? `Between ${formatNumber(collapse.n)} and ${formatNumber(budget.last.n)} requests a second, the system recovers from the spike only if it has a retry budget.`
+          : `At the highest load, the system serves ${amountOf(budget)} requests a second after the spike with a budget, and ${amountOf(unlimited)} without.`,
       ];
     },
   ),
@@ -168,7 +172,9 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     pullsAway(sharing, alone) &&
       sharing.trend === 'falls' &&
       'The more agents share, the less each wastes on bad options.',
-    `With ${alone.last.size} agents, each loses ${sharing.last.text} in reward if they share, and ${alone.last.text} if not.`,
+    beats(sharing, alone)
+      ? `With ${alone.last.size} agents, sharing cuts the waste by ${formatShare(roughly(1 - sharing.last.mean / alone.last.mean))}.`
+      : `With ${alone.last.size} agents, sharing ${beats(alone, sharing) ? 'adds to' : 'does not clearly change'} the waste on bad options.`,
   ]),
   'changing-picture': headline('environment.tracking', (sharing, alone) => [
     beats(sharing, alone) &&
@@ -180,8 +186,8 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
   specialists: headline('success', (specialists, generalists) => [
     findTakeover(specialists, generalists) &&
       specialists.trend === 'rises' &&
-      `Specialists need a team that covers the skills, and win from ${findTakeover(specialists, generalists)?.size} agents on.`,
-    `${specialists.last.size} specialists solve ${specialists.last.text} of tasks, and as many generalists ${generalists.last.text}.`,
+      `Specialists win once the team is large enough to cover the skills.`,
+    `In a team of ${specialists.last.size}, specialists solve ${specialists.last.text} of tasks, and generalists solve ${generalists.last.text}.`,
   ]),
   'training-stragglers': headline('efficiency', (waiting, free) => [
     waiting.trend === 'falls' &&
@@ -189,11 +195,7 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
       'The more workers, the more often all wait for a slow one.',
     `With ${free.last.size} workers, training runs at ${waiting.last.text} of full speed if they wait, and at ${free.last.text} if not.`,
   ]),
-  commons: headline('environment.total', (selfish, paying) => [
-    selfish.trend === 'peaks' &&
-      `Beyond about ${count((selfish.best[0].n + selfish.best[selfish.best.length - 1].n) / 2, 'boat')}, more boats catch less fish.`,
-    `${selfish.last.size} selfish boats catch ${selfish.last.text} in all, or ${paying.last.text} if each pays for its harm.`,
-  ]),
+  commons: headline('environment.total', describeCatch),
   trust: headline({ measure: 'success', axis: 'population.dishonest' }, (quarantine, none) => [
     findTakeover(quarantine, none) &&
       `Quarantine pays once about ${findTakeover(quarantine, none)?.size} of the agents are dishonest.`,
@@ -202,7 +204,7 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
 
   'more-failures': headline('environment.in-time', (all, majority) => [
     all.trend === 'falls' && beats(majority, all) && 'The more agents, the more often one is down.',
-    `With ${all.last.size} agents, ${all.last.text} of requests are answered in time if all are needed, and ${majority.last.text} if a majority will do.`,
+    `With ${all.last.size} agents, the group answers ${all.last.text} of requests in time if all are needed, and ${majority.last.text} if a majority will do.`,
   ]),
   'majority-vote': headline({ measure: 'success', acceptsNewNames: true }, (first, second) => [
     pullsAway(first, second) &&
@@ -220,27 +222,27 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
       none.last.mean < 50 &&
       beats(healing, none) &&
       'Without healing, a growing attack shatters the network.',
-    `With ${none.last.size} of the agents removed, ${healing.last.text} of the survivors stay connected with healing, and ${none.last.text} without.`,
+    `With ${none.last.size} of the agents removed, healing leaves ${healing.last.text} of the survivors connected in the end, against ${none.last.text} without it.`,
   ]),
 
   doctors: headline({ measure: 'environment.helped', acceptsNewNames: true }, describeOpinions),
   herding: headline('environment.right', (hearing, independent) => [
     pullsAway(independent, hearing) &&
       'Extra analysts add less if they hear each other, because later ones copy the first.',
-    `${hearing.last.size} analysts are right ${independent.last.text} of the time if they forecast independently, and ${hearing.last.text} if they hear each other.`,
+    `A panel of ${hearing.last.size} is right ${independent.last.text} of the time if they forecast independently, and ${hearing.last.text} if they hear each other.`,
   ]),
   manufacturing: headline('makespan-ratio', (local, plan) => {
     const [winner, loser] = beats(local, plan) ? [local, plan] : [plan, local];
     const saving = formatShare(1 - winner.last.mean / loser.last.mean);
     const verdict =
       winner === plan
-        ? `a plan finishes about ${saving} sooner than machines that pick their own jobs`
+        ? `a central plan finishes about ${saving} sooner`
         : `a plan loses: without one, the jobs finish about ${saving} sooner`;
     return [
-      `In random shops of ${plan.last.size} machines, ${beats(winner, loser) ? verdict : 'a plan makes no clear difference'}.`,
+      `Averaged over many shops with ${plan.last.size} machines, ${beats(winner, loser) ? verdict : 'a plan makes no clear difference'}.`,
       local.trend === 'rises' &&
         plan.trend === 'rises' &&
-        'Either way, a larger shop falls further behind the ideal.',
+        'With or without it, larger shops lose more time waiting.',
     ];
   }),
   recommenders: headline('environment.optimal', (sharing, alone) => [
@@ -248,6 +250,6 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     beats(alone, sharing) &&
       sharing.setting('environment.spread') !== 0 &&
       'Shared clicks mislead, because tastes differ.',
-    `${alone.last.size} recommenders pick the favourite show ${sharing.last.text} of the time if they share, and ${alone.last.text} alone.`,
+    `With ${alone.last.size} recommenders, each picks the favourite show ${sharing.last.text} of the time if they share, and ${alone.last.text} alone.`,
   ]),
 };

@@ -19,6 +19,8 @@ export interface Line extends Pick<Shape, 'trend'> {
   last: Spot;
   /** The points that tie with the best one, by the rule of Run's headline. */
   best: Spot[];
+  /** Where the chart marks the line's peak, if it has a clear one. */
+  peak?: number;
   /** The values of the axis at which this line is better than the other, beyond the noise. */
   leads(other: Line): number[];
 }

@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { Sample } from '../../../src/analysis/studies/sweep/sweep.ts';
 import { describeExample } from '../../../src/app/playground/scaling/store/exampleHeadline.ts';
 import { describeCurves } from '../../../src/app/playground/scaling/store/headline.ts';
-import { simulatedCurves } from '../../../src/app/playground/scaling/store/reading.ts';
+import {
+  findPeak,
+  simulatedCurves,
+  subjectOf,
+  withLaw,
+} from '../../../src/app/playground/scaling/store/reading.ts';
 import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
 import { withValue } from '../../../src/app/playground/store/parameters.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -41,6 +46,8 @@ describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
   it('is its own, in at most 200 characters', async () => {
     const { setup, curves, headline } = await open(id);
     expect(headline).toBe(describeExample(setup, curves));
+    // Spoken, two numbers in a row run together.
+    expect(headline).not.toMatch(/\d%?[.:] \d|\d\/s/);
     expect(headline.length).toBeLessThanOrEqual(200);
   });
 
@@ -67,7 +74,7 @@ describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
 });
 
 it('says that sharing with everyone collapses, and gives the cause only if neighbours do better', async () => {
-  expect((await open('hidden-picture')).headline).toMatch(/everyone collapses from \d+% to \d+% .*because/);
+  expect((await open('hidden-picture')).headline).toMatch(/everyone collapses to \d+% .*because/);
   const allCollapse = await open('hidden-picture', (designs) => designs.map(() => designs[2]));
   expect(allCollapse.headline).toContain('collapses');
   expect(allCollapse.headline).not.toContain('because');
@@ -80,6 +87,12 @@ it.each([
   const onRun = pattern.exec(readHeadlines()[id]?.text ?? '')?.[1];
   expect(onRun).toBeDefined();
   expect(pattern.exec((await open(id)).headline)?.[1]).toBe(onRun);
+});
+
+it.each(['how-far', 'commons'])('%s names the peak that its chart marks', async (id) => {
+  const { setup, curves, headline } = await open(id);
+  const peak = findPeak(withLaw(setup, curves[0]), subjectOf(setup));
+  expect(peak?.label).toBe(`Peak near ${/eyond about (\d+ \w+)/.exec(headline)?.[1]}`);
 });
 
 it('uses the shared wording for another measure, axis or run', async () => {

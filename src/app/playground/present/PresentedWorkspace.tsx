@@ -42,9 +42,10 @@ function CodeSlide(): ReactNode {
 }
 
 /** The slide's picture. */
-function MainView({ view }: { view: ViewName }): ReactNode {
+function MainView({ view, isLesson }: { view: ViewName; isLesson: boolean }): ReactNode {
   if (view === 'charts') return <ChartList limit={1} />;
-  if (view === 'scaling') return <Lazy load={loadScaling} props={{ editable: false }} />;
+  if (view === 'scaling')
+    return <Lazy load={loadScaling} props={{ editable: false, startsExplained: isLesson }} />;
   if (view === 'code') return <CodeSlide />;
   if (view === 'stage') return <StageFrame toolbarTarget={null} editable={false} />;
   if (view === 'compare') return <CompareView toolbarTarget={null} editable={false} />;
@@ -113,7 +114,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
           <div className="present-frame">
             <section className="present-picture" aria-label={capitalize(main)}>
               <ErrorBoundary name={capitalize(main)}>
-                <MainView view={main} />
+                <MainView view={main} isLesson={sidebar !== undefined} />
               </ErrorBoundary>
             </section>
             <SlideLegend />

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { FormulaLine } from '../../../analysis/studies/scaling/curve.ts';
 import type { Presentation } from '../../../analysis/studies/scaling/presentation.ts';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
+import { formatRoughly } from '../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../views/charts/draw/types.ts';
 import type { Colour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
@@ -102,7 +103,7 @@ function comparisonSeries(props: LawChartProps, { smallest, largest, highest }: 
   }
   for (const points of failing) series.push(failingSeries(points, isPerAgent));
   for (const line of recorded) if (line && !isPerAgent) series.push(recordedSeries(line, smallest, largest));
-  return series;
+  return props.hidesLaws ? series.map((one) => ({ ...one, notes: [] })) : series;
 }
 
 /** The values at which the laws' lines and the tops of their bands end, if the y-axis should extend to them. */
@@ -130,17 +131,22 @@ function nameLaws({ curves, subject, notes = {}, hidesLaws }: LawChartProps): st
 export function LawChart(props: LawChartProps): ReactNode {
   const { curves, x, subject, unit, axes, show, markers, selected, caption, actions, onSelect } = props;
   const { peak, notes = {} } = props;
-  const measured = curves.map((curve) => ({
-    ...pointSeries(curve, props),
-    ...(Object.hasOwn(notes, curve.label) && { notes: [notes[curve.label]] }),
-  }));
+  const isPlainRate = props.kind === 'rate' && show === 'value' && !isLogY(axes);
+  const means = curves.map(({ points }) => ({ y: points.map(({ mean }) => mean) }));
+  const limit = isPlainRate ? limitForPeak(means) : undefined;
+  const measured = curves.map((curve) => {
+    const series = pointSeries(curve, props);
+    const { n, mean } = curve.points[curve.points.length - 1];
+    const own = Object.hasOwn(notes, curve.label) ? [notes[curve.label]] : (series.notes ?? []);
+    const end = `${formatRoughly(mean, unit)} at ${subject.formatSize(n)}`;
+    return { ...series, notes: limit && mean > limit ? [end, ...own] : own };
+  });
   const laws = curves.flatMap((curve) => lawSeries(curve, props));
   const smallest = Math.min(...curves.map((curve) => curve.points[0].n));
   const largest = Math.max(...[...measured, ...laws].flatMap((series) => Array.from(series.x)));
   const highest = Math.max(...measured.flatMap(({ y }) => Array.from(y)));
   const comparisons = comparisonSeries(props, { smallest, largest, highest });
   const peaks = peak ? [peakSeries(peak)] : [];
-  const isPlainRate = props.kind === 'rate' && show === 'value' && !isLogY(axes);
   const lawNames = nameLaws(props);
   // The measured series come first, so they have the indices of their curves. Only they can be selected.
   const isCurve = (series: number): boolean => series < curves.length;
@@ -152,9 +158,10 @@ export function LawChart(props: LawChartProps): ReactNode {
           ...valueAxis(show, subject.label, unit, subject.formatSize(smallest)),
           log: isLogY(axes),
           include: listPredictions(laws, axes, highest),
-          limit: isPlainRate ? limitForPeak(measured.map(({ y }) => ({ y: Array.from(y) }))) : undefined,
+          limit,
         }}
         series={[...measured, ...comparisons, ...laws, ...peaks]}
+        subtitle={props.hidesLaws && subject.better === 'less' ? 'lower is better' : undefined}
         markers={markers}
         labelWidth={LABEL_WIDTH}
         {...props.stack}

@@ -71,7 +71,7 @@ export function ScalingTitle({ scaling }: { scaling: Scaling }): ReactNode {
       >
         {measures.map(({ id, label }) => (
           <option key={id} value={id}>
-            {label}
+            {id === measure.id ? measure.label : label}
           </option>
         ))}
         <optgroup label="Any metric at the end of a run">

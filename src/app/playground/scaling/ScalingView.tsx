@@ -19,6 +19,8 @@ import './scaling.css';
 export interface ScalingViewProps {
   /** False in lessons and embeds, which offer only the presentation. */
   editable: boolean;
+  /** Shows even a card’s laws and cause at once. Default: in lessons and embeds. */
+  startsExplained?: boolean;
 }
 
 /** The limits of a simulation whose workflow was learned from recorded traces. */
@@ -36,7 +38,7 @@ function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
 }
 
 /** The Scaling tab: what happens with more agents, where it stops paying, and why. */
-function GeneralScaling({ editable }: ScalingViewProps): ReactNode {
+function GeneralScaling({ editable, startsExplained = !editable }: ScalingViewProps): ReactNode {
   const { scenario, view } = usePlayground('document');
   const { measured, scaling: chosen = {} } = view;
   const { scaling, error: setupError } = useScaling();
@@ -77,7 +79,7 @@ function GeneralScaling({ editable }: ScalingViewProps): ReactNode {
     if (rowParameter && settings.mapBy)
       return <ParameterMap scaling={scaling} rows={settings.mapBy} parameter={rowParameter.param} />;
     if (isAgainstCost) return <CostScaling scaling={scaling} cost={cost} />;
-    return <SimulatedScaling scaling={scaling} measured={overlay} editable={editable} />;
+    return <SimulatedScaling scaling={scaling} measured={overlay} startsExplained={startsExplained} />;
   };
   return (
     <div className="scaling">

@@ -2,19 +2,17 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { type CurvePoint, isFinished } from '../../../analysis/studies/scaling/curve.ts';
 import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
-import type { Subject } from '../../../analysis/studies/scaling/findings.ts';
-import { decideTrend } from '../../../analysis/studies/scaling/trend.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { usePlayground, useSession } from '../context.ts';
 import { findPartLooks } from './draw/partColours.ts';
-import type { ColouredCurve, Peak } from './draw/series.ts';
+import type { ColouredCurve } from './draw/series.ts';
 import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
 import { LawDisplay, type SecondChart } from './LawDisplay.tsx';
 import { useChangeSettings } from './ScalingControls.tsx';
 import { type Axes, presentationFor } from './store/axis.ts';
-import { explainCurve, type SimulatedCurve, subjectOf } from './store/reading.ts';
+import { explainCurve, findPeak, type SimulatedCurve, subjectOf } from './store/reading.ts';
 import { findCost, type PlannedVariant } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 
@@ -28,16 +26,6 @@ const hasPoints = ({ points }: SimulatedCurve): boolean => points.length > 0;
 function referenceOf({ variant: { along }, formula, isFinal }: SimulatedCurve): ReferenceLine | undefined {
   if (along.formula && isFinal && !formula) return { ...along.formula, note: 'The runs differ from it' };
   return along.textbook && { ...along.textbook, note: 'Textbook' };
-}
-
-/** The peak of a finished curve, if it is clear enough for the answer to state it. */
-function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Peak | undefined {
-  if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
-  const isAgainstSize = !parameter;
-  const trend = decideTrend(curve, isAgainstSize);
-  if (trend.kind !== 'turns') return undefined;
-  const { n, value } = trend;
-  return { n, value, label: `Peak near ${formatSize(isAgainstSize ? Math.round(n) : n)}` };
 }
 
 /** Makes the chosen curve bold. */
@@ -91,16 +79,17 @@ interface SimulatedChartsProps {
   /** Says how the curves were measured. */
   method: string;
   isBusy: boolean;
-  hidesLaws: boolean;
+  /** One chart with a name for each line, as a card has until the user asks why. */
+  isPlain: boolean;
   /** `x` is given if a point was clicked, and not just its curve. */
   onSelect(variant: PlannedVariant, x?: number): void;
 }
 
 /** The chart beside the curves: a cost if one is chosen, else the evidence for the cause, else the measure's parts. */
-function useSecondChart({ scaling, curves, chosen }: SimulatedChartsProps): SecondChart {
+function useSecondChart({ scaling, curves, chosen, isPlain }: SimulatedChartsProps): SecondChart {
   const { recording } = useSession().data;
   const changeSettings = useChangeSettings();
-  if (!showsCause(scaling)) return {};
+  if (isPlain || !showsCause(scaling)) return {};
   const cost = findCost(chosen.variant.plan, scaling.settings);
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, curves);
   const quantity = cost ? measureOfMetric(cost) : evidence;
@@ -120,7 +109,7 @@ function useSecondChart({ scaling, curves, chosen }: SimulatedChartsProps): Seco
 
 /** The charts of `SimulatedScaling`: the curves with their laws and markers, and a second chart for the cause. */
 export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
-  const { scaling, curves, chosen, ownCurve, currentX, method, isBusy, hidesLaws, onSelect } = props;
+  const { scaling, curves, chosen, ownCurve, currentX, method, isBusy, isPlain, onSelect } = props;
   const isPresenting = useStore(presentingStore);
   const document = usePlayground('document');
   const secondChart = useSecondChart(props);
@@ -133,8 +122,15 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   const failing = curves
     .filter((curve) => curve.failing.length > 0)
     .map((curve) => ({ label: curve.label, points: curve.failing }));
-  const peak = isBrief && show === 'value' ? findPeak(chosen, subject) : undefined;
-  const styled = peak ? emphasize(drawn, chosen) : drawn;
+  const peak = (isBrief || isPlain) && show === 'value' ? findPeak(chosen, subject) : undefined;
+  const recorded = drawn.map(({ label, variant: { along } }) =>
+    isPlain && along.recorded ? { ...along.recorded, label: `${label}, real answers` } : along.recorded,
+  );
+  const recordedCount = recorded.filter(Boolean).length;
+  // "Simulated" says something only beside real data.
+  const isAlone = curves.length === 1 && !ownCurve && recordedCount === 0;
+  const emphasized = peak ? emphasize(drawn, chosen) : drawn;
+  const styled = isAlone ? emphasized.map((curve) => ({ ...curve, label: measure.label })) : emphasized;
   // Unnamed, the ring at the present setting would read as the peak.
   const hasRingAndPeak = peak && chosen.points.some(({ n }) => n === currentX);
   const settingMarkers = hasRingAndPeak
@@ -148,19 +144,20 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
 
   return (
     <LawDisplay
-      {...{ failing, axes, show, subject, method, isBusy, hidesLaws }}
+      {...{ failing, axes, show, subject, method, isBusy, recorded }}
+      hidesLaws={isPlain}
       {...secondChart}
       curves={ownCurve?.points.length ? [...styled, ownCurve] : styled}
       x={chartAxis(scaling, axes, drawn, ownCurve?.points ?? [])}
       kind={measure.kind}
       unit={measure.unit}
-      caption={`${method} Thin dashes in a curve’s colour are predicted.`}
+      caption={isPlain ? method : `${method} Thin dashes in a curve’s colour are predicted.`}
       hidesParameters={isPresenting || isBrief}
       notes={isBrief ? document.display?.runNotes : undefined}
       peak={peak}
-      reference={referenceOf(chosen)}
-      recorded={drawn.map(({ variant }) => variant.along.recorded)}
-      markers={[...listMarkers(scaling, chosen, curves), ...settingMarkers]}
+      // Unexplained, an ideal would pass for another design, except as the foil of one real system.
+      reference={isPlain && recordedCount !== 1 ? undefined : referenceOf(chosen)}
+      markers={[...listMarkers(scaling, chosen, isPlain ? [] : curves), ...settingMarkers]}
       selected={{ curve: drawn.indexOf(chosen), n: currentX }}
       onSelect={select}
     />

@@ -104,9 +104,9 @@ function WatchRunButton({
 export function SimulatedScaling(props: {
   scaling: Scaling;
   measured?: MeasuredData;
-  editable: boolean;
+  startsExplained: boolean;
 }): ReactNode {
-  const { measured, editable } = props;
+  const { measured, startsExplained } = props;
   const controller = useController();
   const changeSettings = useChangeSettings();
   const isPresenting = useStore(presentingStore);
@@ -116,7 +116,7 @@ export function SimulatedScaling(props: {
   // While new curves are being simulated, `shown` can hold the previous ones with their own settings.
   const { shown, isDrawn, lastFinal, measuring } = useSimulatedCurves(props.scaling);
   const { scaling } = shown;
-  const { axis, range } = scaling;
+  const { axis, range, settings, original } = scaling;
 
   // If the user's data gives a forecast, the simulation makes no prediction of its own. It gives an answer only if
   // it disagrees with that forecast.
@@ -127,16 +127,19 @@ export function SimulatedScaling(props: {
     hasForecast &&
     (!lastFinal || agreesWithForecast(measured, curveOfRun(lastFinal.curves, run)));
 
+  const answer = lastFinal && readAnswer(lastFinal, run, hasForecast);
+  // A card keeps its laws, prediction and second chart until the user asks for more.
+  const isAsked = chosenRun !== undefined || settings.cost !== original?.view.scaling?.cost;
+  const isPlain = !startsExplained && !isAsked && !measured && Boolean(answer ? answer.isOwn : original);
+
   const unfitted = curveOfRun(shown.curves, run);
   const test = usePredictionTest(scaling, unfitted.variant);
-  const chosen = { ...withLaw(scaling, unfitted, { predicts: !hasForecast }), tested: test.result };
+  const predicts = !hasForecast && !isPlain;
+  const chosen = { ...withLaw(scaling, unfitted, { predicts }), tested: test.result };
   const curves = shown.curves.map((curve) =>
     curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, { predicts: false }),
   );
-  const answer = lastFinal && readAnswer(lastFinal, run, hasForecast);
   const isOutdated = measuring.progress < 1;
-  // A card keeps its laws and causes until the user asks why, or chooses a curve. A lesson's text may refer to them.
-  const isPlain = editable && answer?.isOwn === true && chosenRun === undefined;
   const explains = showsCause(scaling) && !isPlain;
   const method = describeMethod(scaling, shown.curves);
   const currentX = axis.path === 'agents' ? scenario.agents : Number(scaling.parameter.value);
@@ -176,9 +179,8 @@ export function SimulatedScaling(props: {
       )}
       {measured && ownCurve && !measured.measures && <TooFewPoints curve={ownCurve} data={measured} />}
       <SimulatedCharts
-        {...{ scaling, curves, chosen, ownCurve, currentX, method }}
+        {...{ scaling, curves, chosen, ownCurve, currentX, method, isPlain }}
         isBusy={!isDrawn}
-        hidesLaws={isPlain}
         onSelect={select}
       />
       <div className="scaling-footer">
@@ -194,7 +196,7 @@ export function SimulatedScaling(props: {
         <WatchRunButton scaling={scaling} variant={chosen.variant} value={currentX} />
       </div>
       <SweepStatus measuring={measuring}>
-        {method} {curves.length > 1 && !isPresenting && 'Click a design’s name to explain it.'}
+        {method} {curves.length > 1 && !isPresenting && !isPlain && 'Click a design’s name to explain it.'}
       </SweepStatus>
     </>
   );

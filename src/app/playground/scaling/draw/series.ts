@@ -15,6 +15,7 @@ import {
   type Colour,
   CYAN,
   GREEN,
+  isRunColour,
   OCHRE,
   ORANGE,
   PURPLE,
@@ -22,10 +23,17 @@ import {
 import type { PartLooks } from './partColours.ts';
 
 const LINE_POINTS = 48;
-/** For a breakdown's parts. The colours that runs are least likely to use come first. */
-const PART_COLOURS: readonly Colour[] = [BLUE, OCHRE, CYAN, PURPLE, GREEN, ORANGE, 'live'];
+/** For a breakdown's parts. Most are losses, so blue comes late: in pictures it means right or useful. */
+const PART_COLOURS: readonly Colour[] = [OCHRE, CYAN, PURPLE, GREEN, BLUE, ORANGE, 'live'];
+/** By run, the colour that a reader would take for that run's. */
+const RUN_LOOKALIKES: readonly Colour[] = [GREEN, PURPLE, 'ink', OCHRE];
 /** Parts in which nothing happens are grey. */
-const INACTIVE_PARTS = ['architecture.time-idle', 'architecture.timeWaiting', 'world.sent:undelivered'];
+const INACTIVE_PARTS = [
+  'architecture.time-idle',
+  'architecture.timeWaiting',
+  'learner.waiting',
+  'world.sent:undelivered',
+];
 /** Names of laws for an axis other than the number of agents. Their usual names mention n. */
 const PARAMETER_LAWS: Partial<Record<LawId, string>> = {
   log: 'Logarithmic',
@@ -42,7 +50,7 @@ export interface CurveStyle {
   subject: Subject;
   /** Labels a curve with its law's name only, for an audience. */
   hidesParameters?: boolean;
-  /** Leaves out the law's name too. */
+  /** Leaves out the law's name too, and the notes under other lines. */
   hidesLaws?: boolean;
 }
 
@@ -244,12 +252,13 @@ function freeColours(
   return notOfCurves.length > 0 ? notOfCurves : PART_COLOURS;
 }
 
-/** Stacked bars, with the first part at the bottom, in their known `looks` or else in colours that are not `taken`. */
+/** Stacked bars, with the first part at the bottom, in their known `looks` or else in colours that no curve has. */
 export function partSeries(
   { sizes, parts }: Pick<Parts, 'sizes' | 'parts'>,
-  taken: readonly Colour[],
+  ofCurves: readonly Colour[],
   looks?: PartLooks,
 ): ChartSeries[] {
+  const taken = ofCurves.map((colour) => (isRunColour(colour) && RUN_LOOKALIKES[colour.run]) || colour);
   // A part keeps its look from the run, unless a curve has that colour.
   const keptLooks = parts.map(({ label }) => {
     const look = looks?.get(label);
@@ -260,11 +269,11 @@ export function partSeries(
     keptLooks.map((look) => look?.colour),
   );
   // A part keeps its colour from design to design, unless there are more parts than colours.
-  const hasFixedColours = parts.every(({ index }) => index < free.length);
+  const hasFixedColours = parts.every(({ index }, i) => index < free.length && !keptLooks[i]);
   const series: ChartSeries[] = [];
   let base = sizes.map(() => 0);
   for (const [position, { metric = '', label, index, amounts }] of parts.entries()) {
-    const colourIndex = hasFixedColours ? index : position;
+    const colourIndex = hasFixedColours ? index : keptLooks.slice(0, position).filter((look) => !look).length;
     const colour = INACTIVE_PARTS.includes(metric) ? 'muted' : free[colourIndex % free.length];
     const top = base.map((start, size) => start + amounts[size]);
     series.push({ label, colour, ...keptLooks[position], mark: 'bar', x: sizes, y: top, base });

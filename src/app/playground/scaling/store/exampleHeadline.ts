@@ -9,7 +9,7 @@ import { formatNumber } from '../../../common/format.ts';
 import { changesBeyondControls } from '../../store/differences.ts';
 import { settingsOf } from '../../store/givenLabels.ts';
 import { withLiveValues } from '../../store/parameters.ts';
-import { type SimulatedCurve, subjectOf } from './reading.ts';
+import { findPeak, type SimulatedCurve, subjectOf, withLaw } from './reading.ts';
 import type { ScalingSetup } from './setup.ts';
 import { listVariants } from './variants.ts';
 
@@ -65,6 +65,7 @@ export function describeExample(setup: ScalingSetup, curves: readonly SimulatedC
       first: points[0],
       last: points[points.length - 1],
       best,
+      peak: curve.shape.turn && findPeak(withLaw(setup, curve, { predicts: false }), subjectOf(setup))?.n,
       leads: (other) => findLeads(curve, own[lines.indexOf(other)], betterOf(measure)),
     };
   });

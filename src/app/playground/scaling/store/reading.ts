@@ -24,6 +24,7 @@ import {
   soundSamples,
 } from '../../../../analysis/studies/scaling/shortfalls.ts';
 import { behaveAlike } from '../../../../analysis/studies/scaling/standings.ts';
+import { decideTrend } from '../../../../analysis/studies/scaling/trend.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import { type Sample, withSample } from '../../../../analysis/studies/sweep/sweep.ts';
 import { finderOf } from '../../../../engine/contract/description.ts';
@@ -32,6 +33,7 @@ import { profileOf } from '../../../../engine/contract/profile.ts';
 import { formatNumber, formatQuantity, formatRoughly, singularOf } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
 import type { Measurement } from '../../../views/sweep/store/measurements.ts';
+import type { Peak } from '../draw/series.ts';
 import { type Explanation, explain } from './explanation.ts';
 import { fitOptionsOf, withWeighedFit } from './fits.ts';
 import type { PlannedVariant, ScalingSetup } from './setup.ts';
@@ -170,6 +172,16 @@ export function withLaw(
   const byLaw = clearLaw(modelled) && modelled.fit?.forecast(beyond);
   const mayBeLevel = axis.path === 'agents' && (measure.laws?.includes('constant') ?? true);
   return { ...modelled, prediction: byLaw ?? (mayBeLevel ? predictLevel(curve, beyond, bounds) : undefined) };
+}
+
+/** The peak of a finished curve, if it is clear enough for the answer to state it. */
+export function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Peak | undefined {
+  if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
+  const isAgainstSize = !parameter;
+  const trend = decideTrend(curve, isAgainstSize);
+  if (trend.kind !== 'turns') return undefined;
+  const { n, value } = trend;
+  return { n, value, label: `Peak near ${formatSize(isAgainstSize ? Math.round(n) : n)}` };
 }
 
 /** `compared` are the other designs, which may show that a mechanism makes no difference. */

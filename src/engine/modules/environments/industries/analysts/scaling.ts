@@ -56,7 +56,7 @@ const MAX_SIGNALS_BEFORE_CASCADE = 5;
 
 const CASCADE = {
   ...SIGNALS_USED,
-  text: 'Once two forecasts agree, all later analysts copy them',
+  text: 'Once one side leads by two forecasts, all later analysts copy it',
   shows: { atLeast: 2, atMost: MAX_SIGNALS_BEFORE_CASCADE },
   // At least 1% of the forecasts must go against the analyst's own signal.
   when: { metric: 'environment.against', atLeast: 1 },
