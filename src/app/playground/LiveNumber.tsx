@@ -4,7 +4,7 @@ import { hasAssumedKinds } from './store/customWorkflow.ts';
 import { mainFigureOf } from './store/presentation.ts';
 import type { Span } from '../session/trailingWindow.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
-import { formatQuantity, formatReading } from '../common/format.ts';
+import { formatQuantity, formatReading, formatTime } from '../common/format.ts';
 import { useCharts, usePlayground, useRunLabels, useSession } from './context.ts';
 import type { Snapshot } from './result/store/snapshot.ts';
 import { useSnapshot } from './result/useSnapshot.ts';
@@ -26,6 +26,14 @@ function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined)
   });
 }
 
+/** The same in a few words, which follow the figure's name. Undefined for all the time so far, or for a present value. */
+function nameRecentPeriod({ document, horizon }: Snapshot, span: Span | undefined): string | undefined {
+  if (!span?.seconds) return span?.restarted ? ' since the change' : undefined;
+  return document.view.xAxis
+    ? ' lately'
+    : `, last ${formatTime(span.seconds, horizon)}`.replace(/(?<=\w) /g, '\u00a0');
+}
+
 /** The large number in a run's heading: the latest value of the example's main figure, or else of the first chart. */
 export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
@@ -41,6 +49,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   // A mean would still show the work from before the crashes.
   const isDown = snapshot?.read(run, 'world.alive').value === 0;
   const reading = formatReading(figure && !isDown ? figure.value : NaN, metric.unit);
+  const recent = snapshot && nameRecentPeriod(snapshot, figure?.span);
   const period = document.view.window === 0 || mainFigure !== undefined ? ' so\u00a0far' : ' now';
   // "So far" would read oddly after a time such as "Time to full coverage".
   const isOneTime = metric.id === mainFigure && metric.unit === 's' && !metric.cumulative && !figure?.span;
@@ -54,7 +63,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
       <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
       <span>
         {document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
-        {!isOneTime && period}
+        {!isOneTime && (recent ?? period)}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}
       </span>

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { editModeStore } from './editNetwork/store/editMode.ts';
 import { listAssumptions, listCaveats } from './store/caveats.ts';
 import { describeMessagesAt } from './store/events.ts';
-import { formatCount, formatNumber } from '../common/format.ts';
+import { formatNumber } from '../common/format.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { showError } from '../common/store/errors.ts';
@@ -109,9 +109,7 @@ function useProgressText(hasCharts: boolean): string {
     return `Fast-forwarding at ${formatNumber(achievedSpeed ?? speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
     return `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
-  return showsRun && hasCharts && remaining > 0
-    ? `Computing ${formatCount(remaining, 'run')} for the charts…`
-    : '';
+  return showsRun && hasCharts && remaining > 0 ? 'Computing averages…' : '';
 }
 
 /** Whether the run on the screen still lacks a command or a rewind, which are too brief for a progress text. */

@@ -88,10 +88,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
     });
     const previous =
       previousRun &&
-      combineCached(previousRun.seeds, {
-        ...options,
-        changes: changeTimes({ ...document, ...previousRun, pinned: [] }),
-      });
+      combineCached(previousRun.seeds, { ...options, changes: changeTimes({ ...previousRun, pinned: [] }) });
 
     const wholeLive = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
     const live = curveUntil(wholeLive, time);

@@ -65,7 +65,7 @@ export interface Answer {
   /** Further runs for `state`, after the compared ones: the first run with these values, by path. */
   baselines?: readonly Readonly<Record<string, Value>>[];
   /**
-   * Follows "In this run", after a manual action or where more runs would take too long. It reads the seed on screen
+   * Follows "By the end of this run", after a manual action or where more runs would take too long. It reads the seed on screen
    * to the end of its timeline, without `baselines`. Default: `state`, unless there are baselines.
    */
   inThisRun?: ResultStatement;

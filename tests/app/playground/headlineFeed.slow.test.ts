@@ -89,28 +89,27 @@ it('states this run after a manual action, until Reset', async () => {
   await controller.clock.seek(1);
   await controller.send({ do: 'crash', agent: 2 });
   const headline = await settled();
-  expect(headline?.text).toMatch(/^In this run, played to the end: /);
+  expect(headline?.text).toMatch(/^By the end of this run, /);
   await controller.clock.seek(2.5);
   expect(await settled()).toBe(headline);
   await controller.reset();
   expect(await settled()).toBe(shown[0].headline);
 });
 
-it('after a crash, reads the seeds on screen from the crash on, as the figures do', async () => {
+it('after a crash, states no figure beside the live ones, whose means go on', async () => {
   const { controller, settled } = await watch('sequential-task');
   await controller.clock.seek(500);
   await controller.send({ do: 'crash', agent: 2 });
   const headline = await settled();
-  expect(headline?.text).toMatch(/^After your change, /);
-  expect(changeTimes(controller.state.document)).toContain(500);
-  expect(headline?.seeds).toBe(controller.state.document.view.seeds);
+  expect(headline?.text).toMatch(/^You added a crash\. \D+$/);
+  expect(changeTimes(controller.state.document)).toEqual([]);
 });
 
-it('states this run after a live change, if the large figure is a total that goes on through it', async () => {
+it('states no figure after a live change, if the large figure is a total that goes on through it', async () => {
   const { controller, settled } = await watch('finance');
   await controller.clock.seek(300);
   await controller.send({ do: 'set', path: 'environment.rate', value: 1 });
-  expect((await settled())?.text).toMatch(/^In this run, changed midway and played to the end: /);
+  expect((await settled())?.text).toMatch(/^You changed the run midway\. \D+$/);
 });
 
 it('states this run if further seeds do not finish', async () => {
@@ -119,5 +118,5 @@ it('states this run if further seeds do not finish', async () => {
     (_run, _seconds, signal) => new Promise((_, reject) => signal.addEventListener('abort', reject)),
   );
   await controller.setParameter('agents', 3);
-  expect((await settled())?.text).toMatch(/^In this run, played to the end: /);
+  expect((await settled())?.text).toMatch(/^By the end of this run, /);
 });

@@ -22,9 +22,7 @@ test('the stage replays a failed task, steps, and keeps its example across desig
     new RegExp(`Single agent: .* at task ${task}: .* The task failed`),
   );
   await picture.press('Escape');
-  await expect(stage).toContainText(
-    new RegExp(`Task ${task}, chosen by outcome Single agent: \\d+% of tasks overlook`),
-  );
+  await expect(stage).toContainText(`Task ${task}, picked because “Single agent” fails it`);
   await picture.press('ArrowRight');
   await expect(stage.getByRole('tooltip')).toContainText('Worker 1');
 

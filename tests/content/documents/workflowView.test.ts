@@ -14,7 +14,7 @@ async function openingSentence(scenario: Scenario): Promise<string> {
 
 it('opens a flowchart after enough runs for a mean, without a cost or a width', async () => {
   const scenario = imported('graph TD\na --> b{Done?}\nb -->|no| a\nb -->|yes| c');
-  expect(await openingSentence(scenario)).toMatch(/^In this run, played to the end: runs average [^$]*$/);
+  expect(await openingSentence(scenario)).toMatch(/^By the end of this run, runs average [^$]*$/);
   expect(workflowView(scenario).controls).not.toContain('agents');
 });
 
@@ -32,6 +32,6 @@ it('shows the cost if every node with tokens has a price', async () => {
     );
   expect(await openingSentence(withSecond({}))).toContain('and cost $0.003');
   expect(await openingSentence(withSecond({ input: 50 }))).toMatch(
-    /^In this run, played to the end: runs average [^$]*$/,
+    /^By the end of this run, runs average [^$]*$/,
   );
 });

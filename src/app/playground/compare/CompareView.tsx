@@ -95,7 +95,7 @@ function RunPane({
         <LiveFigures run={index} />
         {followed && (
           <p className="muted playground-followed" title={followed}>
-            Follows your change: {followed}
+            With your change
           </p>
         )}
       </div>

@@ -35,7 +35,8 @@ function GeneralSentence(): ReactNode {
   }, [controller, text, isStale]);
   const seeds = headline?.seeds ?? 1;
   // A sentence that has no figure, or reports a stop, states no mean.
-  const basis = seeds > 1 && /\d/.test(text) && !headline?.isStop ? `mean of ${seeds} runs` : undefined;
+  const basis =
+    seeds > 1 && /\d/.test(text) && !headline?.isStop ? `mean of ${seeds} finished runs` : undefined;
   const method =
     seeds > 1
       ? `From finished runs with these settings, over ${seeds} seeds`

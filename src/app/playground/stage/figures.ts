@@ -3,10 +3,8 @@
  * shows.
  */
 import { range, sum } from 'd3';
-import { isLead, relateEstimates } from '../../../analysis/statistics/relation.ts';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
 import type { BarPart, StageFigure } from '../../views/stage/draw/figures.ts';
-import type { Figure } from '../result/store/figure.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
 import {
   type ComparedRun,
@@ -48,9 +46,6 @@ function nounOf(id: string, short: string): string {
   return id === TOKENS ? 'tokens a task' : 'a task';
 }
 
-const areClose = (a: Figure, b: Figure): boolean =>
-  !isLead(relateEstimates({ mean: a.value, half: a.margin }, { mean: b.value, half: b.margin }, 0));
-
 /** The text and bar of the metric `id` in one run. Bars of amounts share one scale across the first `runs` runs. */
 export function readFigure(
   snapshot: Snapshot,
@@ -62,11 +57,7 @@ export function readFigure(
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
   const { unit, label, short = label, help, better } = metric;
-  const figure = snapshot.read(run, id);
-  const { value, margin, isStale } = figure;
-  const others = range(runs)
-    .filter((other) => other !== run)
-    .map((other) => snapshot.read(other, id));
+  const { value, margin, span, isStale } = snapshot.read(run, id);
   const compared = range(runs).map(
     (one): ComparedRun => ({
       read: (other) => snapshot.read(one, other).value,
@@ -74,7 +65,7 @@ export function readFigure(
     }),
   );
   const outcomes = readOutcomes(id, compared, run);
-  const largest = Math.max(...[figure, ...others].map((one) => one.value || 0));
+  const largest = Math.max(...compared.map(({ read }) => read(id) || 0));
   let parts = splitAmount(compared[run].read, id, largest);
   if (outcomes) parts = listOutcomeParts(outcomes);
   else if (unit === '%') parts = [{ kind: better === 'more' ? 'right' : 'cost', share: value / 100 }];
@@ -83,7 +74,7 @@ export function readFigure(
     value: formatValue(id, value, unit),
     noun: nounOf(id, short),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
-    isTied: others.some((other) => areClose(figure, other)),
+    isSinceStart: !span?.seconds && !span?.restarted,
     help: id === TOKENS && value > 0 ? `${help} ${describeParts(parts)}` : help,
     isStale,
     parts: parts.filter(({ share }) => share > 1e-6),
@@ -92,9 +83,9 @@ export function readFigure(
 
 /** What the figures are counted over. */
 export function describeSample(snapshot: Snapshot | undefined, id: string): string {
-  const { seeds = 1, span } = snapshot?.read(0, id) ?? {};
+  const { span } = snapshot?.read(0, id) ?? {};
   const recent = span?.seconds
     ? `Tasks of the last ${formatQuantity(span.seconds, 's', 2)}`
     : 'All tasks so far';
-  return `${span?.restarted ? 'Since your change' : recent}${seeds > 1 ? `, ${seeds} seeds` : ''}`;
+  return span?.restarted ? 'Since your change' : recent;
 }

@@ -1,8 +1,6 @@
 /** Turns the metric samples of a run, or of several seeds, into the lines of its charts. */
 import { bisectLeft, bisectRight, deviation, mean, range } from 'd3';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import { originalOf } from '../../../content/documents/exampleLink.ts';
-import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { quantile95 } from '../../../analysis/statistics/tDistribution.ts';
 import { seriesOf, type TimeSeries } from '../../session/series.ts';
@@ -14,7 +12,6 @@ import {
   windowedSeries,
 } from '../../session/trailingWindow.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
-import { commandsWithout } from './differences.ts';
 import { metricOfChart, RATE_PREFIX } from './presentation.ts';
 
 /** Rates are averaged over about this many windows per time axis. */
@@ -51,22 +48,12 @@ export interface CurveOptions {
   changes?: readonly number[];
 }
 
-const commandsOf = (document: PlaygroundDocument): Command[] =>
-  [document, ...document.pinned].flatMap(({ commands }) => commands);
-
-/**
- * When a parameter of any run changed during playback. All runs restart their windows then, so that they stay
- * comparable. An example's means since the start also restart at the user's actions, whose effect they would hide.
- */
-export function changeTimes(document: PlaygroundDocument): number[] {
-  const commands = commandsOf(document);
-  const original = document.view.window === 0 ? originalOf(document) : undefined;
-  const added = original ? commandsWithout(commands, commandsOf(original)) : [];
-  return commands
-    .filter((command) => command.time > 0 && (command.do === 'set' || added.includes(command)))
+/** When a parameter of any run changed during playback. All runs restart their windows then, so that they stay comparable. */
+export const changeTimes = (document: Pick<PlaygroundDocument, 'commands' | 'pinned'>): number[] =>
+  [document, ...document.pinned]
+    .flatMap(({ commands }) => commands.filter((command) => command.do === 'set' && command.time > 0))
     .map(({ time }) => time)
     .sort((a, b) => a - b);
-}
 
 /** The metric that a chart shows, with the label and unit of its rate where the id asks for one. */
 export function chartMetric(metrics: readonly MetricInfo[], chart: string): MetricInfo | undefined {

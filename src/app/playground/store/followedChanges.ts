@@ -23,11 +23,7 @@ export function followedChanges(
     if (!run.linked || run.label === undefined || !original) return [];
     const texts = runDifferences(catalog, run, original)
       .filter(({ path }) => path !== 'seed')
-      .map(({ path, text }) => {
-        const label = document.display?.labels?.[path];
-        if (label && path === 'agents') return `${label} = ${run.scenario.agents}`;
-        return withSliderLabel(text, { path }, document.display);
-      });
+      .map(({ path, text }) => withSliderLabel(text, { path }, document.display));
     return [...new Set(texts)];
   });
 }

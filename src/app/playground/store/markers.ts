@@ -75,7 +75,8 @@ export function withSliderLabel(
   display?: DisplaySettings,
 ): string {
   const label = display?.labels?.[path];
-  return label ? text.replace(/^.+?(?= [=→] )/, () => label) : text;
+  const setting = text.replace(/^(\S+)\sagents?$/, 'Agents = $1');
+  return label ? setting.replace(/^.+?(?= [=→] )/, () => label) : text;
 }
 
 /** Dragging a slider sends many commands. Those less than `gap` seconds apart are represented by the last. */

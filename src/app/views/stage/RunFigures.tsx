@@ -35,11 +35,11 @@ export function RunFigures({ figures, onReplay }: RunFiguresProps): ReactNode {
       </button>
     );
   };
-  return figures.map(({ value, noun, margin, isTied, help, isStale, parts }, index) => (
+  return figures.map(({ value, noun, margin, isSinceStart, help, isStale, parts }, index) => (
     <div key={index} className="stage-figure" data-stale={isStale}>
       <p title={margin ? `${help} The 95% interval is ${margin}.` : help}>
         <strong>{value}</strong> {noun}
-        {isTied && margin && <span className="stage-margin"> {margin}</span>}
+        {index === 0 && isSinceStart && <span className="stage-period"> so far</span>}
       </p>
       <div className="stage-bar">{parts.map((part) => renderPart(part))}</div>
       <div className="stage-key">

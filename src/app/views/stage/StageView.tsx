@@ -24,7 +24,7 @@ import { paintStage, planStage, type RowStatus, type StagePlan } from './draw/st
 import { RunFigures } from './RunFigures.tsx';
 import { explainInRow } from './store/failures.ts';
 import type { ReplaySource } from './store/player.ts';
-import { keyOf, type RowOutcome } from './store/turns.ts';
+import type { RowOutcome } from './store/turns.ts';
 import { useStagePlayer } from './useStagePlayer.ts';
 import type { TaskReplay } from '../../../engine/contract/replay.ts';
 import type { RunData } from '../../session/runData.ts';
@@ -103,10 +103,10 @@ export function StageView({
             : [],
         ) ?? [],
   );
-  const frequency = outcome && describeFrequency(runs, outcomes, outcome);
-  const taskName = outcome
-    ? `${nameTasks(replays, true)}, chosen by outcome`
-    : `${nameTasks(replays, isNarrow)}, slowed down`;
+  const choice = outcome && explainChoice(runs, outcome);
+  const taskName = outcome ? `${nameTasks(replays, true)},` : `${nameTasks(replays, isNarrow)}, slowed down`;
+  // A wide row says "so far" beside its score.
+  const showsFiguresTitle = isNarrow ? !explained : figures[0].at(0)?.isSinceStart === false;
 
   const summary = useRunCanvas({
     canvas,
@@ -148,7 +148,7 @@ export function StageView({
   const getFigure = (): ExportableFigure => {
     const full = { width: EXPORT_WIDTH, height: runs.length * PAINTED_FIGURES_HEIGHT };
     const exported = planStage(agentCounts, replays, full);
-    const task = frequency ? `${nameTasks(replays)}, chosen by outcome. ${frequency}` : nameTasks(replays);
+    const task = choice ? `${nameTasks(replays)}, ${choice}` : nameTasks(replays);
     return {
       title: 'Stage',
       caption: isEmpty ? '' : `${task}. Figures: ${figuresTitle.toLowerCase()}.`,
@@ -180,13 +180,11 @@ export function StageView({
         ) : (
           <>
             {isEmpty ? emptyTitle : taskName}{' '}
-            <b className="stage-outcome">
-              {unmatched ? `This seed has no task “${unmatched.label}” yet` : frequency}
-            </b>
+            <span className="stage-outcome">{unmatched ? `(no task “${unmatched.label}” yet)` : choice}</span>
           </>
         )}
       </p>
-      {!(isNarrow && explained) && (
+      {showsFiguresTitle && (
         <p style={isNarrow || isFramed ? undefined : { minWidth: plan.rows[0].figures.width * size.scale }}>
           {figuresTitle}
         </p>
@@ -248,14 +246,11 @@ function useAgentCounts(runs: readonly StageRun[]): number[] {
   return useMemo(() => joined.split(',').map(Number), [joined]);
 }
 
-/** "Debate: 5% of tasks spoiled", with the share that the bar has now. */
-function describeFrequency(
-  runs: readonly StageRun[],
-  outcomes: readonly RowOutcome[],
-  chosen: RowOutcome,
-): string {
-  const { row, percent, label } = outcomes.find((one) => keyOf(one) === keyOf(chosen)) ?? chosen;
-  return `${runs.length > 1 && runs[row] ? `${runs[row].name}: ` : ''}${percent}% of tasks ${label}`;
+/** Says that the task on stage is not a random one. */
+function explainChoice(runs: readonly StageRun[], { row, has }: RowOutcome): string {
+  const isSolved = has === 'solved' || has === 'saved';
+  if (runs.length === 1 || !runs[row]) return `picked to show a ${isSolved ? 'success' : 'failure'}`;
+  return `picked because “${runs[row].name}” ${isSolved ? 'solves' : 'fails'} it`;
 }
 
 /** A task on stage, with the name of its run and the source of its agents' names. */

@@ -87,7 +87,7 @@ it('a relay shows one item, which starts intact and stays lost', () => {
 
 it('an exported figure has a bar that follows its share', () => {
   const [row] = planStage([3], [], SIZE).rows;
-  const figure = { value: '', noun: 'solved', help: '', isTied: false, isStale: false };
+  const figure = { value: '', noun: 'solved', help: '', isSinceStart: true, isStale: false };
   const [short, long] = [0.2, 0.9].map((share) =>
     capture((surface) =>
       paintFigures(surface, palette, row, { run: 0, name: 'Vote' }, [

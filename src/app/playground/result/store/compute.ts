@@ -33,19 +33,21 @@ async function finishRuns(
   return finished.map((series) => resultsOfSeries(series, period));
 }
 
-/** The result of the first `seeds` on screen, with all their commands, at the end of a timeline of `seconds`. */
+/** The result of the seed on screen, with all its commands, at the end of a timeline of `seconds`. */
 export async function stateThisRun(
   runner: Runner,
   document: PlaygroundDocument,
   seconds: number,
-  seeds = 1,
 ): Promise<Headline> {
   const { catalog } = runner;
   const runs = runsOf(document);
   const answer = findAnswer(catalog, document);
   const statement = answer?.inThisRun ?? (answer?.baselines ? undefined : answer?.state);
-  const results = await finishRuns(runner, document, runs, { seeds, seconds });
-  return { text: writeSentence({ catalog, document, runs, results, seconds, seeds }, statement), seeds };
+  const results = await finishRuns(runner, document, runs, { seeds: 1, seconds });
+  return {
+    text: writeSentence({ catalog, document, runs, results, seconds, seeds: 1 }, statement),
+    seeds: 1,
+  };
 }
 
 /** The result of a settled document over several seeds. Undefined if only the run on screen can be stated. */

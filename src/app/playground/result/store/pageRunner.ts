@@ -65,11 +65,7 @@ export async function computeHeadline(
     return headline ?? undefined;
   }
   const seconds = document.view.duration ?? horizon;
-  // After an action, the headline reads the same seeds as the figures under it.
-  const { seeds = 1 } = document.view;
-  const overSeeds = await attempt(SEEDS_LIMIT_MS, async (runner) => {
-    if (settled) return stateSettings(runner, settled, seconds);
-    return seeds > 1 ? stateThisRun(runner, document, horizon, seeds) : undefined;
-  });
+  const overSeeds =
+    settled && (await attempt(SEEDS_LIMIT_MS, (runner) => stateSettings(runner, settled, seconds)));
   return overSeeds ?? attempt(THIS_RUN_LIMIT_MS, (runner) => stateThisRun(runner, document, horizon));
 }

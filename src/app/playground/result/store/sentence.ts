@@ -12,13 +12,14 @@ import { comparisonStatements, environmentStatements } from '../../../../content
 import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { changeTimes, countedNoun } from '../../store/curves.ts';
 import { hasAssumedKinds } from '../../store/customWorkflow.ts';
-import { changesBeyondControls } from '../../store/differences.ts';
+import { changesBeyondControls, commandsWithout } from '../../store/differences.ts';
+import { isStaged } from '../../store/frame.ts';
 import { settingsOf } from '../../store/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../../store/parameters.ts';
 import { chartOfRun, chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
 import { runLabels } from '../../store/runLabels.ts';
 import type { Figure } from './figure.ts';
-import { runsOf, settle } from './request.ts';
+import { runsOf } from './request.ts';
 import { noResults, type Results, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -37,7 +38,9 @@ interface Evidence {
 /** Keeps a number and its unit on one line. */
 const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
 
-const asClause = (sentence: string): string => inSentence(sentence).replace(/^A /, 'a ');
+/** A sentence as it reads after an opening phrase, where a "Yes" or "No" would be out of place. */
+const asClause = (sentence: string): string =>
+  inSentence(sentence.replace(/^(Yes|No)[:,] /, '')).replace(/^A /, 'a ');
 
 /** Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first. */
 export function orderRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
@@ -178,6 +181,16 @@ function createReading(evidence: Evidence, run: number, results: Results, quoted
   };
 }
 
+/** Stands in for the result of an example that the user changed midway, which would compete with its large live figures. */
+function pointToLiveFigures({ catalog, document }: Evidence): string | undefined {
+  const original = originalOf(document);
+  if (!original || (document.pinned.length === 0 && !isStaged(catalog, document))) return undefined;
+  const script = runsOf(original).flatMap(({ commands }) => commands);
+  const latest = commandsWithout(document.commands, script).findLast(({ time }) => time > 0);
+  const action = latest?.do === 'crash' ? 'added a crash' : 'changed the run midway';
+  return latest && `You ${action}. Watch what that does to the figures and the curves.`;
+}
+
 /** The result in one sentence, or an empty text if there is nothing sound to say. `own` is the example's wording. */
 export function writeSentence(evidence: Evidence, own?: ResultStatement): string {
   const { catalog, document, results, seeds, seconds, moment } = evidence;
@@ -202,17 +215,16 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     if (hasAssumedKinds(document.scenario)) text = text.replace(/\.$/, ' (assumed).');
     // A figure without a span, such as a total, carries on through a change. Most means start again.
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
-    const isAfterAction = wasChanged && !moment && !settle(document);
-    if (!isMixed && isAfterAction && quoted.length > 0) return `After your change, ${asClause(text)}`;
     if (!isMixed && (seeds > 1 || moment)) return text;
+    const readsEnd = seeds === 1 && !moment && quoted.length > 0;
+    const pointer = readsEnd && /\d/.test(text) && pointToLiveFigures(evidence);
+    if (pointer) return pointer;
+    const scope = isMixed ? 'Including the time before the change' : 'In this run';
     // The panes may not have got as far as the figures.
-    const remarks = [isMixed && 'changed midway', !moment && quoted.length > 0 && 'played to the end'];
-    const scope = [seeds > 1 ? 'these runs' : 'this run', remarks.filter(Boolean).join(' and ')]
-      .filter(Boolean)
-      .join(', ');
+    const opening = readsEnd ? 'By the end of this run' : scope;
     return general.some((one) => one === statement)
-      ? text.replace(': ', ` in ${scope}: `)
-      : `In ${scope}: ${asClause(text)}`;
+      ? text.replace(': ', ` ${inSentence(opening)}: `)
+      : `${opening}, ${asClause(text)}`;
   }
   return '';
 }

@@ -101,10 +101,13 @@ interface Obstacles {
   crossesLine: LineTest;
 }
 
-/** Writes a name in its preferred place, unless a line or label is in the way. Returns whether it did. */
-function writeAfterEnd({ rows, x, y, style }: EndLabel, { placer, crossesLine }: Obstacles): boolean {
+/** Writes a name in its preferred place, unless a line, marker or label is in the way. Returns whether it did. */
+function writeAfterEnd(layout: ChartLayout, label: EndLabel, { placer, crossesLine }: Obstacles): boolean {
+  const { rows, x, y, style } = label;
+  const verticals = (layout.spec.markers ?? []).map((marker) => marker.x);
+  const isBlocked = (area: Rect): boolean => crossesLine(area) || crossesVertical(layout, verticals, area);
   const yOfRow = (i: number): number => y + i * END_LABEL_HEIGHT;
-  const isFree = rows.every((row, i) => placer.fits(row, x, yOfRow(i), style, crossesLine));
+  const isFree = rows.every((row, i) => placer.fits(row, x, yOfRow(i), style, isBlocked));
   if (isFree) for (const [i, row] of rows.entries()) placer.write(row, x, yOfRow(i), style);
   return isFree;
 }
@@ -120,7 +123,10 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   const style = { ...label.style, anchor: 'end' } as const;
   const endingAtLine = listPointsAlong(layout, label.series);
   // Under a rising line, there is room only for a name that starts at the line.
-  const startingAtLine = endingAtLine.map(({ x, y }) => ({ x: x + textWidth(text, style), y }));
+  // Beside a steep line, such as one that leaves the chart, there is room only at its right.
+  const rightOfLine = sampleLine(layout, label.series).map(({ x, y }) => ({ x: x + SEARCH_STEP, y }));
+  const width = textWidth(text, style);
+  const startingAtLine = [...endingAtLine, ...rightOfLine].map(({ x, y }) => ({ x: x + width, y }));
 
   const avoids =
     (isBlocked: (area: Rect) => boolean) =>
@@ -141,7 +147,8 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   const unmarked = places.filter(avoidsMarkers);
   const apart = unmarked.filter(isFarFromOthers);
   const best = apart.find(avoidsSetting) ?? apart.at(0) ?? unmarked.at(0) ?? places.at(0);
-  if (best) placer.write(text, best.x, best.y, style);
+  // A marker's line is hidden where it would run through the name.
+  if (best) placer.write(text, best.x, best.y, style, unmarked.length > 0 ? undefined : style.halo);
   return best !== undefined;
 }
 
@@ -166,7 +173,7 @@ export function drawEndLabels(
   const unplaced: EndLabel[] = [];
   for (const label of layOutEndLabels(palette, layout, styles)) {
     const { x, y, endY, style } = label;
-    if (!writeAfterEnd(label, obstacles)) unplaced.push(label);
+    if (!writeAfterEnd(layout, label, obstacles)) unplaced.push(label);
     // A curve's name that others have pushed aside gets a leader line.
     else if (layout.spec.setting !== undefined && Math.abs(y - endY) > END_LABEL_HEIGHT / 2)
       surface.path({ stroke: style.fill, opacity: 0.6 }, (path) =>

@@ -27,8 +27,8 @@ export interface StageFigure {
   noun: string;
   /** "± 3 points", for a percentage whose 95% interval is known. */
   margin?: string;
-  /** It differs from another run's by no more than chance, so its margin is written out. */
-  isTied: boolean;
+  /** Whether it covers all tasks so far. */
+  isSinceStart: boolean;
   help: string;
   isStale: boolean;
   parts: BarPart[];
