@@ -26,7 +26,7 @@ const amountOf = ({ last }: Line): string => formatNumber(roughly(last.mean));
 /** A match from this percentage on shows the picture. */
 const GOOD_MATCH = 80;
 
-function describeSharing(neighbours: Line, nobody: Line, everyone: Line): string[] {
+function describeSharing(neighbours: Line, everyone: Line, nobody: Line): string[] {
   const { last, setting, best } = everyone;
   const enough = findEnough(neighbours);
   const withNeighbours =

@@ -55,7 +55,8 @@ function listAlternatives(catalog: Catalog, run: RunSpec, { path, options }: Alt
     commands: run.commands,
     choice: value === current ? undefined : { [path]: value },
   }));
-  return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice)];
+  // The options run from least to most, and the last is the rival, which gets the second colour.
+  return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice).reverse()];
 }
 
 /** What sets a scenario apart from the others, leaving out the swept parameter. Undefined if nothing does. */
