@@ -59,7 +59,7 @@ test('the Overview keeps its slider in reach on a phone', { tag: '@all' }, async
   await page.emulateMedia({ colorScheme: 'dark' });
   await lab.open('overview?agents=900');
   await expect(page.locator(systemsWith(48))).toHaveCount(6);
-  await page.getByText(/^\d+ of 10 items arrived$/).scrollIntoViewIfNeeded();
+  await page.getByText(/^\d+ of 10 arrived this time$/).scrollIntoViewIfNeeded();
   await expect(page.getByRole('slider')).toBeInViewport();
   expect(await lab.overflow()).toBe(0);
   expect(await findings(page)).toEqual([]);

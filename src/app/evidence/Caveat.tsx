@@ -3,7 +3,7 @@ import { openHelp } from '../common/store/dialogs.ts';
 
 /** The caveat of the five team designs that are fitted to a paper. public/docs/team-model.md has the test. */
 export const LATER_BENCHMARKS_MISS =
-  'A hypothesis fitted to one paper. It did not predict two later tests of real teams.';
+  'A hypothesis fitted to one paper. It did not predict two later tests, which found smaller effects.';
 
 /** Whether a `Caveat` appears on this page. Outside a `CaveatOnce`, it always does. */
 const CaveatContext = createContext<{ isVisible: boolean; markShown?: () => void }>({

@@ -9,8 +9,11 @@ const WALK_MS = 120_000;
 
 const controlOf = (page: Page) => page.getByRole('group', { name: 'Action' });
 const effectOf = (page: Page) => page.locator('.lesson-effect');
+/** The smallest text of the step's card and buttons. */
 const fontSizeOf = (page: Page) =>
-  effectOf(page).evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
+  page
+    .locator(':is(.tour-card, .tour-nav) :is(p, label, a, .button, .link):not(.target-picture):visible')
+    .evaluateAll((all) => Math.min(...all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize))));
 
 /** Runs in the page. A hash of what the pictures and their figures show. */
 function readStage(): string {
@@ -20,7 +23,12 @@ function readStage(): string {
 }
 
 /** Takes every step. With reduced motion, an action skips to its effect. */
-async function walk(page: Page, act: () => Promise<void>, moveOn: () => Promise<void>): Promise<void> {
+async function walk(
+  page: Page,
+  minFontSize: number,
+  act: () => Promise<void>,
+  moveOn: () => Promise<void>,
+): Promise<void> {
   for (const [index, { title, action }] of steps.entries()) {
     if (index > 0) await moveOn();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
@@ -34,6 +42,7 @@ async function walk(page: Page, act: () => Promise<void>, moveOn: () => Promise<
     await expect(controlOf(page)).toHaveAttribute('data-due', 'false');
     await expect.poll(() => page.evaluate(readStage), title).not.toBe(before);
     expect(await sidewaysOverflow(page), title).toBe(0);
+    expect(await fontSizeOf(page), title).toBeGreaterThanOrEqual(minFontSize);
   }
   await expect(page.getByRole('link', { name: 'Draw your own picture' })).toBeVisible();
   await expect(page.getByRole('alert')).toHaveCount(0);
@@ -44,9 +53,8 @@ test('Page Down alone presents the tour', async ({ app, lab, page }) => {
   await page.setViewportSize(PROJECTOR);
   await lab.open('lessons/tour/1');
   await app.press('Present');
-  expect(await fontSizeOf(page)).toBeGreaterThanOrEqual(28);
   const press = () => page.keyboard.press('PageDown');
-  await walk(page, press, press);
+  await walk(page, 28, press, press);
 });
 
 test.describe('on a phone', () => {
@@ -55,7 +63,6 @@ test.describe('on a phone', () => {
     test.setTimeout(WALK_MS);
     await playground.open();
     await page.getByRole('link', { name: /^Take the tour/ }).tap();
-    expect(await fontSizeOf(page)).toBeGreaterThanOrEqual(20);
     async function useControl(): Promise<void> {
       const slider = controlOf(page).getByRole('slider');
       await controlOf(page).locator('input, button').first().waitFor();
@@ -65,7 +72,7 @@ test.describe('on a phone', () => {
       const x = (await slider.inputValue()) === '0' ? width - 1 : 1;
       await slider.tap({ position: { x, y: height / 2 } });
     }
-    await walk(page, useControl, () => playground.button('Next').tap());
+    await walk(page, 20, useControl, () => playground.button('Next').tap());
   });
 });
 
@@ -81,7 +88,7 @@ test('the closing sentence waits for the effect, and leaving keeps the system', 
   await expect(remedy).toBeChecked();
   await expect(effectOf(page)).toBeEmpty();
   await app.seek(0.95);
-  await expect(effectOf(page)).toContainText('The heart returns');
+  await expect(effectOf(page)).toContainText('the heart returns');
   expect(await findings(page)).toEqual([]);
   await remedy.click();
   await expect(remedy).not.toBeChecked();

@@ -48,6 +48,7 @@ const claims: Record<string, Claims> = {
     before: (team, single) => above(team[SOLVED], single[SOLVED] + 10),
     after(team, single) {
       below(team[SOLVED], single[SOLVED] - 10);
+      expect(single['architecture.failedByOverlooked']).toBe(0);
       above(team['architecture.failedByStateLost'], (single[SOLVED] - team[SOLVED]) / 2);
     },
   },
@@ -96,7 +97,12 @@ const claims: Record<string, Claims> = {
   },
   'Learning from each other': {
     before: (sharing, alone) => above(sharing[TRIPS], 10 * alone[TRIPS]),
-    after: (sharing, alone) => below(sharing[TRIPS], alone[TRIPS] + 2),
+    after(sharing, alone) {
+      below(sharing[TRIPS], alone[TRIPS] + 2);
+      const hasShared = sharing['world.sent'] > 0;
+      expect(hasShared).toBe(sharing['world.seconds'] >= 100);
+      if (!hasShared) expect(sharing[TRIPS]).toBe(alone[TRIPS]);
+    },
   },
   'Selfish agents': { before: (run) => below(run[EFFORT], 55), after: (run) => above(run[EFFORT], 60) },
   'Different speeds': { before: (run) => below(run[MATCH], 55), after: allHavePicture },

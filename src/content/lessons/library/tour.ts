@@ -32,7 +32,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'AI agents',
     title: 'One agent is not enough',
-    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Blue guesses are right. Try 8 agents.',
+    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Blue means sure and right. Try 8 agents.',
     ...playableExample('hidden-picture', {
       changes: { ...withFaults(), agents: 1 },
       views: withChart,
@@ -49,48 +49,44 @@ const steps: readonly Step[] = [
   },
   {
     title: 'A team of AI agents',
-    text: 'Each row replays one simulated task, and scores all tasks. With independent parts, the team solves more. Slide to 0%, so each part needs the last.',
+    text: 'Rows replay one simulated task. With independent parts, the team solves more overall. Slide to 0%: each part needs the last.',
     ...playableExample('team-designs', {
       views: ['compare'],
       view: { charts: ['environment.allRight'], start: 1200, duration: 3600, window: 0 },
-      display: {
-        runNotes: {
-          Team: 'a lead agent (the orchestrator) checks three workers',
-          'Single agent': 'It can overlook a part that no other part needs',
-        },
-      },
+      display: { runNotes: { Team: 'a lead agent (the orchestrator) checks three workers' } },
     }),
     action: {
       label: 'Independent parts',
       set: { 'environment.parallelShare': 0 },
       after: 60,
-      outcome: 'Now the team loses: handoffs can drop details.',
+      outcome: 'Now one agent wins: it cannot overlook parts, while the team’s handoffs drop details.',
     },
     notes:
-      'These are simulated language models, and the team uses about 1.6 times the tokens. The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. The single agent improves, because it cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
+      'These are simulated language models, and the team uses about 1.6 times the tokens. The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. A single agent cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
   },
   {
     chapter: 'Architecture',
     title: 'One program or many?',
-    text: 'Six machines run a shop, as one program (a monolith) or as microservices. A rare bug in Reviews crashes machines. Make it common.',
+    text: 'Six agents run a shop: each does everything (a monolith), or one part (microservices). A bug in Reviews crashes them. Make it common.',
     ...withRareBug(
       playableExample('services', {
         views: ['compare'],
         view: { start: 30, pace: 2, window: 0 },
+        display: { runNotes: { Monolith: '×2: two requests at once' } },
       }),
     ),
     action: {
       label: 'Reviews that crash',
       set: { 'architecture.crashing': 0.05 },
       after: 12,
-      outcome: 'The monolith now loses orders too. Microservices lose mostly reviews.',
+      outcome: 'Separate parts help: microservices lose mostly reviews, the monolith whole orders.',
     },
     notes:
       'Separate parts fail separately, if callers can do without them: microservices now answer many requests without reviews. Their price is a network call and a queue for each service.',
   },
   {
     title: 'A server or peers?',
-    text: 'While it runs, a central server finds the picture sooner than peers do. Now crash the server early, and one of the peers.',
+    text: 'While it runs, a central server finds the picture sooner than peers do. Crash the server early, and one peer.',
     ...fromExample('hidden-picture', {
       ...serverAndPeers({ ...firstAgentCrashes, enabled: false }),
       views: compared,
@@ -101,7 +97,7 @@ const steps: readonly Step[] = [
       label: 'Crash them at 4 s',
       set: { 'faults.0.enabled': true },
       after: 28,
-      outcome: 'The server’s whole group stops learning. The peers carry on.',
+      outcome: 'Relying on one agent hurts: the server’s whole group stops learning. Peers carry on.',
     },
     notes:
       'The server also needs far fewer messages. It is a single point of failure, like an orchestrator in a team of language models.',
@@ -119,7 +115,7 @@ const steps: readonly Step[] = [
       label: 'Tell everyone',
       set: { 'topology.links': 'all' },
       after: 28,
-      outcome: 'It is slower, so guesses stay faint: each round waits for 2,256 messages, not 234.',
+      outcome: 'It is slower, so all are still unsure (grey). Each round waits for 2,256 messages, not 234.',
     },
     notes:
       'Messages grow with the square of the group (48 × 47), and each agent can send only 6 kB a second. With 8 agents, telling everyone wins.',
@@ -130,12 +126,9 @@ const steps: readonly Step[] = [
     ...playableExample('large-gossip', {
       label: '10,000 agents',
       pinned: { '100 agents': { agents: 100 } },
-      views: compared,
-      view: { charts: ['environment.spread'], pace: 7, duration: 60 },
-      display: {
-        figures: ['environment.allKnow'],
-        labels: { 'environment.spread': 'Agents who know', 'environment.allKnow': 'All know after' },
-      },
+      views: ['compare'],
+      view: { pace: 7, duration: 60 },
+      display: { labels: { 'environment.allKnow': 'Time until all know' } },
     }),
     action: {
       label: 'Messages lost',
@@ -148,7 +141,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'Agreeing',
-    text: 'Five agents keep identical logs (the blue squares) by copying an elected leader. Crash it.',
+    text: 'Five agents copy an elected leader’s log. Squares are only its latest entries, pale until agreed. Crash the leader.',
     ...playableExample('raft', {
       views: ['network'],
       view: { start: 0.5, pace: 0.12 },
@@ -167,8 +160,7 @@ const steps: readonly Step[] = [
       label: 'Crash the leader',
       crash: { latest: 'elected' },
       after: 0.5,
-      outcome:
-        'The others notice the silence, and elect a leader for a new term of office. Three of five are enough.',
+      outcome: 'Hearing nothing, the others time out. A majority elects a leader for a new, numbered term.',
     },
     notes:
       'This is Raft, in slow motion. Any two majorities share an agent, so two leaders cannot both decide. Five agents survive two crashes.',
@@ -176,7 +168,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'Learning',
     title: 'Learning from each other',
-    text: 'Agents learn a maze by trial and error. If they share often, one discovery teaches them all. Slide to 1,000, so they rarely share.',
+    text: 'Agents learn a maze by trial and error. If they share often, one discovery teaches all. Make sharing rare.',
     ...playableExample('shared-q-learning', {
       views: compared,
       view: {
@@ -191,7 +183,7 @@ const steps: readonly Step[] = [
       label: 'Share every',
       set: { 'learner.shareEvery': 1000 },
       after: 60,
-      outcome: 'Until they share, they do just as badly as lone agents.',
+      outcome: 'Until they first share, at 100 s, both mazes are identical. Only sharing makes numbers help.',
     },
     notes:
       'This is reinforcement learning. The slow part is finding the goal by chance, and sixteen agents have sixteen chances, provided that they tell each other.',
@@ -199,7 +191,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'Heterogeneity',
     title: 'Selfish agents',
-    text: 'Six selfish workers and their lead split rewards equally. Effort costs a worker more than its share, so they ease off.',
+    text: 'Six selfish workers and their lead split rewards equally. The more who share, the less effort pays, so they ease off.',
     ...playableExample('incentives', {
       pinned: {},
       views: ['environment', 'charts'],
@@ -211,7 +203,7 @@ const steps: readonly Step[] = [
       live: true,
       from: 400,
       after: 800,
-      outcome: 'Each now keeps the difference that it makes, so effort pays, and climbs.',
+      outcome: 'Aligned goals help: each keeps the difference that it makes, so effort climbs.',
     },
     notes:
       'No agent is malicious. With an equal split, each bears the whole cost of its effort and gets a seventh of the benefit. A difference reward pays it what it adds.',
@@ -226,7 +218,7 @@ const steps: readonly Step[] = [
       live: true,
       from: 15,
       after: 28,
-      outcome: 'The group finds the picture, and the slow agents contribute when they can.',
+      outcome: 'Not waiting helps: the slowest no longer set the pace, and all find the picture.',
     },
     notes:
       'This is synchronous against asynchronous training. Not waiting has a price: the clues of slow agents count less.',
@@ -246,7 +238,7 @@ const steps: readonly Step[] = [
       live: true,
       from: 50,
       after: 28,
-      outcome: 'The heart returns, because most of each agent’s neighbours are honest.',
+      outcome: 'An honest majority helps: lies stand out, and the heart returns.',
     },
     notes:
       'Honest agents compromise and liars never do, so two can sway dozens. Ask when the remedy must fail: an agent that hears mostly from liars takes them for normal.',
@@ -254,7 +246,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'Robustness',
     title: 'A noisy network',
-    text: 'The network flips one bit in 500. Without an error-correcting code, that ruins nearly every message.',
+    text: 'The network flips one bit in 500. Uncorrected, any flip ruins a message of 3,136 bits, so hardly any arrive.',
     ...pictureWith('garbled'),
     action: {
       label: 'Correct bits',
@@ -264,8 +256,7 @@ const steps: readonly Step[] = [
       after: 28,
       outcome: 'For 16% more bytes, the messages get through, and the group finds the picture.',
     },
-    notes:
-      'A guess has 3,136 bits, so only one in 500 arrives intact. A Reed–Solomon code adds 64 bytes to its 392.',
+    notes: 'Only one guess in 500 arrives intact. A Reed–Solomon code adds 64 bytes to its 392.',
   },
   {
     title: 'Half of them crash',
@@ -304,7 +295,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'Industries',
     title: 'A hospital',
-    text: 'A patient is helped by a correct diagnosis in time. Five opinions catch more mistakes, but with 8 clinicians patients queue. Try 16.',
+    text: 'Five opinions catch more mistakes than one. But 8 clinicians fall behind, and patients left waiting too long count as not helped. Try 16.',
     ...playableExample('doctors', {
       views: ['compare'],
       view: { start: 20 * HOUR, duration: 30 * HOUR, window: 0 },

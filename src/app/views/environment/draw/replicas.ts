@@ -157,7 +157,8 @@ interface Imbalance {
 
 function findImbalance(boxes: ServiceBox[], alive: Uint8Array): Imbalance | undefined {
   const fullest = greatest(boxes, ({ service }) => service.queue ?? 0);
-  if (!fullest) return undefined;
+  // A crash, not the division of the machines, would explain that queue.
+  if (!fullest?.rows.every(({ replica }) => alive[replica.agent])) return undefined;
   const isIdle = ({ replica }: ReplicaBox): boolean =>
     replica.serving.every((requests) => requests.length === 0);
   const otherReplicas = boxes.filter((box) => box !== fullest).flatMap(({ rows }) => rows);

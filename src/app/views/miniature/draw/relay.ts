@@ -149,6 +149,6 @@ export const relay: Miniature = {
     const arrived = `${finished.filter(({ lostAt }) => lostAt === null).length} of ${finished.length}`;
     return hasReviews(data)
       ? `${arrived} arrived, ${formatCount(countRepairs(finished), 'repair')}`
-      : `${arrived} items arrived`;
+      : `${arrived} arrived this time`;
   },
 };
