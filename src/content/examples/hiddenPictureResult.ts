@@ -64,10 +64,10 @@ function compareSharing(run: Reading, obstacles: readonly Obstacle[]): string | 
   const isSwitched = obstacles.some((one) => isSwitchedOn(run, one) || isSwitchedOn(run, one.remedy));
   const links = run.setting('topology.links');
   if (run.hasOtherSettings || isSwitched || agents < CROWDED_AGENTS || links === 'none') return undefined;
-  const result = `by ${run.time}, ${agents} agents match ${run.text('environment.match')} of the picture`;
+  const result = `${run.text('environment.match')} by ${run.time}`;
   return links === 'all'
-    ? `Sharing with everyone does not scale, because sending takes time: ${result}.`
-    : `Sharing with neighbours scales: ${result}. With everyone it does not, because sending takes time.`;
+    ? `Sharing with everyone does not scale, because sending takes time: the match is ${result}.`
+    : `Sharing with neighbours scales, to a match of ${result}. With everyone it does not, because sending takes time.`;
 }
 
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({

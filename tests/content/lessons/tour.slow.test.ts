@@ -95,7 +95,7 @@ const claims: Record<string, Claims> = {
       below(run['protocol.leaderless'], 0.7);
     },
   },
-  'Learning from each other': {
+  'Learning together': {
     before: (sharing, alone) => above(sharing[TRIPS], 10 * alone[TRIPS]),
     after(sharing, alone) {
       below(sharing[TRIPS], alone[TRIPS] + 2);

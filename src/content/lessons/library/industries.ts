@@ -103,9 +103,10 @@ export const industries: BuiltInLesson = {
           changes: { agents: 1, ...oldestFirst },
           label: 'Oldest first',
           pinned: { 'Most harmful first': { environment: { order: 'reach' } } },
-          views,
+          views: [...views, 'compare'],
           controls: ['agents', 'environment.order'],
           view: {
+            charts: ['environment.bad-views', 'environment.removed-good'],
             time: 220,
             pace: 25,
             scaling: {
@@ -132,7 +133,7 @@ export const industries: BuiltInLesson = {
           set: { agents: 32 },
           from: 140,
           after: 80,
-          outcome: 'So many cut harmful views, but they remove harmless posts too.',
+          outcome: 'Harmful views fall at last, but harmless posts are removed too.',
         },
         notes:
           'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral. Thirty-two moderators cut harmful views by over two thirds, but remove over 20 harmless posts.',

@@ -76,7 +76,7 @@ const steps: readonly Step[] = [
       }),
     ),
     action: {
-      label: 'Reviews that crash',
+      label: 'Crash rate',
       set: { 'architecture.crashing': 0.05 },
       after: 12,
       outcome: 'Separate parts help: microservices lose mostly reviews, the monolith whole orders.',
@@ -167,7 +167,7 @@ const steps: readonly Step[] = [
   },
   {
     chapter: 'Learning',
-    title: 'Learning from each other',
+    title: 'Learning together',
     text: 'Agents learn a maze by trial and error. If they share often, one discovery teaches all. Make sharing rare.',
     ...playableExample('shared-q-learning', {
       views: compared,

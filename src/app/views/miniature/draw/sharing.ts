@@ -63,6 +63,6 @@ export const sharing: Miniature = {
       for (const [agent, point] of placement.points.entries())
         if (isOnBest[agent]) star(path, point, STAR_SCALE * placement.radius);
     });
-    return `★ ${sum(isOnBest)} of ${data.n} chose the best`;
+    return `★ ${sum(isOnBest)} of ${data.n} chose best`;
   },
 };
