@@ -73,9 +73,14 @@ export async function performAction(
     if (clock.time < from) await clock.seek(from);
     if (isLeft()) return;
     // Otherwise a change at the end of the timeline would restart the run, and one near it would never show.
-    const { horizon } = controller.state;
-    if (clock.time + after >= horizon) store.setState({ horizon: 2 * horizon, reachedDuration: false });
+    const makeRoom = (): void => {
+      const { horizon } = controller.state;
+      if (clock.time + after >= horizon) store.setState({ horizon: 2 * horizon, reachedDuration: false });
+    };
+    makeRoom();
     await (crash ? tryAction(controller, { crash }) : controller.apply({ set }));
+    // The run has played on meanwhile.
+    if (!isLeft()) makeRoom();
   } else if (document.pinned.length === 0) await tryAction(controller, { set, from });
   else {
     // The compared runs are the contrast here, and a curve of the run before would crowd them.
