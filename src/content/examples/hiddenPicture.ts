@@ -78,7 +78,12 @@ export const [hiddenPicture] = defineExamples([
       'start page, decentralized SGD, distributed learning, Byzantine, stragglers, draw, whole system',
     sliderRanges: { agents: [1, 128], 'faults.1.liars': [1, 24] },
     drawing: 'environment.drawing',
-    tally: { count: 'environment.have', of: 'environment.honest', text: 'are sure of the picture' },
+    tally: {
+      count: 'environment.have',
+      of: 'environment.honest',
+      text: 'are above 80%',
+      score: 'environment.match',
+    },
     alternatives: {
       label: 'Each shares with',
       path: 'topology.links',

@@ -24,6 +24,9 @@ interface Reason {
 
 const isSwitchedOn = (run: Reading, { path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
 
+const hasSwitchOn = (run: Reading, obstacles: readonly Obstacle[]): boolean =>
+  obstacles.some((one) => isSwitchedOn(run, one) || isSwitchedOn(run, one.remedy));
+
 function describeObstacles(run: Reading, present: readonly Obstacle[]): Reason | undefined {
   const unchecked = present.filter(({ remedy }) => !isSwitchedOn(run, remedy));
   if (unchecked.length === 1) return { text: unchecked[0].effect };
@@ -61,13 +64,13 @@ function explain(run: Reading, obstacles: readonly Obstacle[]): Reason | undefin
 /** How sharing scales, in a crowded group that has no switch on. */
 function compareSharing(run: Reading, obstacles: readonly Obstacle[]): string | undefined {
   const agents = Number(run.setting('agents'));
-  const isSwitched = obstacles.some((one) => isSwitchedOn(run, one) || isSwitchedOn(run, one.remedy));
   const links = run.setting('topology.links');
-  if (run.hasOtherSettings || isSwitched || agents < CROWDED_AGENTS || links === 'none') return undefined;
-  const result = `${run.text('environment.match')} by ${run.time}`;
+  if (run.hasOtherSettings || hasSwitchOn(run, obstacles) || agents < CROWDED_AGENTS || links === 'none')
+    return undefined;
+  const result = `${run.text('environment.match')} of the picture in ${run.time}`;
   return links === 'all'
-    ? `Sharing with everyone does not scale, because sending takes time: the match is ${result}.`
-    : `Sharing with neighbours scales, to a match of ${result}. With everyone it does not, because sending takes time.`;
+    ? `Sharing with everyone recovers only ${result}, because sending takes so long.`
+    : `Sharing with neighbours recovers ${result}. In a crowd, sending to everyone takes too long.`;
 }
 
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({
@@ -81,8 +84,10 @@ export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => (
     const match = run.text('environment.match');
     return compareSharing(run, obstacles) ?? `${verdict}: the match reaches ${match}${reason}.`;
   },
-  // The timeline may end just after a new picture has begun, so its last match says nothing.
   inThisRun(run) {
+    if (!hasSwitchOn(run, obstacles))
+      return `The match is ${run.text('environment.match')} after ${run.time}.`;
+    // The timeline may end just after a switch has begun a new picture, so its last match says nothing.
     const reason = explain(run, obstacles);
     return reason && asSentence(reason.text);
   },

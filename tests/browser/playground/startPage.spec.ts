@@ -3,7 +3,7 @@ import { loadLink } from '../../../src/content/documents/load.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-const tallyOf = (page: Page) => page.locator('.playground-tally strong');
+const tallyOf = (page: Page) => page.locator('.playground-tally b');
 const countOf = async (page: Page) => Number.parseInt(await tallyOf(page).innerText(), 10);
 const switchOf = (page: Page, name: string) => page.getByRole('switch', { name });
 

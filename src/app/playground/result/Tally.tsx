@@ -15,16 +15,24 @@ export function Tally(): ReactNode {
     (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
     [session],
   );
+  const read = (metric = ''): number => session?.data.metricAt(metric, session.data.time) ?? NaN;
+  const score = useSyncExternalStore(subscribe, () => Math.round(read(tally?.score)));
   const figure = useSyncExternalStore(subscribe, () => {
-    if (!tally) return '';
-    const counts = [tally.count, tally.of].map((metric) => session?.data.metricAt(metric, session.data.time));
+    const counts = [tally?.count, tally?.of].map(read);
     return counts.every(Number.isFinite) ? counts.join(' of ') : '–';
   });
   if (!tally) return null;
   const total = session?.data.recording.metrics.find(({ id }) => id === tally.of);
   return (
     <p className="playground-tally" title={total?.help}>
-      <strong>{figure}</strong> {tally.text}
+      {Number.isFinite(score) ? (
+        <>
+          <strong>{score}%</strong> match; <b>{figure}</b>
+        </>
+      ) : (
+        <strong>{figure}</strong>
+      )}{' '}
+      {tally.text}
       {cause && <small className="muted"> (a new start, to show {cause.label.toLowerCase()})</small>}
     </p>
   );

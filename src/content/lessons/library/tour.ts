@@ -32,7 +32,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'AI agents',
     title: 'One agent is not enough',
-    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Blue means sure and right. Try 8 agents.',
+    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Good guesses turn blue. Try 8 agents.',
     ...playableExample('hidden-picture', {
       changes: { ...withFaults(), agents: 1 },
       views: withChart,
@@ -115,7 +115,7 @@ const steps: readonly Step[] = [
       label: 'Tell everyone',
       set: { 'topology.links': 'all' },
       after: 28,
-      outcome: 'It is slower, so all are still unsure (grey). Each round waits for 2,256 messages, not 234.',
+      outcome: 'It is slower, so all guesses are still faint. Each round waits for 2,256 messages, not 234.',
     },
     notes:
       'Messages grow with the square of the group (48 × 47), and each agent can send only 6 kB a second. With 8 agents, telling everyone wins.',
