@@ -95,7 +95,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     id: 'discoveries',
     trend: 'improves',
     cause: 'discoveries are shared',
-    describe: () => 'Sharing their trials, learners find the best of four options sooner.',
+    describe: () => 'Together, learners find the best of four options sooner.',
     picture: 'sharing',
     scenario: {
       title: 'Learners that share what they find',
