@@ -109,12 +109,8 @@ for (const { name, isPresented } of modes)
 test('examples and questions fit a slide', async ({ app, page }) => {
   const pages = [
     ...examples.map(({ id, question }) => ({ title: question, link: `playground?example=${id}` })),
-    // A question with an example of its own id has that example's pictures.
     ...questions.flatMap(({ id, title }) =>
-      (examples.some((example) => example.id === id) ? ['curve'] : ['run', 'curve']).map((view) => ({
-        title,
-        link: `${id}?scale=${view}`,
-      })),
+      ['run', 'curve'].map((view) => ({ title, link: `${id}?scale=${view}` })),
     ),
   ];
   const sample = new Set([

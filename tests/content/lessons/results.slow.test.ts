@@ -5,8 +5,6 @@ import { sampled } from '../../helpers/sample.ts';
 import { expectOnMostSeeds } from '../../helpers/seeds.ts';
 import { challengeOf, check, crash, type Probe, probe, withSeed } from './helpers.ts';
 
-const SEEDS_IN_A_ROW = 8;
-
 const success = 'environment.allRight';
 const correct = 'environment.stepsRight';
 const tokens = 'environment.tokens';
@@ -410,6 +408,6 @@ describe.each(sampled(simulatedSteps, ({ step }) => step.title, 24))('lesson $id
       const seeded = withSeed(step, seed);
       expect(await check(seeded), 'without changes').toMatchObject({ isSolved: false });
       expect(await check(seeded, step.challenge.solution), 'solution').toMatchObject({ isSolved: true });
-    }, SEEDS_IN_A_ROW),
+    }),
   );
 });
