@@ -126,11 +126,11 @@ const slowerLock: Mechanism = {
 
 export function deploymentScaling(values: DeploymentValues, scenario: Scenario): Scaling {
   const throughput = lockFormula(values, scenario);
+  // Each service has equally many replicas, unless they follow its load.
+  const isSplitEvenly = scenario.architecture?.id === 'microservices' && !values.autoscale;
   const paysForEachAgent = values.coherency > 0 && (values.peers === 0 || values.entryShare > 0);
   return {
-    // Each service then has equally many replicas.
-    sizeForm:
-      scenario.architecture?.id === 'microservices' ? { step: values.services, offset: 0 } : undefined,
+    sizeForm: isSplitEvenly ? { step: values.services, offset: 0 } : undefined,
     refine: paysForEachAgent ? { throughput: { mechanisms: [slowerLock] } } : undefined,
     formulas: throughput && { throughput },
     breakdowns: [
