@@ -94,6 +94,14 @@ class SlowFirst extends BaseSequencer {
   }
 }
 
+const v8Flags = [
+  // A larger young generation spares simulations most of their garbage collections.
+  '--max-semi-space-size=64',
+  // Each new module makes V8 optimize the kernel again, which took almost half of the tests' processor time.
+  '--max-inlined-bytecode-size-cumulative=400',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=400000'] : []),
+];
+
 export default defineConfig({
   // One build serves any folder.
   base: './',
@@ -141,10 +149,9 @@ export default defineConfig({
     globalSetup: 'tests/helpers/sharedResults.ts',
     // Each worker reads the engine once, and not for every file.
     isolate: false,
-    // Vitest turns every use of an import into a getter call, which slows simulations, so Node loads the engine.
-    server: { deps: { external: [/\/src\/engine\//] } },
-    // A larger young generation spares simulations most of their garbage collections.
-    execArgv: ['--import', './tests/helpers/registerTypeScript.mjs', '--max-semi-space-size=64'],
+    // Vitest turns every use of an import into a getter call, which slows simulations, so Node loads the lowest layers.
+    server: { deps: { external: [/\/src\/(engine|input|analysis)\//] } },
+    execArgv: ['--import', './tests/helpers/registerTypeScript.mjs', ...v8Flags],
     // By itself it would leave a core idle, which on two is half of the machine.
     maxWorkers: '100%',
     // The contract loops over the whole catalog; nothing asserts time, so the limit only ends a hang.
