@@ -8,7 +8,7 @@ import { expect, test } from './playground/fixture.ts';
 
 const RAFT_QUESTION = 'How do agents agree on a leader?';
 
-test('the Examples page keeps the run, and opens an example, which leads to its lesson and back @quick', async ({
+test('the Examples page keeps the run, and opens an example, which leads to its lesson and back', async ({
   playground,
   page,
 }) => {
@@ -56,7 +56,7 @@ test('the Examples page keeps the run, and opens an example, which leads to its 
   await expect(page).toHaveURL(/example=large-gossip$/);
 });
 
-test('Back returns to the same place and filter', async ({ playground, page }) => {
+test('Back returns to the same place and filter @quick', async ({ playground, page }) => {
   await playground.open();
   await page.getByRole('link', { name: 'Examples', exact: true }).click();
   await page.getByRole('region', { name: 'Learning' }).getByRole('button', { name: /^More/ }).click();
