@@ -16,18 +16,21 @@ const MAX_DISCS = 12;
 /** A worker shirks if it makes less than this share of the full effort. */
 const SHIRKING_BELOW = 0.5;
 /** The picture is a unit square. `load` is the highest load. */
-const BEAM = { x: 0.56, y: 0.41, arm: 0.21, tilt: 0.085, foot: 0.25, stem: 0.08, panWidth: 0.242 };
+const BEAM = { x: 0.63, y: 0.41, arm: 0.21, tilt: 0.085, foot: 0.25, stem: 0.08, panWidth: 0.242 };
 const PAN = { width: 0.22, load: 0.44 };
 /** The highest load is at least this many costs, so that equal costs look alike in compared runs. */
 const FULL_LOAD = 4;
-const MIN_LABELLED_LOAD = 0.14;
-const ROW = { left: 0.18, right: 0.84, y: 0.09, height: 0.23, nameY: -0.07 };
+/** How far a label stands above its load. */
+const LABEL_RISE = 0.07;
+const ROW = { left: 0.18, right: 0.84, y: 0.09, height: 0.17, nameY: -0.045 };
 /** A gain with more shares is not drawn share by share. */
 const MAX_SHARES = 12;
 
 const KEPT: SceneStyle = { label: '', colour: 'green' };
 const ORCHESTRATOR: SceneStyle = { label: '', colour: 'ink' };
 const COST: SceneStyle = { label: '', colour: 'wrong' };
+const SHIRKING: SceneStyle = { label: 'Eases off', colour: 'wrong' };
+const WORKING: SceneStyle = { label: 'Works hard', colour: 'blue' };
 
 interface Marks {
   lines: PlotLine[];
@@ -48,7 +51,7 @@ function describeGain(incentive: Incentive, { n, traits }: Host): { label: strin
   return { label: shares > 1 ? `Keeps 1/${shares}` : 'Keeps all', shares };
 }
 
-/** The others' shares are only tinted, because they weigh nothing for the worker. */
+/** The others' shares stand beside the balance, because they weigh nothing for the worker. */
 function drawLostShares(count: number, x: number, bottom: number, height: number): PlotLine[] {
   const parts = count > MAX_SHARES ? 1 : count;
   const pitch = height / parts;
@@ -63,7 +66,7 @@ function drawLostShares(count: number, x: number, bottom: number, height: number
   }));
 }
 
-/** A balance with what hard work pays a worker on the left, under the others' equal shares, and its cost on the right. */
+/** A balance with what hard work pays a worker on the left, and its cost on the right. */
 function drawBalance({ bars }: BarsScene, incentive: Incentive, host: Host): Marks {
   // An estimate that is missing or negative weighs nothing.
   const [gain, cost] = bars.map(({ value }) => (value > 0 ? value : 0));
@@ -77,22 +80,27 @@ function drawBalance({ bars }: BarsScene, incentive: Incentive, host: Host): Mar
     (value) => (PAN.load * value) / (Math.max(shares * gain, FULL_LOAD * cost) || 1),
   );
   const lost = kept * (shares - 1);
-  lines.push(...drawLostShares(shares - 1, left, leftY + kept, lost));
+  const aside = PAN.width / 2;
+  lines.push(...drawLostShares(shares - 1, aside, BEAM.foot, lost));
   points.push(
     drawBlock(`Hard work pays ${bars[0].value}`, KEPT, pans[0], [PAN.width, kept]),
     drawBlock(`Hard work costs ${cost}`, COST, pans[1], [PAN.width, spent]),
   );
-  const payLabel = { colour: KEPT.colour, isLarge: true, anchor: 'end' } as const;
-  const labelX = left - 0.62 * PAN.width;
+  const payLabel = { colour: KEPT.colour, isLarge: true };
   return {
     lines,
     points,
     landmarks: [
-      { ...payLabel, at: [labelX, leftY + kept / 2], text: label },
-      ...(lost > MIN_LABELLED_LOAD
-        ? [{ ...payLabel, at: [labelX, leftY + kept + 0.6 * lost], text: 'To others' } as const]
+      { ...payLabel, at: [left, leftY + kept + LABEL_RISE], text: label },
+      ...(lost > 0
+        ? [{ ...payLabel, at: [aside, BEAM.foot + lost + LABEL_RISE], text: 'To others' } as const]
         : []),
-      { at: [right, rightY + spent + 0.07], text: 'Cost of effort', colour: COST.colour, isLarge: true },
+      {
+        at: [right, rightY + spent + LABEL_RISE],
+        text: 'Cost of effort',
+        colour: COST.colour,
+        isLarge: true,
+      },
     ],
   };
 }
@@ -124,7 +132,7 @@ function drawWorkers(
       {
         ...disc,
         room: fit(host.alive[agent] ? share : 1),
-        style: { label: '', colour: share < SHIRKING_BELOW ? 'wrong' : 'blue' },
+        style: share < SHIRKING_BELOW ? SHIRKING : WORKING,
       },
     ];
   });
