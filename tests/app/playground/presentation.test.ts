@@ -8,7 +8,7 @@ import {
   learningPace,
 } from '../../../src/app/playground/store/presentation.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
-import { catalog } from './tweaks.ts';
+import { catalog, findExample, tweak } from './tweaks.ts';
 
 const documentWith = (modules: object, view: PlaygroundDocument['view'] = {}): PlaygroundDocument => ({
   ...blankDocument,
@@ -42,6 +42,12 @@ it.each([
     );
   },
 );
+
+it('keeps an example’s description after a crash in a run that a slider has renamed', () => {
+  const { document, description } = findExample('larger-tasks');
+  const commands = [{ do: 'crash', agent: 9, time: 1 }] as const;
+  expect(headingOf(catalog, { ...tweak(document, 'agents', 23), commands }).description).toBe(description);
+});
 
 it('keeps the charts that a scenario has, or else takes those of its environment', () => {
   expect(

@@ -153,11 +153,13 @@ function keepsContrast(
   const contrastsOf = (one: PlaygroundDocument): string[][] =>
     one.pinned.map((run) => [...new Set(runDifferences(catalog, run, one).map(({ path }) => path))].sort());
   const contrasts = contrastsOf(original);
+  // An action in one run, such as a crash, leaves the description true.
+  const present = contrastsOf(document).map((paths) => paths.filter((path) => path !== 'commands'));
   return (
     contrasts
       .flat()
       .every((path) => findParameter(catalog, original.scenario, path)?.param.kind === 'number') &&
-    isSameValue(contrastsOf(document), contrasts)
+    isSameValue(present, contrasts)
   );
 }
 
