@@ -45,6 +45,9 @@ const PANES: Record<Screen, Record<string, string[]>> = {
   },
 };
 
+/** Three plots that are over three times as wide as high stand in rows of this size. */
+const ROWS = { desktop: '640×132', phone: '358×88' };
+
 const palette: Palette = {
   paper: '#fff',
   ink: '#112',
@@ -157,7 +160,10 @@ const PAINTERS: Record<string, typeof drawGraph> = {
 export function drawStill(still: Still, screen: Screen): { svg: string; lostLabels: string[] } {
   const { picture, peers } = still;
   const sizes = PANES[screen][picture];
-  const [width, height] = sizes[Math.min(peers.length, sizes.length) - 1].split('×').map(Number);
+  const scene = peers[0].scenesAt(peers[0].end).find(({ label }) => label === still.view.panel);
+  const isInRows = peers.length === 3 && scene?.kind === 'plot' && (scene.aspect ?? 1) > 3;
+  const pane = isInRows ? ROWS[screen] : sizes[Math.min(peers.length, sizes.length) - 1];
+  const [width, height] = pane.split('×').map(Number);
   const size = { width, height };
   const panes = picture === 'stage' ? peers.slice(0, 1) : peers;
   const pitch = size.width + PANE_GAP;

@@ -18,7 +18,7 @@ const [MAX_MACHINES, MAX_WORKERS, QUEUE_PLACES] = [24, 8, 6];
 /** Where the columns begin, as shares of the width. */
 const [NAME, QUEUE, WORKERS, MEMORY] = [0.055, 0.24, 0.39, 0.56];
 const GAP = 0.02;
-/** A part that takes this share of the memory has room for its name. */
+/** A part that takes this share of the memory has room for its name, which only its first machine shows. */
 const NAMED_SHARE = 0.3;
 
 /** The services in one copy that a machine runs, each with its share of the machine's memory. */
@@ -48,12 +48,13 @@ function drawMachine(deployment: Deployment, agent: number): PlotPoint[] {
 
   const queued = countQueued(station);
   const isFull = values.capacity > 0 && countJobs(station) >= values.capacity;
-  const length = (WORKERS - GAP - QUEUE) * Math.min(1, queued / QUEUE_PLACES);
+  const length = (WORKERS - GAP - QUEUE) * (isFull ? 1 : Math.min(1, queued / QUEUE_PLACES));
   if (queued > 0)
     points.push(
       drawTile(`${queued} waiting`, isFull ? OVERFLOWING : QUEUED, WORKERS - GAP - length, length, 0.4),
     );
   const pitch = (MEMORY - GAP - WORKERS) / values.workers;
+  const isFirstOfService = state.serviceOf.indexOf(service) === agent;
   let left = MEMORY;
   for (let worker = 0; worker < values.workers; worker++) {
     const hasCopy = worker < state.workersPerReplica[service];
@@ -62,7 +63,7 @@ function drawMachine(deployment: Deployment, agent: number): PlotPoint[] {
     for (const [part, share] of hasCopy ? listParts(deployment, service) : []) {
       const width = share * (1 - MEMORY);
       const tile = drawTile(`A copy of ${part.label}`, part, left, Math.max(width / 2, width - GAP / 5));
-      points.push(share >= NAMED_SHARE ? { ...tile, text: part.label } : tile);
+      points.push(isFirstOfService && share >= NAMED_SHARE ? { ...tile, text: part.label } : tile);
       left += width;
     }
   }

@@ -6,27 +6,30 @@ import type { PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scen
 import type { TaskRun } from './state.ts';
 
 const WORKING: SceneStyle = { label: 'Working or done', colour: 'blue' };
-const STARTED: SceneStyle = { label: '', colour: 'blue', pale: true };
+const STARTED: SceneStyle = { label: 'Step under way', colour: 'blue', pale: true };
 const TIME_USED: SceneStyle = { label: '', colour: 'ink' };
 const WAITING: SceneStyle = { label: 'Waiting', colour: 'grey', pale: true };
 
 const MAX_AGENTS_DRAWN = 256;
 /** The team stands left of this, and the task right of it. */
-const LEFT = 0.32;
-/** Tiles have one size in all runs, unless a band needs more rows than its height has. */
-const [COLUMNS, ROW_HEIGHT] = [20, 0.085];
-const PARALLEL = { top: 0.88, rows: 5 };
-const IN_ORDER = { top: 0.3, rows: 1 };
+const LEFT = 0.18;
+const TOP = 0.8;
+/** Wide enough that compared runs stand in rows, where a longer band is a larger task. */
+const ASPECT = 4.2;
+/** Tiles have one size in all runs, unless a band has more steps than places. */
+const TILE = { width: 0.022, height: 0.16 };
+const PARALLEL = { left: LEFT, columns: 22, rows: 4 };
+const IN_ORDER = { left: 0.69, columns: 14, rows: 1 };
 
 function drawTeam(n: number, isWorking: (agent: number) => boolean): PlotPoint[] {
   const count = Math.min(n, MAX_AGENTS_DRAWN);
   const columns = Math.max(4, Math.ceil(Math.sqrt(count)));
-  const [width, height] = [(0.85 * LEFT) / columns, PARALLEL.top / columns];
+  const [width, height] = [(0.85 * LEFT) / columns, TOP / columns];
   return Array.from({ length: count }, (_, agent) => ({
     name: `Agent ${agent}`,
     agent,
     style: isWorking(agent) ? WORKING : WAITING,
-    at: [((agent % columns) + 0.5) * width, PARALLEL.top - (Math.floor(agent / columns) + 0.5) * height],
+    at: [((agent % columns) + 0.5) * width, TOP - (Math.floor(agent / columns) + 0.5) * height],
     size: 'node',
     room: [0.9 * width, 0.9 * height],
   }));
@@ -37,18 +40,18 @@ function drawBand(
   band: typeof PARALLEL,
   styleOf: (step: number) => SceneStyle,
 ): PlotPoint[] {
-  const width = (1 - LEFT) / COLUMNS;
-  const height = ROW_HEIGHT * Math.min(1, band.rows / Math.ceil(steps.length / COLUMNS));
+  const { left, columns, rows } = band;
+  const width = TILE.width * Math.min(1, columns / Math.ceil(steps.length / rows));
   return steps.map((step, i) => {
-    const [x, y] = [LEFT + ((i % COLUMNS) + 0.5) * width, band.top - (Math.floor(i / COLUMNS) + 1) * height];
-    return drawBlock(`Step ${step + 1}`, styleOf(step), [x, y], [0.85 * width, 0.85 * height]);
+    const [x, y] = [left + (Math.floor(i / rows) + 0.5) * width, TOP - ((i % rows) + 1) * TILE.height];
+    return drawBlock(`Step ${step + 1}`, styleOf(step), [x, y], [0.85 * width, 0.85 * TILE.height]);
   });
 }
 
 /** A bar that fills up to the deadline. */
 function drawClock(share: number): PlotPoint[] {
   const drawBar = (name: string, style: SceneStyle, width: number): PlotPoint =>
-    drawBlock(name, { ...style, label: '' }, [LEFT + width / 2, 0], [width, 0.03]);
+    drawBlock(name, { ...style, label: '' }, [LEFT + width / 2, 0], [width, 0.05]);
   return [drawBar('Time allowed', WAITING, 1 - LEFT), drawBar('Time used', TIME_USED, share * (1 - LEFT))];
 }
 
@@ -75,6 +78,7 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
   return {
     kind: 'plot',
     label: 'Task in progress',
+    aspect: ASPECT,
     isLabelled: true,
     showsMessages: true,
     x: { range: [0, 1] },
@@ -87,15 +91,20 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
       ...drawClock(Math.min(1, (now - arrivedAt) / allowed)),
     ],
     landmarks: [
-      { at: [0, 0.96], text: `${waiting} idle`, isLarge: true, anchor: 'start' },
+      { at: [0, 0.92], text: `${waiting} idle`, isLarge: true, anchor: 'start' },
       {
-        at: [LEFT, 0.96],
+        at: [LEFT, 0.92],
         text: `Trying ${formatQuantity(steps.length, 'steps')}`,
         isLarge: true,
         anchor: 'start',
       },
-      { at: [LEFT, 0.37], text: `${inOrder.length} must go in order`, anchor: 'start' },
-      { at: [1, 0.11], text: limit, anchor: 'end' },
+      {
+        at: [IN_ORDER.left, 0.92],
+        text: `${inOrder.length} must go in order`,
+        colour: 'ink',
+        anchor: 'start',
+      },
+      { at: [1, 0.2], text: limit, anchor: 'end' },
     ],
     data: [{ Steps: steps.length, 'In order': inOrder.length, Done: done.size, 'Idle agents': waiting }],
   };
