@@ -54,8 +54,8 @@ const compareTeam = contrast(
     const relation = relationOf(SOLVED, group, single);
     if (relation === 'behind' && explains(STATE_LOST))
       return `the team loses track at handoffs, and solves ${together} of tasks to one agent’s ${alone}`;
-    const gain = relation === 'ahead' && explains(OVERLOOKED) ? 'overlooks less, and ' : '';
-    return `the team ${gain}solves ${together} of tasks to one agent’s ${alone}, for ${multiple(TOKENS, group, single)} tokens`;
+    const team = relation === 'ahead' && explains(OVERLOOKED) ? 'a team misses fewer parts: it' : 'the team';
+    return `${team} solves ${together} of tasks, and one agent ${alone}. The team uses ${multiple(TOKENS, group, single)} tokens`;
   },
 );
 
@@ -68,8 +68,14 @@ const teamAnswer: Answer = {
     const teams = runs.filter(({ architecture }) => architecture !== 'single');
     const single = runs.find(({ architecture }) => architecture === 'single');
     if (!single || teams.length === 0 || teams.length !== runs.length - 1) return undefined;
+    const [first] = teams;
+    const hasLostAgents = first
+      .bySeed('world.alive')
+      .some((alive) => alive > 0 && alive < numberOf(first, 'agents'));
+    if (teams.length === 1 && first.architecture === 'chain' && hasLostAgents)
+      return `A shorter chain has fewer handoffs: it solves ${first.text(SOLVED)} of tasks, and one agent ${single.text(SOLVED)}.`;
     return teams.length === 1
-      ? compareTeam(teams[0], single)
+      ? compareTeam(first, single)
       : `Teams solve ${range(SOLVED, teams)} of tasks, and one agent ${single.text(SOLVED)}.`;
   }),
 };

@@ -2,14 +2,14 @@
 import type { Reading, ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, count, findTop, listOf, numberOf, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
+import { contrast, count, findTop, numberOf, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 import { teamNetwork } from './teamSettings.ts';
 
 const benchmark = { id: 'attempts' };
 const codeBenchmark = { ...benchmark, preset: 'cruxeval' };
 /** The sampling architecture, whose default strategy is a majority vote. */
 const vote = { id: 'sampling' };
-const VOTE_NOTE = 'the most common answer wins';
+const VOTE_NOTE = 'the most votes win';
 /** These sliders appear when the user describes a model of their own in place of a preset. */
 const customModelControls = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
 const sliderRanges = { agents: [1, 128], 'environment.price': [0.01, 100] } as const;
@@ -31,8 +31,23 @@ const COST = 'environment.cost';
 const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
   unlessMissing(SUCCESS, 'Tasks do not finish', statement);
 
-const describeSamples = (run: Reading): string =>
-  `${run.text(SUCCESS)} with ${count(run.value('environment.calls'), 'sample')}`;
+/** Sets the fewest votes that are enough against the user's number, or else against an end of the curve. */
+function describeVotes(run: Reading): string {
+  const top = findTop(run, SUCCESS);
+  if (!top || !run.curve) return `The vote solves ${run.text(SUCCESS)} of tasks.`;
+  const { points } = run.curve;
+  const enough = points.find(({ at }) => at === top.from) ?? points[0];
+  const candidates = [{ at: numberOf(run, 'agents'), run }, ...points.slice(-1), points[0]];
+  const other = candidates.find(({ at }) => at !== enough.at) ?? enough;
+  const rival = `${count(other.at, 'vote')} ${other.at === 1 ? 'solves' : 'solve'} ${other.run.text(SUCCESS)}`;
+  const subject =
+    top.from === 1
+      ? 'One vote is enough: it solves'
+      : top.from === top.last
+        ? `More votes still help: ${top.last} votes solve`
+        : `About ${top.from} votes are enough: they solve`;
+  return `${subject} ${enough.run.text(SUCCESS)} of tasks, and ${rival}.`;
+}
 
 export const attemptExamples: Example[] = defineExamples([
   {
@@ -41,30 +56,10 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
-      'Copies of one LLM answer and vote. In real runs of gpt-oss-20b on GPQA and AIME, 8 votes came within 2 points of 64.',
+      'Copies of one LLM vote. In real runs of gpt-oss-20b on GPQA and AIME, 64 votes gained at most 2 points over 8 votes.',
     summary:
       'Eight voters get most of a vote’s gain, which levels off below 100%. Stopping once an answer leads by three does as well for less.',
-    answer: {
-      source: 'curve',
-      state: unlessUnfinished((run, early) => {
-        const top = findTop(run, SUCCESS);
-        if (!top || !run.curve)
-          return `A vote solves ${describeSamples(run)}, or ${describeSamples(early)} if it stops early.`;
-        const { points } = run.curve;
-        const quoted = [points[0].at, top.from, top.last];
-        const own = { at: numberOf(run, 'agents'), run };
-        const [first, ...others] = [
-          own,
-          ...points.filter(({ at }) => quoted.includes(at) && at !== own.at),
-        ].sort((a, b) => a.at - b.at);
-        const facts = [
-          `${count(first.at, 'sample')} ${first.at === 1 ? 'solves' : 'solve'} ${first.run.text(SUCCESS)} of tasks`,
-          ...others.map((point) => `${point.at} solve ${point.run.text(SUCCESS)}`),
-        ];
-        const enough = top.from === 1 ? 'One is enough' : `About ${top.from} are enough`;
-        return `${top.from === top.last ? `${top.last} or more` : enough}: ${listOf(facts)}.`;
-      }),
-    },
+    answer: { source: 'curve', state: unlessUnfinished(describeVotes) },
     suggestion: 'raise Agents to 32.',
     action: { set: { agents: 32 } },
     keywords:

@@ -11,7 +11,7 @@ const ELAPSED = 'environment.elapsed';
 const COVERAGE = 'environment.spread';
 
 const SMALL_GROUP = 8;
-const LARGE_GROUP = 256;
+const LARGE_GROUP = 64;
 /** Growth counts as quadratic if its exponent is this close to 2. */
 const EXPONENT_MARGIN = 0.2;
 
@@ -26,21 +26,29 @@ function describeGrowth(own: Reading, small: Reading, large: Reading): string {
       : 'With all-to-all, the news does not always reach everyone.';
   const exponent = Math.log(large.value(SENT) / small.value(SENT)) / Math.log(LARGE_GROUP / SMALL_GROUP);
   const other = own.setting('agents') === LARGE_GROUP ? small : own;
-  const facts = `${messagesOf(other)} messages for ${count(numberOf(other, 'agents'), 'agent')}, and ${messagesOf(large)} for ${LARGE_GROUP}`;
+  const sizes = `for ${count(numberOf(other, 'agents'), 'agent')}, and ${messagesOf(large)} for ${LARGE_GROUP} agents`;
   return Math.abs(exponent - 2) < EXPONENT_MARGIN
-    ? `With the square of the group: all-to-all takes ${facts}.`
-    : `All-to-all takes ${facts}.`;
+    ? `Messages grow with the square of the group: all-to-all takes ${messagesOf(other)} ${sizes}.`
+    : `All-to-all takes ${messagesOf(other)} messages ${sizes}.`;
+}
+
+/** A hub and gossip stop once all know, which a crash can prevent. */
+function compareMessages(all: Reading, hub: Reading, gossip: Reading): string {
+  const keepsSending = (run: Reading): boolean =>
+    run.during(Math.max(0, run.duration - 2), run.duration).bySeed(`rate:${SENT}`)[0] > 0;
+  return [hub, gossip].every(keepsSending)
+    ? `All-to-all sends ${messagesOf(all)} messages. The others keep sending, as an agent lacks news.`
+    : `All-to-all sends ${messagesOf(all)} messages, the hub ${messagesOf(hub)} and gossip ${messagesOf(gossip)}.`;
 }
 
 const describeReach = (run: Reading): string =>
   run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `only ${run.text(COVERAGE)} in ${run.time}`;
 
-const compareTimes = contrast(
-  TIME_TO_ALL,
-  YES_IF_LOWER,
-  ([byGossip, byBroadcast], [gossip, broadcast]) =>
-    `gossip takes ${byGossip} instead of ${byBroadcast}, and ${formatNumber(roughly(gossip.value(SENT)))} messages instead of ${messagesOf(broadcast)}`,
-);
+const compareTimes = contrast(TIME_TO_ALL, YES_IF_LOWER, ([byGossip, byBroadcast], [gossip, broadcast]) => {
+  const isTradeOff =
+    gossip.value(TIME_TO_ALL) < broadcast.value(TIME_TO_ALL) && gossip.value(SENT) > broadcast.value(SENT);
+  return `gossip takes ${byGossip} instead of ${byBroadcast}, ${isTradeOff ? 'but' : 'and'} sends ${formatNumber(roughly(gossip.value(SENT)))} messages instead of ${messagesOf(broadcast)}`;
+});
 
 export const communicationExamples: Example[] = defineExamples([
   {
@@ -55,8 +63,7 @@ export const communicationExamples: Example[] = defineExamples([
       source: 'point',
       baselines: [{ agents: SMALL_GROUP }, { agents: LARGE_GROUP }],
       state: (all, _hub, _gossip, small, large) => describeGrowth(all, small, large),
-      inThisRun: (all, hub, gossip) =>
-        `All-to-all sends ${messagesOf(all)} messages, the hub ${messagesOf(hub)} and gossip ${messagesOf(gossip)}.`,
+      inThisRun: compareMessages,
     },
     suggestion: 'double Agents to 32.',
     action: { set: { agents: 32 } },
@@ -117,7 +124,11 @@ export const communicationExamples: Example[] = defineExamples([
     action: { set: { agents: 8 } },
     mainFigure: ELAPSED,
     figures: [COVERAGE, SENT],
-    labels: { [ELAPSED]: 'Time taken so far', [COVERAGE]: 'Agents reached' },
+    labels: {
+      [ELAPSED]: 'Time taken so far',
+      [COVERAGE]: 'Agents reached',
+      [SENT]: 'Messages sent or queued',
+    },
     sliderRanges: { agents: [8, 1000], 'network.meanSeconds': [0.01, 0.5], 'network.loss': [0, 0.5] },
     stillAt: 2,
     slidersReplayFrom: 0,

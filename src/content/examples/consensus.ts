@@ -54,7 +54,9 @@ export const consensusExamples: Example[] = defineExamples([
         if (run.value('protocol.elections') === 0) return `No agent calls an election in ${run.time}.`;
         const gap = `there is no leader for ${run.text(leaderless)} of the ${run.time}`;
         if (run.value('protocol.term') < MANY_TERMS && run.value(leaderless) < run.duration / 2)
-          return `One times out and wins a majority of the votes. They lack a leader for ${run.text(leaderless)}, and commit ${countCommands(run)} in ${run.time}.`;
+          return run.value('world.alive') < numberOf(run, 'agents')
+            ? `A majority is still running, so the group lacks a leader for only ${run.text(leaderless)}.`
+            : `An agent times out, asks for votes and wins a majority. The group lacks a leader for ${run.text(leaderless)}.`;
         return run.value(leaderless) > run.duration / 2
           ? `Elections keep timing out: ${gap}.`
           : `Agents keep timing out: they call ${count(run.value('protocol.elections'), 'election')} in ${run.time}, and commit ${countCommands(run)}.`;

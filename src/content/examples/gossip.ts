@@ -94,7 +94,9 @@ export const gossipExamples: Example[] = defineExamples([
         ),
       ),
       inThisRun: (rewired, ring) =>
-        `The rumour reaches ${describeReach(rewired)}, against ${describeReach(ring)} on the plain ring.`,
+        rewired.has(TIME_TO_ALL) && ring.has(TIME_TO_ALL)
+          ? `The rumour takes ${rewired.text(TIME_TO_ALL)} in the small world, and ${ring.text(TIME_TO_ALL)} on the plain ring.`
+          : `The rumour reaches ${describeReach(rewired)} in the small world, and ${describeReach(ring)} on the plain ring.`,
     },
     suggestion: 'raise Rewiring probability to 80%.',
     action: { set: { 'topology.rewired': 0.8 } },

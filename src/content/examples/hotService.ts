@@ -21,7 +21,7 @@ const machines = {
 
 function judge(split: Reading, whole: Reading): string {
   if (Math.min(split.value(MISSED), whole.value(MISSED)) >= OVERLOADED) return 'Neither copes';
-  if (relationOf(MISSED, split, whole) === 'behind') return 'Only the busy service';
+  if (relationOf(MISSED, split, whole) === 'behind') return 'Copy only the busy service';
   const isBetter = [MISSED, LATENCY].every((metric) => whole.value(metric) <= split.value(metric));
   return isBetter ? 'Here, copying everything is faster' : 'Either will do';
 }
@@ -40,12 +40,16 @@ export const hotServiceExamples = defineExamples([
       source: 'point',
       metrics: [LATENCY],
       state: unlessMissing(MISSED, 'Requests do not finish', (split, whole) => {
-        const facts = `microservices miss ${split.text(MISSED)} of requests, and the monolith ${whole.text(MISSED)}`;
+        const facts = `overall, microservices miss ${split.text(MISSED)} of requests, and the monolith ${whole.text(MISSED)}`;
         return conclude(split, MISSED, judge(split, whole), facts);
       }),
     },
     suggestion: 'double Memory per machine to 32 GB.',
-    action: { set: { 'architecture.machineMemory': 32 }, from: 9 },
+    action: { set: { 'architecture.machineMemory': 32 } },
+    runNotes: {
+      Microservices: 'Each service is copied on its own',
+      Monolith: 'Each copy holds every service',
+    },
     labels: {
       agents: 'Machines',
       'architecture.machineMemory': 'Memory per machine',
@@ -85,8 +89,9 @@ export const hotServiceExamples = defineExamples([
       controls: ['architecture.machineMemory', 'agents', 'environment.spikeFactor'],
       scaling: { measure: MISSED, from: 4, to: 16, steps: 7, spacing: 'linear', seeds: 6, axes: 'linear' },
       window: 5,
-      start: 7,
-      pace: 2.5,
+      // Until the new copies have started, both designs miss requests.
+      start: 17,
+      pace: 2,
       duration: 70,
     },
   },

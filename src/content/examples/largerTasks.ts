@@ -1,28 +1,27 @@
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
-import { asSentence, count, listOf, numberOf, sortBySetting } from './resultPhrases.ts';
+import { asSentence, count, numberOf, sortBySetting } from './resultPhrases.ts';
 import { teamNetwork } from './teamSettings.ts';
 
 const LARGEST = 'environment.largest';
 /** No generated task is larger. */
 const MAX_STEPS = 200;
 
+/** Sets the smallest team against the first run, or against the largest if the first is the smallest. */
 function describeTeams(...runs: Reading[]): string {
-  const sorted = sortBySetting('agents', runs);
-  const [smallest, largest] = [sorted[0], sorted[sorted.length - 1]];
-  const gain = largest.value(LARGEST) / smallest.value(LARGEST);
-  const growth = numberOf(largest, 'agents') / numberOf(smallest, 'agents');
-  const results = sorted.map((run) => {
+  const [smallest, ...larger] = sortBySetting('agents', runs);
+  const team = larger.find((run) => run === runs[0]) ?? larger.at(-1);
+  const describe = (run: Reading, qualifier = ''): string => {
     const [steps, agents] = [Math.round(run.value(LARGEST)), numberOf(run, 'agents')];
-    const qualifier = steps === MAX_STEPS ? 'at least ' : run === largest && gain < growth / 2 ? 'only ' : '';
-    const team =
-      agents === 1 ? 'alone' : `with ${run === largest && runs.length > 2 ? agents : count(agents, 'agent')}`;
-    return `${qualifier}${run === smallest ? count(steps, 'step') : steps} ${team}`;
-  });
-  const winsAlone = sorted.slice(1).every((run) => run.value(LARGEST) < smallest.value(LARGEST));
-  return asSentence(
-    `${winsAlone && smallest.setting('agents') === 1 ? 'one agent wins: ' : ''}${listOf(results)}`,
-  );
+    const subject = agents === 1 ? 'one agent finishes' : `${agents} agents finish`;
+    return `${subject} ${steps === MAX_STEPS ? 'at least ' : qualifier}${count(steps, 'step')}`;
+  };
+  const first = `${describe(smallest)} in time`;
+  if (!team) return asSentence(first);
+  const gain = team.value(LARGEST) / smallest.value(LARGEST);
+  const growth = numberOf(team, 'agents') / numberOf(smallest, 'agents');
+  const fallsShort = gain < growth / 2 && team.value(LARGEST) < MAX_STEPS;
+  return asSentence(`${first}, and ${describe(team, fallsShort ? 'only ' : '')}`);
 }
 
 export const largerTasksExamples = defineExamples([
@@ -80,7 +79,9 @@ export const largerTasksExamples = defineExamples([
       charts: [LARGEST],
       controls: ['environment.parallelShare', 'agents', 'environment.deadlineSeconds'],
       scaling: { measure: LARGEST, from: 1, to: 64, steps: 7, seeds: 2, axes: 'linear' },
-      pace: 5,
+      // By then, the two runs of the headline have finished their largest tasks.
+      start: 81,
+      pace: 3,
       duration: 240,
     },
   },

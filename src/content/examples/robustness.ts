@@ -228,14 +228,16 @@ export const robustnessExamples: Example[] = defineExamples([
           (run) => run.value(MISSED) >= NOTABLE_FAILURES && run.value('rate:architecture.timeouts') >= 1,
         );
         // The runs differ only in their retries, so these are the cause if just one recovers.
-        const verdict = ['Here it passes', 'Retries feed it', 'Neither recovers'][overloaded.length];
+        const verdict = ['Both systems recover', 'Retries prolong the overload', 'Neither recovers'][
+          overloaded.length
+        ];
         const budget = formatShare(Number(other.setting('architecture.retryBudget')), 2);
         if (overloaded.length === 1 && overloaded[0] === own && own.setting('architecture.retryBudget') === 0)
           return conclude(
             own,
             MISSED,
-            'Retries feed it',
-            `without a limit, ${own.text(MISSED)} of requests still fail or are late at the end. With one, it passes`,
+            verdict,
+            `${own.text(MISSED)} of requests still fail or are late. With a budget, the system recovers`,
           );
         const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
         return conclude(own, MISSED, verdict, facts);
@@ -244,7 +246,7 @@ export const robustnessExamples: Example[] = defineExamples([
     suggestion: 'lower Retries to 1.',
     action: { set: { 'architecture.retries': 1 }, from: 8 },
     sliderRanges: {
-      'environment.rate': [4, 40],
+      'environment.rate': [4, 20],
       'environment.spikeFactor': [1.5, 20],
       'architecture.retries': [0, 8],
       'architecture.retryBudget': [0, 2],

@@ -2,10 +2,28 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { count, findTop, numberOf } from './resultPhrases.ts';
+import { count, numberOf } from './resultPhrases.ts';
 
 /** Each server has its own queue and crashes alone. The load balancer compares enough of them to keep all busy. */
 const monolith = { id: 'monolith', routing: 'shortest', choices: 16 };
+
+const THROUGHPUT = 'environment.throughput';
+
+function describeSharing({ setting }: Reading): string {
+  const hasLock = setting('architecture.lockShare') !== 0;
+  if (setting('architecture.coherency') === 0) return hasLock ? 'a lock' : 'nothing shared';
+  return hasLock ? 'a lock and updates' : 'updates';
+}
+
+function compareThroughput(run: Reading, base: Reading): string {
+  const [own, best] = [run, base].map((one) => Math.round(one.value(THROUGHPUT)));
+  if (own + best === 0) return 'The servers answer no requests.';
+  // Outside the curve's experiment, some may have crashed.
+  const servers = run.curve ? count(numberOf(run, 'agents'), 'server') : 'The servers';
+  const facts = `${servers} ${servers === '1 server' ? 'handles' : 'handle'} ${count(best, 'request')} a second with ${describeSharing(base)}`;
+  if (describeSharing(run) === describeSharing(base) && own === best) return `${facts}.`;
+  return `${facts}, ${own < 0.75 * best ? 'but only' : 'and'} ${formatNumber(own)} with ${describeSharing(run)}.`;
+}
 
 export const scalingExamples: Example[] = defineExamples([
   {
@@ -17,25 +35,7 @@ export const scalingExamples: Example[] = defineExamples([
       'Servers take turns at a shared lock. In one design, its holder must also update every other server.',
     summary:
       'More servers add throughput until they queue for a shared lock, and lose it if the lock holder must update every other server.',
-    answer: {
-      source: 'curve',
-      state(run, base) {
-        if (run.has('world.alive') && run.value('world.alive') === 0)
-          return 'Every server is down by the end.';
-        const rate = 'environment.throughput';
-        const sharesNothing =
-          base.setting('architecture.lockShare') === 0 && base.setting('architecture.coherency') === 0;
-        const perSecond = (one: Reading): string => formatNumber(Math.round(one.value(rate)));
-        const rival = `${perSecond(base)} ${sharesNothing ? 'with nothing shared' : `for “${base.label}”`}`;
-        const own = `${numberOf(run, 'agents')} handle${run.setting('agents') === 1 ? 's' : ''} ${perSecond(run)} requests a second, or ${rival}`;
-        const top = findTop(run, rate);
-        if (!top) return `The servers handle ${perSecond(run)} requests a second, or ${rival}.`;
-        if (top.from === top.last) return `Throughput still grows at ${top.last} servers: ${own}.`;
-        if (top.to === top.last) return `Throughput levels off by ${count(top.from, 'server')}: ${own}.`;
-        const subject = run.setting('architecture.coherency') ? 'With updates, throughput' : 'Throughput';
-        return `${subject} peaks ${top.from === top.to ? 'near' : `at ${top.from} to`} ${count(top.to, 'server')}: ${own}.`;
-      },
-    },
+    answer: { source: 'point', state: compareThroughput },
     suggestion: 'raise Servers to 48.',
     action: { set: { agents: 48 } },
     labels: {

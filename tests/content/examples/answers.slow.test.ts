@@ -39,8 +39,8 @@ it.each<[string, string, Value, RegExp]>([
   ['paxos-duel', 'protocol.timeoutMin', 2, /^Not with these timeouts/],
   ['two-phase-commit', 'faults.0.atSeconds', 1.68, /nobody is blocked/],
   ['healthcare', 'agents', 6, /milder cases pile up/],
-  ['votes-level-off', 'agents', 32, /^About 8 are enough: 1 sample solves .* 32 solve /],
-  ['how-far', 'agents', 48, /^With updates, throughput peaks at 9 to 16 servers: 48 handle/],
+  ['votes-level-off', 'agents', 32, /^About 8 votes are enough: they solve .* 32 votes solve /],
+  ['how-far', 'agents', 48, /^48 servers handle 4\d\d .* but only \d\d with a lock and updates/],
   ['sir-epidemic', 'protocol.contactRate', 0.1, /^Yes: at the peak.*, 3\.\d% are infected with fewer/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
@@ -49,6 +49,9 @@ it.each<[string, string, Value, RegExp]>([
 it.each([
   ['partition', [0, 1, 2], /neither protocol can commit/],
   ['raft', [0, 1, 2], /no agent can win an election/],
+  ['raft', [0], /majority is still running/],
+  ['talk', [0], /others keep sending/],
+  ['sequential-task', [2], /shorter chain has fewer handoffs/],
   ['pbft', [1, 2], /quorum is lost/],
   ['quorums', [1], /ask a crashed replica time out/],
 ])('%s after agents %j crash says %s', async (id, agents, sentence) => {
