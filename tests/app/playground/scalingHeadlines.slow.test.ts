@@ -75,7 +75,7 @@ describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
 
 it('says that sharing with everyone collapses, and gives the cause only if neighbours do better', async () => {
   expect((await open('hidden-picture')).headline).toMatch(/everyone collapses to \d+% .*because/);
-  const allCollapse = await open('hidden-picture', (designs) => designs.map(() => designs[2]));
+  const allCollapse = await open('hidden-picture', (designs) => designs.map(() => designs[1]));
   expect(allCollapse.headline).toContain('collapses');
   expect(allCollapse.headline).not.toContain('because');
 });
