@@ -37,7 +37,7 @@ function compareMessages(all: Reading, hub: Reading, gossip: Reading): string {
   const keepsSending = (run: Reading): boolean =>
     run.during(Math.max(0, run.duration - 2), run.duration).bySeed(`rate:${SENT}`)[0] > 0;
   return [hub, gossip].every(keepsSending)
-    ? `All-to-all sends ${messagesOf(all)} messages. The others keep sending, as an agent lacks news.`
+    ? 'The hub and gossip keep sending, because an agent still lacks some news.'
     : `All-to-all sends ${messagesOf(all)} messages, the hub ${messagesOf(hub)} and gossip ${messagesOf(gossip)}.`;
 }
 
@@ -123,7 +123,7 @@ export const communicationExamples: Example[] = defineExamples([
     suggestion: 'lower Agents to 8.',
     action: { set: { agents: 8 } },
     mainFigure: ELAPSED,
-    figures: [COVERAGE, SENT],
+    figures: [COVERAGE],
     labels: {
       [ELAPSED]: 'Time taken so far',
       [COVERAGE]: 'Agents reached',

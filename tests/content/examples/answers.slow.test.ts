@@ -50,8 +50,8 @@ it.each([
   ['partition', [0, 1, 2], /neither protocol can commit/],
   ['raft', [0, 1, 2], /no agent can win an election/],
   ['raft', [0], /majority is still running/],
-  ['talk', [0], /others keep sending/],
-  ['sequential-task', [2], /shorter chain has fewer handoffs/],
+  ['talk', [0], /hub and gossip keep sending/],
+  ['sequential-task', [2], /skips a crashed agent, which leaves fewer handoffs/],
   ['pbft', [1, 2], /quorum is lost/],
   ['quorums', [1], /ask a crashed replica time out/],
 ])('%s after agents %j crash says %s', async (id, agents, sentence) => {
