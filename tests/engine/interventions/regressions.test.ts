@@ -201,7 +201,7 @@ describe('a workload', () => {
 
   test('counts second opinions as demand on clinicians', () => {
     const environment = { id: 'triage', perHour: 6, minutes: [[30]], readers: 3, readMinutes: 15 };
-    expect(run({ environment }, 0).warnings.join()).toContain('Demand is 1.50 times');
+    expect(run({ environment }, 0).warnings.join()).toContain('With 3 opinions each, demand is 1.50 times');
   });
 });
 

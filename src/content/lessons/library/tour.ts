@@ -307,7 +307,7 @@ const steps: readonly Step[] = [
       outcome: 'Now five opinions win: consulting pays when there is time.',
     },
     notes:
-      'Patients who died or are overdue in the queue count as not helped, so that figure can be lower than the two bars suggest. Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
+      'Patients who died or are overdue in the queue count as too late. Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
   },
   {
     chapter: 'Conclusion',

@@ -134,10 +134,10 @@ it.each<Example>([
   [{ seconds: 44 * 60 }, { helped: 100, waiting: 1, isDone: 0 }],
   [{ seconds: 46 * 60 }, { helped: 50 }],
   [{ callAt: 0.99 }, { sensitivity: 0, helped: 0 }],
-  [{ prevalence: 0.1 }, { specificity: 100, correct: 100, helped: 200 / 3 }],
+  [{ prevalence: 0.1 }, { specificity: 100, correct: 100, helped: 200 / 3, misdiagnosed: 0 }],
   [
     { prevalence: 0.1, callAt: 0.05 },
-    { specificity: 0, correct: 0, helped: 0 },
+    { specificity: 0, correct: 0, helped: 0, misdiagnosed: 100 },
   ],
   [
     { worseMinutes: [[8, 12]] },

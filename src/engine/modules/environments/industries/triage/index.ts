@@ -158,8 +158,9 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     const consults = scenario?.architecture ? 0 : Math.min(values.readers, host.n) - 1;
     const load = (offeredLoad(values) + (values.perHour * consults * values.readMinutes) / 60) / host.n;
     if (load < 1) return [];
+    const demand = consults > 0 ? `With ${consults + 1} opinions each, demand` : 'Demand';
     return [
-      `Demand is ${formatFixed(load)} times the capacity of ${host.n} clinicians, so the queue grows and low-priority patients may never be seen.`,
+      `${demand} is ${formatFixed(load)} times the capacity, so the queue grows and mild cases may never be seen.`,
     ];
   },
 

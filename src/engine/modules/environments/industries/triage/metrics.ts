@@ -90,11 +90,23 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
     unit: '%',
     help: 'Percentage of diagnosed, deceased or overdue patients who were seen within target and diagnosed correctly.',
     better: 'more',
-    count: (state, host, values) => state.timelyAndCorrect + countFailures(state, host, values),
+    count: countOutcomes,
     // An overdue patient leaves the count while being seen, so differences of it mean nothing.
     sinceStartOnly: true,
     intermittent: true,
     read: (state, host, values) => successPercent(state.timelyAndCorrect, countFailures(state, host, values)),
+  },
+  {
+    id: 'misdiagnosed',
+    label: 'Misdiagnosed',
+    unit: '%',
+    help: 'Percentage of diagnosed, deceased or overdue patients who got a wrong diagnosis.',
+    better: 'less',
+    count: countOutcomes,
+    sinceStartOnly: true,
+    intermittent: true,
+    read: (state, host, values) =>
+      percent(state.falseNegatives + state.falsePositives, countOutcomes(state, host, values)),
   },
 ];
 
@@ -118,6 +130,10 @@ const successPercent = (successes: number, failures: number): number =>
   percent(successes, successes + failures);
 const countDiagnoses = (state: TriageState): number =>
   state.truePositives + state.falseNegatives + state.trueNegatives + state.falsePositives;
+
+function countOutcomes(state: TriageState, host: Host, values: Values): number {
+  return state.timelyAndCorrect + countFailures(state, host, values);
+}
 
 /** Patients who were seen late or misdiagnosed, who died, or who are still waiting past their target. */
 function countFailures(state: TriageState, host: Host, values: Values): number {

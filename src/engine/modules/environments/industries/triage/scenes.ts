@@ -49,14 +49,17 @@ const MEAN_WAITS: SceneTotals = {
 };
 
 const PATIENT: SceneStyle = { label: 'Patient', colour: 'grey' };
-const LATE: SceneStyle = { ...OVERDUE, label: 'Late' };
-const SECOND_OPINION: SceneStyle = { label: 'Second opinion', colour: 'purple', glyph: '?' };
+const LATE: SceneStyle = { ...OVERDUE, label: 'Too late' };
+const SECOND_OPINION: SceneStyle = { label: 'Second opinion', colour: 'ochre', glyph: '?' };
 const OUTCOMES: SceneTotals = {
   label: 'Patients so far',
   minScale: 100,
   bars: [
-    [{ label: 'Diagnosed correctly', colour: 'blue', metric: 'environment.correct' }],
-    [{ label: 'Seen in time', colour: 'grey', metric: 'environment.in-time' }],
+    [
+      { label: 'Helped', colour: 'blue', metric: 'environment.helped' },
+      { label: 'Misdiagnosed', colour: 'ink', metric: 'environment.misdiagnosed' },
+      { label: LATE.label, colour: LATE.colour },
+    ],
   ],
 };
 
