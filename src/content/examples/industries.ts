@@ -27,6 +27,7 @@ const jobShop = {
   unitSeconds: 6,
   transport: 'at-once',
 };
+const FINISH = 'environment.earliest-finish';
 const BREAKS_DOWN = 'faults.0.enabled';
 // Fraud and harmful posts are frequent enough that no single payment or post decides a run.
 const fraudReview = { id: 'fraud-review', alertFrom: 2, rate: 25, fraudShare: 0.03 };
@@ -189,15 +190,14 @@ export const industryExamples: Example[] = defineExamples([
     answer: {
       seeds: 12,
       state(...runs) {
-        const finish = 'environment.earliest-finish';
         const [local, central] = runs;
         if (local.setting('environment.rule') === 'plan' || central.setting('environment.rule') !== 'plan')
           return undefined;
         if (runs.some((run) => run.value('environment.operations') < 100))
-          return `The jobs need at least ${local.text(finish)} with the local rule, and at least ${central.text(finish)} with a plan.`;
+          return `The jobs need at least ${local.text(FINISH)} with the local rule, and at least ${central.text(FINISH)} with a plan.`;
         const breakdowns = local.setting(BREAKS_DOWN) ? 'with breakdowns, ' : '';
         return contrast(
-          finish,
+          FINISH,
           { ahead: 'No, but it saves time', behind: 'No', tied: 'Hardly' },
           ([byRule, byPlan]) => `${breakdowns}the jobs take ${byPlan} with a plan, and ${byRule} without`,
         )(local, central);
@@ -205,8 +205,10 @@ export const industryExamples: Example[] = defineExamples([
     },
     suggestion: 'let the machines break down.',
     action: { set: { [BREAKS_DOWN]: true } },
+    mainFigure: FINISH,
     labels: {
       agents: 'Machines',
+      [FINISH]: 'Finish time, at the earliest',
       [BREAKS_DOWN]: 'Machines break down',
       'environment.rule': 'Which job goes next',
       'makespan-ratio': 'Finish time ÷ ideal time',
@@ -227,9 +229,11 @@ export const industryExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Schedule',
-      charts: ['environment.earliest-finish'],
+      charts: [FINISH],
       controls: [BREAKS_DOWN, 'environment.jobs', 'environment.rule'],
       pace: 1200,
+      // By then the two schedules differ.
+      start: 1.5 * HOUR,
       duration: 6 * HOUR,
     },
   },

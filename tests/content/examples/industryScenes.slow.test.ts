@@ -217,31 +217,42 @@ describe('a job shop, with local dispatching or a plan', () => {
     expect(drops).toEqual(isInOperation.map((isRunning) => (isRunning ? 1 : 0)));
   });
 
-  it('marks the operations that hold up the longest job, which fill its waits', () => {
+  it('marks the operations that hold up the last job, which fill its waits', () => {
     const [{ bars, route = [] }] = open('manufacturing').sceneAt('schedule', 6000).schedules;
     const own = bars.filter(({ text }) => text === 'Job 2');
     // Each leg of the route ends where the job's next operation starts, so a long leg is a wait.
     expect(route.map(({ lane, to }) => [lane, to])).toEqual(own.map(({ lane, from }) => [lane, from]));
     const waits = route.filter(({ from, to }) => to - from > 30);
-    const ahead = bars.filter(({ style }) => style.label === 'Holds up job 2');
+    const ahead = bars.filter(({ style }) => style.label === 'Holds up the blue job');
     expect(waits).toHaveLength(2);
     // It waits behind three operations on machine 1, and five on machine 4.
     expect(ahead.map(({ lane }) => lane).toSorted()).toEqual([1, 1, 1, 4, 4, 4, 4, 4]);
     for (const { to } of waits) expect(ahead.some((bar) => Math.abs(bar.to - to) < 1)).toBe(true);
   });
 
-  it('blames the machine that the longest job waits for, also after a breakdown interrupted it', () => {
+  it('blames the machine that the last job waits for, also after a breakdown interrupted it', () => {
     const breakdown: Command[] = [
       { time: 1000, do: 'crash', agent: 1 },
       { time: 1030, do: 'restart', agent: 1 },
     ];
     const [{ bars }] = open('manufacturing', MAIN, breakdown).sceneAt('schedule', 8000).schedules;
     const own = bars.filter(({ text }) => text === 'Job 2');
-    const ahead = bars.filter(({ style }) => style.label === 'Holds up job 2');
+    const ahead = bars.filter(({ style }) => style.label === 'Holds up the blue job');
     // The interrupted operation has two bars.
     expect(own).toHaveLength(OPERATIONS_PER_JOB + 1);
     expect(ahead.filter(({ from }) => from > 1030)).not.toEqual([]);
     for (const bar of ahead) expect(own.find(({ from }) => from >= bar.to)?.lane).toBe(bar.lane);
+  });
+
+  it('follows the longest job, and in the end the one that reaches the finish line', () => {
+    const { sceneAt } = open('manufacturing', BASELINE);
+    const [running] = sceneAt('schedule', 1000).schedules;
+    expect(running.bars.find(({ text }) => text)).toMatchObject({
+      text: 'Job 2',
+      style: { label: 'Longest job' },
+    });
+    const [{ bars, finish }] = sceneAt('schedule', 6000).schedules;
+    expect(bars.findLast(({ style }) => style.label === 'Last job to finish')?.to).toBe(finish);
   });
 
   it('draws a schedule up to the playhead, and its finish line at the makespan', () => {

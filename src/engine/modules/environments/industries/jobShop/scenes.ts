@@ -1,7 +1,7 @@
 /**
  * The job shop's pictures: a Gantt chart, each job's route, and the machines' queues. The Gantt chart follows
- * the job with the most work, and marks the operations that hold it up. Work is in the shop's units of `unitSeconds`,
- * and times are in seconds. A job's `progress` counts its finished operations. An idle machine's `currentJob` is -1.
+ * one job, and marks the operations that hold it up. Work is in the shop's units of `unitSeconds`, and times are in
+ * seconds. A job's `progress` counts its finished operations. An idle machine's `currentJob` is -1.
  */
 import { formatNumber } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
@@ -26,6 +26,9 @@ type Wait = Omit<Operation, 'job'>;
 const MAX_BARS = 3000;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
 const HORIZON_FACTOR = 1.5;
+const LONGEST: SceneStyle = { label: 'Longest job', colour: 'blue' };
+const LAST: SceneStyle = { label: 'Last job to finish', colour: 'blue' };
+const BLOCKING: SceneStyle = { label: 'Holds up the blue job', colour: 'wrong', pale: true };
 const OTHER: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
 const TO_DO: SceneStyle = { label: 'Other jobs', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
@@ -45,8 +48,6 @@ function findLongestJob({ shop }: JobShopState): number {
   const work = shop.jobs.map((operations) => operations.reduce((sum, { duration }) => sum + duration, 0));
   return work.reduce((longest, amount, job) => (amount > work[longest] ? job : longest), 0);
 }
-
-const styleLongest = (job: number): SceneStyle => ({ label: `Job ${job + 1}, the longest`, colour: 'blue' });
 
 /** When a job waited for each machine: before each operation that it has started, and until `now` for the next. */
 function listWaits(state: JobShopState, job: number, started: readonly Operation[], now: number): Wait[] {
@@ -79,7 +80,7 @@ function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values
       if (index < progress[job]) return { style: DONE, text: '✓' };
       const isRunning = index === progress[job] && currentJob[machine] === job;
       return {
-        style: job === longestJob ? styleLongest(job) : TO_DO,
+        style: job === longestJob ? LONGEST : TO_DO,
         text: `M${machine + 1}`,
         mark: isRunning ? 'On its machine' : undefined,
       };
@@ -121,24 +122,23 @@ function listBreakdownBars(state: JobShopState, host: Host, end: number): Bar[] 
   return bars;
 }
 
-/** A Gantt chart with a lane for each machine, and the longest job's route through them. */
+/** A Gantt chart with a lane for each machine, and the route of the longest job, or in the end of the last one. */
 function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
   const { shop } = state;
-  const longestJob = findLongestJob(state);
+  const finish = state.jobsDone === shop.jobs.length ? state.finishedAt : undefined;
+  const [followed, style] = finish === undefined ? [findLongestJob(state), LONGEST] : [state.lastJob, LAST];
   const operations = listOperations(state, host.now);
-  const ofLongestJob = operations.filter(({ job }) => job === longestJob);
-  const waits = listWaits(state, longestJob, ofLongestJob, host.now);
-  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'wrong', pale: true };
+  const started = operations.filter(({ job }) => job === followed);
+  const waits = listWaits(state, followed, started, host.now);
   function toBar(operation: Operation): Bar {
     const { machine: lane, job, from, to } = operation;
-    if (job === longestJob) return { lane, from, to, style: styleLongest(job), text: `Job ${job + 1}` };
-    return { lane, from, to, style: causesWait(operation, waits, unitSeconds) ? blocking : OTHER };
+    if (job === followed) return { lane, from, to, style, text: `Job ${job + 1}` };
+    return { lane, from, to, style: causesWait(operation, waits, unitSeconds) ? BLOCKING : OTHER };
   }
   const lanes = state.queues.map((_, machine) => ({
     name: `Machine ${machine + 1}`,
     agent: machineAgent(host, machine),
   }));
-  const finish = state.jobsDone === shop.jobs.length ? state.finishedAt : undefined;
   const schedule = {
     label: 'Machines',
     lanes,
