@@ -22,7 +22,8 @@ export class OutcomeTurns {
       outcomes.filter((outcome) => outcome.row === 0 || !outcome.isPlain),
       (outcome) => isGood(outcome) === this.wasGood,
       (outcome) => this.lastTurns.get(keyOf(outcome)) ?? -1,
-      (outcome) => outcome.isPlain === true,
+      // A wrong part needs no showing first, so the stage then opens on a solved task.
+      (outcome) => outcome.isPlain === true || outcome.has === 'error',
     );
   }
 

@@ -90,7 +90,8 @@ function placeColumns(draft: Draft, ends: Ends, hierarchy: Hierarchy): Pick<Tree
   const hasManagers = levels.length > 1;
   const flatWorkerShare = draft.isNarrow ? 0.2 : 0.17;
   const usualShares = hasManagers ? [0.15, 0.84] : [flatWorkerShare, 0.82];
-  const [workerShare, orchestratorShare] = isDispatching(draft.replay) ? [0.64, 0.27] : usualShares;
+  const dispatchShares = draft.isNarrow ? [0.64, 0.27] : [0.78, 0.33];
+  const [workerShare, orchestratorShare] = isDispatching(draft.replay) ? dispatchShares : usualShares;
   const levelShare = Math.abs(orchestratorShare - workerShare) / levels.length;
 
   const prefix = draft.replay.orchestrator < 0 ? undefined : 'W';
