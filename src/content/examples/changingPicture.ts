@@ -21,13 +21,12 @@ export const changingPictureExamples = defineExamples([
       state: unlessMissing(TRACKING, 'The picture does not change', (sharing, alone) => {
         const gain = sharing.value(TRACKING) >= KEEPING_UP ? 'Yes' : 'Only partly';
         const verdict = relationOf(TRACKING, sharing, alone) === 'ahead' ? gain : 'Sharing does not help';
-        const facts = `on average, guesses match it ${sharing.text(TRACKING)} with neighbours, and ${alone.text(TRACKING)} alone`;
+        const facts = `on average, agents get ${sharing.text(TRACKING)} of the picture right together, and ${alone.text(TRACKING)} alone`;
         return conclude(sharing, TRACKING, verdict, facts);
       }),
     },
     suggestion: 'lower Time between changes to 5 s.',
     action: { set: { 'environment.changeSeconds': 5 } },
-    mainFigure: TRACKING,
     drawing: 'environment.drawing',
     labels: { [TRACKING]: 'Average match', 'environment.clues': 'Pixels that each sees' },
     sliderRanges: { agents: [1, 64], 'environment.changeSeconds': [5, 60] },
@@ -51,7 +50,6 @@ export const changingPictureExamples = defineExamples([
       colour: 'guess',
       size: 'none',
       smoothing: 3,
-      window: 0,
       start: 52,
       pace: 4,
       duration: 180,

@@ -33,7 +33,7 @@ function describeTop(run: Reading): string | undefined {
     : `Only up to about ${count(top.from, 'boat')}`;
 }
 
-const formatCatch = (run: Reading): string => formatRounded(run.value(CATCH), 1);
+const formatCatch = (run: Reading): string => `${formatRounded(run.value(CATCH), 1)}\u00a0tonnes`;
 
 function describeCatch(own: Reading, other: Reading): string {
   const boats = numberOf(own, 'agents');
@@ -41,7 +41,7 @@ function describeCatch(own: Reading, other: Reading): string {
   const rival = isSame
     ? 'whatever the fee'
     : `or ${formatCatch(other)} if ${describeFee(numberOf(other, FEE))}`;
-  const facts = `${boats === 1 ? 'one catches' : `${boats} catch`} ${formatCatch(own)} in all, ${rival}`;
+  const facts = `${boats === 1 ? 'one boat' : `a fleet of ${boats}`} catches ${formatCatch(own)}, ${rival}`;
   return conclude(own, CATCH, describeTop(own), facts);
 }
 
@@ -52,7 +52,7 @@ export const commonsExamples = defineExamples([
     title: 'The tragedy of the commons',
     question: 'Do more boats catch more fish?',
     description:
-      'Each boat learns whether fishing pays for itself. One alone catches 1, and every other boat at sea lowers that.',
+      'Each boat learns whether fishing pays for itself. One alone catches a tonne, and every other boat at sea lowers that.',
     summary:
       'Selfish boats go out until fishing hardly pays. A fee equal to the harm that each does keeps the catch at its best.',
     answer: { source: 'curve', state: unlessMissing(CATCH, 'The boats do not fish', describeCatch) },
@@ -66,7 +66,7 @@ export const commonsExamples = defineExamples([
       agents: 'Boats',
       'environment.crowding': 'Harm to each other boat',
       [FEE]: 'Share of harm paid',
-      [CATCH]: 'Fleet’s average catch',
+      [CATCH]: 'Whole fleet’s mean catch',
     },
     sliderRanges: { agents: [1, 36], 'environment.crowding': [0, 0.2] },
     stillAt: 10,

@@ -11,17 +11,16 @@ const triage = { id: 'triage', perHour: 15, refer: 'anyone' };
 
 const NUMBERS = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-const spell = (opinions: number): string => NUMBERS[opinions - 1];
-const nameOpinions = (opinions: number): string => `${spell(opinions)} opinion${opinions === 1 ? '' : 's'}`;
+const nameOpinions = (opinions: number): string =>
+  `${NUMBERS[opinions - 1]} opinion${opinions === 1 ? '' : 's'}`;
 
-/** The fewest clinicians with which more opinions lead, up to the end of the curve. */
-function findReversal(few: Reading, many: Reading): number | undefined {
-  const [fewPoints, manyPoints] = [few, many].map((run) => run.curve?.points ?? []);
-  if (fewPoints.length !== manyPoints.length) return undefined;
-  const lastWithoutLead = manyPoints.findLastIndex(
-    ({ run }, i) => relationOf(HELPED, run, fewPoints[i].run) !== 'ahead',
+/** Whether fewer opinions lead now, and more opinions at the end of the curve, where there are more clinicians. */
+function reversesWithStaff(few: Reading, many: Reading): boolean {
+  const [fewAtEnd, manyAtEnd] = [few, many].map((run) => run.curve?.points.at(-1));
+  if (!fewAtEnd || !manyAtEnd || manyAtEnd.at <= numberOf(few, 'agents')) return false;
+  return (
+    relationOf(HELPED, few, many) === 'ahead' && relationOf(HELPED, manyAtEnd.run, fewAtEnd.run) === 'ahead'
   );
-  return lastWithoutLead < 0 ? undefined : manyPoints.at(lastWithoutLead + 1)?.at;
 }
 
 function compareOpinions(...runs: Reading[]): string | undefined {
@@ -30,9 +29,8 @@ function compareOpinions(...runs: Reading[]): string | undefined {
   const [fewer, more] = [few, many].map((run) => numberOf(run, OPINIONS));
   const staff = count(numberOf(few, 'agents'), 'clinician');
   const helps = fewer === 1 ? 'helps' : 'help';
-  const facts = `With ${staff}, ${nameOpinions(fewer)} ${helps} ${few.text(HELPED)} of patients, and ${spell(more)} help ${many.text(HELPED)}.`;
-  const reversal = findReversal(few, many);
-  return reversal ? `${facts} From about ${reversal} clinicians on, ${spell(more)} win.` : facts;
+  const facts = `With ${staff}, ${nameOpinions(fewer)} ${helps} ${few.text(HELPED)} of patients, and ${nameOpinions(more)} help ${many.text(HELPED)}.`;
+  return reversesWithStaff(few, many) ? `${facts} More staff reverses that.` : facts;
 }
 
 export const doctorExamples: Example[] = defineExamples([

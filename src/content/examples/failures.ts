@@ -5,7 +5,6 @@ import type { Example } from './example.ts';
 import {
   conclude,
   contrast,
-  count,
   NOTABLE_FAILURES,
   numberOf,
   relationOf,
@@ -25,12 +24,15 @@ const CRASH_LABELS = {
   'faults.0.lastsSeconds': 'Time to restart',
 };
 
+const compareQuorums = (all: Reading, majority: Reading): string =>
+  `${all.text(IN_TIME)} of answers are in time if all agents are needed, and ${majority.text(IN_TIME)} if a majority will do.`;
+
 function compareClusters(all: Reading, majority: Reading, small: Reading): string {
   const agents = numberOf(all, 'agents');
-  const reference = agents === SMALL_CLUSTER ? '' : `, and ${small.text(IN_TIME)} with ${SMALL_CLUSTER}`;
-  const facts = `${all.text(IN_TIME)} of answers are in time with ${count(agents, 'agent')}${reference}. If a majority will do, ${majority.text(IN_TIME)} are`;
-  const isWorse = agents > SMALL_CLUSTER && relationOf(IN_TIME, all, small) === 'behind';
-  return conclude(all, IN_TIME, isWorse ? 'Yes, if all are needed' : undefined, facts);
+  if (agents <= SMALL_CLUSTER || relationOf(IN_TIME, all, small) !== 'behind')
+    return compareQuorums(all, majority);
+  const facts = `timely answers fall from ${small.text(IN_TIME)} with ${SMALL_CLUSTER} agents to ${all.text(IN_TIME)} with ${agents}. A majority delivers ${majority.text(IN_TIME)}`;
+  return conclude(all, IN_TIME, 'Yes, if all are needed', facts);
 }
 
 function compareOutages(monolith: Reading, services: Reading): string {
@@ -76,8 +78,7 @@ export const failureExamples: Example[] = defineExamples([
       source: 'point',
       baselines: [{ agents: SMALL_CLUSTER }],
       state: compareClusters,
-      inThisRun: (all, majority) =>
-        `${all.text(IN_TIME)} of requests are answered in time if all agents are needed, and ${majority.text(IN_TIME)} with a majority.`,
+      inThisRun: compareQuorums,
     },
     suggestion: 'raise Agents to 25.',
     action: { set: { agents: 25 } },

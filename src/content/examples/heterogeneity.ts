@@ -1,8 +1,9 @@
 /** Examples of teams whose members differ in skill, motive or honesty. */
 import { relateSeeds } from '../../analysis/statistics/relation.ts';
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { conclude, contrast, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
+import { asSentence, conclude, contrast, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
 import { MAJORITY_VOTE, taskStream, teamNetwork } from './teamSettings.ts';
 
 // Names for published ids.
@@ -25,6 +26,9 @@ const voters = {
 const oneAttempt = { id: 'centralized', tests: false, tries: 'once', budget: 100 };
 const paidTeam = { ...oneAttempt, effortCost: 0.2 };
 
+const describeQuarantine = (guarded: Reading, open: Reading): string =>
+  `the team solves ${guarded.text('environment.allRight')} of tasks with quarantine, and ${open.text('environment.allRight')} without`;
+
 export const heterogeneityExamples: Example[] = defineExamples([
   {
     id: 'specialists',
@@ -32,9 +36,9 @@ export const heterogeneityExamples: Example[] = defineExamples([
     title: 'Specialists and generalists',
     question: 'Do specialists beat generalists?',
     description:
-      'Each step of a task needs one skill, shown as a letter. An orchestrator decides which worker gets it.',
+      'Each part of a task needs one skill, shown as a letter. An orchestrator decides which worker gets it.',
     summary:
-      'Specialists beat generalists because the orchestrator gives each step to a worker with the skill for it.',
+      'Specialists beat generalists because the orchestrator gives each part to a worker with the skill for it.',
     answer: {
       source: 'point',
       state: unlessMissing(
@@ -142,15 +146,10 @@ export const heterogeneityExamples: Example[] = defineExamples([
         if (!run.has(dishonest)) return 'The team has no dishonest member to find.';
         if (!run.has(honest)) return 'The team has no honest member.';
         const relation = relateSeeds(run.bySeed(dishonest), run.bySeed(honest));
-        const [guarded, open] = [run, unguarded].map((one) => one.text('environment.allRight'));
-        const facts = `the team solves ${guarded} of tasks with quarantine, and ${open} without`;
-        return conclude(
-          run,
-          honest,
-          relation === 'behind' ? 'Yes, low trust exposes them' : 'Not reliably',
-          facts,
-        );
+        const verdict = relation === 'behind' ? 'Yes, low trust exposes them' : 'Not reliably';
+        return conclude(run, honest, verdict, describeQuarantine(run, unguarded));
       },
+      inThisRun: (run, unguarded) => asSentence(describeQuarantine(run, unguarded)),
     },
     suggestion: 'raise Dishonest agents to 60%.',
     action: { set: { 'population.dishonest': 0.6 }, from: 150 },
@@ -178,7 +177,8 @@ export const heterogeneityExamples: Example[] = defineExamples([
       colour: 'standing',
       controls: ['agents', 'population.dishonest', 'population.skill', 'remedies.0.below'],
       pace: 6,
-      fastForward: [30, 100],
+      // By then the dishonest agents have been found.
+      start: 50,
       duration: 300,
       window: 0,
       seeds: 12,

@@ -62,7 +62,7 @@ function compareKnowing(together: Reading, alone: Reading): string | undefined {
     KNOWING,
     YES_IF_HIGHER,
     ([sharing, single]) =>
-      `after ${together.text('world.seconds', seconds)}, ${sharing} of the agents know the way if they share, and ${single} if not`,
+      `within ${together.text('world.seconds', seconds)}, ${sharing} of the agents learn the way if they share, and ${single} if not`,
   )(together.during(0, seconds), alone.during(0, seconds));
 }
 
@@ -102,14 +102,16 @@ export const learningExamples: Example[] = defineExamples([
     label: 'Sharing',
     pinned: { 'No communication': { topology: { id: 'gnp', by: 'probability', probability: 0 } } },
     view: {
+      main: 'environment',
+      panel: 'Agents on each arm',
       charts: ['environment.optimal'],
       scaling: { tile: true },
       controls: ['agents', 'network.meanSeconds', 'network.loss'],
       colour: 'choice',
       pace: 1.5,
       duration: 60,
-      // Until then, every agent tries each option once.
-      start: 5,
+      // In the first five rounds, every agent tries each option once.
+      start: 8,
     },
   },
   {

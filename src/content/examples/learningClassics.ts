@@ -291,7 +291,7 @@ export const classicLearningExamples: Example[] = defineExamples([
           'learner.efficiency',
           runs[0].setting('faults.0.times') === 1 ? {} : { behind: 'It stalls everyone' },
           ([waiting, notWaiting]) =>
-            `training runs at ${waiting} of full speed, and ${notWaiting} without waiting`,
+            `training runs at ${waiting} of full speed if all wait, and at ${notWaiting} if they do not`,
         )(...runs),
     },
     suggestion: 'lower Slowdown factor to 1.',

@@ -13,7 +13,7 @@ export const recommenderExamples = defineExamples([
     title: 'Recommenders that share clicks',
     question: 'Should recommenders share what their audiences like?',
     description:
-      'Each tries out shows on its own audience, and learns from the clicks. A show’s fans are the audiences that like it best.',
+      'Each dot is a recommender that tries shows on its own audience. A show’s fans are the audiences that like it best.',
     summary: 'Shared clicks find the favourite show sooner if tastes are alike, and mislead if they differ.',
     answer: {
       source: 'point',
@@ -25,7 +25,8 @@ export const recommenderExamples = defineExamples([
             ahead: differ ? 'Yes, at these tastes' : 'Yes, if tastes are alike',
             behind: differ ? 'Not if tastes differ this much' : 'No',
           },
-          ([sharing, alone]) => `they pick the favourite ${sharing} of the time, against ${alone} alone`,
+          ([sharing, alone]) =>
+            `recommenders pick the best show ${sharing} of the time if they share, and ${alone} alone`,
         )(...runs);
       },
     },

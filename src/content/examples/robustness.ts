@@ -65,7 +65,7 @@ export const robustnessExamples: Example[] = defineExamples([
     },
     suggestion: 'lower Agents to 3.',
     action: { set: { agents: 3 } },
-    labels: { [RIGHT]: 'Votes that are right', success: 'Votes that are right' },
+    labels: { [RIGHT]: 'Correct answers', success: 'Correct answers' },
     sliderRanges: { agents: [3, 31], 'environment.difficulty': [0.3, 0.9] },
     nameRun(setting) {
       const correlation = formatShare(Number(setting('architecture.correlation')), 2);
@@ -107,7 +107,7 @@ export const robustnessExamples: Example[] = defineExamples([
       source: 'point',
       state: achieves('environment.spread', ([coded, plain], [run]) => {
         const size = 1 + numberOf(run, 'remedies.0.spares') / numberOf(run, 'remedies.0.parts');
-        return `with parity it reaches ${coded} of agents instead of ${plain}, for ${Number(size.toFixed(2))} times the data`;
+        return `with spare fragments, ${coded} of agents get it, against ${plain} without. That takes ${Number(size.toFixed(1))} times the data`;
       }),
     },
     suggestion: 'lower Parity fragments to 1.',
@@ -178,8 +178,7 @@ export const robustnessExamples: Example[] = defineExamples([
     },
     stillAt: 9,
     slidersReplayFrom: 5,
-    slidersResumeAt: 4,
-    replayAt: 15,
+    replayAt: 17,
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {
       agents: 100,
@@ -206,6 +205,8 @@ export const robustnessExamples: Example[] = defineExamples([
       colour: 'component',
       size: 'degree',
       pace: 1.2,
+      // Just before the attack.
+      start: 4,
       duration: 20,
     },
   },

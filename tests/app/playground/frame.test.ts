@@ -26,7 +26,7 @@ describe('the charts beside a picture', () => {
   });
 
   it('include a live curve where something changes over time, also if only one chart fits', () => {
-    for (const id of ['incentives', 'trust', 'self-healing', 'crdts', 'two-phase-commit', 'cliff'])
+    for (const id of ['incentives', 'self-healing', 'crdts', 'two-phase-commit', 'cliff'])
       expect(fitFrame(planFrame(catalog, open(id), true), 1, false), id).toEqual({ live: 1, curves: 0 });
   });
 
@@ -47,7 +47,7 @@ describe('the charts beside a picture', () => {
     expect(cards).toHaveLength(28);
     for (const { id, document } of cards)
       expect(planFrame(catalog, document, true), id).toMatchObject({ live: 1, curves: 1 });
-    for (const id of ['team-designs', 'how-far'])
+    for (const id of ['team-designs', 'how-far', 'trust'])
       expect(fitFrame(planFrame(catalog, open(id), true), 1, false), id).toEqual({ live: 0, curves: 1 });
   });
 

@@ -7,14 +7,14 @@ import { expect, test } from './fixture.ts';
 test('a rate shows the present up to the playhead, or the mean since the start', async ({ playground }) => {
   await playground.openExample('shared-learning');
   await playground.seek(0.5);
-  const chart = playground.chart('Optimal action rate');
+  const chart = playground.chart('Best option picked');
   await expect(chart).toContainText('last 5 s');
   await expect(chart.getByRole('img').first()).toHaveAccessibleName(/No communication: from .* at 30 s\./);
-  expect(await playground.lastValue('Optimal action rate')).toBeGreaterThan(90);
+  expect(await playground.lastValue('Best option picked')).toBeGreaterThan(90);
   await playground.show('Charts');
   await playground.choose('Window', 'Window: since start');
   await expect(chart.locator('.viz-heading')).toContainText('since start');
-  expect(await playground.lastValue('Optimal action rate')).toBeLessThan(80);
+  expect(await playground.lastValue('Best option picked')).toBeLessThan(80);
 });
 
 test('an outage and a recovery show in full', async ({ playground }) => {

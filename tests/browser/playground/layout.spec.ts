@@ -126,9 +126,9 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await playground.openExample('shared-learning');
-  const curve = playground.chart('Optimal action rate');
+  const curve = playground.chart('Best option picked');
   await expect(curve).toBeInViewport(whole);
-  await expect(playground.view.getByText('Optimal action rate').first()).toBeVisible();
+  await expect(playground.view.getByText('Best option picked').first()).toBeVisible();
   await expect(page.getByText('Browse examples')).toBeInViewport(whole);
   await expect(page.getByRole('tab', { name: 'Code' })).toBeInViewport(whole);
   for (const name of ['Agents', 'Packet loss'])

@@ -97,14 +97,14 @@ test('agent names stay text in SVG and CSV', async ({ playground, page }) => {
 });
 
 test('a run is recorded as a video that plays', { tag: '@all' }, async ({ playground, page, context }) => {
-  await playground.openExample('shared-learning');
+  await playground.openExample('self-healing');
   await playground.showAlone();
   await playground.click('Export Network');
   await playground.click('Record video');
   await playground.button('Play').click();
   await expect
     .poll(async () => Number.parseFloat((await playground.clock.textContent())?.replace(/.*ms/, '0') ?? ''))
-    .toBeGreaterThan(2);
+    .toBeGreaterThan(6);
   const file = await download(page, 'Stop recording');
   await playground.button('Pause').click();
   // The application's content security policy allows no media, so the file is played in a blank page.

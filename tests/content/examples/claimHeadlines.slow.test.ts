@@ -16,9 +16,10 @@ it.each<[string, string, Value, RegExp]>([
     /^One agent finishes 14 steps in time, and 64 agents finish only 11 steps/,
   ],
   ['larger-tasks', 'environment.parallelShare', 1, /64 agents finish at least 200 steps\.$/],
-  ['commons', 'agents', 6, /6 catch 3\.6 in all, whatever the fee\.$/],
+  ['commons', 'agents', 6, /a fleet of 6 catches 3\.6\stonnes, whatever the fee\.$/],
   ['commons', 'environment.crowding', 0, /^Yes, up to at least 23 boats/],
   ['commons', 'environment.fee', 0.5, /^Only up to about \d+ boats/],
+  ['doctors', 'agents', 16, /^With 16 clinicians, .* five opinions help \d+%\.$/],
   ['recommenders', 'environment.spread', 0.3, /^Not if tastes differ/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);

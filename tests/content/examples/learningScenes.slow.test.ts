@@ -60,7 +60,7 @@ describe('agents on the arms of a bandit', () => {
     const stuck = total(countAgents(greedy).slice(0, 3));
     expect(total(countAgents(greedy))).toBe(30);
     expect(total(countAgents(greedy, 'Exploring'))).toBe(0);
-    expect(countAgents(greedy, 'On the best arm')).toEqual([0, 0, 0, 30 - stuck]);
+    expect(countAgents(greedy, 'On the best option')).toEqual([0, 0, 0, 30 - stuck]);
     expect(greedy.bracket).toEqual({ from: 0, to: 2, text: `${stuck} stay on a worse arm` });
   });
 
@@ -202,7 +202,7 @@ it('shows requests that are late during an outage if all agents are needed, and 
   const countSinceCrash = ({ points }: PlotScene, outcome: string): number =>
     points.filter(({ at, style }) => at[0] > outageStart && style.label === outcome).length;
   expect(outages).toHaveLength(1);
-  expect(listLabels(all)[0]).toMatch(/^1 of 9 down, \d+ requests wait$/);
+  expect(listLabels(all)[0]).toMatch(/^1 of 9 down, \d+ unanswered$/);
   expect(countSinceCrash(all, 'In time')).toBe(0);
   expect(countSinceCrash(all, 'Too late')).toBeGreaterThan(10);
   expect(countSinceCrash(majority, 'In time')).toBeGreaterThan(10);

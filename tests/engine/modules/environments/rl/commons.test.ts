@@ -58,7 +58,10 @@ it('draws each boat’s catch and loss in proportion', () => {
   const { points, landmarks = [] } = boatsScene(state, host, values);
   const heights = (name: string): number[] =>
     points.flatMap((one) => (one.name === name ? (one.room?.[1] ?? []) : []));
-  expect(landmarks.map(({ text }) => text)).toEqual(['3 at sea: each catches 0.75, pays 0.25', '1 in port']);
+  expect(landmarks.map(({ text }) => text)).toEqual([
+    'Now 3 at sea: each catches 0.75, pays 0.25',
+    '1 in port',
+  ]);
   expect(heights('Catch')).toHaveLength(3);
   expect(heights('Catch')[0] / heights('Lost to other boats')[0]).toBeCloseTo(3);
 });
@@ -69,8 +72,8 @@ it('names the shows, and counts their fans and recommenders', () => {
   expect(
     stacks.map(({ label, note, groups: [right, wrong] }) => [label, note, right.count, wrong.count]),
   ).toEqual([
-    ['Drama', '4 fans', 3, 0],
-    ['News', '0 fans', 0, 1],
+    ['Drama', 'Favourite', 3, 0],
+    ['News', '', 0, 1],
   ]);
 });
 

@@ -66,7 +66,7 @@ export function boatsScene(crowd: Crowd, { alive }: Host, values: Values): PlotS
     landmarks: [
       {
         at: [0, 0.96],
-        text: atSea.length > 0 ? `${atSea.length} at sea: ${result}${fee}` : 'None at sea',
+        text: atSea.length > 0 ? `Now ${atSea.length} at sea: ${result}${fee}` : 'None at sea',
         isLarge: true,
         anchor: 'start',
       },
