@@ -125,13 +125,13 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });
-  await playground.openExample('shared-learning');
-  const curve = playground.chart('Best option picked');
+  await playground.openExample('changing-picture');
+  const curve = playground.chart('Match with the picture');
   await expect(curve).toBeInViewport(whole);
-  await expect(playground.view.getByText('Best option picked').first()).toBeVisible();
+  await expect(playground.view.getByText('Match with the picture').first()).toBeVisible();
   await expect(page.getByText('Browse examples')).toBeInViewport(whole);
   await expect(page.getByRole('tab', { name: 'Code' })).toBeInViewport(whole);
-  for (const name of ['Agents', 'Packet loss'])
+  for (const name of ['Time between changes', 'Agents'])
     await expect(page.getByRole('slider', { name })).toBeInViewport(whole);
   expect(await page.evaluate(countControls)).toBeLessThanOrEqual(22);
   expect(await findings(page)).toEqual([]);
