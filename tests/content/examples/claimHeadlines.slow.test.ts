@@ -17,7 +17,7 @@ it.each<[string, string, Value, RegExp]>([
   ],
   ['larger-tasks', 'environment.parallelShare', 1, /64 agents finish at least 200 steps\.$/],
   ['commons', 'agents', 6, /a fleet of 6 catches 3\.6\stonnes, whatever the fee\.$/],
-  ['commons', 'environment.crowding', 0, /^Yes, up to at least 23 boats/],
+  ['commons', 'environment.crowding', 0, /^Yes, up to at least 24 boats/],
   ['commons', 'environment.fee', 0.5, /^Only up to about \d+ boats/],
   ['doctors', 'agents', 16, /^With 16 clinicians, .* five opinions help \d+%\.$/],
   ['recommenders', 'environment.spread', 0.3, /^Not if tastes differ/],
