@@ -143,7 +143,7 @@ export const failureExamples: Example[] = defineExamples([
       agents: 'Machines',
       'architecture.crashing': 'Calls that crash',
       [MISSED]: 'Requests missed',
-      [DEGRADED]: 'Answers without Reviews',
+      [DEGRADED]: 'Reviews left out',
     },
     keywords: 'monolith, microservices, fault isolation, blast radius, graceful degradation, bulkhead, bug',
     scenario: {

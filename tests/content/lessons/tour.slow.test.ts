@@ -92,6 +92,7 @@ const claims: Record<string, Claims> = {
     after(run) {
       expect(run['world.alive']).toBe(4);
       above(run['protocol.term'], 1);
+      expect(run['world.broken']).toBe(0);
       below(run['protocol.leaderless'], 0.7);
     },
   },
@@ -104,7 +105,7 @@ const claims: Record<string, Claims> = {
       if (!hasShared) expect(sharing[TRIPS]).toBe(alone[TRIPS]);
     },
   },
-  'Selfish agents': { before: (run) => below(run[EFFORT], 55), after: (run) => above(run[EFFORT], 60) },
+  'Different goals': { before: (run) => below(run[EFFORT], 55), after: (run) => above(run[EFFORT], 60) },
   'Different speeds': { before: (run) => below(run[MATCH], 55), after: allHavePicture },
   Liars: { before: (run) => below(run[HAVE], 46 - 12), after: (run) => above(run[HAVE], 43) },
   'A noisy network': { before: (run) => below(run[MATCH], 20), after: allHavePicture },

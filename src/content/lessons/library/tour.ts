@@ -32,7 +32,7 @@ const steps: readonly Step[] = [
   {
     chapter: 'AI agents',
     title: 'One agent is not enough',
-    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Good guesses turn blue. Try 8 agents.',
+    text: 'Each agent sees a few pixels of a hidden picture, and trades guesses with neighbours. Sure, correct guesses turn blue. Try 8 agents.',
     ...playableExample('hidden-picture', {
       changes: { ...withFaults(), agents: 1 },
       views: withChart,
@@ -49,7 +49,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'A team of AI agents',
-    text: 'Rows replay one simulated task. With independent parts, the team solves more overall. Slide to 0%: each part needs the last.',
+    text: 'Rows replay one simulated task. With independent parts, the team solves more tasks overall. Slide to 0% to chain the parts.',
     ...playableExample('team-designs', {
       views: ['compare'],
       view: { charts: ['environment.allRight'], start: 1200, duration: 3600, window: 0 },
@@ -59,7 +59,7 @@ const steps: readonly Step[] = [
       label: 'Independent parts',
       set: { 'environment.parallelShare': 0 },
       after: 60,
-      outcome: 'Now one agent wins: it cannot overlook parts, while the team’s handoffs drop details.',
+      outcome: 'Now one agent wins: chained parts cannot be overlooked, and team handoffs drop details.',
     },
     notes:
       'These are simulated language models, and the team uses about 1.6 times the tokens. The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. A single agent cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
@@ -114,8 +114,9 @@ const steps: readonly Step[] = [
     action: {
       label: 'Tell everyone',
       set: { 'topology.links': 'all' },
-      after: 28,
-      outcome: 'It is slower, so all guesses are still faint. Each round waits for 2,256 messages, not 234.',
+      after: 30,
+      outcome:
+        'It is slower: the guesses are still faint and unsure. Each round takes 2,256 messages, not 234.',
     },
     notes:
       'Messages grow with the square of the group (48 × 47), and each agent can send only 6 kB a second. With 8 agents, telling everyone wins.',
@@ -134,14 +135,14 @@ const steps: readonly Step[] = [
       label: 'Messages lost',
       set: { 'network.loss': 0.5 },
       after: 52,
-      outcome: 'Both take longer, but everyone still hears it.',
+      outcome: 'Both clocks run longer, but everyone still hears it.',
     },
     notes:
       'The number who know multiplies each round, so the time grows with the logarithm of the crowd. The price is many duplicate messages, which is also why a lost one does not matter.',
   },
   {
     title: 'Agreeing',
-    text: 'Five agents copy an elected leader’s log. Squares are only its latest entries, pale until agreed. Crash the leader.',
+    text: 'Five agents agree on a list by copying an elected leader. Squares are the latest entries. Crash the leader.',
     ...playableExample('raft', {
       views: ['network'],
       view: { start: 0.5, pace: 0.12 },
@@ -160,7 +161,7 @@ const steps: readonly Step[] = [
       label: 'Crash the leader',
       crash: { latest: 'elected' },
       after: 0.5,
-      outcome: 'Hearing nothing, the others time out. A majority elects a leader for a new, numbered term.',
+      outcome: 'The others time out, and a majority elects the next term’s leader. Nothing agreed is lost.',
     },
     notes:
       'This is Raft, in slow motion. Any two majorities share an agent, so two leaders cannot both decide. Five agents survive two crashes.',
@@ -183,19 +184,21 @@ const steps: readonly Step[] = [
       label: 'Share every',
       set: { 'learner.shareEvery': 1000 },
       after: 60,
-      outcome: 'Until they first share, at 100 s, both mazes are identical. Only sharing makes numbers help.',
+      outcome:
+        'Until they first share, at 100 s, both mazes are identical. Only sharing makes groups faster.',
     },
     notes:
       'This is reinforcement learning. The slow part is finding the goal by chance, and sixteen agents have sixteen chances, provided that they tell each other.',
   },
   {
     chapter: 'Heterogeneity',
-    title: 'Selfish agents',
-    text: 'Six selfish workers and their lead split rewards equally. The more who share, the less effort pays, so they ease off.',
+    title: 'Different goals',
+    text: 'Agents differ in goals, speed and honesty. These selfish workers split every reward seven ways, so effort hardly pays.',
     ...playableExample('incentives', {
       pinned: {},
       views: ['environment', 'charts'],
       view: { charts: ['architecture.effort'], pace: 100, duration: 900 },
+      display: { labels: { 'architecture.incentive': 'Pay for own work' } },
     }),
     action: {
       label: 'Pay for own work',
@@ -203,7 +206,7 @@ const steps: readonly Step[] = [
       live: true,
       from: 400,
       after: 800,
-      outcome: 'Aligned goals help: each keeps the difference that it makes, so effort climbs.',
+      outcome: 'Fair pay helps: each keeps what it adds to the team’s result, so effort climbs.',
     },
     notes:
       'No agent is malicious. With an equal split, each bears the whole cost of its effort and gets a seventh of the benefit. A difference reward pays it what it adds.',
@@ -307,7 +310,7 @@ const steps: readonly Step[] = [
       outcome: 'Now five opinions win: consulting pays when there is time.',
     },
     notes:
-      'Patients who died or are overdue in the queue count as too late. Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
+      'Patients who died or are overdue in the queue count as too late. Staffing does not change a diagnosis, so those shares differ only by chance. Opinions are assumed independent. Copies of one language model share their mistakes, and gain far less. Examples has finance, manufacturing and entertainment.',
   },
   {
     chapter: 'Conclusion',

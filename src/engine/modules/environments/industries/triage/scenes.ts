@@ -49,8 +49,8 @@ const MEAN_WAITS: SceneTotals = {
 };
 
 const PATIENT: SceneStyle = { label: 'Patient', colour: 'grey' };
-const LATE: SceneStyle = { ...OVERDUE, label: 'Too late' };
-const SECOND_OPINION: SceneStyle = { label: 'Second opinion', colour: 'ochre', glyph: '?' };
+const LATE: SceneStyle = { ...OVERDUE, label: 'Overdue' };
+const SECOND_OPINION: SceneStyle = { label: 'Further opinion', colour: 'ochre', glyph: '?' };
 const OUTCOMES: SceneTotals = {
   label: 'Patients so far',
   minScale: 100,
@@ -58,7 +58,7 @@ const OUTCOMES: SceneTotals = {
     [
       { label: 'Helped', colour: 'blue', metric: 'environment.helped' },
       { label: 'Misdiagnosed', colour: 'ink', metric: 'environment.misdiagnosed' },
-      { label: LATE.label, colour: LATE.colour },
+      { label: 'Too late', colour: LATE.colour },
     ],
   ],
 };
