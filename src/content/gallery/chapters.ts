@@ -12,7 +12,7 @@ const headings: Record<ChapterId, { title: string; finding: string }> = {
   architecture: {
     title: 'Architecture',
     finding:
-      'Whatever agents must share sets the limit. Separate parts cost time, but scale and fail separately.',
+      'Whatever agents must share sets the limit. Separate parts, such as microservices, cost time but scale and fail separately.',
   },
   communication: {
     title: 'Communication',
