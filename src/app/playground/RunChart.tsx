@@ -78,7 +78,14 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const isMeanOfSingleRun = shown.length === 1 && shown[0] !== live;
   if (previous && previousRun) {
     const label = describePrevious(catalog, previousRun, document);
-    series.push({ x: previous.x, y: previous.y, label, colour: 'muted', dashed: false });
+    series.push({
+      x: previous.x,
+      y: previous.y,
+      label,
+      colour: 'muted',
+      dashed: false,
+      hasOptionalLabel: true,
+    });
   } else if (isMeanOfSingleRun)
     series.push({ ...live, label: `Seed ${document.scenario.seed} alone`, colour: 'muted', live: true });
   return series;

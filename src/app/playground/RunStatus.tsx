@@ -105,10 +105,10 @@ function useProgressText(hasCharts: boolean): string {
   if (isHolding) return 'Replays in a moment.';
   if (showsRun && caughtUp !== null && (!playing || caughtUp < NEARLY_CAUGHT_UP))
     return `Simulating up to this time… ${Math.floor(100 * caughtUp)}%`;
-  if (showsRun && playing && speed > 1 && speed === viewSpeed && (achievedSpeed ?? speed) > 1)
-    return `Fast-forwarding at ${formatNumber(achievedSpeed ?? speed, 2)}×.`;
+  if (showsRun && playing && speed > 1 && speed === viewSpeed && achievedSpeed === null)
+    return `Fast-forwarding at ${formatNumber(speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
-    return `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
+    return `Running ${achievedSpeed < 1 ? 'below real time:' : 'at'} ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
   return showsRun && hasCharts && remaining > 0 ? 'Computing averages…' : '';
 }
 

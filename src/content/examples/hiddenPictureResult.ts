@@ -85,8 +85,7 @@ export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => (
     return compareSharing(run, obstacles) ?? `${verdict}: the match reaches ${match}${reason}.`;
   },
   inThisRun(run) {
-    if (!hasSwitchOn(run, obstacles))
-      return `The match is ${run.text('environment.match')} after ${run.time}.`;
+    if (!hasSwitchOn(run, obstacles)) return `The match is ${run.text('environment.match')}.`;
     // The timeline may end just after a switch has begun a new picture, so its last match says nothing.
     const reason = explain(run, obstacles);
     return reason && asSentence(reason.text);

@@ -31,15 +31,15 @@ function describeSharing(neighbours: Line, everyone: Line, nobody: Line): string
   const enough = findEnough(neighbours);
   const withNeighbours =
     enough && enough.mean >= GOOD_MATCH
-      ? `Sharing with neighbours, about ${enough.size} agents are enough to get ${enough.text} of the picture.`
+      ? `About ${enough.size} agents get ${enough.text} of the picture by sharing with neighbours.`
       : `A group of ${last.size} gets ${neighbours.last.text} of the picture by sharing with neighbours, and ${nobody.last.text} alone.`;
   if (everyone.trend !== 'peaks' && everyone.trend !== 'falls')
     return [withNeighbours, `Sharing with everyone, a group of ${last.size} gets ${last.text}.`];
   const hasObstacle = [0, 1, 2, 3].some((fault) => setting(`faults.${fault}.enabled`));
   const isCrowded = !hasObstacle && last.n >= CROWDED_AGENTS && beats(neighbours, everyone);
-  const cause = isCrowded ? ', because the time goes on sending' : '';
+  const where = isCrowded ? 'in a crowd, because sending takes so long' : `with ${last.size} agents`;
   const falls = last.mean < best[0].mean / 2 ? 'collapses' : 'falls';
-  return [withNeighbours, `Sharing with everyone ${falls} to ${last.text} with ${last.size} agents${cause}.`];
+  return [withNeighbours, `Sharing with everyone ${falls} to ${last.text} ${where}.`];
 }
 
 function describeVotes({ best: [enough], first, last, setting }: Line, _stoppingEarly: Line): string[] {
@@ -83,7 +83,7 @@ function describeOpinions(many: Line, one: Line): (string | undefined)[] {
     lastLead &&
       `With ${lastLead.size} clinicians one opinion wins, because ${opinions} keep patients waiting.`,
     takeover
-      ? `From about ${takeover.size} clinicians on, ${opinions} clearly win. With ${many.last.size} they help ${many.last.text} of patients, against ${one.last.text}.`
+      ? `From about ${takeover.size} clinicians on, ${opinions} clearly win.`
       : `With ${many.last.size} clinicians, ${opinions} help ${many.last.text} of patients, and one helps ${one.last.text}.`,
   ];
 }
@@ -153,9 +153,9 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     `Reaching ${ring.last.size} agents takes ${shortcuts.last.text} with shortcuts, and ${ring.last.text} without.`,
   ]),
   raft: headline('messages-per-commit', (raft) => [
-    Math.abs(powerOf(raft) - 1) < 0.25 &&
-      'Messages grow about in step with the group, because the leader talks to everyone.',
-    `Agreeing on one entry of the log takes ${raft.first.text} messages with ${count(raft.first.n, 'agent')}, and ${raft.last.text} with ${raft.last.size}.`,
+    Math.abs(powerOf(raft) - 1) < 0.25
+      ? 'The leader talks to everyone, so twice the agents need about twice the messages.'
+      : `Agreeing on one entry of the log takes ${raft.first.text} messages with ${count(raft.first.n, 'agent')}, and ${raft.last.text} with ${raft.last.size}.`,
   ]),
 
   'larger-world': headline({ measure: 'steps-to-route', axis: 'environment.side' }, (line) => [
@@ -227,9 +227,9 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
 
   doctors: headline({ measure: 'environment.helped', acceptsNewNames: true }, describeOpinions),
   herding: headline('environment.right', (hearing, independent) => [
-    pullsAway(independent, hearing) &&
-      'Extra analysts add less if they hear each other, because later ones copy the first.',
-    `A panel of ${hearing.last.size} is right ${independent.last.text} of the time if they forecast independently, and ${hearing.last.text} if they hear each other.`,
+    pullsAway(independent, hearing)
+      ? `Analysts who hear each other start to copy. A panel of ${hearing.last.size} is right only ${hearing.last.text} of the time, against ${independent.last.text} if they forecast independently.`
+      : `A panel of ${hearing.last.size} is right ${independent.last.text} of the time if they forecast independently, and ${hearing.last.text} if they hear each other.`,
   ]),
   manufacturing: headline('makespan-ratio', (local, plan) => {
     const [winner, loser] = beats(local, plan) ? [local, plan] : [plan, local];
@@ -239,10 +239,8 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
         ? `a central plan finishes about ${saving} sooner`
         : `a plan loses: without one, the jobs finish about ${saving} sooner`;
     return [
-      `Averaged over many shops with ${plan.last.size} machines, ${beats(winner, loser) ? verdict : 'a plan makes no clear difference'}.`,
-      local.trend === 'rises' &&
-        plan.trend === 'rises' &&
-        'With or without it, larger shops lose more time waiting.',
+      local.trend === 'rises' && plan.trend === 'rises' && 'Larger shops lose more time waiting.',
+      `With ${plan.last.size} machines, ${beats(winner, loser) ? `${verdict} on average` : 'a plan makes no clear difference'}.`,
     ];
   }),
   recommenders: headline('environment.optimal', (sharing, alone) => [

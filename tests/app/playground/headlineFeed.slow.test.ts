@@ -105,6 +105,13 @@ it('after a crash, states no figure beside the live ones, whose means go on', as
   expect(changeTimes(controller.state.document)).toEqual([]);
 });
 
+it('after a crash on the start page, states no later and higher match', async () => {
+  const { controller, settled } = await watch('hidden-picture');
+  await controller.clock.seek(2);
+  await controller.send({ do: 'crash', agent: 2 });
+  expect((await settled())?.text).toMatch(/^You added a crash\. \D+$/);
+});
+
 it('states no figure after a live change, if the large figure is a total that goes on through it', async () => {
   const { controller, settled } = await watch('finance');
   await controller.clock.seek(300);

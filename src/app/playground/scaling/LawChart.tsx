@@ -146,7 +146,7 @@ export function LawChart(props: LawChartProps): ReactNode {
   const largest = Math.max(...[...measured, ...laws].flatMap((series) => Array.from(series.x)));
   const highest = Math.max(...measured.flatMap(({ y }) => Array.from(y)));
   const comparisons = comparisonSeries(props, { smallest, largest, highest });
-  const peaks = peak ? [peakSeries(peak)] : [];
+  const peaks = peak ? [peakSeries(peak, curves.find(({ isBold }) => isBold)?.colour)] : [];
   const lawNames = nameLaws(props);
   // The measured series come first, so they have the indices of their curves. Only they can be selected.
   const isCurve = (series: number): boolean => series < curves.length;

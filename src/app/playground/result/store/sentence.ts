@@ -40,7 +40,7 @@ const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0
 
 /** A sentence as it reads after an opening phrase, where a "Yes" or "No" would be out of place. */
 const asClause = (sentence: string): string =>
-  inSentence(sentence.replace(/^(Yes|No)[:,] /, '')).replace(/^A /, 'a ');
+  inSentence(sentence.replace(/^((Yes|No)[:,] )?([Oo]verall, )?/, '')).replace(/^A /, 'a ');
 
 /** Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first. */
 export function orderRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
@@ -184,7 +184,9 @@ function createReading(evidence: Evidence, run: number, results: Results, quoted
 /** Stands in for the result of an example that the user changed midway, which would compete with its large live figures. */
 function pointToLiveFigures({ catalog, document }: Evidence): string | undefined {
   const original = originalOf(document);
-  if (!original || (document.pinned.length === 0 && !isStaged(catalog, document))) return undefined;
+  const hasLargeFigures =
+    document.pinned.length > 0 || document.display?.tally || isStaged(catalog, document);
+  if (!original || !hasLargeFigures) return undefined;
   const script = runsOf(original).flatMap(({ commands }) => commands);
   const latest = commandsWithout(document.commands, script).findLast(({ time }) => time > 0);
   const action = latest?.do === 'crash' ? 'added a crash' : 'changed the run midway';
@@ -220,8 +222,8 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     const pointer = readsEnd && /\d/.test(text) && pointToLiveFigures(evidence);
     if (pointer) return pointer;
     const scope = isMixed ? 'Including the time before the change' : 'In this run';
-    // The panes may not have got as far as the figures.
-    const opening = readsEnd ? 'By the end of this run' : scope;
+    // The panes may not have got as far as the figures, so a sentence without a deadline of its own gets one.
+    const opening = readsEnd && !asClause(text).startsWith('within ') ? 'By the end of this run' : scope;
     return general.some((one) => one === statement)
       ? text.replace(': ', ` ${inSentence(opening)}: `)
       : `${opening}, ${asClause(text)}`;

@@ -50,7 +50,7 @@ export interface CurveStyle {
   subject: Subject;
   /** Labels a curve with its law's name only, for an audience. */
   hidesParameters?: boolean;
-  /** Leaves out the law's name too, and the notes under other lines. */
+  /** Leaves out the law's line and name too, and the notes under other lines. */
   hidesLaws?: boolean;
 }
 
@@ -97,7 +97,7 @@ export function pointSeries(
     label,
     colour,
     bold: curve.isBold,
-    mark: formula || clearLaw(curve) ? 'points' : 'line+points',
+    mark: !hidesLaws && (formula || clearLaw(curve)) ? 'points' : 'line+points',
     x: points.map(({ n }) => n),
     y: points.map(({ n, mean }) => convert(n, mean)),
     ...(points.some(({ low }) => !Number.isNaN(low)) && {
@@ -192,14 +192,14 @@ function predictionSeries(curve: ColouredCurve, prediction: Prediction, convert:
 }
 
 /** The formula or law: over the simulated values, and thin up to a prediction, with its interval. */
-export function lawSeries(curve: ColouredCurve, { show, kind }: CurveStyle): ChartSeries[] {
+export function lawSeries(curve: ColouredCurve, { show, kind, hidesLaws }: CurveStyle): ChartSeries[] {
   const { points, formula, prediction, forecast } = curve;
   const convert = present(show, kind, points[0]);
   if (forecast?.length) return [forecastSeries(curve, forecast, convert)];
   const series: ChartSeries[] = [];
   const fitted = modelPoints(curve, points[0].n, points[points.length - 1].n);
   const name = formula ? 'formula' : 'fitted';
-  if (fitted) series.push({ ...modelLine(curve, name, fitted, convert), bold: curve.isBold });
+  if (fitted && !hidesLaws) series.push({ ...modelLine(curve, name, fitted, convert), bold: curve.isBold });
   if (prediction) series.push(predictionSeries(curve, prediction, convert));
   return series;
 }
@@ -211,10 +211,10 @@ export interface Peak {
   label: string;
 }
 
-export const peakSeries = ({ n, value, label }: Peak): ChartSeries => ({
+export const peakSeries = ({ n, value, label }: Peak, colour: Colour = 'ink'): ChartSeries => ({
   label,
   valueLabel: label,
-  colour: 'ink',
+  colour,
   x: [n],
   y: [value],
   decoration: true,

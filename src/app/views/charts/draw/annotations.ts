@@ -5,6 +5,7 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import type { Point, Rect, Surface, TextStyle } from '../../drawing/draw/surface.ts';
 import { isPlottable } from './axis.ts';
+import { crossesVertical } from './endLabels.ts';
 import { type ChartLayout, lastDefined, positionOf } from './layout.ts';
 import { createLineTest } from './lineTest.ts';
 import { drawMarkerLabels } from './markerLabels.ts';
@@ -118,6 +119,8 @@ export function drawValueLabels(
   const ends = layout.series.map((one, series) =>
     positionOf(layout, { series, index: lastDefined(layout, one) }),
   );
+  const verticals = (layout.spec.markers ?? []).map(({ x }) => x);
+  const crossesMarker = (area: Rect): boolean => crossesVertical(layout, verticals, area);
   const dots = ends.flatMap((end, i) => (end && layout.series[i].live ? end : []));
   for (const [i, { valueLabel }] of layout.series.entries()) {
     const at = ends[i];
@@ -137,7 +140,8 @@ export function drawValueLabels(
       surface.path({ stroke: look.fill, width: 1.5 }, (path) =>
         segment(path, at.x, at.y, place.x, place.y - LEADER_END),
       );
-    labels.write(valueLabel, place.x, place.y, place.style, isFar ? palette.paper : undefined);
+    const hidesLine = isFar || !labels.fits(valueLabel, place.x, place.y, place.style, crossesMarker);
+    labels.write(valueLabel, place.x, place.y, place.style, hidesLine ? palette.paper : undefined);
   }
 }
 

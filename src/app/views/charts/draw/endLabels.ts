@@ -103,7 +103,9 @@ interface Obstacles {
 
 /** Writes a name in its preferred place, unless a line, marker or label is in the way. Returns whether it did. */
 function writeAfterEnd(layout: ChartLayout, label: EndLabel, { placer, crossesLine }: Obstacles): boolean {
-  const { rows, x, y, style } = label;
+  const { series, rows, x, y, endY, style } = label;
+  const middle = y + ((rows.length - 1) * END_LABEL_HEIGHT) / 2;
+  if (layout.series[series].hasOptionalLabel && Math.abs(middle - endY) > END_LABEL_HEIGHT) return false;
   const verticals = (layout.spec.markers ?? []).map((marker) => marker.x);
   const isBlocked = (area: Rect): boolean => crossesLine(area) || crossesVertical(layout, verticals, area);
   const yOfRow = (i: number): number => y + i * END_LABEL_HEIGHT;
@@ -113,7 +115,7 @@ function writeAfterEnd(layout: ChartLayout, label: EndLabel, { placer, crossesLi
 }
 
 /** Whether a vertical line at one of these x values passes through an area. */
-const crossesVertical = ({ x: { scale } }: ChartLayout, xs: readonly number[], area: Rect): boolean =>
+export const crossesVertical = ({ x: { scale } }: ChartLayout, xs: readonly number[], area: Rect): boolean =>
   xs.some((x) => Math.abs(scale(x) - area.x - area.width / 2) < area.width / 2);
 
 /** Writes a name in one row beside its line, clear of all lines and if possible of markers. Returns whether it did. */
@@ -146,7 +148,9 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   );
   const unmarked = places.filter(avoidsMarkers);
   const apart = unmarked.filter(isFarFromOthers);
-  const best = apart.find(avoidsSetting) ?? apart.at(0) ?? unmarked.at(0) ?? places.at(0);
+  const best = layout.series[label.series].hasOptionalLabel
+    ? apart.find(avoids((area) => crossesLine(padRect(area, AMPLE_CLEARANCE), label.series)))
+    : (apart.find(avoidsSetting) ?? apart.at(0) ?? unmarked.at(0) ?? places.at(0));
   // A marker's line is hidden where it would run through the name.
   if (best) placer.write(text, best.x, best.y, style, unmarked.length > 0 ? undefined : style.halo);
   return best !== undefined;
@@ -181,7 +185,8 @@ export function drawEndLabels(
       );
   }
   for (const label of unplaced)
-    if (!writeAlongLine(layout, label, obstacles)) writeOverLines(layout, label, placer, palette.paper);
+    if (!writeAlongLine(layout, label, obstacles) && !layout.series[label.series].hasOptionalLabel)
+      writeOverLines(layout, label, placer, palette.paper);
   // Reserves a margin around the names, because a later label that touched one would read as part of it.
   placer.taken.push(...placer.taken.map((area) => padRect(area, CLEARANCE)));
 }
