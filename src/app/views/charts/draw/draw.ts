@@ -121,9 +121,11 @@ function drawInterval(
   const defined = (i: number): boolean =>
     isPlottable(intervalX[i], x.log) && isPlottable(low[i]) && isPlottable(high[i], y.log);
   const pixelX = (i: number): number => x.scale(intervalX[i]);
+  // Between distant points, a band held within the plot would bend away from a line that leaves it.
+  const top = series.mark === 'line+points' ? -Infinity : plot.y;
   // A limit that a log scale cannot show, such as 0, is drawn at the bottom of the plot.
   const pixelY = (value: number): number =>
-    clamp(isPlottable(value, y.log) ? y.scale(value) : Infinity, plot.y, plot.y + plot.height);
+    clamp(isPlottable(value, y.log) ? y.scale(value) : Infinity, top, plot.y + plot.height);
   const isScatter = series.mark === 'points';
   const indices = isScatter ? range(high.length) : decimate(high, (i) => Math.floor(pixelX(i)), defined);
   // A point between two gaps has no band, so it gets a whisker.
