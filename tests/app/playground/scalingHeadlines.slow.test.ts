@@ -82,7 +82,7 @@ it('says that sharing with everyone collapses, and gives the cause only if neigh
 
 it.each([
   ['votes-level-off', /About (\d+) /],
-  ['doctors', /From about (\d+) /],
+  ['doctors', /With (\d+) clinicians/],
 ])('%s names the same number as on Run', async (id, pattern) => {
   const onRun = pattern.exec(readHeadlines()[id]?.text ?? '')?.[1];
   expect(onRun).toBeDefined();
