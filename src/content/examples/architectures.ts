@@ -73,7 +73,7 @@ const teamAnswer: Answer = {
       .bySeed('world.alive')
       .some((alive) => alive > 0 && alive < numberOf(first, 'agents'));
     if (teams.length === 1 && first.architecture === 'chain' && hasLostAgents)
-      return 'The chain skips a crashed agent, which leaves fewer handoffs at which to lose track.';
+      return 'Each new task skips a crashed agent, which leaves fewer handoffs at which to lose track.';
     return teams.length === 1
       ? compareTeam(first, single)
       : `Teams solve ${range(SOLVED, teams)} of tasks, and one agent ${single.text(SOLVED)}.`;

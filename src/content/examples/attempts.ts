@@ -69,7 +69,7 @@ export const attemptExamples: Example[] = defineExamples([
     sliderRanges,
     scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
     label: 'Vote',
-    pinned: { 'Stop at a lead of 3': { architecture: { ...vote, strategy: 'lead' } } },
+    pinned: { 'Stop once 3 votes ahead': { architecture: { ...vote, strategy: 'lead' } } },
     opensAlone: true,
     view: {
       ...view,

@@ -38,6 +38,10 @@ const formatCatch = (run: Reading): string => `${formatRounded(run.value(CATCH),
 function describeCatch(own: Reading, other: Reading): string {
   const boats = numberOf(own, 'agents');
   const isSame = relationOf(CATCH, own, other) === 'tied' || formatCatch(own) === formatCatch(other);
+  if (!isSame && numberOf(own, FEE) === 0 && own.value(CATCH) < other.value(CATCH) / 2) {
+    const remedy = `If ${describeFee(numberOf(other, FEE))}, they catch ${formatCatch(other)}`;
+    return conclude(own, CATCH, 'No', `${boats} boats overfish and catch ${formatCatch(own)}. ${remedy}`);
+  }
   const rival = isSame
     ? 'whatever the fee'
     : `or ${formatCatch(other)} if ${describeFee(numberOf(other, FEE))}`;

@@ -55,7 +55,7 @@ export const consensusExamples: Example[] = defineExamples([
         const gap = `there is no leader for ${run.text(leaderless)} of the ${run.time}`;
         if (run.value('protocol.term') < MANY_TERMS && run.value(leaderless) < run.duration / 2)
           return run.value('world.alive') < numberOf(run, 'agents')
-            ? `A majority is still running, so the group lacks a leader for only ${run.text(leaderless)}.`
+            ? 'A majority is still running, which is enough to keep a leader or elect a new one.'
             : `An agent times out, asks for votes and wins a majority. The group lacks a leader for ${run.text(leaderless)}.`;
         return run.value(leaderless) > run.duration / 2
           ? `Elections keep timing out: ${gap}.`

@@ -31,7 +31,7 @@ function compareClusters(all: Reading, majority: Reading, small: Reading): strin
   const agents = numberOf(all, 'agents');
   if (agents <= SMALL_CLUSTER || relationOf(IN_TIME, all, small) !== 'behind')
     return compareQuorums(all, majority);
-  const facts = `timely answers fall from ${small.text(IN_TIME)} with ${SMALL_CLUSTER} agents to ${all.text(IN_TIME)} with ${agents}. A majority delivers ${majority.text(IN_TIME)}`;
+  const facts = `${agents} agents answer ${all.text(IN_TIME)} of requests in time. If a majority will do, they answer ${majority.text(IN_TIME)}`;
   return conclude(all, IN_TIME, 'Yes, if all are needed', facts);
 }
 

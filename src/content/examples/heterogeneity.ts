@@ -27,7 +27,7 @@ const oneAttempt = { id: 'centralized', tests: false, tries: 'once', budget: 100
 const paidTeam = { ...oneAttempt, effortCost: 0.2 };
 
 const describeQuarantine = (guarded: Reading, open: Reading): string =>
-  `the team solves ${guarded.text('environment.allRight')} of tasks with quarantine, and ${open.text('environment.allRight')} without`;
+  `with suspects in quarantine, the team solves ${guarded.text('environment.allRight')} of its tasks instead of ${open.text('environment.allRight')}`;
 
 export const heterogeneityExamples: Example[] = defineExamples([
   {
@@ -146,7 +146,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
         if (!run.has(dishonest)) return 'The team has no dishonest member to find.';
         if (!run.has(honest)) return 'The team has no honest member.';
         const relation = relateSeeds(run.bySeed(dishonest), run.bySeed(honest));
-        const verdict = relation === 'behind' ? 'Yes, low trust exposes them' : 'Not reliably';
+        const verdict = relation === 'behind' ? 'Yes' : 'Not reliably';
         return conclude(run, honest, verdict, describeQuarantine(run, unguarded));
       },
       inThisRun: (run, unguarded) => asSentence(describeQuarantine(run, unguarded)),

@@ -21,9 +21,17 @@ const machines = {
 
 function judge(split: Reading, whole: Reading): string {
   if (Math.min(split.value(MISSED), whole.value(MISSED)) >= OVERLOADED) return 'Neither copes';
-  if (relationOf(MISSED, split, whole) === 'behind') return 'Copy only the busy service';
+  if (relationOf(MISSED, split, whole) === 'behind') return 'Only the busy service';
   const isBetter = [MISSED, LATENCY].every((metric) => whole.value(metric) <= split.value(metric));
   return isBetter ? 'Here, copying everything is faster' : 'Either will do';
+}
+
+/** A ratio does not compete with the live percentages, which cover only the last seconds. */
+function compareMisses(split: Reading, whole: Reading): string {
+  const ratio = whole.value(MISSED) / split.value(MISSED);
+  return ratio >= 2 && split.value(MISSED) >= 1
+    ? `the monolith copies everything, and misses about ${Math.round(ratio)} times as many requests`
+    : `microservices miss ${split.text(MISSED)} of all requests, and the monolith ${whole.text(MISSED)}`;
 }
 
 export const hotServiceExamples = defineExamples([
@@ -39,10 +47,9 @@ export const hotServiceExamples = defineExamples([
     answer: {
       source: 'point',
       metrics: [LATENCY],
-      state: unlessMissing(MISSED, 'Requests do not finish', (split, whole) => {
-        const facts = `overall, microservices miss ${split.text(MISSED)} of requests, and the monolith ${whole.text(MISSED)}`;
-        return conclude(split, MISSED, judge(split, whole), facts);
-      }),
+      state: unlessMissing(MISSED, 'Requests do not finish', (split, whole) =>
+        conclude(split, MISSED, judge(split, whole), compareMisses(split, whole)),
+      ),
     },
     suggestion: 'double Memory per machine to 32 GB.',
     action: { set: { 'architecture.machineMemory': 32 } },

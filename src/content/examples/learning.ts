@@ -54,16 +54,20 @@ const RUINOUS_POINTS = 20;
 const describePoisoning = (median: Reading, mean: Reading): string =>
   `accuracy with ${count(numberOf(mean, 'faults.0.liars') || 0, 'attacker')} is ${mean.text(ACCURACY)} if updates are averaged, and ${median.text(ACCURACY)} with a median`;
 
+function describeKnowing(...runs: Reading[]): string {
+  const [sharing, lone] = runs.map(
+    (run) => ({ 0: 'none', 100: 'all' })[run.value(KNOWING)] ?? run.text(KNOWING),
+  );
+  return `${sharing} of the agents that share know the way, and so far ${lone} of the lone ones`;
+}
+
 /** Compares the groups once all who share know the way in every seed, or else at the end. */
 function compareKnowing(together: Reading, alone: Reading): string | undefined {
   const latest = Math.max(...together.when(KNOWING, { atLeast: 100 }).bySeed('world.seconds'));
   const seconds = latest > 0 ? Math.min(10 * Math.ceil(latest / 10), together.duration) : together.duration;
-  return contrast(
-    KNOWING,
-    YES_IF_HIGHER,
-    ([sharing, single]) =>
-      `within ${together.text('world.seconds', seconds)}, ${sharing} of the agents learn the way if they share, and ${single} if not`,
-  )(together.during(0, seconds), alone.during(0, seconds));
+  const time = together.text('world.seconds', seconds);
+  const compare = contrast(KNOWING, YES_IF_HIGHER, (_, runs) => `after ${time}, ${describeKnowing(...runs)}`);
+  return compare(together.during(0, seconds), alone.during(0, seconds));
 }
 
 export const learningExamples: Example[] = defineExamples([
@@ -165,7 +169,7 @@ export const learningExamples: Example[] = defineExamples([
     description:
       'Each agent explores its own copy of a maze. In one group, neighbours on a ring average what they have learned.',
     summary: 'Agents explore copies of a maze and exchange Q-values, so each needs fewer steps to learn it.',
-    answer: { seeds: 4, state: compareKnowing },
+    answer: { seeds: 4, state: compareKnowing, inThisRun: (...runs) => asSentence(describeKnowing(...runs)) },
     suggestion: 'raise Sharing interval to 1,000 steps.',
     action: { set: { 'learner.shareEvery': 1000 } },
     menu: 'learner',
@@ -190,7 +194,8 @@ export const learningExamples: Example[] = defineExamples([
       charts: [KNOWING, 'environment.episodes'],
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
       pace: 0.6,
-      start: 30,
+      // The first agents that share are about to know the way.
+      start: 58,
       fastForward: [0, 80],
       duration: 200,
     },

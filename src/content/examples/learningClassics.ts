@@ -282,7 +282,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     title: 'Stragglers in distributed training',
     question: 'What does a slow worker cost in training?',
     description:
-      'A synchronous round waits for every worker. Asynchronous updates do not wait, but use an older model.',
+      'A synchronous round waits for slow workers, not crashed ones. Asynchronous updates go on, but use an older model.',
     summary: 'One slow worker holds up a synchronous round. Asynchronous updates go on, but are stale.',
     answer: {
       source: 'point',

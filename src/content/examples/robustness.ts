@@ -229,7 +229,7 @@ export const robustnessExamples: Example[] = defineExamples([
           (run) => run.value(MISSED) >= NOTABLE_FAILURES && run.value('rate:architecture.timeouts') >= 1,
         );
         // The runs differ only in their retries, so these are the cause if just one recovers.
-        const verdict = ['Both systems recover', 'Retries prolong the overload', 'Neither recovers'][
+        const verdict = ['Both systems recover', 'Retries keep it going', 'Neither recovers'][
           overloaded.length
         ];
         const budget = formatShare(Number(other.setting('architecture.retryBudget')), 2);
@@ -238,7 +238,7 @@ export const robustnessExamples: Example[] = defineExamples([
             own,
             MISSED,
             verdict,
-            `${own.text(MISSED)} of requests still fail or are late. With a budget, the system recovers`,
+            'with no retry budget the system stays overloaded, and with one it recovers',
           );
         const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
         return conclude(own, MISSED, verdict, facts);

@@ -14,7 +14,7 @@ export const attemptEffects: Record<string, (read: ReadMetric) => void> = {
     expect(success(8)).toBeGreaterThan(success(1) + 4);
     expect(Math.abs(success(32) - success(8))).toBeLessThan(3);
     expect(success(32, { 'environment.equalTasks': true })).toBeGreaterThan(95);
-    const lead = { pinned: 'Stop at a lead of 3', set: { agents: 32 } };
+    const lead = { pinned: 'Stop once 3 votes ahead', set: { agents: 32 } };
     expect(Math.abs(read(SUCCESS, lead) - success(32))).toBeLessThan(3);
     expect(read(COST, lead)).toBeLessThan(7);
   },

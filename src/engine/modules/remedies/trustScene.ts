@@ -165,7 +165,7 @@ function noteDishonest(columns: readonly Column[], isFull: boolean): Landmark[] 
   const held = dishonest.length - atWork;
   const isSplit = held > 0 && atWork > 0;
   let text = atWork > 0 ? `${atWork} still at work` : `${held} in quarantine`;
-  if (isSplit) text = `${isFull ? 'Quarantine full' : `${held} in quarantine`}, ${atWork} free`;
+  if (isSplit) text = `${held} held, ${isFull ? `no room for ${atWork}` : `${atWork} still at work`}`;
   const middle = sum(dishonest.map(({ x }) => x)) / dishonest.length;
   return [
     {

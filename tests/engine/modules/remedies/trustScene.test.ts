@@ -3,8 +3,8 @@ import { trustScene } from '../../../../src/engine/modules/remedies/trustScene.t
 
 it.each([
   [[0, 2, 3], true, '2 in quarantine'],
-  [[0, 2], false, '1 in quarantine, 1 free'],
-  [[0, 2], true, 'Quarantine full, 1 free'],
+  [[0, 2], false, '1 held, 1 still at work'],
+  [[0, 2], true, '1 held, no room for 1'],
   [[], true, '2 still at work'],
 ])('counts only the dishonest agents 2 and 3 if %j are in quarantine', (held, isFull, note) => {
   const standings = [0, 1, 2, 3].map((agent) => ({

@@ -39,7 +39,7 @@ export function availabilityScene(state: State, { n, now, down }: Host, rate: nu
     return { name: `Agent ${agent}`, agent, style: AGENT, at, size: 'node', room: [0.85 / n, 0.2] };
   });
   const status = down > 0 ? `${down} of ${n} down` : `All ${n} running`;
-  const text = pending.length > 1 ? `${status}, ${pending.length} unanswered` : status;
+  const text = pending.length > 1 ? `${status}, ${pending.length} still waiting` : status;
   return {
     kind: 'plot',
     label: 'Outages',
