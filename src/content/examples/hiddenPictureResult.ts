@@ -73,19 +73,23 @@ function compareSharing(run: Reading, obstacles: readonly Obstacle[]): string | 
     : `Sharing with neighbours recovers ${result}. In a crowd, sending to everyone takes too long.`;
 }
 
+const isFound = (run: Reading): boolean => run.value('environment.match') >= RECOGNIZABLE_MATCH;
+
+function describeMatch(run: Reading, obstacles: readonly Obstacle[]): string {
+  const { text, helps = false } = explain(run, obstacles) ?? {};
+  const reason = text ? `, ${isFound(run) === helps ? 'because' : 'although'} ${text}` : '';
+  return `the match reaches ${run.text('environment.match')}${reason}`;
+}
+
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({
   source: 'point',
   // It names its time first, because the count of agents beside it is that of the playhead.
   state(run) {
-    const { text, helps = false } = explain(run, obstacles) ?? {};
-    const isFound = run.value('environment.match') >= RECOGNIZABLE_MATCH;
-    const verdict = isFound ? `Yes, given ${run.time}` : `Not in ${run.time}`;
-    const reason = text ? `, ${isFound === helps ? 'because' : 'although'} ${text}` : '';
-    const match = run.text('environment.match');
-    return compareSharing(run, obstacles) ?? `${verdict}: the match reaches ${match}${reason}.`;
+    const verdict = isFound(run) ? `Yes, given ${run.time}` : `Not in ${run.time}`;
+    return compareSharing(run, obstacles) ?? `${verdict}: ${describeMatch(run, obstacles)}.`;
   },
   inThisRun(run) {
-    if (!hasSwitchOn(run, obstacles)) return `The match is ${run.text('environment.match')}.`;
+    if (!hasSwitchOn(run, obstacles)) return asSentence(describeMatch(run, obstacles));
     // The timeline may end just after a switch has begun a new picture, so its last match says nothing.
     const reason = explain(run, obstacles);
     return reason && asSentence(reason.text);

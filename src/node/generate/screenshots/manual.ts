@@ -37,7 +37,7 @@ const pictures: Record<string, Arrange> = {
     await playground.seek(0.4);
     await playground.click('Try: switch on Liars');
     await playground.seek(0.62);
-    await page.locator('.playground-tile').getByRole('button', { name: 'Why?' }).waitFor();
+    await page.locator('.playground-tile[aria-busy="false"]').waitFor();
   },
   gallery: async (playground, page) => {
     await playground.open();
