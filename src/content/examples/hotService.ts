@@ -5,7 +5,7 @@ import { conclude, relationOf, unlessMissing } from './resultPhrases.ts';
 const MISSED = 'environment.missed';
 const LATENCY = 'environment.sojourn';
 /** From this percentage of missed requests on, a design does not cope with the traffic. */
-const OVERLOADED = 20;
+export const OVERLOADED = 20;
 
 const machines = {
   workers: 4,

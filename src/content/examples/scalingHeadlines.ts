@@ -4,6 +4,7 @@
  */
 import { formatNumber, formatShare } from '../../engine/contract/format.ts';
 import { CROWDED_AGENTS } from './hiddenPictureResult.ts';
+import { OVERLOADED } from './hotService.ts';
 import { count, roughly } from './resultPhrases.ts';
 import {
   beats,
@@ -117,7 +118,10 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
 
   'how-far': headline('throughput', describeLocks),
   'hot-service': headline('environment.missed', (services, monolith) => [
-    services.best[0].n < monolith.best[0].n && !beats(monolith, services) && !beats(services, monolith)
+    services.best[0].n < monolith.best[0].n &&
+    monolith.last.mean < OVERLOADED &&
+    !beats(monolith, services) &&
+    !beats(services, monolith)
       ? `Copying only the busy service takes fewer machines: microservices need ${services.best[0].size}, and the monolith needs ${monolith.best[0].size}.`
       : `With ${services.last.size} machines, microservices miss ${services.last.text} of requests, and the monolith misses ${monolith.last.text}.`,
   ]),

@@ -191,7 +191,8 @@ export const records = defineEnvironment<typeof params, State>({
 
   crash({ outages }, { log, now, n }, _values, agent) {
     if (log) outages.push({ agent, from: now, to: Infinity });
-    if (outages.length > n + SHOWN_REQUESTS) outages.shift();
+    const oldestEnded = outages.findIndex(({ to }) => to <= now);
+    if (outages.length > n + SHOWN_REQUESTS) outages.splice(oldestEnded, 1);
   },
 
   restart(state, { now }, values, agent, wiped) {
