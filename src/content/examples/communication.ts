@@ -90,7 +90,7 @@ export const communicationExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Who told whom',
-      charts: [SENT],
+      charts: ['world.delivered'],
       scaling: {
         measure: 'messages',
         cost: 'world.bytes',

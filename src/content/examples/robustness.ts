@@ -140,7 +140,7 @@ export const robustnessExamples: Example[] = defineExamples([
       charts: ['environment.spread', 'world.bytes'],
       scaling: { measure: 'coverage', to: 128 },
       controls: ['agents', 'network.loss', 'remedies.0.parts', 'remedies.0.spares'],
-      pace: 0.35,
+      pace: 0.22,
       duration: 3.5,
     },
   },

@@ -101,7 +101,7 @@ it('after a crash, states no figure beside the live ones, whose means go on', as
   await controller.clock.seek(500);
   await controller.send({ do: 'crash', agent: 2 });
   const headline = await settled();
-  expect(headline?.text).toMatch(/^In this run, the chain skips a crashed agent, \D+$/);
+  expect(headline?.text).toMatch(/^In this run, each new task skips a crashed agent, \D+$/);
   expect(changeTimes(controller.state.document)).toEqual([]);
 });
 

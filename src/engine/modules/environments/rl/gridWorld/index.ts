@@ -108,8 +108,9 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       label: 'Agents that know the way',
       short: 'Know the way',
       unit: '%',
-      help: 'Share of the first 16 agents whose greedy actions lead from the start to a goal.',
+      help: 'Share of the first 16 running agents whose greedy actions lead from the start to a goal.',
       better: 'more',
+      intermittent: true,
       read: ({ map }, host) => percentKnowing(map, host),
     },
     {

@@ -105,8 +105,10 @@ export const findGreedyRoutes = (map: GridMap, host: Host): (number[] | null)[] 
     followGreedyPolicy(map, host, agent),
   );
 
-export const percentKnowing = (map: GridMap, host: Host): number =>
-  (100 * findGreedyRoutes(map, host).filter(Boolean).length) / Math.min(host.n, MAX_AGENTS_SHOWN);
+export function percentKnowing(map: GridMap, host: Host): number {
+  const agents = listSurvivors(host, MAX_AGENTS_SHOWN);
+  return (100 * agents.filter((agent) => followGreedyPolicy(map, host, agent)).length) / agents.length;
+}
 
 /** The route whose cells lie on the most routes, on average. */
 export function findTypicalRoute(routes: readonly (number[] | null)[]): number[] | undefined {
