@@ -1,16 +1,17 @@
-/** What `drawChart` puts over the series: markers, reference lines, labels of points and the playhead. */
+/** What `drawChart` adds to the series: markers, reference lines, labels of points and the playhead. */
 import { cross as cartesianProduct, least } from 'd3';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import type { Point, Rect, Surface, TextStyle } from '../../drawing/draw/surface.ts';
 import { isPlottable } from './axis.ts';
-import { crossesVertical } from './endLabels.ts';
 import { type ChartLayout, lastDefined, positionOf } from './layout.ts';
-import { createLineTest } from './lineTest.ts';
+import { createLineTest, crossesMarker } from './lineTest.ts';
 import { drawMarkerLabels } from './markerLabels.ts';
 import type { SeriesStyle } from './series.ts';
+import type { ChartSpec } from './types.ts';
 
+const PERIOD_OPACITY = 0.09;
 const MAX_POINT_LABELS = 30;
 /** Horizontal distances from a named point's centre to its edge, to the end of its leader line and to its label. */
 const POINT_RADIUS = 4;
@@ -119,8 +120,6 @@ export function drawValueLabels(
   const ends = layout.series.map((one, series) =>
     positionOf(layout, { series, index: lastDefined(layout, one) }),
   );
-  const verticals = (layout.spec.markers ?? []).map(({ x }) => x);
-  const crossesMarker = (area: Rect): boolean => crossesVertical(layout, verticals, area);
   const dots = ends.flatMap((end, i) => (end && layout.series[i].live ? end : []));
   for (const [i, { valueLabel }] of layout.series.entries()) {
     const at = ends[i];
@@ -140,42 +139,56 @@ export function drawValueLabels(
       surface.path({ stroke: look.fill, width: 1.5 }, (path) =>
         segment(path, at.x, at.y, place.x, place.y - LEADER_END),
       );
-    const hidesLine = isFar || !labels.fits(valueLabel, place.x, place.y, place.style, crossesMarker);
-    labels.write(valueLabel, place.x, place.y, place.style, hidesLine ? palette.paper : undefined);
+    const isClear = labels.fits(valueLabel, place.x, place.y, place.style, (area) =>
+      crossesMarker(layout, area),
+    );
+    labels.write(valueLabel, place.x, place.y, place.style, isFar || !isClear ? palette.paper : undefined);
   }
 }
 
-/** A marker is a vertical line at an x value, or a shaded period if it has an `end`. A reference is a horizontal line. */
+/** The markers and references that lie within the axes. */
+function listGuides({ spec, x, y }: ChartLayout): Required<Pick<ChartSpec, 'markers' | 'references'>> {
+  return {
+    markers: spec.markers?.filter((marker) => marker.x >= x.domain[0] && marker.x <= x.domain[1]) ?? [],
+    references: spec.references?.filter((reference) => isPlottable(reference.y, y.log)) ?? [],
+  };
+}
+
+/**
+ * A marker is a vertical line at an x value, or a shaded period if it has an `end`. A reference is a horizontal line.
+ * They and the playhead go under the series and all labels.
+ */
+export function drawGuides(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  const { spec, plot, x, y } = layout;
+  const { markers, references } = listGuides(layout);
+  const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
+  for (const { x: start, end } of markers)
+    if (end !== undefined)
+      surface.path({ fill: palette.soft, opacity: PERIOD_OPACITY }, (path) =>
+        path.rect(x.scale(start), plot.y, Math.min(right, x.scale(end)) - x.scale(start), plot.height),
+      );
+  surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) => {
+    for (const marker of markers) segment(path, x.scale(marker.x), plot.y, x.scale(marker.x), bottom);
+    for (const reference of references)
+      segment(path, plot.x, y.scale(reference.y), right, y.scale(reference.y));
+  });
+  const playhead = x.scale(spec.playhead ?? NaN);
+  if (playhead >= plot.x && playhead <= right)
+    surface.path({ stroke: palette.ink, opacity: 0.6 }, (path) =>
+      segment(path, playhead, plot.y, playhead, bottom),
+    );
+}
+
+/** Names the references, the markers and the points. */
 export function drawAnnotations(
   surface: Surface,
   palette: Palette,
   layout: ChartLayout,
   labels: LabelPlacer,
 ): void {
-  const { spec, plot, x, y } = layout;
-  const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
-  const isInside = (value: number): boolean => x.scale(value) >= plot.x && x.scale(value) <= right;
-  const markers = spec.markers?.filter((marker) => isInside(marker.x)) ?? [];
-  const references = spec.references?.filter((reference) => isPlottable(reference.y, y.log)) ?? [];
-  const rightEdgeOf = (marker: { x: number; end?: number }): number =>
-    Math.min(right, x.scale(marker.end ?? marker.x));
-  for (const period of markers.filter((marker) => marker.end !== undefined))
-    surface.path({ fill: palette.soft, opacity: 0.22 }, (path) =>
-      path.rect(x.scale(period.x), plot.y, rightEdgeOf(period) - x.scale(period.x), plot.height),
-    );
-  surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) => {
-    for (const marker of markers) segment(path, x.scale(marker.x), plot.y, x.scale(marker.x), bottom);
-    for (const reference of references)
-      segment(path, plot.x, y.scale(reference.y), right, y.scale(reference.y));
-  });
+  const { markers, references } = listGuides(layout);
   const crossesLine = createLineTest(layout);
   for (const reference of references) drawReferenceLabel(palette, layout, reference, labels, crossesLine);
   drawMarkerLabels(surface, palette, layout, markers, labels);
   drawPointLabels(surface, palette, layout, labels);
-  if (spec.playhead !== undefined && isInside(spec.playhead)) {
-    const playheadX = x.scale(spec.playhead);
-    surface.path({ stroke: palette.ink, opacity: 0.6 }, (path) =>
-      segment(path, playheadX, plot.y, playheadX, bottom),
-    );
-  }
 }

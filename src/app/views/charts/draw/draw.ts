@@ -6,7 +6,7 @@ import { clamp, type Point, type Rect, type Surface, TICK_PADDING } from '../../
 import { formatNumber } from '../../../common/format.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { drawAnnotations, drawValueLabels } from './annotations.ts';
+import { drawAnnotations, drawGuides, drawValueLabels } from './annotations.ts';
 import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { drawEndLabels } from './endLabels.ts';
@@ -165,11 +165,7 @@ function listUnbrokenPoints(layout: ChartLayout, series: ChartSeries): Point[] {
   const pixelX = (i: number): number => layout.x.scale(series.x[i]);
   const indices = decimate(series.y, (i) => Math.floor(pixelX(i)), defined);
   const drawn = indices.slice(0, indices.findLastIndex(defined) + 1);
-  if (!drawn.every(defined)) return [];
-  const points = drawn.map((i) => ({ x: pixelX(i), y: layout.y.scale(series.y[i]) }));
-  if (series.mark !== 'step') return points;
-  // A step keeps the previous value up to the next point's x, which adds a corner.
-  return points.flatMap((point, i) => (i === 0 ? point : [{ x: point.x, y: points[i - 1].y }, point]));
+  return drawn.every(defined) ? drawn.map((i) => ({ x: pixelX(i), y: layout.y.scale(series.y[i]) })) : [];
 }
 
 function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, colour: string): void {
@@ -186,11 +182,8 @@ function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, co
   });
 }
 
-function weightOf({ faint, bold, decoration }: ChartSeries): { width: number; opacity?: number } {
-  if (faint) return { width: 1, opacity: 0.55 };
-  if (bold) return { width: 5 };
-  return { width: decoration ? 2.5 : 3.25 };
-}
+const weightOf = ({ faint, decoration }: ChartSeries): { width: number; opacity?: number } =>
+  faint ? { width: 1, opacity: 0.55 } : { width: decoration ? 2.5 : 3.25 };
 
 function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, style: SeriesStyle): void {
   if (series.mark === 'bar') return drawBars(surface, layout, series, style.colour);
@@ -228,6 +221,7 @@ export function drawChart(
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
   if (spec.shadesGap) shadeBetweenLines(surface, palette, layout);
   drawAxes(surface, palette, layout);
+  drawGuides(surface, palette, layout);
   // The clip is a little larger than the plot, so that dots on its edges stay whole.
   surface.clip({ x: plot.x - 6, y: plot.y - 6, width: plot.width + 12, height: plot.height + 12 }, () => {
     // Every band goes under every line, and the first series is on top.
@@ -242,7 +236,7 @@ export function drawChart(
   // With `hasDirectLabels`, the names of the series stand either where each line ends or in the right margin.
   const hasEndLabels = spec.labels === 'ends';
   // The names of lines may reach into the margins above and beside the plot.
-  const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x, height: plot.height + 8 };
+  const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x - 5, height: plot.height + 8 };
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
   if (layout.hasDirectLabels && hasEndLabels) drawEndLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);

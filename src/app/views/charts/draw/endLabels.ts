@@ -2,7 +2,7 @@
  * Names the lines of a chart where they end, in place of a legend. A name goes just right of its line's last point. If
  * that place is taken, it goes above or below the line, as near to its end as possible.
  */
-import { interpolateObject, sum } from 'd3';
+import { cross, interpolateObject, range, sort, sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import {
   clamp,
@@ -24,7 +24,7 @@ import {
   positionOf,
   spreadPositions,
 } from './layout.ts';
-import { createLineTest, type LineTest } from './lineTest.ts';
+import { createLineTest, crossesMarker, crossesVertical, type LineTest } from './lineTest.ts';
 import type { SeriesStyle } from './series.ts';
 
 /** Between the names of two lines. Wrapped names need more, or their rows read as one list. */
@@ -105,18 +105,15 @@ interface Obstacles {
 function writeAfterEnd(layout: ChartLayout, label: EndLabel, { placer, crossesLine }: Obstacles): boolean {
   const { series, rows, x, y, endY, style } = label;
   const middle = y + ((rows.length - 1) * END_LABEL_HEIGHT) / 2;
-  if (layout.series[series].hasOptionalLabel && Math.abs(middle - endY) > END_LABEL_HEIGHT) return false;
-  const verticals = (layout.spec.markers ?? []).map((marker) => marker.x);
-  const isBlocked = (area: Rect): boolean => crossesLine(area) || crossesVertical(layout, verticals, area);
+  const end = padRect({ x: x - END_LABEL_GAP, y: endY, width: 0, height: 0 }, CLEARANCE);
+  const isAmbiguous = (): boolean => Math.abs(middle - endY) > END_LABEL_HEIGHT || crossesLine(end, series);
+  if (layout.series[series].hasOptionalLabel && isAmbiguous()) return false;
+  const isBlocked = (area: Rect): boolean => crossesLine(area) || crossesMarker(layout, area);
   const yOfRow = (i: number): number => y + i * END_LABEL_HEIGHT;
   const isFree = rows.every((row, i) => placer.fits(row, x, yOfRow(i), style, isBlocked));
   if (isFree) for (const [i, row] of rows.entries()) placer.write(row, x, yOfRow(i), style);
   return isFree;
 }
-
-/** Whether a vertical line at one of these x values passes through an area. */
-export const crossesVertical = ({ x: { scale } }: ChartLayout, xs: readonly number[], area: Rect): boolean =>
-  xs.some((x) => Math.abs(scale(x) - area.x - area.width / 2) < area.width / 2);
 
 /** Writes a name in one row beside its line, clear of all lines and if possible of markers. Returns whether it did. */
 function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesLine }: Obstacles): boolean {
@@ -137,10 +134,8 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   // A name just above or below another line would be mistaken for that line's name.
   const isNearOtherLine = (area: Rect, distance: number): boolean =>
     crossesLine({ ...area, y: area.y - distance, height: area.height + 2 * distance }, label.series);
-  const { markers = [], setting = NaN } = layout.spec;
-  const verticals = markers.map(({ x }) => x);
-  const avoidsMarkers = avoids((area) => crossesVertical(layout, verticals, area));
-  const avoidsSetting = avoids((area) => crossesVertical(layout, [setting], area));
+  const avoidsMarkers = avoids((area) => crossesMarker(layout, area));
+  const avoidsSetting = avoids((area) => crossesVertical(layout, [layout.spec.setting ?? NaN], area));
   const isFarFromOthers = avoids((area) => isNearOtherLine(area, AMPLE_CLEARANCE));
 
   const places = [...endingAtLine, ...startingAtLine].filter(
@@ -156,13 +151,30 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   return best !== undefined;
 }
 
-/** The last resort: writes a name in one row, on a background that hides the lines behind it. It still avoids labels. */
-function writeOverLines(layout: ChartLayout, label: EndLabel, placer: LabelPlacer, background: string): void {
-  const text = label.rows.join(' ');
-  const rightAligned = { ...label.style, anchor: 'end' } as const;
-  const alongLine = listPointsAlong(layout, label.series).map((point) => ({ ...point, style: rightAligned }));
-  const place = [label, ...alongLine].find(({ x, y, style }) => placer.fits(text, x, y, style));
-  if (place) placer.write(text, place.x, place.y, place.style, background);
+/**
+ * The last resort: writes a name in the nearest free row above or below the end of its line, and joins the two. Only
+ * if there is none does it stand on lines.
+ */
+function writeWithLeader(layout: ChartLayout, label: EndLabel, { placer, crossesLine }: Obstacles): void {
+  const { plot } = layout;
+  const [text, endX, { endY }] = [label.rows.join(' '), label.x - END_LABEL_GAP, label];
+  const style = { ...label.style, anchor: 'end' } as const;
+  const rows = sort(range(plot.y, plot.y + plot.height, CLEARANCE), (y) => Math.abs(y - endY));
+  const places = cross(rows, [endX + textWidth(text, style) - SEARCH_STEP, endX + SEARCH_STEP], (y, x) => ({
+    x,
+    y,
+  }));
+  const clear = places.find(({ x, y }) =>
+    placer.fits(text, x, y, style, (area) => crossesLine(padRect(area, LINE_GAP))),
+  );
+  const place = clear ?? places.find(({ x, y }) => placer.fits(text, x, y, style));
+  if (!place) return;
+  const edge = place.y + (Math.sign(endY - place.y) * END_LABEL_HEIGHT) / 2;
+  if (clear)
+    placer.surface.path({ stroke: style.fill, opacity: 0.6 }, (path) =>
+      segment(path, endX, endY, endX, edge),
+    );
+  placer.write(text, place.x, place.y, style, clear && style.halo);
 }
 
 /** Names the lines. Names that fit in their preferred place are written first, and the others work around them. */
@@ -186,7 +198,7 @@ export function drawEndLabels(
   }
   for (const label of unplaced)
     if (!writeAlongLine(layout, label, obstacles) && !layout.series[label.series].hasOptionalLabel)
-      writeOverLines(layout, label, placer, palette.paper);
+      writeWithLeader(layout, label, obstacles);
   // Reserves a margin around the names, because a later label that touched one would read as part of it.
   placer.taken.push(...placer.taken.map((area) => padRect(area, CLEARANCE)));
 }

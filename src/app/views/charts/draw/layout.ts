@@ -1,5 +1,6 @@
 /** Decides where the parts of a chart go, and maps its data points to positions. */
 import { least, max, range, sum } from 'd3';
+import { formatCompact } from '../../../common/format.ts';
 import { type Point, type Rect, type Size, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { columnsOf, type FittedAxis, fitAxis, isPlottable, layOutTicks, type Ticks } from './axis.ts';
@@ -176,7 +177,8 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
   const yLabelWidth = Math.max(minLabelWidth, ...yTicks.labels.map((label) => textWidth(label)));
   const left = Math.ceil(yLabelWidth) + TICK_PADDING + 1;
   // The last tick's label is centred on the plot's right edge.
-  const overhang = Math.max(MIN_RIGHT_MARGIN, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
+  const lastTick = x.format?.(x.domain[1]) ?? formatCompact(x.domain[1] / x.factor);
+  const overhang = Math.max(MIN_RIGHT_MARGIN, textWidth(lastTick) / 2 + 1);
   const right = Math.max(left + 1, width - Math.max(overhang, margin.width));
   return {
     spec,

@@ -1,12 +1,12 @@
 /** Labels a chart's markers. A marker is an instant (a vertical line), or a period if it has an `end`. */
 import { cross as cartesianProduct, range } from 'd3';
-import { type LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
+import { type LabelPlacer, listShorterForms, textBox } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import type { Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { ChartLayout } from './layout.ts';
-import { createLineTest } from './lineTest.ts';
+import { createLineTest, crossesMarker } from './lineTest.ts';
 import type { ChartSpec } from './types.ts';
 
 type ChartMarker = NonNullable<ChartSpec['markers']>[number];
@@ -75,16 +75,17 @@ export function drawMarkerLabels(
     );
     const more = marker.labels.size > 1 ? ` +${marker.labels.size - 1} more` : '';
     const candidates = cartesianProduct(listShorterForms(marker.label), listPlaces(layout, marker));
-    for (const [text, { edge, side, distance }] of candidates) {
+    for (const [mayPass, [text, { edge, side, distance }]] of cartesianProduct([false, true], candidates)) {
       const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
       const start = edge + side * distance;
-      // A label is read as that of a marker at its start, so one on the left must not reach an earlier marker.
-      if (side < 0 && start - textWidth(text + more) < previous + 2 * DISTANCES[0]) continue;
+      // A label is read as that of a marker at its start, so one on the left passes an earlier marker only as a last resort.
+      if (!mayPass && side < 0 && start - textWidth(text + more) < previous + 2 * DISTANCES[0]) continue;
       const row = rows.find((y) => placer.fits(text + more, start, y, style, crossesLine));
       if (row === undefined) continue;
       if (distance > DISTANCES[0])
         surface.path({ stroke: palette.muted }, (path) => segment(path, edge, row, start - 3 * side, row));
-      placer.write(text + more, start, row, style);
+      const hidesMarker = crossesMarker(layout, textBox(text + more, start, row, style));
+      placer.write(text + more, start, row, style, hidesMarker ? palette.paper : undefined);
       if (isInstant) labelledInstants.add(marker.label);
       break;
     }
