@@ -68,7 +68,8 @@ export function Tooltip({
       tabIndex={term ? 0 : undefined}
       aria-describedby={isActive ? id : undefined}
       // A term waits for the pointer to move, because `pointerenter` also fires if it appears under a resting pointer.
-      onPointerEnter={term ? undefined : activate}
+      // A control that is in use needs no explanation.
+      onPointerEnter={({ currentTarget }) => !term && !currentTarget.matches(':focus-within') && activate()}
       onPointerMove={term && !isActive ? activate : undefined}
       onPointerLeave={deactivate}
       // A tap asks for a term's definition. A control is being used, so its tooltip gets out of the way.
