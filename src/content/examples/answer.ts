@@ -37,8 +37,6 @@ export interface Reading {
   curve?: {
     /** The level at which its runs end, if the measure has one. */
     target?: number;
-    /** The level that its formula approaches as agents are added. */
-    plateau?: number;
     /** The run at each value of the axis, in order. Empty unless the answer's source is "curve". */
     points: readonly { at: number; run: Reading }[];
   };

@@ -109,14 +109,14 @@ it('after a crash on the start page, states no later and higher match', async ()
   const { controller, settled } = await watch('hidden-picture');
   await controller.clock.seek(2);
   await controller.send({ do: 'crash', agent: 2 });
-  expect((await settled())?.text).toMatch(/^You added a crash\. \D+$/);
+  expect(await settled()).toEqual({ text: '', seeds: 1, isLive: true });
 });
 
-it('states no figure after a live change, if the large figure is a total that goes on through it', async () => {
+it('follows the live figures after a live change, if the large figure is a total that goes on through it', async () => {
   const { controller, settled } = await watch('finance');
   await controller.clock.seek(300);
   await controller.send({ do: 'set', path: 'environment.rate', value: 1 });
-  expect((await settled())?.text).toMatch(/^You changed the run midway\. \D+$/);
+  expect(await settled()).toEqual({ text: '', seeds: 1, isLive: true });
 });
 
 it('states this run if further seeds do not finish', async () => {

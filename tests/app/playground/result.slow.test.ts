@@ -25,6 +25,40 @@ describe.each(examples)('example $id', (example) => {
   });
 });
 
+describe('the sentence after a crash', () => {
+  function crash(id: string, time: number, agents: number[]): PlaygroundDocument {
+    const { document } = findExample(id);
+    const commands = agents.map((agent) => ({ time, do: 'crash', agent }) as const);
+    return { ...document, commands, pinned: document.pinned.map((run) => ({ ...run, commands })) };
+  }
+
+  it('names the leader with the figures of the same instant', () => {
+    const snapshot = snapshotAt(crash('how-far', 4, [3]), 5);
+    const [best, next] = [1, 2].map((run) => Math.round(snapshot.read(run, 'environment.throughput').value));
+    expect(statePlayhead(catalog, snapshot)).toBe(
+      `After the crash, “Nothing shared” still leads: ${best}/s against ${next}/s.`,
+    );
+  });
+
+  it('reports a clear fall of a settled mean, in place of its lead', () => {
+    const most = Array.from({ length: 14 }, (_, agent) => agent);
+    expect(stateAt(crash('how-far', 4, most), 12)).toMatch(
+      /^After the crash, “.+” has worsened from \d+\/s to \d+\/s\.$/,
+    );
+  });
+
+  it('says so if no agent is left', () => {
+    const all = Array.from({ length: 16 }, (_, agent) => agent);
+    expect(stateAt(crash('how-far', 1, all), 2)).toMatch(/ has no agent left\.$/);
+  });
+
+  it('does not credit the crash with what a learner gains afterwards', () => {
+    expect(stateAt(crash('hidden-picture', 3, [2]), 8)).toBe(
+      'After the crash, the match with the picture is holding up.',
+    );
+  });
+});
+
 describe('the sentence of a paused run', () => {
   it('is empty at the start, and until every run is computed', () => {
     expect(stateAt(blankDocument, 0)).toBe('');

@@ -70,7 +70,18 @@ describe('a snapshot', () => {
     };
     const snapshot = takeSnapshot({ document: sinceStart, runs: [{ seeds: [live] }], time: 1, horizon: 20 });
     expect(live.metrics.map(({ id }) => snapshot.read(0, id).value)).toEqual([7, 5000, 50]);
-    expect(snapshot.counts).toEqual([{ run: 0, metric: 'protocol.committed', value: 7 }]);
+    expect(snapshot.counts).toEqual([
+      { run: 0, metric: 'protocol.committed', value: 7 },
+      { run: 0, metric: 'world.coverage', value: 50, slack: 3 },
+    ]);
+  });
+
+  it('has a provisional mean from the first of several seeds, where a lone run has too few samples', () => {
+    const input = { runs: [{ seeds: [createSeed([100], 3)] }], time: 1, horizon: 20 };
+    const document = { ...sinceStart, view: { ...sinceStart.view, seeds: 12 } };
+    const valueIf = (isProvisional: boolean): number =>
+      takeSnapshot({ ...input, document, isProvisional }).read(0, 'world.share').value;
+    expect([valueIf(false), valueIf(true)]).toEqual([NaN, 100]);
   });
 
   it('does not take a few equal outcomes for certainty', () => {

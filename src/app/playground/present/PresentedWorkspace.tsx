@@ -9,7 +9,7 @@ import { NamedControls } from '../controls/MainControls.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import { SidePanels, StateTile } from '../MainView.tsx';
 import { FaultsMenu } from '../menus/FaultsMenu.tsx';
-import { FindingRow } from '../result/FindingRow.tsx';
+import { FindingRow } from '../result/ResultSentence.tsx';
 import { SelectionCard } from '../SelectionCard.tsx';
 import { MAX_CHARTS } from '../store/frame.ts';
 import { tabOf } from '../store/views.ts';

@@ -6,19 +6,17 @@ import { shownResults } from '../store/announcements.ts';
 import { noFeed, useResultCode, useSnapshot } from './useSnapshot.ts';
 import { ForQuestion } from '../question/ForQuestion.tsx';
 
-/** Where there is no headline: the figures at the playhead, but only while that holds still. */
-function usePausedSentence(isNeeded: boolean): string {
+/** The figures at the playhead, in a sentence. */
+function usePlayheadSentence(isNeeded: boolean): string {
   const catalog = usePlayground('catalog');
-  const { example } = usePlayground('document');
-  const isPlaying = useStore(useController().clock.status, ({ playing }) => playing);
-  const snapshot = useSnapshot(isNeeded && !isPlaying);
+  const snapshot = useSnapshot(isNeeded);
   const code = useAsync(String(isNeeded), async () =>
     isNeeded ? import('./store/sentence.ts') : undefined,
   ).value;
-  if (isNeeded && isPlaying && example)
-    return 'This run could not be computed ahead in time. Pause to read its result so far.';
   return snapshot && code ? code.statePlayhead(catalog, snapshot) : '';
 }
+
+const NOT_COMPUTED = 'This run could not be computed ahead in time. Pause to read its result so far.';
 
 /** The headline: the result of finished runs at the user's settings. It is dimmed until that of new settings is known. */
 function GeneralSentence(): ReactNode {
@@ -26,17 +24,20 @@ function GeneralSentence(): ReactNode {
   const code = useResultCode(() => import('./store/headlineFeed.ts'));
   const { subscribe, getSnapshot } = code?.feedOf(controller) ?? noFeed;
   const { headline, isStale = true } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
-  const paused = usePausedSentence(!headline && !isStale);
-  const text = headline?.text ?? paused;
-  // Lets the announcements for screen readers use the sentence.
+  const { example } = usePlayground('document');
+  const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
+  const { seeds = 1, isLive = false, isStop } = headline ?? {};
+  const isMissing = !headline && !isStale;
+  const atPlayhead = usePlayheadSentence(isLive || (isMissing && !isPlaying));
+  const text = isMissing && isPlaying && example ? NOT_COMPUTED : headline?.text || atPlayhead;
+  // Screen readers are told the sentence, unless it keeps changing.
+  const announced = isStale || (isLive && isPlaying) ? '' : text;
   useEffect(() => {
-    if (text && !isStale) shownResults.set(controller, text);
+    if (announced) shownResults.set(controller, announced);
     return () => void shownResults.delete(controller);
-  }, [controller, text, isStale]);
-  const seeds = headline?.seeds ?? 1;
+  }, [controller, announced]);
   // A sentence that has no figure, or reports a stop, states no mean.
-  const basis =
-    seeds > 1 && /\d/.test(text) && !headline?.isStop ? `mean of ${seeds} finished runs` : undefined;
+  const basis = seeds > 1 && /\d/.test(text) && !isStop ? `Average of ${seeds} full runs` : undefined;
   const method =
     seeds > 1
       ? `From finished runs with these settings, over ${seeds} seeds`
@@ -49,7 +50,7 @@ function GeneralSentence(): ReactNode {
       style={style}
       data-stale={isStale}
       data-basis={isStale && text ? 'being updated…' : basis}
-      title={headline && method}
+      title={headline?.text ? method : undefined}
     >
       {text}
     </p>
@@ -60,4 +61,11 @@ export const ResultSentence = (): ReactNode => (
   <ForQuestion part="headline">
     <GeneralSentence />
   </ForQuestion>
+);
+
+/** The result in a row of its own. A long sentence gets smaller letters, so that the row keeps its height. */
+export const FindingRow = (): ReactNode => (
+  <div className="playground-finding">
+    <ResultSentence />
+  </div>
 );

@@ -2,12 +2,12 @@
  * Computes the table that `rows.ts` draws. Each of the document's charts becomes a `Column`, which has the chart's
  * latest value in each run. A breakdown, which a module declares, divides a total into parts for a stacked bar.
  */
-import { bisectRight, sum } from 'd3';
-import type { Hue, MetricInfo } from '../../../../engine/contract/frame.ts';
+import { sum } from 'd3';
+import type { Hue } from '../../../../engine/contract/frame.ts';
 import type { Breakdown } from '../../../../engine/contract/scaling.ts';
-import { wilson } from '../../../../analysis/statistics/interval.ts';
-import { chartMetric, type Curve, type CurveOptions, curveOf } from '../../store/curves.ts';
-import type { SampledRun } from '../../../session/trailingWindow.ts';
+import { readSeed, shareInterval } from '../../result/store/figure.ts';
+import { chartMetric, type CurveOptions, curveOf } from '../../store/curves.ts';
+import { defaultWindow, type SampledRun } from '../../../session/trailingWindow.ts';
 import { describeSpan } from '../../../views/charts/draw/span.ts';
 
 const PART_HUES: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan', 'grey'];
@@ -35,35 +35,11 @@ export interface Column {
 
 type Options = Pick<CurveOptions, 'horizon' | 'window'> & { until: number };
 
-/** The number of samples, such as tasks, behind a curve's last value. 0 unless they are counted and weigh the same. */
-function countSamples(
-  { metrics, series: { times, totals } }: SampledRun,
-  metricId: string,
-  curve: Curve,
-): number {
-  if (!totals) return 0;
-  const metricIndex = metrics.findIndex(({ id }) => id === metricId);
-  // `runningTotals` holds every metric's total at the first of the `times`, then at the second, and so on.
-  const totalAt = (runningTotals: ArrayLike<number>, time: number): number => {
-    const timeIndex = bisectRight(times, time) - 1;
-    return timeIndex < 0 ? 0 : runningTotals[timeIndex * metrics.length + metricIndex];
-  };
-  const end = curve.times.at(-1) ?? 0;
-  const sinceStart = totalAt(totals.counts, end);
-  const isWeighted = totalAt(totals.weights, end) !== sinceStart;
-  if (isWeighted) return 0;
-  const windowSeconds = curve.span?.seconds;
-  return windowSeconds ? sinceStart - totalAt(totals.counts, end - windowSeconds) : sinceStart;
-}
-
-/** Wilson's interval for a curve's last value, if that is a percentage. It is too wide unless samples are yes or no. */
-function findInterval(run: SampledRun, { id, unit }: MetricInfo, curve: Curve): Measurement['interval'] {
-  const percent = curve.y.at(-1) ?? NaN;
-  const count = countSamples(run, id, curve);
-  const isShare = unit === '%' && percent >= 0 && percent <= 100 && count >= 1;
-  if (!isShare) return undefined;
-  const { low, high } = wilson(percent / 100, count);
-  return [100 * low, 100 * high];
+/** Wilson's interval for the latest value, if that is a percentage. It is too wide unless samples are yes or no. */
+function findInterval(run: SampledRun, chart: string, options: Options): Measurement['interval'] {
+  const { horizon, until: time, window = defaultWindow(horizon) } = options;
+  const { value, count, isShare } = readSeed(run, chart, { time, horizon, window, changes: [] }, 1);
+  return isShare ? shareInterval(value, count) : undefined;
 }
 
 /** The parts of a breakdown that are above zero in some run, each with its latest value in every run. */
@@ -105,11 +81,7 @@ export function measureColumn(
     const value = curve?.y.at(-1) ?? NaN;
     // The bar shows all parts, so its value is their sum and not the charted part alone.
     if (chartsOnePart) return { value: Number.isNaN(value) ? NaN : sum(partValues), parts: partValues };
-    return {
-      value,
-      parts: partValues,
-      interval: run && curve ? findInterval(run, metric, curve) : undefined,
-    };
+    return { value, parts: partValues, interval: run && findInterval(run, chart, options) };
   });
   const span = describeSpan(
     curves.flatMap((curve) => curve ?? []),

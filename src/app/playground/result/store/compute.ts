@@ -8,6 +8,7 @@ import { measurePoints, type StudyRunner } from './curvePoint.ts';
 import { type Headline, runsOf } from './request.ts';
 import { type Results, resultsOfSeries } from './results.ts';
 import { describeStop, findAnswer, orderRuns, writeSentence } from './sentence.ts';
+import { findAction } from './standings.ts';
 
 const MIN_SEEDS = 6;
 
@@ -44,10 +45,8 @@ export async function stateThisRun(
   const answer = findAnswer(catalog, document);
   const statement = answer?.inThisRun ?? (answer?.baselines ? undefined : answer?.state);
   const results = await finishRuns(runner, document, runs, { seeds: 1, seconds });
-  return {
-    text: writeSentence({ catalog, document, runs, results, seconds, seeds: 1 }, statement),
-    seeds: 1,
-  };
+  const text = writeSentence({ catalog, document, runs, results, seconds, seeds: 1 }, statement);
+  return { text, seeds: 1, ...(!text && findAction(catalog, document) && { isLive: true }) };
 }
 
 /** The result of a settled document over several seeds. Undefined if only the run on screen can be stated. */

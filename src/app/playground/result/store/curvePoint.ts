@@ -42,9 +42,10 @@ async function planPoint(
   if (!measure) return undefined;
   const value = measure.set?.[axis.path] ?? findParameter(catalog, run.scenario, axis.path)?.value;
   const at = typeof value === 'number' ? value : null;
-  const request = { path: at === null ? null : axis.path, values: axis.values.concat(at ?? []), grid };
+  const isSwept = at !== null;
+  const request = { path: isSwept ? axis.path : null, values: axis.values.concat(at ?? []), grid };
   const along = await service.axisPlan(run.scenario, {}, measure, request);
-  return { ...run, label: design, design, index: 0, plan, measure, along, at, isSwept: at !== null };
+  return { ...run, label: design, design, index: 0, colourIndex: 0, plan, measure, along, at, isSwept };
 }
 
 function resultsOfSample({ measure, plan }: PlannedPoint, sample: Sample): Results {
@@ -64,7 +65,7 @@ async function measurePoint(
   point: PlannedPoint,
   { source, metrics = [] }: Answer,
 ): Promise<Results> {
-  const { at, plan, along } = point;
+  const { at, plan } = point;
   // The first variant supplies the seed.
   const pair = { ...setup, variants: [setup.variants[0], point] };
   const [, curveStudy] = scalingStudies(pair);
@@ -88,10 +89,7 @@ async function measurePoint(
   const points = curveSamples
     .flatMap((one) => (one.at === null ? [] : { at: one.at, results: resultsOfSample(point, one) }))
     .sort((a, b) => a.at - b.at);
-  return {
-    ...resultsOfSample(point, sample),
-    curve: { target: setup.target, plateau: along.plateau?.y, points },
-  };
+  return { ...resultsOfSample(point, sample), curve: { target: setup.target, points } };
 }
 
 /** Undefined if the experiment cannot be run, or if it would override one of the user's settings. */

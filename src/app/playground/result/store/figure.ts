@@ -49,6 +49,8 @@ export interface FigureOptions {
   window: number;
   /** The times at which a parameter was changed during the run. */
   changes: readonly number[];
+  /** The number of seeds that share the required samples. Default: those that are read. */
+  seeds?: number;
 }
 
 interface SeedReading extends Pick<Figure, 'value' | 'margin' | 'count' | 'span' | 'spansChange'> {
@@ -93,7 +95,7 @@ export function readSeed(
   if (totals) return { ...missingFigure, value: rateOf(totals, horizon, changes)[row] };
   const window = trailingWindow(seed, chart, {
     seconds: options.window,
-    runs: seedCount,
+    runs: options.seeds ?? seedCount,
     changes,
   });
   if (!window) {
@@ -116,10 +118,10 @@ export function readSeed(
 }
 
 /** Wilson's interval is right for independent yes-or-no outcomes, and too wide for other percentages. */
-function shareMargin(percent: number, count: number): number {
-  if (!(count >= 1 && percent >= 0 && percent <= 100)) return NaN;
+export function shareInterval(percent: number, count: number): [number, number] | undefined {
+  if (!(count >= 1 && percent >= 0 && percent <= 100)) return undefined;
   const { low, high } = wilson(percent / 100, count);
-  return (100 * (high - low)) / 2;
+  return [100 * low, 100 * high];
 }
 
 /**
@@ -153,7 +155,7 @@ export function combineReadings(readings: readonly SeedReading[]): Figure {
 
   const value = mean(values) ?? NaN;
   // A share's margin is never below Wilson's, since ten successes in ten do not imply certainty.
-  const minMargin = isShare ? shareMargin(value, count) : NaN;
-  const margins = [marginOverSeeds(readings, values), minMargin].filter(Number.isFinite);
+  const [low, high] = (isShare && shareInterval(value, count)) || [NaN, NaN];
+  const margins = [marginOverSeeds(readings, values), (high - low) / 2].filter(Number.isFinite);
   return { ...figure, value, margin: margins.length > 0 ? Math.max(...margins) : NaN };
 }

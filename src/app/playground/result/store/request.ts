@@ -13,11 +13,19 @@ export interface Headline {
   text: string;
   /** The number of finished runs of each design behind it. */
   seeds: number;
+  /** The figures at the playhead take the place of the text. */
+  isLive?: boolean;
   /** It reports that runs stopped, in place of their result. */
   isStop?: boolean;
 }
 
 export const runsOf = (document: PlaygroundDocument): RunSpec[] => [document, ...document.pinned];
+
+/** The commands of a run that the user has added to those of its example. */
+export function ownCommands(document: PlaygroundDocument, { commands }: RunSpec = document): Command[] {
+  const original = originalOf(document);
+  return commandsWithout(commands, original ? runsOf(original).flatMap((run) => run.commands) : []);
+}
 
 /** Leaves out how the user looks at the runs, which must not change the headline. */
 export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocument {
@@ -31,8 +39,7 @@ export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocu
  */
 export function settle(document: PlaygroundDocument, until = Infinity): PlaygroundDocument | undefined {
   const example = exampleOf(document);
-  const script = example ? runsOf(example.document).flatMap(({ commands }) => commands) : [];
-  const addedTo = ({ commands }: RunSpec): Command[] => commandsWithout(commands, script);
+  const addedTo = (run: RunSpec): Command[] => ownCommands(document, run);
   const hasAction = (run: RunSpec): boolean =>
     commandsWithout(addedTo(run), switchCommands(document.display, run.commands)).some(
       (one) => one.do !== 'set',

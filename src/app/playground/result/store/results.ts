@@ -12,7 +12,7 @@ export interface Results {
   describe(chart: string): { label: string; unit: string; better?: 'more' | 'less' } | undefined;
   during?(from: number, to: number): Results;
   when?(...args: Parameters<Reading['when']>): Results;
-  curve?: { target?: number; plateau?: number; points: readonly { at: number; results: Results }[] };
+  curve?: { target?: number; points: readonly { at: number; results: Results }[] };
   hasFailed?: boolean;
 }
 

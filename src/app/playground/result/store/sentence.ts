@@ -12,8 +12,7 @@ import { comparisonStatements, environmentStatements } from '../../../../content
 import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { changeTimes, countedNoun } from '../../store/curves.ts';
 import { hasAssumedKinds } from '../../store/customWorkflow.ts';
-import { changesBeyondControls, commandsWithout } from '../../store/differences.ts';
-import { isStaged } from '../../store/frame.ts';
+import { changesBeyondControls } from '../../store/differences.ts';
 import { settingsOf } from '../../store/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../../store/parameters.ts';
 import { chartOfRun, chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
@@ -22,6 +21,7 @@ import type { Figure } from './figure.ts';
 import { runsOf } from './request.ts';
 import { noResults, type Results, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
+import { findAction, stateStandings } from './standings.ts';
 
 interface Evidence {
   catalog: Catalog;
@@ -181,18 +181,6 @@ function createReading(evidence: Evidence, run: number, results: Results, quoted
   };
 }
 
-/** Stands in for the result of an example that the user changed midway, which would compete with its large live figures. */
-function pointToLiveFigures({ catalog, document }: Evidence): string | undefined {
-  const original = originalOf(document);
-  const hasLargeFigures =
-    document.pinned.length > 0 || document.display?.tally || isStaged(catalog, document);
-  if (!original || !hasLargeFigures) return undefined;
-  const script = runsOf(original).flatMap(({ commands }) => commands);
-  const latest = commandsWithout(document.commands, script).findLast(({ time }) => time > 0);
-  const action = latest?.do === 'crash' ? 'added a crash' : 'changed the run midway';
-  return latest && `You ${action}. Watch what that does to the figures and the curves.`;
-}
-
 /** The result in one sentence, or an empty text if there is nothing sound to say. `own` is the example's wording. */
 export function writeSentence(evidence: Evidence, own?: ResultStatement): string {
   const { catalog, document, results, seeds, seconds, moment } = evidence;
@@ -219,8 +207,8 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
     if (!isMixed && (seeds > 1 || moment)) return text;
     const readsEnd = seeds === 1 && !moment && quoted.length > 0;
-    const pointer = readsEnd && /\d/.test(text) && pointToLiveFigures(evidence);
-    if (pointer) return pointer;
+    // `stateStandings` takes over.
+    if (readsEnd && /\d/.test(text) && findAction(catalog, document)) return '';
     const scope = isMixed ? 'Including the time before the change' : 'In this run';
     // The panes may not have got as far as the figures, so a sentence without a deadline of its own gets one.
     const opening = readsEnd && !asClause(text).startsWith('within ') ? 'By the end of this run' : scope;
@@ -231,9 +219,11 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
   return '';
 }
 
-/** The general wording at the playhead of a paused run. Empty while its figures are being computed. */
+/** The result at the playhead. The general wording is empty while its figures are being computed. */
 export function statePlayhead(catalog: Catalog, snapshot: Snapshot): string {
   const { document, time, horizon } = snapshot;
+  const standings = stateStandings(catalog, snapshot);
+  if (standings) return standings;
   if (time === 0 || snapshot.runs.some(({ isRecomputing }) => isRecomputing)) return '';
   const results = snapshot.runs.map(
     ({ error }, run): Results => ({

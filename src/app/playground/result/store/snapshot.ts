@@ -15,6 +15,8 @@ import { type Figure, measureFigure, missingFigure, type SeedSource } from './fi
 const MAX_LIVE_LAG = 0.01;
 /** Smaller counts can be checked against the picture, so the feed updates them as soon as they change. */
 const MAX_PICTURED_COUNT = 1000;
+/** So can a present share, once it has moved by more than this many points. */
+const SHARE_SLACK = 3;
 
 /** One seed of a run, simulated up to `seconds`. Only a live one has `current`, its values at the playhead. */
 type Seed = SeedSource & MetricSeries;
@@ -44,9 +46,11 @@ export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   runs: readonly (Pick<RunInput, 'error'> & { isRecomputing: boolean })[];
   /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
   read(run: number, chart: string): Figure;
+  /** The same figure as it was at an earlier time. */
+  readEarlier(run: number, chart: string, time: number): Figure;
   describe(run: number, chart: string): MetricInfo | undefined;
-  /** The small counts that `read` has returned for live runs. The feed watches them, to keep up with the picture. */
-  counts: readonly { run: number; metric: string; value: number }[];
+  /** What `read` has returned that the picture shows too. The feed follows any change, or one beyond `slack`. */
+  counts: readonly { run: number; metric: string; value: number; slack?: number }[];
 }
 
 /** The time of a seed's latest sample up to `time`. The last sample of a run that has ended stays valid. */
@@ -105,6 +109,8 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
   const window = document.view.window ?? defaultWindow(horizon);
   const changes = changeTimes(document).filter((change) => change <= playhead);
   const freshness = { time, horizon, isProvisional, changedAt: changes.at(-1) ?? -Infinity };
+  // Until all seeds have come, the first must not wait for as many samples as a lone run.
+  const options = { time, horizon, window, changes, seeds: isProvisional ? document.view.seeds : undefined };
   const counts: Snapshot['counts'][number][] = [];
 
   function measure(run: number, chart: string): Figure {
@@ -113,11 +119,14 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     if (runs.at(run)?.isRecomputing) return { ...lastShown, isStale: true };
     const seeds = seedsOf(run);
     const metric = chartOfRun(document, run, chart);
-    const measured = measureFigure(seeds, metric, { time, horizon, window, changes });
+    const measured = measureFigure(seeds, metric, options);
     const standIn = findStandIn(measured, lastShown, { ...freshness, firstSeed: seeds[0] });
     if (standIn) return { ...standIn, isStale: true };
     shown.set(key, measured);
-    if (isPicturedCount(seeds[0], metric, measured)) counts.push({ run, metric, value: measured.value });
+    const { value, span } = measured;
+    if (isPicturedCount(seeds[0], metric, measured)) counts.push({ run, metric, value });
+    else if (!span && seeds[0]?.current && describe(run, chart)?.unit === '%')
+      counts.push({ run, metric, value, slack: SHARE_SLACK });
     return measured;
   }
 
@@ -132,5 +141,9 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
 
   const describe: Snapshot['describe'] = (run, chart) =>
     chartMetric(seedsOf(run).at(0)?.metrics ?? [], chartOfRun(document, run, chart));
-  return { document, time, horizon, isProvisional, runs, counts, read, describe };
+  function readEarlier(run: number, chart: string, earlier: number): Figure {
+    const seeds = seedsOf(run).map((seed) => ({ ...seed, current: undefined }));
+    return measureFigure(seeds, chartOfRun(document, run, chart), { ...options, time: earlier });
+  }
+  return { document, time, horizon, isProvisional, runs, counts, read, readEarlier, describe };
 }

@@ -88,7 +88,8 @@ export class SnapshotFeed {
   private hasCountChanged(): boolean {
     const { time } = this.controller.clock;
     return (this.snapshot?.counts ?? []).some(
-      ({ run, metric, value }) => this.sessions[run]?.data.metricAt(metric, time) !== value,
+      ({ run, metric, value, slack = 0 }) =>
+        Math.abs((this.sessions[run]?.data.metricAt(metric, time) ?? value) - value) > slack,
     );
   }
 

@@ -27,6 +27,8 @@ export interface Variant extends RunSpec {
   label: string;
   /** Its id in studies, by which their results are cached. */
   design: string;
+  /** The run whose colour and dash it has. An alternative keeps its own, whichever one is running. */
+  colourIndex: number;
   /** For an alternative that is not running: the values that turn the current run into it. */
   choice?: ByPath;
 }
@@ -39,6 +41,7 @@ export function listVariants(catalog: Catalog, document: PlaygroundDocument): Va
   return [document, ...document.pinned].map(({ scenario, commands }, index) => ({
     label: labels[index],
     design: String(index),
+    colourIndex: index,
     scenario,
     commands,
   }));
@@ -47,16 +50,18 @@ export function listVariants(catalog: Catalog, document: PlaygroundDocument): Va
 /** The current run with each option of one setting, such as whom agents share with. Its present option comes first. */
 function listAlternatives(catalog: Catalog, run: RunSpec, { path, options }: Alternatives): Variant[] {
   const current = findParameter(catalog, run.scenario, path)?.value;
+  // The options run from least to most. The least is a mere baseline, and so comes last.
+  const [least, ...others] = Object.entries(options);
   // Named by its value, an alternative has the same studies whichever one is running.
-  const variants = Object.entries(options).map(([value, label]) => ({
+  const variants = [...others, least].map(([value, label], colourIndex) => ({
     label,
+    colourIndex,
     design: value,
     scenario: withValue(run.scenario, path, value),
     commands: run.commands,
     choice: value === current ? undefined : { [path]: value },
   }));
-  // The options run from least to most, and the last is the rival, which gets the second colour.
-  return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice).reverse()];
+  return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice)];
 }
 
 /** What sets a scenario apart from the others, leaving out the swept parameter. Undefined if nothing does. */

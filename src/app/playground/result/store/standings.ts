@@ -1,0 +1,63 @@
+/**
+ * The headline of an example after the user has acted on it midway. A result at the end of the run would compete with
+ * the large live figures, so this one reads those. It never credits the action with a gain, which may be noise or time.
+ */
+import { defaultMargin, type Relation, relateEstimates } from '../../../../analysis/statistics/relation.ts';
+import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { Command } from '../../../../engine/contract/command.ts';
+import { formatReading } from '../../../common/format.ts';
+import { isStaged } from '../../store/frame.ts';
+import type { Catalog } from '../../store/parameters.ts';
+import { chartsOf, exampleOf, mainFigureOf } from '../../store/presentation.ts';
+import { runLabels } from '../../store/runLabels.ts';
+import type { Figure } from './figure.ts';
+import { ownCommands } from './request.ts';
+import type { Snapshot } from './snapshot.ts';
+
+/** The user's latest action, if the example has large live figures. */
+export function findAction(catalog: Catalog, document: PlaygroundDocument): Command | undefined {
+  const hasFigures = document.pinned.length > 0 || document.display?.tally || isStaged(catalog, document);
+  if (!hasFigures || !exampleOf(document)) return undefined;
+  return ownCommands(document).findLast(({ time }) => time > 0);
+}
+
+/** Undefined without an action, or if the large figure is neither better nor worse for being higher. */
+export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | undefined {
+  const { document } = snapshot;
+  const action = findAction(catalog, document);
+  const chart = mainFigureOf(document) ?? chartsOf(catalog, document)[0];
+  const { better, unit, label = '' } = snapshot.describe(0, chart) ?? {};
+  if (!action || !better) return undefined;
+  const sign = better === 'more' ? 1 : -1;
+  const text = ({ value }: Figure): string => formatReading(value, unit).replace(' ', '\u00a0');
+  const estimate = ({ value, margin }: Figure) => ({ mean: sign * value, half: margin || 0 });
+  const relate = (a: Figure, b: Figure): Relation =>
+    relateEstimates(estimate(a), estimate(b), defaultMargin(a.value, b.value, unit === '%'));
+  const runs = runLabels(catalog, document).map((name, run) => ({
+    name: document.pinned.length > 0 ? `“${name}”` : 'the group',
+    now: snapshot.read(run, chart),
+    before: snapshot.readEarlier(run, chart, Math.min(action.time, snapshot.time)),
+    isDown: snapshot.read(run, 'world.alive').value === 0,
+  }));
+  const event = action.do === 'crash' ? 'the crash' : 'your change';
+  const opening = `${snapshot.time < action.time ? 'Before' : 'After'} ${event},`;
+  const absent = runs.find(({ now, isDown }) => isDown || Number.isNaN(now.value));
+  if (absent) return `${opening} ${absent.name} has ${absent.isDown ? 'no agent left' : 'no result yet'}.`;
+
+  // A mean since the start has settled, so its fall is the action's doing. It would keep its lead for long.
+  const fallen = runs.find(({ now, before }) => now.span?.seconds === 0 && relate(now, before) === 'behind');
+  if (fallen)
+    return `${opening} ${fallen.name} has worsened from ${text(fallen.before)} to ${text(fallen.now)}.`;
+  const [best, next] = runs.toSorted((a, b) => sign * (b.now.value - a.now.value));
+  if (runs.length === 1) {
+    const trend = relate(best.now, best.before) === 'behind' ? 'has worsened' : 'is holding up';
+    return `${opening} the ${inSentence(label)} ${trend}.`;
+  }
+  const figures = `${text(best.now)} against ${text(next.now)}`;
+  const lead = relate(best.now, next.now);
+  if (lead === 'tied') return `${opening} no design is ahead: ${figures}.`;
+  if (lead !== 'ahead') return `${opening} ${best.name} is ahead, perhaps by chance: ${figures}.`;
+  const hadLead = relate(best.before, next.before) === 'ahead';
+  return `${opening} ${best.name} ${hadLead ? 'still leads' : 'leads for now'}: ${figures}.`;
+}
