@@ -145,7 +145,7 @@ export const communicationExamples: Example[] = defineExamples([
       main: 'network',
       colour: 'news',
       charts: [COVERAGE],
-      scaling: { measure: 'time', from: 8, to: 1000, steps: 7, axes: 'log-log' },
+      scaling: { measure: 'time', from: 8, to: 1000, steps: 7, axes: 'linear' },
       controls: ['agents', 'network.meanSeconds', 'network.loss'],
       pace: 0.4,
       fastForward: [3, 50],

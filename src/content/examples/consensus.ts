@@ -79,6 +79,7 @@ export const consensusExamples: Example[] = defineExamples([
     view: {
       charts: ['protocol.committed'],
       events: ['elected'],
+      scaling: { axes: 'linear' },
       controls: [
         'agents',
         'protocol.electionTimeoutMax',

@@ -4,14 +4,17 @@ import { describeExample } from '../../../src/app/playground/scaling/store/examp
 import { describeCurves } from '../../../src/app/playground/scaling/store/headline.ts';
 import {
   findPeak,
+  findQuoted,
   simulatedCurves,
   subjectOf,
   withLaw,
 } from '../../../src/app/playground/scaling/store/reading.ts';
 import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
+import { listVariants } from '../../../src/app/playground/scaling/store/variants.ts';
 import { withValue } from '../../../src/app/playground/store/parameters.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { readHeadlines, runnerFor } from '../../../src/node/generate/headlines.ts';
+import { catalog, findExample } from './tweaks.ts';
 
 /** Changes the samples of an example's curves, which are given design by design. */
 type Alteration = (designs: (readonly Sample[])[]) => (readonly Sample[])[];
@@ -93,6 +96,26 @@ it.each(['how-far', 'commons'])('%s names the peak that its chart marks', async 
   const { setup, curves, headline } = await open(id);
   const peak = findPeak(withLaw(setup, curves[0]), subjectOf(setup));
   expect(peak?.label).toBe(`Peak near ${/eyond about (\d+ \w+)/.exec(headline)?.[1]}`);
+});
+
+it('marks the points that the headline quotes, and no others', async () => {
+  const { setup, curves, headline } = await open('hidden-picture');
+  const marked = curves.flatMap((curve) => findQuoted(curve, subjectOf(setup), headline));
+  expect(marked.map(({ label }) => label)).toEqual(headline.match(/\d+%/g));
+  expect(marked.map(({ n }) => n)).toEqual([Number(/About (\d+)/.exec(headline)?.[1]), 128]);
+});
+
+it('keeps the colour of each alternative, whichever is running', () => {
+  const { document } = findExample('hidden-picture');
+  const [usual, ...others] = ['neighbours', 'all', 'none'].map((links) => {
+    const variants = listVariants(catalog, {
+      ...document,
+      scenario: withValue(document.scenario, 'topology.links', links),
+    });
+    return Object.fromEntries(variants.map(({ label, colourIndex }) => [label, colourIndex]));
+  });
+  expect(usual).toEqual({ Neighbours: 0, Everyone: 1, Nobody: 2 });
+  expect(others).toEqual([usual, usual]);
 });
 
 it('uses the shared wording for another measure, axis or run', async () => {

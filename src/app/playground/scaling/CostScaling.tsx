@@ -8,6 +8,7 @@ import { roughen } from '../../../analysis/studies/scaling/findings.ts';
 import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
+import { percentDomain } from '../../views/sweep/draw/curve.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController } from '../context.ts';
 import { runPoint } from './runPoint.ts';
@@ -15,16 +16,6 @@ import { isLogX, isLogY, presentationFor } from './store/axis.ts';
 import { describeMethod, subjectOf } from './store/reading.ts';
 import type { Scaling } from './useScaling.ts';
 import { useSimulatedCurves } from './useSimulatedCurves.ts';
-
-/**
- * The multiples of 10 that lie at least 5 points beyond the values. Designs differ by a few points, which an axis from
- * 0 to 100 would hide.
- */
-function percentDomain(values: readonly number[]): [number, number] {
-  const from = 10 * Math.floor(Math.min(...values) / 10 - 0.5);
-  const to = 10 * Math.ceil(Math.max(...values) / 10 + 0.5);
-  return [Math.max(0, from), Math.min(100, to)];
-}
 
 /** The Scaling tab with a cost on the x-axis. Each point is one number of agents, placed at what its runs cost. */
 export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMetric }): ReactNode {

@@ -15,9 +15,9 @@ import {
   failingSeries,
   formulaPoints,
   idealSpeedUp,
+  type Landmark,
+  landmarkSeries,
   lawSeries,
-  type Peak,
-  peakSeries,
   pointSeries,
   recordedSeries,
   referenceSeries,
@@ -50,8 +50,8 @@ interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
   recorded?: readonly (FormulaLine | undefined)[];
   /** The curve and size to mark. */
   selected?: { curve: number; n: number };
-  /** Of the selected curve, if the chart shows values. */
-  peak?: Peak;
+  /** Only for a chart that shows values. */
+  landmarks?: readonly Landmark[];
   /** By a curve's label, a few words to write under it in place of its law. */
   notes?: Readonly<Record<string, string>>;
   stack?: Stack;
@@ -130,7 +130,7 @@ function nameLaws({ curves, subject, notes = {}, hidesLaws }: LawChartProps): st
  */
 export function LawChart(props: LawChartProps): ReactNode {
   const { curves, x, subject, unit, axes, show, markers, selected, caption, actions, onSelect } = props;
-  const { peak, notes = {} } = props;
+  const { landmarks = [], notes = {} } = props;
   const isPlainRate = props.kind === 'rate' && show === 'value' && !isLogY(axes);
   const means = curves.map(({ points }) => ({ y: points.map(({ mean }) => mean) }));
   const limit = isPlainRate ? limitForPeak(means) : undefined;
@@ -146,7 +146,14 @@ export function LawChart(props: LawChartProps): ReactNode {
   const largest = Math.max(...[...measured, ...laws].flatMap((series) => Array.from(series.x)));
   const highest = Math.max(...measured.flatMap(({ y }) => Array.from(y)));
   const comparisons = comparisonSeries(props, { smallest, largest, highest });
-  const peaks = peak ? [peakSeries(peak, curves.find(({ isBold }) => isBold)?.colour)] : [];
+  const all = [...measured, ...comparisons, ...laws, ...landmarks.map(landmarkSeries)];
+  // The selected size is a point of its curve, or else the first landmark.
+  const ringed = selected
+    ? [selected.curve, all.length - landmarks.length].map((series) => ({
+        series,
+        index: Array.from(all[series]?.x ?? []).indexOf(selected.n),
+      }))
+    : [];
   const lawNames = nameLaws(props);
   // The measured series come first, so they have the indices of their curves. Only they can be selected.
   const isCurve = (series: number): boolean => series < curves.length;
@@ -160,7 +167,7 @@ export function LawChart(props: LawChartProps): ReactNode {
           include: listPredictions(laws, axes, highest),
           limit,
         }}
-        series={[...measured, ...comparisons, ...laws, ...peaks]}
+        series={all}
         subtitle={props.hidesLaws && subject.better === 'less' ? 'lower is better' : undefined}
         markers={markers}
         labelWidth={LABEL_WIDTH}
@@ -169,12 +176,7 @@ export function LawChart(props: LawChartProps): ReactNode {
         intervalInLegend={false}
         caption={caption}
         actions={actions}
-        selected={
-          selected && {
-            series: selected.curve,
-            index: Array.from(measured[selected.curve]?.x ?? []).indexOf(selected.n),
-          }
-        }
+        selected={ringed.find(({ index }) => index >= 0)}
         onSelect={onSelect && (({ series, x: n }) => isCurve(series) && onSelect(series, n))}
         onSelectLabel={onSelect && ((series) => isCurve(series) && onSelect(series))}
       />

@@ -34,7 +34,7 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
       better: settings.better ?? betterOf(measure),
       margin: tieMarginOf(measure),
     },
-    designs: variants.map(({ label, design, index }) => ({ id: design, label, colour: index })),
+    designs: variants.map(({ label, design, colourIndex }) => ({ id: design, label, colour: colourIndex })),
   };
   const rowValues = rowAxis.values.map((value) => ({ [rowAxis.path]: value }));
   const measuring = useMeasurements(

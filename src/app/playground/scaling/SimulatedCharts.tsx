@@ -6,19 +6,23 @@ import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { usePlayground, useSession } from '../context.ts';
+import { interpolate } from './draw/axisShape.ts';
 import { findPartLooks } from './draw/partColours.ts';
 import type { ColouredCurve } from './draw/series.ts';
 import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
 import { LawDisplay, type SecondChart } from './LawDisplay.tsx';
 import { useChangeSettings } from './ScalingControls.tsx';
-import { type Axes, presentationFor } from './store/axis.ts';
-import { explainCurve, findPeak, type SimulatedCurve, subjectOf } from './store/reading.ts';
+import { type Axes, isLogX, isLogY, presentationFor } from './store/axis.ts';
+import { explainCurve, findPeak, findQuoted, type SimulatedCurve, subjectOf } from './store/reading.ts';
 import { findCost, type PlannedVariant } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 
 /** Whether the cause of the curve's shape and the second chart are shown. If not, a click on "Why?" shows them. */
 export const showsCause = ({ settings }: Scaling): boolean =>
   settings.breakdown !== 'none' || Boolean(settings.cost);
+
+/** Sizes that reach further, such as 89 and 447, make poor ticks on a linear axis. */
+const MAX_SIZE_AS_TICK = 100;
 
 const hasPoints = ({ points }: SimulatedCurve): boolean => points.length > 0;
 
@@ -27,10 +31,6 @@ function referenceOf({ variant: { along }, formula, isFinal }: SimulatedCurve): 
   if (along.formula && isFinal && !formula) return { ...along.formula, note: 'The runs differ from it' };
   return along.textbook && { ...along.textbook, note: 'Textbook' };
 }
-
-/** Makes the chosen curve bold. */
-const emphasize = (curves: readonly SimulatedCurve[], chosen: SimulatedCurve): ColouredCurve[] =>
-  curves.map((curve) => (curve === chosen ? { ...curve, isBold: true } : curve));
 
 /** The horizontal axis, wide enough for the predictions and the user's own measurements. */
 function chartAxis(
@@ -42,6 +42,7 @@ function chartAxis(
   const sizes = [...axis.values, ...curves.flatMap(({ prediction }) => prediction?.n ?? [])];
   return {
     ...sizeAxis(axis.label, sizes, axes),
+    ...(!isLogX(axes) && Math.max(...axis.values) > MAX_SIZE_AS_TICK && { ticks: undefined }),
     include: [...sizes, ...ownPoints.map(({ n }) => n)],
     ...(axis.path !== 'agents' && { format: (at: number) => formatTick(axis, at) }),
   };
@@ -78,6 +79,8 @@ interface SimulatedChartsProps {
   currentX: number;
   /** Says how the curves were measured. */
   method: string;
+  /** The sentence above the chart, unless it is about earlier curves. */
+  headline?: string;
   isBusy: boolean;
   /** One chart with a name for each line, as a card has until the user asks why. */
   isPlain: boolean;
@@ -129,13 +132,12 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   const recordedCount = recorded.filter(Boolean).length;
   // "Simulated" says something only beside real data.
   const isAlone = curves.length === 1 && !ownCurve && recordedCount === 0;
-  const emphasized = peak ? emphasize(drawn, chosen) : drawn;
-  const styled = isAlone ? emphasized.map((curve) => ({ ...curve, label: measure.label })) : emphasized;
-  // Unnamed, the ring at the present setting would read as the peak.
-  const hasRingAndPeak = peak && chosen.points.some(({ n }) => n === currentX);
-  const settingMarkers = hasRingAndPeak
-    ? [{ x: currentX, label: `Now: ${subject.formatSize(currentX)}` }]
-    : [];
+  const styled = isAlone ? drawn.map((curve) => ({ ...curve, label: measure.label })) : drawn;
+  const landmarks = isPlain ? drawn.flatMap((curve) => findQuoted(curve, subject, props.headline)) : [];
+  // A law peaks above the line that joins the points, and a plain chart has only that line.
+  const joined = { x: chosen.points.map(({ n }) => n), y: chosen.points.map(({ mean }) => mean) };
+  const onLine = interpolate(joined, peak?.n ?? NaN, isLogX(axes), isLogY(axes));
+  if (peak) landmarks.unshift({ ...peak, value: isPlain ? onLine : peak.value });
 
   function select(index: number, x?: number): void {
     // The user's own curve comes after the simulated ones, and cannot be chosen.
@@ -154,11 +156,12 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
       caption={isPlain ? method : `${method} Thin dashes in a curve’s colour are predicted.`}
       hidesParameters={isPresenting || isBrief}
       notes={isBrief ? document.display?.runNotes : undefined}
-      peak={peak}
+      landmarks={landmarks}
       // Unexplained, an ideal would pass for another design, except as the foil of one real system.
       reference={isPlain && recordedCount !== 1 ? undefined : referenceOf(chosen)}
-      markers={[...listMarkers(scaling, chosen, isPlain ? [] : curves), ...settingMarkers]}
-      selected={{ curve: drawn.indexOf(chosen), n: currentX }}
+      markers={listMarkers(scaling, chosen, isPlain ? [] : curves)}
+      // A ring at the present setting would be taken for the peak, so the peak gets it.
+      selected={{ curve: drawn.indexOf(chosen), n: peak?.n ?? currentX }}
       onSelect={select}
     />
   );

@@ -180,6 +180,7 @@ export function SimulatedScaling(props: {
       {measured && ownCurve && !measured.measures && <TooFewPoints curve={ownCurve} data={measured} />}
       <SimulatedCharts
         {...{ scaling, curves, chosen, ownCurve, currentX, method, isPlain }}
+        headline={isOutdated ? undefined : answer?.headline}
         isBusy={!isDrawn}
         onSelect={select}
       />

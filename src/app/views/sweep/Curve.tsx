@@ -5,7 +5,7 @@ import { allDesigns, type Sample } from '../../../analysis/studies/sweep/sweep.t
 import { Chart } from '../charts/Chart.tsx';
 import type { ChartSeries } from '../charts/draw/types.ts';
 import { runColour } from '../drawing/draw/palette.ts';
-import { curveAxis, curveSeries, fitPercentages } from './draw/curve.ts';
+import { curveAxis, curveSeries, percentDomain } from './draw/curve.ts';
 import './sweep.css';
 
 interface CurveProps {
@@ -43,6 +43,9 @@ export function Curve(props: CurveProps): ReactNode {
     ];
   });
   const series = [...lines, ...props.extraSeries];
+  const values = series.flatMap(({ y }) => Array.from(y).filter(Number.isFinite));
+  // Lines that are all far from 0 would coincide in a low chart.
+  const isHigh = values.length > 0 && values.every((value) => value > 60);
   const unfinished = designs.filter(({ id }) =>
     resultsOf(comparison, id).some((result) => result.unfinished > 0),
   );
@@ -59,7 +62,8 @@ export function Curve(props: CurveProps): ReactNode {
           label: metric.label,
           unit: metric.unit,
           log: metric.logScale,
-          domain: isSmall && metric.unit === '%' && !metric.logScale ? fitPercentages(series) : undefined,
+          domain:
+            isSmall && metric.unit === '%' && !metric.logScale && isHigh ? percentDomain(values) : undefined,
         }}
         name={`${metric.label} against ${axis.label}`}
         series={series}

@@ -56,7 +56,6 @@ export interface CurveStyle {
 
 export interface ColouredCurve extends ScalingCurve {
   colour: Colour;
-  isBold?: boolean;
   /** A simulation at a larger size, which the law was not fitted to. */
   tested?: CurvePoint;
   /** Says beside the curve why it has no law, for data that was given in order to find one. */
@@ -96,7 +95,6 @@ export function pointSeries(
   return {
     label,
     colour,
-    bold: curve.isBold,
     mark: !hidesLaws && (formula || clearLaw(curve)) ? 'points' : 'line+points',
     x: points.map(({ n }) => n),
     y: points.map(({ n, mean }) => convert(n, mean)),
@@ -199,22 +197,24 @@ export function lawSeries(curve: ColouredCurve, { show, kind, hidesLaws }: Curve
   const series: ChartSeries[] = [];
   const fitted = modelPoints(curve, points[0].n, points[points.length - 1].n);
   const name = formula ? 'formula' : 'fitted';
-  if (fitted && !hidesLaws) series.push({ ...modelLine(curve, name, fitted, convert), bold: curve.isBold });
+  if (fitted && !hidesLaws) series.push(modelLine(curve, name, fitted, convert));
   if (prediction) series.push(predictionSeries(curve, prediction, convert));
   return series;
 }
 
-/** The highest point of a curve that falls again. */
-export interface Peak {
+/** A point of a curve that is marked and named, such as its peak. */
+export interface Landmark {
   n: number;
   value: number;
   label: string;
+  colour: Colour;
 }
 
-export const peakSeries = ({ n, value, label }: Peak, colour: Colour = 'ink'): ChartSeries => ({
+export const landmarkSeries = ({ n, value, label, colour }: Landmark): ChartSeries => ({
   label,
   valueLabel: label,
   colour,
+  mark: 'points',
   x: [n],
   y: [value],
   decoration: true,

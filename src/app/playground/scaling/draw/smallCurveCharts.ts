@@ -3,8 +3,7 @@
  * swept parameter, and one dot per run for its present setting. The "stage" is the animated picture of a team: while
  * it is shown, the dots are at the runs' live figures.
  */
-import { range as d3Range, extent, max, scaleLinear } from 'd3';
-import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import { range as d3Range, extent, max } from 'd3';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
 import { type FormulaLine, isFinished } from '../../../../analysis/studies/scaling/curve.ts';
@@ -12,14 +11,14 @@ import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { formatQuantity, formatReading } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
+import { ownCommands, runsOf } from '../../result/store/request.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
-import { commandsWithout } from '../../store/differences.ts';
 import { findParameter, withLiveValues } from '../../store/parameters.ts';
 import { currentSettings, type PlaygroundState } from '../../store/state.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
 import { type SimulatedCurve, subjectOf } from '../store/reading.ts';
 import { costAxisOf, type ScalingSetup } from '../store/setup.ts';
-import { growsLinearly, limitForPeak } from './axisShape.ts';
+import { growsLinearly, interpolate, limitForPeak } from './axisShape.ts';
 
 /** The axis of a percentage starts at 0 unless it can start at this or more. */
 const MIN_RAISED_FLOOR = 30;
@@ -214,11 +213,8 @@ function fitPercentages(values: readonly number[]): { domain: [number, number]; 
 
 /** Whether the user has acted on a run, as by a crash, which the curves leave out. Switches count as settings. */
 function hasManualActions({ state: { document } }: ChartInputs): boolean {
-  const original = originalOf(document);
-  const runs = original ? [original, ...original.pinned] : [];
-  const scripted = runs.flatMap(({ commands }) => commands);
-  return [document, ...document.pinned]
-    .flatMap(({ commands }) => commandsWithout(commands, scripted))
+  return runsOf(document)
+    .flatMap((run) => ownCommands(document, run))
     .some((command) => command.do !== 'set' && !(command.do === 'act' && document.display?.obstacles));
 }
 
@@ -295,26 +291,9 @@ function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Qu
   const setting = swept.ofRun(curve.variant.index);
   const sweptValues = swept.ofCurve(curve);
   const valueOf = (quantity: Quantity): number =>
-    interpolate(sweptValues, quantity.ofCurve(curve), setting, {
-      logX: isLog,
-      logY: quantity.axis.log === true,
-    });
+    interpolate({ x: sweptValues, y: quantity.ofCurve(curve) }, setting, isLog, quantity.axis.log);
   // A written value would compete with the live figure, which is that of one run at one moment.
   return { x: [x === swept ? setting : valueOf(x)], y: [valueOf(y)] };
-}
-
-/** A line's value between its points, as it is drawn. NaN beyond its ends. */
-function interpolate(
-  x: readonly number[],
-  y: readonly number[],
-  at: number,
-  { logX, logY }: { logX: boolean; logY: boolean },
-): number {
-  if (!(at >= x[0] && at <= x[x.length - 1])) return NaN;
-  const toX = (value: number): number => (logX ? Math.log(value) : value);
-  const toY = (value: number): number => (logY ? Math.log(value) : value);
-  const value = x.length > 1 ? scaleLinear(x.map(toX), y.map(toY))(toX(at)) : toY(y[0]);
-  return logY ? Math.exp(value) : value;
 }
 
 function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | undefined {

@@ -12,7 +12,7 @@ import {
   type ScalingCurve,
 } from '../../../../analysis/studies/scaling/curve.ts';
 import { betterOf, boundsOf, tieMarginOf } from '../../../../analysis/studies/scaling/experiment.ts';
-import { describeShortfalls, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
+import { describeShortfalls, roughen, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { matchFormula } from '../../../../analysis/studies/scaling/formula.ts';
 import { clearLaw } from '../../../../analysis/studies/scaling/lawEvidence.ts';
 import { predictByFormula, predictLevel } from '../../../../analysis/studies/scaling/prediction.ts';
@@ -33,7 +33,7 @@ import { profileOf } from '../../../../engine/contract/profile.ts';
 import { formatNumber, formatQuantity, formatRoughly, singularOf } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
 import type { Measurement } from '../../../views/sweep/store/measurements.ts';
-import type { Peak } from '../draw/series.ts';
+import type { Landmark } from '../draw/series.ts';
 import { type Explanation, explain } from './explanation.ts';
 import { fitOptionsOf, withWeighedFit } from './fits.ts';
 import type { PlannedVariant, ScalingSetup } from './setup.ts';
@@ -120,7 +120,7 @@ export function simulatedCurves(setup: ScalingSetup, results: readonly Measureme
       threshold: plan.thresholds[setup.axis.path]?.at,
       tieMargin: tieMarginOf(measure),
       mayBeBinary: measure.unit === '%',
-      colour: runColour(variant.index),
+      colour: runColour(variant.colourIndex),
       variant,
       samples,
       isFinal: progress === 1,
@@ -175,13 +175,29 @@ export function withLaw(
 }
 
 /** The peak of a finished curve, if it is clear enough for the answer to state it. */
-export function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Peak | undefined {
+export function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Landmark | undefined {
   if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
   const isAgainstSize = !parameter;
   const trend = decideTrend(curve, isAgainstSize);
   if (trend.kind !== 'turns') return undefined;
   const { n, value } = trend;
-  return { n, value, label: `Peak near ${formatSize(isAgainstSize ? Math.round(n) : n)}` };
+  return {
+    n,
+    value,
+    colour: curve.colour,
+    label: `Peak near ${formatSize(isAgainstSize ? Math.round(n) : n)}`,
+  };
+}
+
+/** The points whose value a sentence quotes, if they end the curve or it also names their size. */
+export function findQuoted({ points, colour }: SimulatedCurve, subject: Subject, sentence = ''): Landmark[] {
+  const { format, parameter } = roughen(subject);
+  const words = ` ${sentence.replace(/[,.](?=\s|$)/g, '')} `;
+  const isQuoted = (text: string): boolean => words.includes(` ${text} `);
+  return points
+    .filter(({ n }, i) => i === points.length - 1 || isQuoted((parameter?.format ?? formatNumber)(n)))
+    .map(({ n, mean }) => ({ n, value: mean, label: format(mean), colour }))
+    .filter(({ label }) => isQuoted(label));
 }
 
 /** `compared` are the other designs, which may show that a mechanism makes no difference. */

@@ -47,8 +47,6 @@ export interface ChartSeries {
   dashed?: boolean;
   /** Thin and translucent, for one of many lines. A bar is pale. */
   faint?: boolean;
-  /** Thick, for the line that the reader should follow. */
-  bold?: boolean;
   /** Marks the last point as still growing. */
   live?: boolean;
   /** Written beside the last point. */

@@ -1,5 +1,4 @@
 /** Turns a comparison of designs over a swept parameter into the axis and series of a chart. */
-import { extent } from 'd3';
 import {
   type Column,
   type Comparison,
@@ -75,9 +74,12 @@ export function curveSeries(
   });
 }
 
-/** Limits in whole tens around percentages that are all far from 0, whose lines would coincide in a low chart. */
-export function fitPercentages(series: readonly ChartSeries[]): [number, number] | undefined {
-  const [low = 0, high = 0] = extent(series.flatMap(({ y }) => Array.from(y)));
-  // The room under the lowest point keeps it from looking like zero.
-  return low > 60 ? [10 * Math.floor(low / 10) - 10, 10 * Math.ceil(high / 10)] : undefined;
+/**
+ * The multiples of 10 that lie at least 5 points beyond the values. Designs differ by a few points, which an axis from
+ * 0 to 100 would hide.
+ */
+export function percentDomain(values: readonly number[]): [number, number] {
+  const from = 10 * Math.floor(Math.min(...values) / 10 - 0.5);
+  const to = 10 * Math.ceil(Math.max(...values) / 10 + 0.5);
+  return [Math.max(0, from), Math.min(100, to)];
 }
