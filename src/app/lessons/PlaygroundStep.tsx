@@ -110,7 +110,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   useEffect(() => () => controller.close(), [controller]);
   const { ranges } = document.view;
   const overrides = useMemo(
-    (): ChartOverrides => ({ keepsNames: true, hidesCurves: isLocked, presetRanges: ranges }),
+    (): ChartOverrides => ({ hidesCurves: isLocked, presetRanges: ranges }),
     [isLocked, ranges],
   );
   const panel = (

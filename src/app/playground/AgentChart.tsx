@@ -36,11 +36,7 @@ export function AgentChart({ channel, actions }: { channel: number; actions?: Re
       references={
         startsUnequal ? [{ y: initialMean, label: `Initial mean: ${formatNumber(initialMean)}` }] : []
       }
-      markers={useChartMarkers(time).map((marker) => ({
-        label: marker.label,
-        x: marker.time,
-        end: marker.end,
-      }))}
+      markers={useChartMarkers(time)}
       description={describeSpread(label, lines)}
       caption={useCaption()}
       onZoom={(zoom) => setRange({ ...range, ...zoom })}

@@ -26,12 +26,11 @@ function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined)
   });
 }
 
-/** The same in a few words, which follow the figure's name. Undefined for all the time so far, or for a present value. */
+/** The same in a few words, which follow the figure's name. Undefined where “now” or “so far” says enough. */
 function nameRecentPeriod({ document, horizon }: Snapshot, span: Span | undefined): string | undefined {
   if (!span?.seconds) return span?.restarted ? ' since the change' : undefined;
-  return document.view.xAxis
-    ? ' lately'
-    : `, last ${formatTime(span.seconds, horizon)}`.replace(/(?<=\w) /g, '\u00a0');
+  const seconds = formatTime(span.seconds, horizon).replace(' ', '\u00a0');
+  return document.view.xAxis ? undefined : `, last\u00a0${seconds}`;
 }
 
 /** The large number in a run's heading: the latest value of the example's main figure, or else of the first chart. */
@@ -50,7 +49,9 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const isDown = snapshot?.read(run, 'world.alive').value === 0;
   const reading = formatReading(figure && !isDown ? figure.value : NaN, metric.unit);
   const recent = snapshot && nameRecentPeriod(snapshot, figure?.span);
-  const period = document.view.window === 0 || mainFigure !== undefined ? ' so\u00a0far' : ' now';
+  const isSoFar = figure?.span
+    ? !figure.span.seconds
+    : document.view.window === 0 || mainFigure !== undefined;
   // "So far" would read oddly after a time such as "Time to full coverage".
   const isOneTime = metric.id === mainFigure && metric.unit === 's' && !metric.cumulative && !figure?.span;
   const method = [
@@ -62,8 +63,9 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
     <p className="playground-number" title={method.filter(Boolean).join(', ')}>
       <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
       <span>
+        {!isOneTime && <b>{isSoFar ? 'so\u00a0far ' : 'now '}</b>}
         {document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
-        {!isOneTime && (recent ?? period)}
+        {recent}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}
       </span>

@@ -1,4 +1,4 @@
-import { type ReactNode, use } from 'react';
+import { type ReactNode, use, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { originalOf } from '../../content/documents/exampleLink.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
@@ -17,8 +17,7 @@ import { describePrevious } from './store/runLabels.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { sharedExtent } from '../views/charts/draw/axis.ts';
 import { settledLimit } from '../views/charts/draw/range.ts';
-import type { TimeSeries } from '../session/series.ts';
-import type { ChartAxis, ChartSeries, ChartSpec } from '../views/charts/draw/types.ts';
+import type { ChartAxis, ChartSeries } from '../views/charts/draw/types.ts';
 import { runColour } from '../views/drawing/draw/palette.ts';
 import { capitalize, formatReading } from '../common/format.ts';
 import { Chart } from '../views/charts/Chart.tsx';
@@ -30,11 +29,11 @@ import {
   useChartMarkers,
   useCharts,
   useController,
-  useFollowedChanges,
   usePlayground,
   useRunLabels,
   useSession,
 } from './context.ts';
+import { listVariants } from './scaling/store/variants.ts';
 import { type RunCurves, useRunCurves } from './useRunCurves.ts';
 
 /** A line has left its peak once it is below this share of it. */
@@ -63,29 +62,20 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const previousRun = usePlayground('previousRun');
-  const followed = useFollowedChanges();
-  // Each pane already says which changes it follows.
-  const hasPanes = document.view.main === 'compare';
+  const variants = useMemo(() => listVariants(catalog, document), [catalog, document]);
   // The stage and the curve beside it state the margins. The bands of a mean's first tasks would fill the plot.
   const noBand = isStaged(catalog, document) && { low: undefined, high: undefined };
-  const series = useRunLabels().flatMap((name, index): ChartSeries[] => {
+  const series = useRunLabels().flatMap((label, index): ChartSeries[] => {
     // A run that is not on the stage has no line beside it.
     const curve = document.view.main === 'stage' && index > 0 ? null : shown[index];
-    // `followed` has the changes that each pinned run has taken over. The pinned runs start at index 1.
-    const label = !hasPanes && followed[index - 1]?.length ? `${name} + your change` : name;
-    return curve ? [{ ...curve, ...noBand, label, colour: runColour(index), live: curve === live }] : [];
+    const colour = runColour(variants[index].colourIndex);
+    return curve ? [{ ...curve, ...noBand, label, colour, live: curve === live }] : [];
   });
   const isMeanOfSingleRun = shown.length === 1 && shown[0] !== live;
   if (previous && previousRun) {
     const label = describePrevious(catalog, previousRun, document);
-    series.push({
-      x: previous.x,
-      y: previous.y,
-      label,
-      colour: 'muted',
-      dashed: false,
-      hasOptionalLabel: true,
-    });
+    const { x, y } = previous;
+    series.push({ x, y, label, colour: 'muted', dashed: false, hasOptionalLabel: true });
   } else if (isMeanOfSingleRun)
     series.push({ ...live, label: `Seed ${document.scenario.seed} alone`, colour: 'muted', live: true });
   return series;
@@ -104,17 +94,6 @@ function usePeakDots({ peakMetric, unit }: MetricInfo, { shown }: RunCurves): Ch
     const dot = { x: [curve.x[curve.y.indexOf(peak)]], y: [peak], valueLabel: formatReading(peak, unit) };
     return [{ ...dot, label: 'Peak', colour: runColour(run), decoration: true, live: true }];
   });
-}
-
-/** The chart's markers. Against a counter, whose samples are `counts`, their times are converted to its values. */
-function useMarkers(time: number, counts: TimeSeries | null | undefined): ChartSpec['markers'] {
-  const positionAt = (moment: number): number =>
-    counts ? counts.values[counts.times.findLastIndex((at) => at <= moment)] : moment;
-  return useChartMarkers(time).map((marker) => ({
-    label: marker.label,
-    x: positionAt(marker.time),
-    end: marker.end && positionAt(marker.end),
-  }));
 }
 
 interface ValueAxisOptions {
@@ -180,7 +159,10 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
   const recent = document.display?.replayAt === 'endless' ? recentTimes(time, view.duration) : undefined;
   const x = counter ? counterAxis(counter, lines, range.x) : timeAxis(time, horizon, range.x ?? recent);
-  const markers = useMarkers(time, counter && data.series(counter.id));
+  const counts = counter && data.series(counter.id);
+  const markers = useChartMarkers(time, (moment) =>
+    counts ? counts.values[counts.times.findLastIndex((at) => at <= moment)] : moment,
+  );
   const wantsLog = range.log ?? view.logScale;
   const y = valueAxis(metric, {
     wantsLog,
@@ -216,6 +198,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     <Chart
       x={x}
       y={y}
+      lead={hasLegendRoom ? undefined : 'Over time'}
       subtitle={notes.filter(Boolean).join('; ')}
       series={[...series, ...peakDots]}
       shadesGap={comparesTwoRuns}

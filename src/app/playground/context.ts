@@ -4,12 +4,12 @@ import type { ViewSettings } from '../../content/documents/document.ts';
 import type { PlaygroundController } from './store/controller.ts';
 import { countAgents } from './store/differences.ts';
 import { runLabels } from './store/runLabels.ts';
-import { followedChanges } from './store/followedChanges.ts';
 import { eventMarkers, type Marker, markersOf, timelineNotes } from './store/markers.ts';
 import { chartsOf, headingOf } from './store/presentation.ts';
 import type { PlaygroundState } from './store/state.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
+import type { ChartSpec } from '../views/charts/draw/types.ts';
 
 /** Changes of one slider within this share of the timeline get one marker. */
 const MARKER_GAP = 0.04;
@@ -28,8 +28,6 @@ export const FixedScenarioContext = createContext(false);
 export interface ChartOverrides {
   /** Leaves out the scaling curves, which would give a lesson's answer away. */
   hidesCurves?: boolean;
-  /** The runs' names stand as they were opened, even where a lesson's author changed the example. */
-  keepsNames?: boolean;
   /** The axis limits that came with the page, as opposed to the reader's zoom. Default: the example's. */
   presetRanges?: ViewSettings['ranges'];
 }
@@ -71,18 +69,6 @@ export function useRunSuffix(): string {
   return view.main === 'compare' && pinned.length > 0 ? ` (${label})` : '';
 }
 
-/** For each pinned run, the user's changes that it has followed. */
-export function useFollowedChanges(): string[][] {
-  const catalog = usePlayground('catalog');
-  const document = usePlayground('document');
-  const opened = usePlayground('opened');
-  const { keepsNames } = use(ChartOverridesContext);
-  return useMemo(
-    () => followedChanges(catalog, keepsNames ? { ...document, example: undefined } : document, opened),
-    [catalog, document, opened, keepsNames],
-  );
-}
-
 export function useMarkers(): Marker[] {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
@@ -98,20 +84,16 @@ export function useMarkers(): Marker[] {
 /** The labels of more actions would cover a chart. The timeline still shows them all. */
 const MAX_CHART_ACTIONS = 12;
 
-/** The user's changes and the events that the document marks, up to a time. */
-export function useChartMarkers(until: number): Marker[] {
+/** The user's changes and the events that the document marks, up to a time. `place` converts a time to an x value. */
+export function useChartMarkers(until: number, place = (time: number) => time): ChartSpec['markers'] {
   const { commands, view } = usePlayground('document');
   const { notes, names } = useSession().data.recording;
   const events = view.events ? eventMarkers(timelineNotes(notes, commands), view.events) : [];
-  const named = events.map(({ time, end, label }) => ({
-    time,
-    end: end && Math.min(end, until),
-    label: withAgentNames(label, names),
-  }));
+  const named = events.map((event) => ({ ...event, label: withAgentNames(event.label, names) }));
   const actions = useMarkers();
-  return [...named, ...(actions.length > MAX_CHART_ACTIONS ? [] : actions)].filter(
-    ({ time }) => time <= until,
-  );
+  return [...named, ...(actions.length > MAX_CHART_ACTIONS ? [] : actions)]
+    .filter(({ time }) => time <= until)
+    .map(({ time, end, label }) => ({ x: place(time), end: end && place(Math.min(end, until)), label }));
 }
 
 /** The caption of exported figures. */

@@ -3,7 +3,6 @@ import type { PinnedRun, PlaygroundDocument } from '../../../src/content/documen
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { describePrevious, runLabels } from '../../../src/app/playground/store/runLabels.ts';
-import { followedChanges } from '../../../src/app/playground/store/followedChanges.ts';
 import { followCommands, followRestart } from '../../../src/app/playground/store/linkedRuns.ts';
 import { markersOf } from '../../../src/app/playground/store/markers.ts';
 import { withValue } from '../../../src/app/playground/store/parameters.ts';
@@ -25,15 +24,6 @@ describe('run labels', () => {
       'Before: Packet loss = 0%',
     );
     expect(describePrevious(catalog, blankDocument, blankDocument)).toBe('Previous run');
-  });
-
-  it('say which changes a named baseline has followed', () => {
-    const baseline = { ...pin('protocol.fanout', 3, true), label: 'Baseline' };
-    const opened = withPins(baseline, { ...baseline, label: 'Frozen', linked: false });
-    const changed = withValue(scenario, 'network.loss', 0.2);
-    const document = { ...opened, scenario: changed, pinned: followRestart(catalog, opened, changed) };
-    expect(followedChanges(catalog, opened, opened)).toEqual([[], []]);
-    expect(followedChanges(catalog, document, opened)).toEqual([['Packet loss = 20%'], []]);
   });
 
   it('name what differs', () => {

@@ -48,7 +48,6 @@ test('a baseline plays in a pane of its own colour, and Try leaves the old run i
   await playground.click(/^Try:/);
   await expect(playground.field('Retries')).toHaveValue('1');
   await expect(page.getByRole('button', { name: /^Applied:/ })).toBeDisabled();
-  await expect(panes.last().getByText('With your change')).toHaveAttribute('title', 'Retries = 1');
   await playground.seek(0.5);
   expect(await findings(page)).toEqual([]);
   await expect(playground.chart('Retries per second')).toBeHidden();

@@ -192,7 +192,7 @@ test('a phone and a tablet show all compared pictures at once, with their figure
   }
   await expect(page.locator('.playground-pane header')).toHaveText(
     ['ε-greedy', 'Greedy', 'UCB1', 'Thompson'].map(
-      (name) => new RegExp(`^${name}.*\\d+% Optimal action rate lately`),
+      (name) => new RegExp(`^${name}.*\\d+% now Optimal action rate`),
     ),
   );
 });

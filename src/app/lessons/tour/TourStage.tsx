@@ -47,7 +47,7 @@ function Run({ controller, step, isCurrent, isUpcoming }: RunProps): ReactNode {
   );
   useLayoutEffect(() => () => controller.close(), [controller]);
   const ranges = playground?.view.ranges;
-  const overrides = useMemo(() => ({ keepsNames: true, presetRanges: ranges }), [ranges]);
+  const overrides = useMemo(() => ({ presetRanges: ranges }), [ranges]);
   return (
     <ChartOverridesContext value={overrides}>
       <Playground

@@ -20,7 +20,6 @@ import {
   EditableContext,
   useCaption,
   useController,
-  useFollowedChanges,
   usePlayground,
   useRunLabels,
   useSession,
@@ -44,8 +43,6 @@ function useComparison(results: Record<number, PinnedResult | undefined>): () =>
   const horizon = usePlayground('horizon');
   const charts = chartsOf(usePlayground('catalog'), document).slice(0, MAX_COLUMNS);
   const labels = useRunLabels();
-  // By pinned run: the user's changes that were applied to it too.
-  const followed = useFollowedChanges();
   const { runNotes = {} } = document.display ?? {};
   return () => {
     const { time } = clock;
@@ -55,7 +52,7 @@ function useComparison(results: Record<number, PinnedResult | undefined>): () =>
       { data, remark: undefined },
       ...document.pinned.map((_, i) => ({
         data: results[i]?.session?.data,
-        remark: results[i]?.error ?? (followed[i]?.join('; ') || undefined),
+        remark: results[i]?.error,
       })),
     ];
     const runs = sources.map((source, index) => ({

@@ -4,19 +4,12 @@ import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import { comparedPicture, headingOf } from '../store/presentation.ts';
-import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
 import type { PictureShape } from '../../views/environment/draw/arrange.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import {
-  useController,
-  useFollowedChanges,
-  useOptionalSession,
-  usePlayground,
-  useRunLabels,
-} from '../context.ts';
+import { useController, useOptionalSession, usePlayground, useRunLabels } from '../context.ts';
 import { LiveFigures, LiveNumber } from '../LiveNumber.tsx';
 import { RunView } from '../RunView.tsx';
 import type { Picture } from '../store/views.ts';
@@ -63,12 +56,6 @@ function RunPane({
   const controller = useController();
   const label = useRunLabels()[index];
   const { panel, question } = usePlayground('document').view;
-  const pinnedIndex = index - 1;
-  // The edits of the current run that were also applied to this pinned one.
-  const followedChanges = useFollowedChanges()[pinnedIndex] ?? [];
-  // The changes already use the names of a user's graph, but not those that modules give.
-  const names = session?.data.graph.names ? null : session?.data.recording.names;
-  const followed = withAgentNames(followedChanges.join('; '), names);
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   // A question's designs may be different topologies, which are each laid out by their own links.
@@ -83,7 +70,7 @@ function RunPane({
       {editable ? (
         <div className="playground-run-name">
           <Menu label={label} className="text-button">
-            <Lazy load={loadPinnedRun} props={{ index: pinnedIndex }} />
+            <Lazy load={loadPinnedRun} props={{ index: index - 1 }} />
           </Menu>
         </div>
       ) : (
@@ -93,11 +80,6 @@ function RunPane({
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
         <LiveFigures run={index} />
-        {followed && (
-          <p className="muted playground-followed" title={followed}>
-            With your change
-          </p>
-        )}
       </div>
     </>
   );

@@ -27,7 +27,7 @@ export function Tally(): ReactNode {
     <p className="playground-tally" title={total?.help}>
       {Number.isFinite(score) ? (
         <>
-          <strong>{score}%</strong> match; <b>{figure}</b>
+          <strong>{score}%</strong> <em>match now;</em> <b>{figure}</b>
         </>
       ) : (
         <strong>{figure}</strong>

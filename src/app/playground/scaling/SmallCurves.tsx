@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { useController } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
@@ -51,6 +52,7 @@ function CurveCharts({
     <div key={chart.y.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
       <Chart
         {...chart}
+        lead={`${setup.axis.path === 'agents' && chart.x.label === setup.axis.label ? 'More' : 'By'} ${inSentence(chart.x.label.split(' (')[0])}`}
         name={`${chart.y.label} against ${chart.x.label}`}
         subtitle={isMeasuring ? 'measuring…' : chart.subtitle}
         caption={`Lines: means of ${setup.seeds} complete simulated runs. Points: ${dotMeaning}.`}

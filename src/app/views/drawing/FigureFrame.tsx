@@ -15,6 +15,8 @@ import './figureTools.css';
 export interface FigureProps {
   /** Printed under exported figures: what was simulated, and with which seed. */
   caption?: string;
+  /** Opens the heading, to tell the figure from another of the same quantity. */
+  lead?: string;
   /** Extra controls beside the view's own. */
   actions?: ReactNode;
   /** Renders the toolbar into this element, such as the end of a tab row, instead of above the picture. */
@@ -82,8 +84,13 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
       <div className="viz-header">
         {heading && (
           <span className="viz-heading">
-            {props.subheading ? `${heading} ` : heading}
-            {props.subheading && <small className="muted">{props.subheading}</small>}
+            {props.lead && <b>{props.lead}: </b>}
+            {heading}{' '}
+            {props.subheading?.split(/(?<=; )/).map((note) => (
+              <small key={note} className="muted">
+                {note}
+              </small>
+            ))}
           </span>
         )}
         {toolbarTarget ? createPortal(toolbar, toolbarTarget) : toolbar}
