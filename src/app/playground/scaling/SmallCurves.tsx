@@ -29,7 +29,7 @@ function CurveCharts({
   const hasStage = isStaged(catalog, document);
   const { setup, curves: all, isStale, isMeasuring } = measured;
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
-  const snapshot = useSnapshot(hasStage || isBeyond || isAgainstSteps(setup));
+  const snapshot = useSnapshot(isBeyond || isAgainstSteps(setup));
   // A run that is not on the stage has no line beside it.
   const curves = document.view.main === 'stage' ? all.filter(({ variant }) => variant.index === 0) : all;
   if (!isStale && curves.length > 0 && curves.every(({ isFinal, points }) => isFinal && points.length < 2)) {
@@ -40,9 +40,6 @@ function CurveCharts({
   const settingMeaning = isBeyond
     ? 'this run alone'
     : `the present ${isAgainstSteps(setup) ? 'step' : 'setting'}`;
-  const dotMeaning = hasStage
-    ? 'the runs on the stage so far, with 95% intervals for success'
-    : settingMeaning;
   // These curves leave the switches off, and the Scaling tab would explain others.
   const isSwitched = switchesOf(document.display).some((one) =>
     isSwitchedOn(catalog, currentSettings(state), one),
@@ -55,9 +52,8 @@ function CurveCharts({
         lead={`${setup.axis.path === 'agents' && chart.x.label === setup.axis.label ? 'More' : 'By'} ${inSentence(chart.x.label.split(' (')[0])}`}
         name={`${chart.y.label} against ${chart.x.label}`}
         subtitle={isMeasuring ? 'measuring…' : chart.subtitle}
-        caption={`Lines: means of ${setup.seeds} complete simulated runs. Points: ${dotMeaning}.`}
+        caption={`Lines: means of ${setup.seeds} complete simulated runs. Points: ${settingMeaning}.`}
         actions={
-          !hasStage &&
           !isSwitched &&
           position === 0 && (
             <button type="button" className="link" onClick={() => controller.setView({ main: 'scaling' })}>

@@ -1,7 +1,6 @@
 /**
  * Builds the small charts of `SmallCurves`. Each has one line per compared run, from complete simulated runs along the
- * swept parameter, and one dot per run for its present setting. The "stage" is the animated picture of a team: while
- * it is shown, the dots are at the runs' live figures.
+ * swept parameter, and one dot per run for its present setting. The "stage" is the animated picture of a team.
  */
 import { range as d3Range, extent, max } from 'd3';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
@@ -9,7 +8,7 @@ import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
 import { type FormulaLine, isFinished } from '../../../../analysis/studies/scaling/curve.ts';
 import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
-import { formatQuantity, formatReading } from '../../../common/format.ts';
+import { formatQuantity } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
 import { ownCommands, runsOf } from '../../result/store/request.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
@@ -21,12 +20,10 @@ import { costAxisOf, type ScalingSetup } from '../store/setup.ts';
 import { growsLinearly, interpolate, limitForPeak } from './axisShape.ts';
 
 /** The axis of a percentage starts at 0 unless it can start at this or more. */
-const MIN_RAISED_FLOOR = 30;
+const MIN_RAISED_FLOOR = 50;
 const PERCENTAGE_MARGIN = 1;
 /** Percentages that span fewer points get limits in fives instead of tens. */
 const FINE_SPAN = 15;
-/** Another mark within this share of the axis leaves no room for a value beside a run's dot. */
-const CROWDED_SHARE = 0.125;
 /** Against cost, every line reaches at least this multiple of its lowest cost. */
 const MIN_COST_SPAN = 4;
 /** Values that span less than this ratio are easier to read on a linear axis. */
@@ -41,7 +38,7 @@ interface ChartInputs {
   setup: ScalingSetup;
   curves: readonly SimulatedCurve[];
   hasStage: boolean;
-  /** The live figures of the runs on the stage. */
+  /** The live figures, for a run beyond the curve and for a learner's present step. */
   snapshot: Snapshot | undefined;
 }
 
@@ -60,10 +57,6 @@ interface Plotted extends Quantity {
   /** What the line would be under the textbook's assumption. */
   textbook?: FormulaLine;
   isLowerBetter: boolean;
-  /** Whether a run's dot has room for its value. */
-  isLabelled(run: number): boolean;
-  /** Half of the 95% interval of a run's live value, where the axis is magnified enough to need it. */
-  marginOfRun?(run: number): number;
 }
 
 /** A chart's x-axis. `x` is `swept` itself, unless the user plots against a cost. */
@@ -101,8 +94,6 @@ export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
     return buildChart(inputs, { swept, x: cost ?? swept, isLog }, y);
   });
 }
-
-const isCurrentRun = (run: number): boolean => run === 0;
 
 function readLive({ snapshot }: ChartInputs, run: number, metric: string): number {
   const figure = snapshot?.read(run, metric);
@@ -148,7 +139,6 @@ function costQuantity(inputs: ChartInputs, { id, label, unit }: SweepMetric): Pl
     ofRun: (run) => readLive(inputs, run, id),
     references: [],
     isLowerBetter: false,
-    isLabelled: isCurrentRun,
   };
 }
 
@@ -179,24 +169,12 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
     const log = prefersLog && lowest > 0 && highest > LOG_RATIO * lowest;
     const limit =
       !log && kind === 'rate' ? limitForPeak(curves.map((curve) => ({ y: ofCurve(curve) }))) : undefined;
-    return { ...common, axis: { label, unit, log, limit }, isLabelled: isCurrentRun };
+    return { ...common, axis: { label, unit, log, limit } };
   }
 
-  const liveValues = hasStage ? curves.map(({ variant }) => ofRun(variant.index)) : [];
-  const marks = [...liveValues, ...references.map(({ y }) => y)];
-  const shown = curves.length > 0 ? [lowest, highest, ...marks, ...(textbook?.y ?? [])] : [];
-  const limits = fitPercentages(shown);
-  const minGap = CROWDED_SHARE * (limits.domain[1] - limits.domain[0]);
-  // A run's own dot is one of the marks.
-  const hasRoom = (run: number): boolean =>
-    marks.filter((y) => Math.abs(y - ofRun(run)) < minGap).length <= 1;
-  return {
-    ...common,
-    axis: { label, unit, log: false, ...limits },
-    textbook,
-    marginOfRun: (run) => (metric ? (inputs.snapshot?.read(run, metric).margin ?? NaN) : NaN),
-    isLabelled: hasRoom,
-  };
+  const shown = [lowest, highest, ...references.map(({ y }) => y), ...(textbook?.y ?? [])];
+  const limits = fitPercentages(curves.length > 0 ? shown : []);
+  return { ...common, axis: { label, unit, log: false, ...limits }, textbook };
 }
 
 /** Round limits around some percentages, so that a difference of a few points can be seen. */
@@ -205,7 +183,8 @@ function fitPercentages(values: readonly number[]): { domain: [number, number]; 
   const step = highest - lowest < FINE_SPAN ? 5 : 10;
   const raised = step * Math.floor((lowest - PERCENTAGE_MARGIN) / step);
   const floor = raised < MIN_RAISED_FLOOR ? 0 : raised;
-  const ceiling = Math.min(100, step * Math.ceil((highest + PERCENTAGE_MARGIN) / step));
+  const topStep = floor === 0 ? 2 * step : step;
+  const ceiling = Math.min(100, topStep * Math.ceil((highest + PERCENTAGE_MARGIN) / topStep));
   const middle = (floor + ceiling) / 2;
   const ticks = ceiling - floor <= 4 * step ? d3Range(floor, ceiling + 1, step) : [floor, middle, ceiling];
   return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
@@ -233,7 +212,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
       y: y.ofCurve(curve).filter(isShown),
     };
   });
-  const isLive = (run: number): boolean => hasStage || isBeyondCurve(setup, swept.ofRun(run));
+  const isLive = (run: number): boolean => isBeyondCurve(setup, swept.ofRun(run));
   const marked = curves.filter(({ variant }) => isLive(variant.index) || !hasManualActions(inputs));
   // Only a learner's present step moves along the line. A setting has no dot until it has been measured.
   const isKnown = ({ variant: { index }, points }: SimulatedCurve): boolean =>
@@ -266,24 +245,15 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
 function largestShownCost(curves: readonly SimulatedCurve[], cost: Quantity): number {
   const firstLine = curves.slice(0, 1).flatMap((curve) => cost.ofCurve(curve));
   const shortestEnds = curves.map((curve) => MIN_COST_SPAN * cost.ofCurve(curve)[0]);
-  const dots = curves.map(({ variant }) => cost.ofRun(variant.index));
-  return max([...firstLine, ...shortestEnds, ...dots]) ?? Infinity;
+  return max([...firstLine, ...shortestEnds]) ?? Infinity;
 }
 
-type Dot = Pick<ChartSeries, 'x' | 'y' | 'low' | 'high' | 'valueLabel'>;
+type Dot = Pick<ChartSeries, 'x' | 'y' | 'valueLabel'>;
 
 function liveDot(run: number, x: Quantity, y: Plotted): Dot {
-  const { unit } = y.axis;
   const value = y.ofRun(run);
-  const text = unit === '%' ? formatReading(value, unit) : formatQuantity(Number(value.toPrecision(3)), unit);
-  const margin = y.marginOfRun?.(run) ?? NaN;
-  return {
-    x: [x.ofRun(run)],
-    y: [value],
-    ...(margin > 0 && { low: [value - margin], high: [value + margin] }),
-    // A dot at another size, such as a single agent's, would have its value on the axis or on another line.
-    valueLabel: x.ofRun(run) === x.ofRun(0) && y.isLabelled(run) ? text : undefined,
-  };
+  const text = formatQuantity(Number(value.toPrecision(3)), y.axis.unit);
+  return { x: [x.ofRun(run)], y: [value], valueLabel: run === 0 ? text : undefined };
 }
 
 /** The point of a run's line at its present setting. Its y is NaN if the line does not reach that far. */
@@ -297,16 +267,11 @@ function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Qu
 }
 
 function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
-  const { state, setup, curves, hasStage } = inputs;
-  if (hasStage && !isLowerBetter) {
-    // Takes "agents" from "2 agents".
-    const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
-    return setup.axis.path === 'agents' ? `with more ${pluralNoun}` : undefined;
-  }
+  const { state, setup, curves } = inputs;
   const remarks: string[] = [];
   const isBeyond = isBeyondCurve(setup, state.document.scenario.agents);
   // This explains why a point can differ from the live figure.
-  if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
+  if (setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
   if (state.document.display?.obstacles) remarks.push('no obstacles');
   else if (hasManualActions(inputs)) remarks.push('without your actions');
   if (curves.some(({ failing }) => failing.length > 0)) remarks.push('no line where many fail');
