@@ -228,6 +228,18 @@ export class LiveSession implements RunSource {
     });
   }
 
+  /** Any finished task, as soon as there is one on the way to the target. */
+  readEarlyReplay(): Promise<TaskReplay | null> {
+    return this.enqueue(async () => {
+      const { time } = this.target;
+      for (;;) {
+        const replay = await this.connection.call((service) => service.readReplay(this.id, Infinity));
+        if (replay || this.readyUntil >= Math.min(time, this.target.time)) return replay;
+        await this.moveTowards(this.target);
+      }
+    });
+  }
+
   close(): void {
     this.isClosed = true;
     this.connection.close(this.id);

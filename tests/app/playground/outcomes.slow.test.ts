@@ -56,7 +56,8 @@ it.each([...everyDesign(1), ...everyDesign(4)])(
 it('a perfect checker saves exactly the tasks whose right answer is outvoted', () => {
   const perfect = { sameAnswers: true, testCatches: 1, testAlarms: 0 };
   const [checker, vote] = compare(attempts('checker', 5, perfect), attempts('vote', 5));
-  expect(checker.labels).toEqual([`${vote.lost}% saved by the checker`, `${vote.failed}% wrong`]);
+  expect(checker.labels).toEqual([`${vote.lost}% saved by the checker`]);
+  expect(checker.failed).toBe(vote.failed);
   expect(vote.labels[0]).toBe(`${checker.saved}% right, but outvoted`);
 });
 
@@ -74,7 +75,7 @@ it.each([
 
 it('a mistake is shared only if several voters make it', () => {
   const [one, two, many] = compare(...[1, 2, 41].map((agents) => attempts('vote', agents)));
-  expect(one.labels).toEqual([`${100 - one.solved}% wrong`]);
+  expect(one).toMatchObject({ labels: [], failed: 100 - one.solved });
   expect(Math.min(two.lost, two.failed)).toBeGreaterThan(0);
   expect(many.labels).toEqual([`${100 - many.solved}% lost to a shared mistake`]);
 });
@@ -84,7 +85,7 @@ it('blames handoffs only where they lose state', () => {
     ...[0.5, 0].map((stateLoss) => team('chain', 3, { architecture: { stateLoss } })),
   );
   expect(lossy.labels[0]).toBe(`${lossy.lost}% lost at a handoff`);
-  expect(lossless.labels).toEqual([`${100 - lossless.solved}% wrong`]);
+  expect(lossless).toMatchObject({ labels: [], failed: 100 - lossless.solved });
 });
 
 it.each([

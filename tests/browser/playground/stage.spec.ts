@@ -22,7 +22,7 @@ test('the stage replays a failed task, steps, and keeps its example across desig
     new RegExp(`Single agent: .* at task ${task}: .* The task failed`),
   );
   await picture.press('Escape');
-  await expect(stage).toContainText(`Task ${task}, picked because “Single agent” fails it`);
+  await expect(stage).toContainText(`Task ${task}, an example of how “Single agent” fails`);
   await picture.press('ArrowRight');
   await expect(stage.getByRole('tooltip')).toContainText('Worker 1');
 

@@ -24,13 +24,7 @@ export function RunFigures({ figures, onReplay }: RunFiguresProps): ReactNode {
     const access = label ? { tabIndex: -1, 'aria-hidden': true } : {};
     const title = `${outcome.percent}% ${outcome.label}: replay such a task`;
     return (
-      <button
-        key={kind}
-        type="button"
-        data-kind={kind}
-        {...{ style, title, ...access }}
-        onClick={() => onReplay(outcome)}
-      >
+      <button key={kind} type="button" {...{ style, title, ...access }} onClick={() => onReplay(outcome)}>
         {label}
       </button>
     );

@@ -73,7 +73,7 @@ export function StageView({
   const canvas = useRef<HTMLCanvasElement>(null);
   const sources = runs.map(({ source }) => source);
   const { player, explained } = useStagePlayer(clock, sources);
-  const { replays, isEmpty, outcome, unmatched } = useStore(player.store);
+  const { replays, isEmpty, isOpening, outcome, unmatched } = useStore(player.store);
   const [scheduler] = useState(() => new PaintScheduler());
   const agentCounts = useAgentCounts(runs);
   const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
@@ -90,7 +90,8 @@ export function StageView({
       const replay = replays[row];
       const isOvertaken = source && replay ? predatesCrash(source.data, replay, clock.time) : false;
       const notice = problem ?? (isEmpty || !source || replay ? '' : 'Has not finished this task yet');
-      return { selected, alive, notice, isIdle: isOvertaken && playing && !explained };
+      const isLoading = !replay && (isOpening || (!source && !problem));
+      return { selected, alive, notice, isLoading, isIdle: isOvertaken && playing && !explained };
     });
   const figures = runs.map((run) => run.readFigures(replays));
   const outcomes = figures.flatMap(
@@ -165,7 +166,7 @@ export function StageView({
   };
 
   const explainedData = explained && data[explained.row];
-  const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
+  const emptyTitle = isOpening ? '\u00a0' : 'No task is finished yet';
   const banner = (
     <div className="stage-titles" data-wrapped={size.width < MIN_TITLE_WIDTH}>
       <p role={explained ? 'status' : undefined}>
@@ -249,8 +250,7 @@ function useAgentCounts(runs: readonly StageRun[]): number[] {
 /** Says that the task on stage is not a random one. */
 function explainChoice(runs: readonly StageRun[], { row, has }: RowOutcome): string {
   const isSolved = has === 'solved' || has === 'saved';
-  if (runs.length === 1 || !runs[row]) return `picked to show a ${isSolved ? 'success' : 'failure'}`;
-  return `picked because “${runs[row].name}” ${isSolved ? 'solves' : 'fails'} it`;
+  return `an example of how ${runs[row] ? `“${runs[row].name}”` : 'a run'} ${isSolved ? 'succeeds' : 'fails'}`;
 }
 
 /** A task on stage, with the name of its run and the source of its agents' names. */

@@ -48,6 +48,22 @@ it('shows each run’s own latest task after a change that the shared one would 
   expect(player.store.getState().replays[0]?.crashes.map(({ agent }) => agent)).toEqual([2]);
 });
 
+it('shows the teams, without a task, before the runs have caught up', async () => {
+  const { clock, sessions } = await open();
+  const player = new StagePlayer(clock, () => false);
+  const waiting = sessions.map((session) => ({
+    data: session.data,
+    readEarlyReplay: () => session.readEarlyReplay(),
+    readReplay: () => new Promise<null>(() => undefined),
+  }));
+  void player.setSources(waiting);
+  await vi.waitUntil(() => player.store.getState().replays[1], { timeout: 20_000 });
+  expect(player.store.getState()).toMatchObject({
+    isEmpty: true,
+    replays: [{ rule: 'vote' }, { rule: 'lead' }],
+  });
+});
+
 it('stands still while paused, and steps through moments and tasks', async () => {
   const { clock, player, serials } = await open();
   const [first = 0] = serials();
@@ -126,6 +142,18 @@ it('takes good and bad outcomes in turn, with the same task in both rows', async
     expect(replays[0]?.outcomes).toContain(expected);
     expect(serials()[1]).toBe(serials()[0]);
   }
+});
+
+it('opens on the finished picture of a task with a reason, and holds it', async () => {
+  const { clock, player } = await open(false, ['debate', 'vote']);
+  await clock.seek(600);
+  clock.play();
+  await player.select();
+  player.setPlan({ duration: 4, moments: [] }, (['solved', 'saved'] as const).map(outcomeOf));
+  player.advance(0.01);
+  await vi.waitUntil(() => player.store.getState().outcome, { timeout: 20_000 });
+  player.advance(1);
+  expect([player.store.getState().outcome?.has, player.position]).toEqual(['saved', 5]);
 });
 
 it('replays a spoiled task when asked, then an earlier one, and says if there is none', async () => {

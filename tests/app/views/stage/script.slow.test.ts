@@ -83,33 +83,51 @@ it('a rejected result travels back, and is noted only from its review on', () =>
   }
 });
 
-it.each([team('centralized', 4), team('single', 1)])('every result stays beside its worker', (scenario) => {
+/** The steps of the tiles that are shown between the task and the answer at the end. */
+function stepsBesideWorkers(replay: TaskReplay): number[] {
+  const { script, plan } = stage(replay, { ...WIDE, height: 300 });
+  const [task, answer] = script.trays;
+  return script.tiles
+    .filter((tile) => isShown(tile, plan.duration))
+    .filter(({ route: [{ x }] }) => x > task.x + task.width && x < answer.x)
+    .map(({ step }) => step);
+}
+
+it.each([team('centralized', 4), team('single', 1)])('a finished part is only in the answer', (scenario) => {
   const { replays } = runTasks(scenario);
   expect(replays).toHaveLength(TASKS);
-  for (const replay of replays) {
-    const { script, plan } = stage(replay);
-    const [task, answer] = script.trays;
-    for (const { agent, y } of script.discs.filter(({ decides }) => !decides)) {
-      const beside = script.tiles.filter(
-        (tile) =>
-          isShown(tile, plan.duration) &&
-          tile.route.every((at) => at.y === y && at.x > task.x + task.width && at.x < answer.x),
-      );
-      const made = replay.attempts.filter((attempt) => attempt.agent === agent);
-      expect(beside.map(({ step }) => step).sort()).toEqual(made.map(({ step }) => step).sort());
-      for (const { step, look } of beside) {
-        const tries = replay.attempts.filter((attempt) => attempt.step === step);
-        const own = made.filter((attempt) => attempt.step === step);
-        // A result that was redone is pale. Every other one shows whether it is right.
-        if (look.state === 'redoing') expect(tries.length).toBeGreaterThan(1);
-        else expect(own.map(({ result }) => result === RIGHT)).toContain(look.state === 'right');
-      }
-      const redone = made.filter(
-        (attempt) => attempt !== replay.attempts.findLast(({ step }) => step === attempt.step),
-      );
-      expect(beside.filter(({ look }) => look.state === 'redoing')).toHaveLength(redone.length);
-    }
-  }
+  expect(replays.flatMap(stepsBesideWorkers)).toEqual([]);
+});
+
+it('a result also stays beside a worker that was chosen for its skill', () => {
+  const overrides = { population: { id: 'specialists', kinds: 4 }, architecture: { tries: 'once' } };
+  const [replay] = runTasks(team('centralized', 5, overrides)).replays;
+  expect(stepsBesideWorkers(replay).sort()).toEqual(replay.attempts.map(({ step }) => step).sort());
+});
+
+it('says that the team noticed the part that a single agent overlooks', () => {
+  const [together, alone] = [
+    team('centralized', 4, { architecture: { overlook: 0 }, environment: { difficulty: 0, spread: 0 } }),
+    team('single', 1, { architecture: { overlook: 0.2 } }),
+  ].map((scenario) => runTasks(scenario).replays);
+  const noted = alone.map((replay, serial) => {
+    const { rows } = planStage([4, 1], [together[serial], replay], { width: 640, height: 500 });
+    const [ofTeam, ofSingle] = rows.map(({ script }) =>
+      script?.labels.flatMap(({ text }) => /noticed part \d/.exec(text) ?? []),
+    );
+    const step = replay.causes.at(0)?.step ?? 0;
+    expect(ofTeam).toEqual(together[serial].steps[step].result === RIGHT ? ofSingle : []);
+    return ofTeam?.length;
+  });
+  expect(new Set(noted)).toEqual(new Set([0, 1]));
+});
+
+it.each([0, 1, 2])('a pipeline runs past its crashed agent %i, with one handoff fewer', (agent) => {
+  const [, replay] = runTasks(team('chain', 3), [{ time: 1, do: 'crash', agent }]).replays;
+  const { script, lastWords } = stage(replay);
+  expect(lastWords.filter((text) => text === 'Handoff')).toHaveLength(1);
+  const [{ y, height }] = script.trays;
+  expect(script.discs.filter((disc) => disc.y < y + height / 4).map((disc) => disc.agent)).toEqual([agent]);
 });
 
 it('a note has a leader, and lies across no link unless it has a plate', () => {

@@ -24,9 +24,7 @@ const DISC_STATES: Record<DiscState, string> = {
 
 const TILE_STATES: Record<TileLook['state'], string> = {
   waiting: 'Waiting',
-  taken: 'Handed out',
   working: 'In progress',
-  redoing: 'Being done again',
   right: 'Right',
   wrong: 'Wrong',
   missing: 'Missing',

@@ -34,19 +34,20 @@ export interface StageFigure {
   parts: BarPart[];
 }
 
-/** The text of a part in the key under its bar. The solved tasks need none, since the score counts them. */
+/** The text of a part in the key under its bar. The score counts the solved tasks, and so implies the rest. */
 export function labelPart({ kind, outcome }: BarPart): string | undefined {
-  if (kind === 'right' || kind === 'cost') return undefined;
+  if (kind === 'right' || kind === 'other' || kind === 'cost') return undefined;
   return outcome ? `${outcome.percent}% ${outcome.label}` : kind;
 }
 
 export function partColour({ series, paper, live, muted }: Palette, { kind }: BarPart): string {
   if (kind === 'right' || kind === 'work') return series[BLUE];
-  if (kind === 'other' || kind === 'redo') return mix(paper, series[ORANGE], 0.4);
   return {
     saved: series[GREEN],
     wrong: series[ORANGE],
     missing: series[ORANGE],
+    other: mix(paper, muted, 0.6),
+    redo: series[ORANGE],
     messages: live,
     cost: muted,
   }[kind];

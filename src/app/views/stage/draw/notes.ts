@@ -56,7 +56,7 @@ export function addCrashNote({ replay, when, notes }: Draft, placeOf: (agent: nu
   if (crash) notes.push({ text: 'crashed', tone: 'ink', from: when(crash.at), at: placeOf(crash.agent) });
 }
 
-/** Notes on a failed task's first cause, then on a crash. `arrivals` has when each step reaches the answer. */
+/** Notes on a failed task's first cause, on a part that only another row overlooks, and on a crash. `arrivals` has when each step reaches the answer. */
 export function addFailureNotes(
   draft: Draft,
   ends: Ends,
@@ -66,6 +66,14 @@ export function addFailureNotes(
   draft.notes.push(
     ...explainRootCause(draft, ends, arrivals, placeOf).map((note): Note => ({ ...note, tone: 'wrong' })),
   );
+  const { replay, compared, notes } = draft;
+  const step = compared.find(
+    ({ serial, causes }) => serial === replay.serial && causes.at(0)?.kind === 'overlooked',
+  )?.causes[0].step;
+  if (step !== undefined && replay.steps.at(step)?.result === RIGHT) {
+    const text = `${replay.agents > 1 ? 'the team' : 'it'} noticed part ${stepText(replay, step)}`;
+    notes.push({ text, tone: 'right', from: arrivals.get(step) ?? 0, at: ends.answer.cells[step] });
+  }
   addCrashNote(draft, placeOf);
 }
 

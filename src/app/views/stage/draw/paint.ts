@@ -47,16 +47,13 @@ const lineColour = ({ paper, soft }: Palette): string => mix(paper, soft, 0.5);
 
 function tileColour(palette: Palette, state: TileLook['state']): string {
   if (state === 'waiting') return palette.muted;
-  if (state === 'taken') return palette.grid;
-  if (state === 'working' || state === 'redoing')
-    return resolveColour(palette, { tintOf: state === 'working' ? BLUE : ORANGE });
+  if (state === 'working') return resolveColour(palette, { tintOf: BLUE });
   return palette.series[state === 'right' ? BLUE : ORANGE];
 }
 
 function tileTextColour(palette: Palette, state: TileLook['state']): string {
   if (state === 'right' || state === 'wrong') return palette.paper;
-  if (state === 'missing') return tileColour(palette, state);
-  return state === 'taken' ? palette.soft : palette.ink;
+  return state === 'missing' ? tileColour(palette, state) : palette.ink;
 }
 
 /** As a share of the tile's size. */

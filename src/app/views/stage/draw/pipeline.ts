@@ -33,6 +33,8 @@ import { addTrays, addWaitingTiles, captionPoint, type Ends, layOutTray } from '
 const GAP = 58;
 /** A relay has smaller marks, so that more of its line fits. */
 const RELAY = { gap: 28, trayWidth: 26, radius: 9 };
+/** An agent that the line skips stands this far above the trays. */
+const SKIPPED = { radius: 11, rise: 32 };
 /** Beside a narrower tray, the agents' names would touch its caption. */
 const MIN_TRAY_BETWEEN_NAMES = 44;
 /** The time that a finished tile takes to move into its tray. */
@@ -67,10 +69,12 @@ export function stagePipeline(original: Draft): void {
   const isRelay = showsOneItem(original.replay);
   const draft = isRelay ? { ...original, replay: mergeSteps(original.replay) } : original;
   const { replay, when } = draft;
-  const { ends, stations } = layOutLine(draft, workerCount);
+  const skipped = listSkippedAgents(replay, workerCount);
+  const line = range(workerCount).filter((agent) => !skipped.includes(agent));
+  const { ends, stations } = layOutLine(draft, line);
   // Otherwise there is room only for an agent's number.
   const isNamed =
-    !draft.isNarrow && stations.length === workerCount && ends.task.width >= MIN_TRAY_BETWEEN_NAMES;
+    !draft.isNarrow && stations.length === line.length && ends.task.width >= MIN_TRAY_BETWEEN_NAMES;
   const answeredAt = when(replay.endedAt) + FILE_SECONDS;
 
   const centres = new Map<number, Point>();
@@ -81,10 +85,15 @@ export function stagePipeline(original: Draft): void {
     addWork(draft, cast, outTray);
     addReceivedResults(draft, station, cast, outTray === ends.answer ? answeredAt : Infinity);
   }
+  for (const agent of skipped) {
+    const aboveLine = { ...draft, axis: Math.max(draft.area.y + SKIPPED.radius, ends.task.y - SKIPPED.rise) };
+    const box = columnBox(draft, ends.xAt((agent + 0.5) / workerCount), GAP);
+    centres.set(agent, placeAgents(aboveLine, [agent], box, { maxRadius: SKIPPED.radius }).centre(agent));
+  }
   // An agent that is not shown is represented by the next one that is.
   const placeOf = (agent: number): Point => {
     const shown = stations.find((station) => station.agent >= agent)?.agent ?? workerCount - 1;
-    return centres.get(shown) ?? ends.end;
+    return centres.get(agent) ?? centres.get(shown) ?? ends.end;
   };
 
   addReviewDots(draft, placeOf);
@@ -105,11 +114,21 @@ export function stagePipeline(original: Draft): void {
   addRejectionNote(draft, placeOf);
 }
 
+/** The agents that were down throughout the task, unless all were. */
+function listSkippedAgents({ crashes, attempts, startedAt }: TaskReplay, workerCount: number): number[] {
+  const skipped = range(workerCount).filter(
+    (agent) =>
+      crashes.some((crash) => crash.agent === agent && crash.at <= startedAt) &&
+      !attempts.some((attempt) => attempt.agent === agent),
+  );
+  return skipped.length < workerCount ? skipped : [];
+}
+
 /** Chooses the agents that fit, and adds the trays: the task, the answer and one for each handoff between them. */
-function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: Station[] } {
+function layOutLine(draft: Draft, line: readonly number[]): { ends: Ends; stations: Station[] } {
   const { replay, script, area, axis } = draft;
   const isRelay = showsOneItem(replay);
-  const leastShown = Math.min(workerCount, draft.isNarrow ? 3 : 4);
+  const leastShown = Math.min(line.length, draft.isNarrow ? 3 : 4);
   const trayRoom = {
     width: Math.min(isRelay ? RELAY.trayWidth : 96, (area.width - leastShown * GAP) / (leastShown + 1)),
     // Notes go above and below the trays.
@@ -119,37 +138,31 @@ function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: 
   const fitting = Math.floor(
     (area.width - ends.task.width) / (ends.task.width + (isRelay ? RELAY.gap : GAP)),
   );
-  const agents = chooseShownAgents(draft, workerCount, Math.max(leastShown, fitting));
+  const agents = chooseShownAgents(draft, line, Math.max(leastShown, fitting));
   const pitch = (ends.answer.x - ends.task.x) / agents.length;
   const handoffTrays = range(1, agents.length).map((i) =>
     layOutTray(replay.steps.length, ends.task.x + i * pitch, axis, trayRoom),
   );
   script.trays.push(...handoffTrays);
   // In a narrow row, the label would touch the longer name of an agent that follows a gap.
-  if (!isRelay && (!draft.isNarrow || agents.length === workerCount))
+  if (!isRelay && (!draft.isNarrow || agents.length === line.length))
     for (const tray of handoffTrays) addLabel(draft, 'Handoff', captionPoint(tray));
   const trays = [ends.task, ...handoffTrays, ends.answer];
   const stations = agents.map((agent, i) => ({
     agent,
     inTray: trays[i],
     outTray: trays[i + 1],
-    followsGap: agent > 0 && !agents.includes(agent - 1),
+    followsGap: agent !== line[0] && agents[i - 1] !== line[line.indexOf(agent) - 1],
   }));
   return { ends, stations };
 }
 
 /** A long line shows its ends, the agent at which the task went wrong, and those that crashed. */
-function chooseShownAgents({ replay }: Draft, count: number, limit: number): number[] {
+function chooseShownAgents({ replay }: Draft, line: readonly number[], limit: number): number[] {
   const culprit = replay.causes.at(0)?.agent ?? -1;
-  const byPriority = [
-    count - 1,
-    0,
-    culprit,
-    ...replay.crashes.map(({ agent }) => agent),
-    culprit - 1,
-    ...range(count),
-  ];
-  const existing = new Set(byPriority.filter((agent) => agent >= 0 && agent < count));
+  const crashed = replay.crashes.map(({ agent }) => agent);
+  const byPriority = [line[line.length - 1], line[0], culprit, ...crashed, culprit - 1, ...line];
+  const existing = new Set(byPriority.filter((agent) => line.includes(agent)));
   return sort([...existing].slice(0, limit));
 }
 
@@ -175,10 +188,8 @@ function addWork(draft: Draft, cast: Cast, tray: Tray): void {
   const [agent] = cast.agents;
   const size = cast.tileSize;
   const desk = { x: cast.centre(agent).x, y: cast.bounds.y - size / 2 - 4 };
-  const done = new Set<number>();
   for (const { step, from, to, result } of replay.attempts.filter((attempt) => attempt.agent === agent)) {
-    const look = { state: done.has(step) ? 'redoing' : 'working', text: stepText(replay, step) } as const;
-    done.add(step);
+    const look = { state: 'working', text: stepText(replay, step) } as const;
     script.tiles.push(
       { look, route: [desk], size, step, from: when(from), to: when(to) },
       {
@@ -285,15 +296,12 @@ function findStepStarts({ replay, when }: Draft): Map<number, number> {
   return starts;
 }
 
-/** Notes one result that a review sent back, by preference a wrong one. */
+/** Notes the first mistake that a review sent back. */
 function addRejectionNote(draft: Draft, placeOf: (agent: number) => Point): void {
   const { replay, when } = draft;
-  const rejection =
-    replay.reviews.find(({ isRejected, result }) => isRejected && result !== RIGHT) ??
-    replay.reviews.find(({ isRejected }) => isRejected);
+  const rejection = replay.reviews.find(({ isRejected, result }) => isRejected && result !== RIGHT);
   if (!rejection) return;
-  const { step, result, to, agent } = rejection;
-  const isRight = result === RIGHT;
-  const text = `${namePart(draft, step)}${isRight ? 'right, but' : 'wrong:'} sent back`;
-  draft.notes.push({ text, tone: isRight ? 'right' : 'wrong', from: when(to), at: placeOf(agent) });
+  const { step, to, agent } = rejection;
+  const text = `${namePart(draft, step)}wrong: sent back`;
+  draft.notes.push({ text, tone: 'wrong', from: when(to), at: placeOf(agent) });
 }

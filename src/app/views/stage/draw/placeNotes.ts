@@ -189,7 +189,6 @@ function findPlace(draft: Draft, note: Note, room: Rect, reserved: readonly Rect
     // Penalties only add to a cost, so no later candidate can win.
     if (best && candidate.cost >= best.cost) break;
     const place = assessCandidate(candidate, surroundings);
-    if (place?.hasPlate && note.isMinor) continue;
     if (place && (!best || place.cost < best.cost)) best = place;
   }
   return best;
@@ -205,7 +204,7 @@ export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]):
       return best && { ...best, text };
     };
     const place = findBest(note.text) ?? (note.shortText && findBest(note.shortText));
-    if (!place && !note.isMinor) draft.script.omitted.push(note.text);
+    if (!place) draft.script.omitted.push(note.text);
     if (!place) continue;
     const { text, box, leader, hasPlate } = place;
     draft.script.labels.push({

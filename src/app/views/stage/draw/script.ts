@@ -19,7 +19,7 @@ export const MOVE_SECONDS = 0.55;
 export const moveFrom = (from: number, seconds = MOVE_SECONDS): Span => ({ from, to: from + seconds });
 
 export interface TileLook {
-  state: 'waiting' | 'taken' | 'working' | 'redoing' | 'right' | 'wrong' | 'missing';
+  state: 'waiting' | 'working' | 'right' | 'wrong' | 'missing';
   text: string;
   /** What the text of a result identifies, unless it is only a symbol. */
   names?: 'step' | 'mistake';
@@ -108,8 +108,6 @@ export interface Note {
   orAt?: Point;
   /** Replaces a text that finds no room. */
   shortText?: string;
-  /** It is left out rather than cover a link. */
-  isMinor?: boolean;
 }
 
 export interface Script {
@@ -122,7 +120,7 @@ export interface Script {
   dots: Dot[];
   bars: Bar[];
   labels: Label[];
-  /** The texts of the notes that found no room, other than minor ones. */
+  /** The texts of the notes that found no room. */
   omitted: string[];
 }
 
@@ -132,6 +130,8 @@ export interface StageScale {
   sharedHeight: number;
   /** Some agent on the stage has the strong model, so the area of a disc shows its price. */
   showsPrices: boolean;
+  /** The tasks of all rows. */
+  compared: readonly TaskReplay[];
 }
 
 /** A script under construction, with the task and the area that it is laid out for. */

@@ -162,7 +162,7 @@ function fillCell(draft: Draft, attempts: readonly ReplayAttempt[], cell: Point,
   for (const [i, attempt] of attempts.entries()) {
     const next = attempts.at(i + 1);
     const { cause, to, result, hasPassedTests } = attempt;
-    add({ state: i > 0 ? 'redoing' : 'working', text: stepText(replay, step) }, startOf(attempt), when(to));
+    add({ state: 'working', text: stepText(replay, step) }, startOf(attempt), when(to));
     const isRinged = cause === 'copied' || hasPassedTests === false;
     add({ ...resultLook(draft, step, result), isRinged }, when(to), next ? startOf(next) : Infinity);
   }

@@ -25,11 +25,13 @@ export function planStage(
   replays: readonly (TaskReplay | null)[],
   size: Size,
 ): StagePlan {
-  const timing = createTiming(replays.filter((replay) => replay !== null));
+  const compared = replays.filter((replay) => replay !== null);
+  const timing = createTiming(compared);
   const rooms = layOutRows(agents, size);
   const scale: StageScale = {
     sharedHeight: min(rooms, ({ area }) => area.height) ?? 0,
-    showsPrices: replays.some((replay) => replay?.models?.strong.length),
+    showsPrices: compared.some(({ models }) => models?.strong.length),
+    compared,
   };
   const rows = rooms.map((row, i) => {
     const replay = replays[i] ?? idleTeam(agents[i]);
@@ -48,6 +50,8 @@ export interface RowStatus extends LiveAgents {
   notice?: string;
   /** Draws the team without its task. */
   isIdle?: boolean;
+  /** Draws no team, because its shape is not known yet. */
+  isLoading?: boolean;
 }
 
 export function paintStage(
@@ -64,8 +68,8 @@ export function paintStage(
       segment(path, 0, y, isOneColumn ? bounds.width : area.x + area.width, y);
       if (!isOneColumn) segment(path, figures.x, y, bounds.width, y);
     });
-    const { notice, isIdle, ...live } = statuses[i] ?? {};
-    if (script) paintScript(surface, palette, script, isIdle ? -1 : time, live);
+    const { notice, isIdle, isLoading, ...live } = statuses[i] ?? {};
+    if (script && !isLoading) paintScript(surface, palette, script, isIdle ? -1 : time, live);
     if (notice)
       surface.text(notice, area.x + area.width, area.y + area.height - 8, {
         fill: palette.soft,

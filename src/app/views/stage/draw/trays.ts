@@ -109,9 +109,8 @@ export function addWaitingTiles(draft: Draft, tray: Tray, leavesAt: ReadonlyMap<
     const text = stepText(replay, step);
     const takenAt = replay.steps.length > 1 ? leavesAt.get(step) : undefined;
     const to = code === OVERLOOKED ? planningEnd(draft) : (takenAt ?? Infinity);
-    const state = code === OVERLOOKED ? 'missing' : 'taken';
     script.tiles.push({ ...tile, from: -Infinity, to, look: { text, state: 'waiting' } });
-    if (to < Infinity) script.tiles.push({ ...tile, ...since(to), look: { text, state } });
+    if (code === OVERLOOKED) script.tiles.push({ ...tile, ...since(to), look: { text, state: 'missing' } });
   }
 }
 

@@ -27,6 +27,7 @@ const MAX_SEEKS = 24;
 export interface ReplaySource {
   readonly data: RunData;
   readReplay(maxSerial: number, filter?: OutcomeFilter): Promise<TaskReplay | null>;
+  readEarlyReplay?(): Promise<TaskReplay | null>;
 }
 
 export interface Staged {
@@ -34,6 +35,8 @@ export interface Staged {
   replays: readonly (TaskReplay | null)[];
   /** No task is finished, as after a rewind. `replays` are then kept only so that their agents can be drawn. */
   isEmpty: boolean;
+  /** The runs have not yet reached their opening time. */
+  isOpening: boolean;
   /** The outcome for which the task was chosen, if it was. */
   outcome?: RowOutcome;
   /** An outcome that the user asked for, and of which the run has no task. */
@@ -49,7 +52,7 @@ function lastChange({ commands, recording: { alive } }: RunData, time: number): 
 }
 
 export class StagePlayer {
-  readonly store = createStore<Staged>(() => ({ replays: [], isEmpty: true }));
+  readonly store = createStore<Staged>(() => ({ replays: [], isEmpty: true, isOpening: true }));
   /** Seconds into the task on stage. Infinity is its last moment. */
   position = Infinity;
   /** What the view made of the task: its length, and where stepping stops. */
@@ -66,7 +69,7 @@ export class StagePlayer {
   /** Counts the loads, so that the answer to an earlier one can be ignored. */
   private request = 0;
   private isLoading = false;
-  private sincePoll = 0;
+  private sincePoll = POLL_SECONDS;
   private lastFrameAt = 0;
   /** True while a step seeks the clock. Those seeks must not select another task. */
   private isStepping = false;
@@ -84,7 +87,19 @@ export class StagePlayer {
     const isSame =
       sources.length === this.sources.length && sources.every((one, i) => one === this.sources[i]);
     this.sources = sources;
-    if (!isSame) await this.select();
+    if (isSame) return;
+    if (this.store.getState().isOpening) for (const row of sources.keys()) void this.showTeam(row);
+    await this.select();
+  }
+
+  /** An early task gives a row the shape of its team, while the run simulates up to its opening time. */
+  private async showTeam(row: number): Promise<void> {
+    const early = await this.sources[row]?.readEarlyReplay?.().catch(() => null);
+    const { replays, isOpening } = this.store.getState();
+    if (early && isOpening)
+      this.store.setState({
+        replays: this.sources.map((_, i) => (i === row ? early : (replays[i] ?? null))),
+      });
   }
 
   /** Shows the task that belongs to the clock's time, as after a seek. */
@@ -139,8 +154,8 @@ export class StagePlayer {
     const { playing, speed } = this.clock.status.getState();
     if (!playing && !this.isReplaying) return;
     const { duration } = this.plan;
-    this.position =
-      Math.min(this.position, duration + HOLD_SECONDS) + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
+    const from = this.position === Infinity ? duration : Math.min(this.position, duration + HOLD_SECONDS);
+    this.position = from + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
     this.isReplaying &&= !playing && this.position <= duration;
     this.sincePoll += seconds;
     if (playing && !this.isLoading && this.sincePoll >= POLL_SECONDS) this.pollForTask();
@@ -158,7 +173,7 @@ export class StagePlayer {
     const wantsChoice = wantsNext || (!outcome && this.position < OPENING_SECONDS);
     if (!wantsChoice && !this.sources.some((source, row) => source && lacksTask(row))) return;
     this.sincePoll = 0;
-    void this.load(async () => {
+    const findNext = async (): Promise<Choice | null> => {
       const latest = await this.readLatest();
       if (latest.some((replay, row) => replay && lacksTask(row))) return { replays: latest };
       const isCurrent = this.reflectsLastChange(latest);
@@ -166,7 +181,9 @@ export class StagePlayer {
       if (choice) return choice;
       const isNew = latest.some((replay, row) => replay && replay.serial !== replays[row]?.serial);
       return wantsNext && isNew && (isOver || isCurrent) ? { replays: latest } : null;
-    });
+    };
+    // At the opening and after a change, the finished picture comes first, since it shows the whole outcome.
+    void this.load(findNext, isOver || isEmpty ? undefined : Infinity);
   }
 
   /** The latest task with the outcome that is most due, of those that have occurred since the last change. */
@@ -283,6 +300,7 @@ export class StagePlayer {
     this.isReplaying = false;
     this.store.setState({
       isEmpty,
+      isOpening: false,
       outcome,
       unmatched: undefined,
       replays: isEmpty ? replays.map((_, row) => (keepsTeam(row) ? earlier[row] : null)) : replays,

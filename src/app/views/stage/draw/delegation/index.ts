@@ -6,7 +6,7 @@
  * A job is one attempt at a step. Its tile moves from the task to the worker's desk, then to the inbox of the agent that
  * it is reported to, and from there to the answer, or back to a desk for a redo.
  */
-import { max, sort } from 'd3';
+import { least, max, sort } from 'd3';
 import type { ReplayMessage } from '../../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
@@ -32,7 +32,7 @@ interface Scene extends Tree, Places {
   leavesAt: Map<number, number>;
   /** By redo: the rejected tile that travels with its assignment. */
   returning: Map<Job, { look: TileLook; place: Point }>;
-  /** By step: the note on its first rejection. */
+  /** By step: the note on its first mistake that was caught. */
   rejections: Map<number, Note>;
 }
 
@@ -81,7 +81,7 @@ function addWork(scene: Scene, job: Job, isFirst: boolean): Point {
     from: Math.min(assignedAt, start),
     to: scene.keepsResults ? Infinity : end,
   });
-  const look: TileLook = { state: isFirst ? 'working' : 'redoing', text: stepText(draft.replay, step) };
+  const look: TileLook = { state: 'working', text: stepText(draft.replay, step) };
   const returned = scene.returning.get(job);
   if (returned) {
     sendTile(scene, returned.look, assignment, returned.place, desk);
@@ -106,27 +106,18 @@ const arrivalOf = ({ when }: Draft, { attempt, report }: Job): number =>
 const verdictTimeOf = (draft: Draft, job: Job): number =>
   Math.max(arrivalOf(draft, job), job.review ? draft.when(job.review.to) : 0);
 
-function noteRejection(
-  { draft, between, rejections, keepsResults }: Scene,
-  job: Job,
-  redo: Job,
-  desk: Point,
-): void {
+function noteRejection({ draft, between, rejections }: Scene, job: Job, redo: Job, place: Point): void {
   const { step, result } = job.attempt;
   const hopBack = redo.assignment.at(-1);
-  if (rejections.has(step)) return;
-  const isFalseAlarm = result === RIGHT;
+  if (rejections.has(step) || result === RIGHT) return;
   const onTheWay = hopBack && measureRoute(between(hopBack.recipients[0], hopBack.sender)).pointAt(0.45);
   const action = hopBack ? 'sent back' : 'redone';
   rejections.set(step, {
-    text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${action}`,
-    shortText: isFalseAlarm ? 'false alarm' : action,
-    isMinor: isFalseAlarm,
-    tone: isFalseAlarm ? 'ink' : 'wrong',
+    text: `${namePart(draft, step)}wrong: ${action}`,
+    shortText: action,
+    tone: 'wrong',
     from: verdictTimeOf(draft, job),
-    at: onTheWay && !keepsResults ? onTheWay : desk,
-    // A kept result is what the note explains, so its leader must end there.
-    orAt: keepsResults ? undefined : onTheWay,
+    at: onTheWay ?? place,
   });
 }
 
@@ -180,18 +171,13 @@ function addResult(scene: Scene, job: Job, desk: Point, verdict: Verdict): Point
   const leavesDesk = recipient !== undefined || (shownUntil > arrivedAt && !keepsResults);
   const stay = { from: arrivedAt - CLEARANCE_SECONDS, to: shownUntil + CLEARANCE_SECONDS };
   const place = leavesDesk ? scene.inInbox(recipient ?? attempt.agent, stay) : desk;
-  if (keepsResults) {
-    // A copy stays on the desk until the end.
-    if (leavesDesk) rest(unjudged, desk, draft.when(attempt.to), judgedAt);
-    const kept: TileLook = redo ? { state: 'redoing', text: '↻' } : judged;
-    rest(kept, desk, leavesDesk ? judgedAt : shownUntil, Infinity);
-  }
+  if (keepsResults) rest(judged, desk, shownUntil, Infinity);
   sendTile(scene, unjudged, report, desk, place);
   rest(unjudged, place, arrivedAt, Math.min(judgedAt, shownUntil));
   rest(judged, place, judgedAt, shownUntil);
   if (redo && isReturned) {
     scene.returning.set(redo, { look: judged, place });
-    noteRejection(scene, job, redo, keepsResults ? desk : place);
+    noteRejection(scene, job, redo, place);
   }
   return place;
 }
@@ -214,13 +200,6 @@ function addStep(scene: Scene, step: number, jobs: readonly Job[]): number {
   origin ??= lastStop;
   const route = origin.x < lastStop.x - tileSize ? curve(origin, lastStop) : [origin];
   return submitTile(draft, ends.answer, step, route, settledAt);
-}
-
-/** The note on the earliest mistake that was caught, or else on the earliest false alarm. */
-function chooseRejection({ rejections }: Scene): Note[] {
-  const notes = sort(rejections.values(), ({ from }) => from);
-  const chosen = notes.find(({ tone }) => tone === 'wrong') ?? notes.at(0);
-  return chosen ? [chosen] : [];
 }
 
 export function stageDelegation(draft: Draft): void {
@@ -257,6 +236,7 @@ export function stageDelegation(draft: Draft): void {
     scene.keepsResults ? shift(tree.workers.exit(agent), scene.tileSize / 2 + 6) : placeOf(agent),
   );
   addFailureNotes(draft, ends, arrivals, placeOf);
-  // The notes of a failed task are about its failure.
-  if (replay.causes.length === 0) draft.notes.push(...chooseRejection(scene));
+  // It would distract from why the task failed, or why it went better than in another row.
+  const caught = least(scene.rejections.values(), ({ from }) => from);
+  if (caught && draft.notes.length === 0) draft.notes.push(caught);
 }

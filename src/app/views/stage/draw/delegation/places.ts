@@ -3,13 +3,13 @@
  * (its inbox). A `Draft` holds the script, the list of timed marks, while it is being built (see ../script.ts). A
  * `Cast` is a group of agents with their places (see ../cast.ts).
  */
-import { max, range, rollup } from 'd3';
-import type { Point } from '../../../drawing/draw/surface.ts';
+import { group, max, range } from 'd3';
+import { clamp, type Point } from '../../../drawing/draw/surface.ts';
 import { shift } from '../routes.ts';
 import type { Draft, Span } from '../script.ts';
-import type { Tree } from './tree.ts';
+import { isDispatching, type Tree } from './tree.ts';
 
-const [MIN_TILE, MAX_TILE] = [15, 22];
+const [MIN_TILE, MAX_TILE] = [15, 26];
 /** Leaves room for the rings of two rejected tiles. */
 const GAP = 7;
 /** Between a worker and its first tile. */
@@ -21,25 +21,18 @@ const INBOX_COLUMNS = [0, -1, 1, -2, 2, -3];
 /** Each call takes the first place that no other tile has during the span, or else the very first. */
 export interface Places {
   tileSize: number;
-  /** Whether there is room for every result to stay beside its worker. */
+  /** Whether every result also stays beside its worker, to show whose skill it had. */
   keepsResults: boolean;
   atDesk(agent: number, span: Span): Point;
   inInbox(agent: number, span: Span): Point;
 }
 
 export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWidth }: Tree): Places {
-  const attemptCounts = rollup(
-    [...replay.attempts, ...replay.aborted],
-    (own) => own.length,
-    ({ agent }) => agent,
-  );
-  const mostAttempts = max(attemptCounts.values()) ?? 1;
+  const byAgent = group([...replay.attempts, ...replay.aborted], ({ agent }) => agent);
+  const mostAttempts = max(byAgent.values(), ({ length }) => length) ?? 1;
   const fittingSize = (deskWidth - DESK_MARGIN) / mostAttempts - GAP;
-  const keepsResults = !workers.isCrowd && fittingSize >= MIN_TILE;
-  const size = Math.max(
-    Math.min(workers.tileSize, MAX_TILE, keepsResults ? fittingSize : Infinity),
-    MIN_TILE,
-  );
+  const keepsResults = isDispatching(replay) && !workers.isCrowd && fittingSize >= MIN_TILE;
+  const size = clamp(Math.min(workers.tileSize, keepsResults ? fittingSize : Infinity), MIN_TILE, MAX_TILE);
   const taken: (Point & Span)[] = [];
   const take = (candidates: readonly Point[], span: Span): Point => {
     const busy = taken.filter(({ from, to }) => from < span.to && span.from < to);
