@@ -21,17 +21,9 @@ const machines = {
 
 function judge(split: Reading, whole: Reading): string {
   if (Math.min(split.value(MISSED), whole.value(MISSED)) >= OVERLOADED) return 'Neither copes';
-  if (relationOf(MISSED, split, whole) === 'behind') return 'Only the busy service';
+  if (relationOf(MISSED, split, whole) === 'behind') return 'Copy only the busy service';
   const isBetter = [MISSED, LATENCY].every((metric) => whole.value(metric) <= split.value(metric));
   return isBetter ? 'Here, copying everything is faster' : 'Either will do';
-}
-
-/** A ratio does not compete with the live percentages, which cover only the last seconds. */
-function compareMisses(split: Reading, whole: Reading): string {
-  const ratio = whole.value(MISSED) / split.value(MISSED);
-  return ratio >= 2 && split.value(MISSED) >= 1
-    ? `the monolith copies everything, and misses about ${Math.round(ratio)} times as many requests`
-    : `microservices miss ${split.text(MISSED)} of all requests, and the monolith ${whole.text(MISSED)}`;
 }
 
 export const hotServiceExamples = defineExamples([
@@ -48,7 +40,12 @@ export const hotServiceExamples = defineExamples([
       source: 'point',
       metrics: [LATENCY],
       state: unlessMissing(MISSED, 'Requests do not finish', (split, whole) =>
-        conclude(split, MISSED, judge(split, whole), compareMisses(split, whole)),
+        conclude(
+          split,
+          MISSED,
+          judge(split, whole),
+          `microservices miss ${split.text(MISSED)} of requests, and the monolith misses ${whole.text(MISSED)}`,
+        ),
       ),
     },
     suggestion: 'double Memory per machine to 32 GB.',
@@ -69,7 +66,7 @@ export const hotServiceExamples = defineExamples([
       'environment.spikeFactor': [1, 8],
     },
     slidersReplayFrom: 0,
-    stillAt: 30,
+    stillAt: 60,
     keywords:
       'microservices scale better than a monolith, independent scaling, autoscaling, hot spot, memory',
     scenario: {
@@ -92,12 +89,11 @@ export const hotServiceExamples = defineExamples([
       main: 'environment',
       panel: 'Memory',
       charts: [MISSED],
-      events: ['spike'],
       controls: ['architecture.machineMemory', 'agents', 'environment.spikeFactor'],
       scaling: { measure: MISSED, from: 4, to: 16, steps: 7, spacing: 'linear', seeds: 6, axes: 'linear' },
-      window: 5,
-      // Until the new copies have started, both designs miss requests.
-      start: 17,
+      window: 0,
+      // Until the new copies have started, both designs miss requests. By now, that weighs little.
+      start: 28,
       pace: 2,
       duration: 70,
     },

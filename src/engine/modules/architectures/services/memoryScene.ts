@@ -1,73 +1,81 @@
-/** A row per machine: its queue, its workers, and the copies in its memory, which limit how many of them can run. */
-import type { Hue } from '../../../contract/frame.ts';
+/** A column per machine: its workers, above the copies in its memory, which limit how many of them can start. */
 import { drawBlock } from '../../../contract/plotLayout.ts';
 import type { PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
+import { sum } from '../../../math/sum.ts';
 import { serviceName } from './names.ts';
 import { memoryPerCopy } from './sizing.ts';
-import { countJobs, countQueued, type Deployment, NO_SERVICE, STARTING } from './state.ts';
+import { countQueued, type Deployment, NO_SERVICE, STARTING } from './state.ts';
 
-const WORKING: SceneStyle = { label: 'At work', colour: 'blue' };
-const NO_ROOM: SceneStyle = { label: 'No memory', colour: 'wrong', isMissing: true };
-const OVERFLOWING: SceneStyle = { label: 'Full queue', colour: 'wrong' };
-const QUEUED: SceneStyle = { label: '', colour: 'grey' };
+const WORKING: SceneStyle = { label: 'Busy worker', colour: 'blue' };
+const NO_ROOM: SceneStyle = { label: 'Cannot start', colour: 'wrong', isMissing: true };
+const OTHER_SERVICES: SceneStyle = { label: 'Other services', colour: 'green', pale: true };
+const IDLE: SceneStyle = { label: '', colour: 'grey' };
 const FREE: SceneStyle = { label: '', colour: 'grey', pale: true };
-const IN_USE: SceneStyle = { label: '', colour: 'ink' };
-const SERVICE_HUES: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan', 'grey'];
 
-const [MAX_MACHINES, MAX_WORKERS, QUEUE_PLACES] = [24, 8, 6];
-/** Where the columns begin, as shares of the width. */
-const [NAME, QUEUE, WORKERS, MEMORY] = [0.055, 0.24, 0.39, 0.56];
-const GAP = 0.02;
-/** A part that takes this share of the memory has room for its name, which only its first machine shows. */
-const NAMED_SHARE = 0.3;
+const [MAX_MACHINES, MAX_WORKERS] = [24, 8];
+/** Heights in the picture, as shares. Across it, a machine takes one unit. */
+const MEMORY = { bottom: 0.11, height: 0.42 };
+const WORKERS = { bottom: 0.55, height: 0.21 };
+const [NAMES_Y, CALLOUT_Y] = [0.04, 0.97];
+const MACHINE_WIDTH = 0.84;
+const COPY = { width: 0.7, fill: 0.93 };
+/** The share of the width that the names of the rows take. */
+const NAMES_SHARE = 0.15;
+/** From this share of the workers on, the callout is about those that cannot start. */
+const NOTABLE_SHARE = 0.25;
 
-/** The services in one copy that a machine runs, each with its share of the machine's memory. */
-function listParts({ state, host, values, isMonolith }: Deployment, service: number): [SceneStyle, number][] {
-  const count = isMonolith ? (host.demand?.meanWork.length ?? 1) : 1;
-  const sizes = isMonolith ? memoryPerCopy({ ...values, runtimeMemory: 0 }, count, count) : [1];
-  const total = sizes.reduce((sum, size) => sum + size, 0) || 1;
-  const share = Math.min(1, state.memoryPerCopy[service] / values.machineMemory);
-  return sizes.map((size, part) => {
-    const colour = SERVICE_HUES[(service + part) % SERVICE_HUES.length];
-    return [{ label: serviceName(values, service + part), colour, pale: true }, (share * size) / total];
-  });
+/** The service that needs the most memory, in GB. */
+function findLargest({ state, host, values, isMonolith }: Deployment): { service: number; size: number } {
+  const count = host.demand?.meanWork.length ?? 1;
+  const parts = isMonolith ? count : state.serviceCount;
+  const sizes = memoryPerCopy({ ...values, runtimeMemory: 0 }, count, parts);
+  const size = Math.max(...sizes);
+  return { service: sizes.indexOf(size), size };
 }
 
-function drawMachine(deployment: Deployment, agent: number): PlotPoint[] {
-  const { state, values } = deployment;
-  const [station, service] = [state.stations[agent], state.serviceOf[agent]];
-  const isInUse = service !== NO_SERVICE;
-  const drawTile = (name: string, style: SceneStyle, left: number, width: number, height = 0.76): PlotPoint =>
-    drawBlock(name, style, [left + width / 2, -agent - height / 2], [width, height]);
-  const style = isInUse ? IN_USE : FREE;
-  const points: PlotPoint[] = [
-    { name: `Agent ${agent}`, agent, style, at: [GAP, -agent], size: 'node', room: [2 * GAP, 0.8] },
-    drawTile('Free memory', FREE, MEMORY, 1 - MEMORY, 0.12),
-  ];
-  if (!isInUse) return points;
+function drawMachine(deployment: Deployment, agent: number, column: number): PlotPoint[] {
+  const { state, values, isMonolith } = deployment;
+  const [service, x] = [state.serviceOf[agent], column + 0.5];
+  const memory = drawBlock(`Agent ${agent}`, FREE, [x, MEMORY.bottom], [MACHINE_WIDTH, MEMORY.height]);
+  const points: PlotPoint[] = [{ ...memory, agent }];
+  if (service === NO_SERVICE) return points;
 
-  const queued = countQueued(station);
-  const isFull = values.capacity > 0 && countJobs(station) >= values.capacity;
-  const length = (WORKERS - GAP - QUEUE) * (isFull ? 1 : Math.min(1, queued / QUEUE_PLACES));
-  if (queued > 0)
-    points.push(
-      drawTile(`${queued} waiting`, isFull ? OVERFLOWING : QUEUED, WORKERS - GAP - length, length, 0.4),
-    );
-  const pitch = (MEMORY - GAP - WORKERS) / values.workers;
-  const isFirstOfService = state.serviceOf.indexOf(service) === agent;
-  let left = MEMORY;
+  const largest = findLargest(deployment);
+  const largestStyle: SceneStyle = { label: serviceName(values, largest.service), colour: 'ochre' };
+  const copySize = state.memoryPerCopy[service];
+  const heightPerGigabyte = MEMORY.height / Math.max(values.machineMemory, copySize);
+  const [width, height] = [MACHINE_WIDTH / 2, WORKERS.height / Math.ceil(values.workers / 2)];
   for (let worker = 0; worker < values.workers; worker++) {
     const hasCopy = worker < state.workersPerReplica[service];
-    const look = hasCopy ? (worker < station.running.length ? WORKING : FREE) : NO_ROOM;
-    points.push(drawTile(look.label || 'Free worker', look, WORKERS + worker * pitch, 0.8 * pitch, 0.66));
-    for (const [part, share] of hasCopy ? listParts(deployment, service) : []) {
-      const width = share * (1 - MEMORY);
-      const tile = drawTile(`A copy of ${part.label}`, part, left, Math.max(width / 2, width - GAP / 5));
-      points.push(isFirstOfService && share >= NAMED_SHARE ? { ...tile, text: part.label } : tile);
-      left += width;
-    }
+    const look = hasCopy ? (worker < state.stations[agent].running.length ? WORKING : IDLE) : NO_ROOM;
+    const at = [x + ((worker % 2) - 0.5) * width, WORKERS.bottom + Math.floor(worker / 2) * height] as const;
+    points.push(drawBlock(look.label || 'Idle worker', look, at, [0.84 * width, 0.84 * height]));
+    if (!hasCopy) continue;
+    const bottom = MEMORY.bottom + worker * copySize * heightPerGigabyte;
+    const drawPart = (name: string, style: SceneStyle, size: number): PlotPoint =>
+      drawBlock(`A copy of ${name}`, style, [x, bottom], [COPY.width, COPY.fill * size * heightPerGigabyte]);
+    const hasOthers = isMonolith || service !== largest.service;
+    points.push(drawPart(state.serviceNames[service], hasOthers ? OTHER_SERVICES : largestStyle, copySize));
+    if (isMonolith) points.push(drawPart(largestStyle.label, largestStyle, largest.size));
   }
   return points;
+}
+
+/** How many of the workers can start, and what keeps the others from it. */
+function describeWorkers(deployment: Deployment): { text: string; note?: string; colour: 'blue' | 'wrong' } {
+  const { state, values } = deployment;
+  const copies = [...state.serviceOf].flatMap((service) => state.workersPerReplica[service] ?? []);
+  const total = copies.length * values.workers;
+  const blocked = total - sum(copies);
+  if (blocked <= 0 || blocked < NOTABLE_SHARE * total)
+    return { text: `${total - blocked} of ${total} workers can start`, colour: 'blue' };
+  const { service, size } = findLargest(deployment);
+  const isCause = 2 * size > Math.max(...state.memoryPerCopy);
+  return {
+    text: `${blocked} of ${total} workers cannot start`,
+    note: isCause ? `because ${serviceName(values, service)} fills the memory` : 'because the memory is full',
+    colour: 'wrong',
+  };
 }
 
 /** Empty unless memory can limit the workers, and these are few enough to draw. */
@@ -75,11 +83,12 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
   const { state, host, values, isPooled } = deployment;
   if (isPooled || values.machineMemory === 0 || values.workers === 0 || values.workers > MAX_WORKERS)
     return [];
+  const nameOf = (agent: number): string => state.serviceNames[state.serviceOf[agent]] ?? 'Spare';
   const agents = Array.from({ length: Math.min(host.n, MAX_MACHINES) }, (_, agent) => agent);
-  const nameOf = (agent: number): string =>
-    state.status[agent] === STARTING ? 'Starting…' : (state.serviceNames[state.serviceOf[agent]] ?? 'Spare');
-  const headingHeight = 0.14 * agents.length;
-  const y = 0.5 + 0.6 * headingHeight;
+  const names = [...new Set([...state.serviceNames, 'Spare'])];
+  const groups = names.map((name) => agents.filter((agent) => nameOf(agent) === name));
+  const columns = groups.flat();
+  const left = (-agents.length * NAMES_SHARE) / (1 - NAMES_SHARE);
   const sample = agents.length < host.n ? `, first ${agents.length} machines` : '';
   return [
     {
@@ -87,23 +96,26 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
       label: 'Memory',
       caption: `each worker is assumed to need its own copy${sample}`,
       isLabelled: sample === '',
-      x: { range: [0, 1] },
-      y: { range: [0.5 - agents.length, 0.5 + headingHeight] },
+      x: { range: [left, agents.length] },
+      y: { range: [0, 1] },
       lines: [],
-      points: agents.flatMap((agent) => drawMachine(deployment, agent)),
+      points: columns.flatMap((agent, column) => drawMachine(deployment, agent, column)),
       landmarks: [
-        ...agents.map((agent) => ({
-          at: [NAME, -agent] as const,
-          text: nameOf(agent),
-          anchor: 'start' as const,
-        })),
-        { at: [WORKERS - GAP, y], text: 'Queue', colour: 'ink', anchor: 'end' },
-        { at: [WORKERS, y], text: 'Workers', colour: 'ink', anchor: 'start' },
-        { at: [MEMORY + GAP, y], text: `Memory, ${values.machineMemory} GB`, colour: 'ink', anchor: 'start' },
+        { at: [agents.length / 2, CALLOUT_Y], isLarge: true, ...describeWorkers(deployment) },
+        { at: [left, WORKERS.bottom + WORKERS.height / 2], text: 'Workers', anchor: 'start' },
+        { at: [left, MEMORY.bottom + MEMORY.height / 2], text: 'Memory', anchor: 'start' },
+        // A smaller group has no room for its name.
+        ...groups
+          .filter(({ length }) => length > agents.length / 3)
+          .map((group) => ({
+            at: [columns.indexOf(group[0]) + group.length / 2, NAMES_Y] as const,
+            text: `${nameOf(group[0])} × ${group.length}`,
+            colour: 'ink' as const,
+          })),
       ],
       data: agents.map((agent) => ({
         Machine: agent,
-        Runs: nameOf(agent),
+        Runs: state.status[agent] === STARTING ? 'Starting…' : nameOf(agent),
         Copies: state.workersPerReplica[state.serviceOf[agent]] ?? 0,
         Waiting: countQueued(state.stations[agent]),
       })),

@@ -7,21 +7,26 @@ const [{ document }] = hotServiceExamples;
 
 // A copy of the monolith needs 6 GB for its services and 0.5 GB for its runtime. A machine has four workers.
 it.each([
-  { machineMemory: 16, copies: 2 },
-  { machineMemory: 19.5, copies: 3 },
-  { machineMemory: 32, copies: 4 },
-])('draws $copies copies of the monolith in $machineMemory GB', ({ machineMemory, copies }) => {
+  { machineMemory: 16, copies: 2, callout: '2 of 4 workers cannot start because Inventory fills the memory' },
+  {
+    machineMemory: 19.5,
+    copies: 3,
+    callout: '1 of 4 workers cannot start because Inventory fills the memory',
+  },
+  { machineMemory: 32, copies: 4, callout: '4 of 4 workers can start' },
+])('draws $copies copies of the monolith in $machineMemory GB', ({ machineMemory, copies, callout }) => {
   const set = { agents: 1, 'architecture.machineMemory': machineMemory };
   const world = openWorld(patched(document.pinned[0].scenario, set));
   const scenes = world.layers.flatMap(
     ({ module, state, host, values }) => module.scenes?.(state, host, values, 0) ?? [],
   );
-  const [{ points }] = scenes
+  const [{ points, landmarks }] = scenes
     .filter((scene) => scene.kind === 'plot')
     .filter(({ label }) => label === 'Memory');
   const count = (name: string): number => points.filter((point) => point.name === name).length;
-  expect({ copies: count('A copy of Inventory'), blocked: count('No memory') }).toEqual({
+  expect({ copies: count('A copy of Inventory'), blocked: count('Cannot start') }).toEqual({
     copies,
     blocked: 4 - copies,
   });
+  expect([landmarks?.[0].text, landmarks?.[0].note].join(' ').trim()).toBe(callout);
 });
