@@ -77,7 +77,7 @@ export const consensusExamples: Example[] = defineExamples([
     keywords: 'consensus, servers, log replication, state machine replication, quorum, split vote',
     scenario: { agents: 5, network, protocol: { id: 'raft' }, environment },
     view: {
-      charts: ['protocol.committed'],
+      charts: ['protocol.leaderless', 'protocol.committed'],
       events: ['elected'],
       scaling: { axes: 'linear' },
       controls: [

@@ -49,16 +49,16 @@ describe('glyphs', () => {
     expect(capture((surface) => drawNetwork(surface, contested)).words).toContain('timed out');
   });
 
-  it('attaches to each Raft server a tick for every command that it has committed', () => {
+  it('attaches to each Raft server its numbered entries, solid for every command that it has committed', () => {
     const { frame } = show(exampleScenario('raft'), 0.365);
     // The first entry is the leader's no-op.
     const commands = readChannel(exampleScenario('raft'), 'commit', 0.365).map((index) => index - 1);
     expect(new Set(commands)).toEqual(new Set([1, 2]));
-    expect(findStrips(frame)?.tiles.map((tiles) => tiles.filter((tile) => tile?.glyph).length)).toEqual(
-      commands,
-    );
+    expect(
+      findStrips(frame)?.tiles.map((tiles) => tiles.filter((tile) => tile && !tile.pale).length),
+    ).toEqual(commands);
     const { words } = capture((surface) => drawNetwork(surface, frame));
-    expect(words.filter((word) => word === '✓')).toHaveLength(commands.reduce((sum, count) => sum + count));
+    expect(words.filter((word) => word === '2')).toHaveLength(commands.length);
     expect(findStrips(show({ ...raft, agents: 8 }, 0.365).frame)).toBeUndefined();
   });
 

@@ -251,7 +251,7 @@ test('an agent’s card is beside the picture, names its last rule, and shrinks 
 test('a window of 640×480 has a chart beside the picture', async ({ playground, page }) => {
   await page.setViewportSize({ width: 640, height: 480 });
   await playground.openExample('raft');
-  await expect(playground.chart('Committed commands')).toBeInViewport(whole);
+  await expect(playground.chart('Time without a leader')).toBeInViewport(whole);
   await expect(playground.view.getByRole('img', { name: /^Network/ })).toBeInViewport(whole);
 });
 

@@ -25,5 +25,5 @@ test('timing out every follower at once splits the vote, so that term 2 has no l
   await expect(playground.view.getByRole('img').first()).not.toHaveAccessibleName(/Leader: /);
   await playground.seek(0.5);
   await expect(playback).toContainText(/is elected leader for term [3-9]/);
-  await expect(playground.chart('Committed commands')).not.toContainText('for term 2');
+  await expect(playground.chart('Time without a leader')).not.toContainText('for term 2');
 });

@@ -55,14 +55,15 @@ test('every view exports SVG, PNG and CSV with axes, legend and caption', async 
   await playground.show('Sequence');
   await playground.seek(0.5);
 
-  const chart = await exportImages(page, 'Committed commands');
+  const chart = await exportImages(page, 'Time without a leader');
   expect(chart).toMatch(
     /class="y-axis".*class="tick".*class="x-axis".*class="tick".*>Time \(s\)<.*>This run.*seed \d/i,
   );
-  const points = await exportTable(page, 'Committed commands', 'Data');
-  expect(points.columns).toEqual(['Series', 'Time (s)', 'Committed commands']);
-  expect(Number(points.at(-1)?.['Committed commands'])).toBe(
-    await playground.lastValue('Committed commands'),
+  const points = await exportTable(page, 'Time without a leader', 'Data');
+  expect(points.columns).toEqual(['Series', 'Time (s)', 'Time without a leader (s)']);
+  expect(Number(points.at(-1)?.['Time without a leader (s)'])).toBeCloseTo(
+    await playground.lastValue('Time without a leader'),
+    3,
   );
 
   expect(await exportImages(page, 'Sequence diagram')).toMatch(

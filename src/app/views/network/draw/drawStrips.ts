@@ -49,7 +49,8 @@ function drawTile(surface: Surface, palette: Palette, box: Rect, style: SceneSty
   const side = box.width;
   surface.path({ fill: item?.colour ?? palette.grid }, (path) => roundedRect(path, box, side / 7));
   if (!item?.glyph || side < MIN_GLYPH_SIDE) return;
-  const font = { fill: item.secondColour, size: Math.round(clamp(0.6 * side, 10, 16)), bold: true };
+  const size = Math.round(Math.min(clamp(0.6 * side, 10, 16), (1.6 * side) / item.glyph.length));
+  const font = { fill: item.secondColour, size, bold: true };
   surface.text(item.glyph, box.x + side / 2, box.y + side / 2, { ...font, anchor: 'middle' });
 }
 

@@ -31,7 +31,7 @@ const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
 const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
-const ENTRY_KEY: SceneStyle = { label: 'End of log (pale: uncommitted)', colour: 'blue', glyph: '✓' };
+const ENTRY_KEY: SceneStyle = { label: 'End of log (pale: uncommitted)', colour: 'blue', glyph: '1' };
 const TERM_KEY: SceneStyle = { label: 'Log terms (pale: uncommitted)', colour: 'blue', glyph: '1' };
 
 /** A crash resets a server's commit index. Until it has caught up, the picture shows what is in fact committed. */
@@ -196,12 +196,11 @@ function createStrips(state: State, longest: number, showsTerms: boolean): Matri
       const entry = slot < indices.length && findCommand(log, indices[slot]);
       if (!entry) return null;
       const isCommitted = isKnownCommitted(state, agent, indices[slot]);
-      const tick = isCommitted ? ENTRY_KEY.glyph : undefined;
       return {
         label: `${isCommitted ? 'Committed' : 'Uncommitted'} entry of term ${entry.term}`,
         colour: ENTRY_KEY.colour,
         pale: !isCommitted,
-        glyph: showsTerms ? String(entry.term) : tick,
+        glyph: String(showsTerms ? entry.term : indices[slot]),
       };
     }),
   );
@@ -243,7 +242,7 @@ export function scenes(state: State, host: Host): Scene[] {
       columnTitle: hasWideCells ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map((index) => (hasWideCells ? `Entry ${index}` : String(index))),
       rows: rows.length > MAX_NAMED_SERVERS ? setLeaderApart(rows, state.currentLeader) : rows,
-      strips: host.n <= MAX_SERVERS_WITH_STRIPS ? createStrips(state, longest, hasSeveralTerms) : undefined,
+      strips: host.n <= MAX_SERVERS_WITH_STRIPS ? createStrips(state, longest, hasWideCells) : undefined,
     },
     ...beforeAndAfter,
   ];
