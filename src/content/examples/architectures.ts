@@ -105,7 +105,7 @@ export const architectureExamples: Example[] = defineExamples([
     action: { set: { 'environment.parallelShare': 0 } },
     runNotes: {
       Centralized: 'one check, by the orchestrator',
-      'Single agent': 'no check',
+      'Single agent': 'one pass',
       Independent: 'no check',
       Decentralized: 'peers debate, and may copy errors',
       Hybrid: 'two checks, by peers and the orchestrator',
@@ -113,14 +113,18 @@ export const architectureExamples: Example[] = defineExamples([
     menu: 'architecture',
     designs: paperDesigns,
     nameRun: nameTeam,
-    sliderRanges: { agents: [2, 64] },
+    sliderRanges: { agents: [2, 16] },
     slidersReplayFrom: 0,
     keywords:
       'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
     scenario: { ...team, environment: { ...tasks, parallelShare: 1 } },
     label: 'Team',
     pinned: { 'Single agent': singleAgent },
-    view: { ...teamView, controls: [...teamControls, 'architecture.overlook'] },
+    view: {
+      ...teamView,
+      scaling: { ...teamView.scaling, cost: TOKENS },
+      controls: [...teamControls, 'architecture.overlook'],
+    },
   },
   {
     id: 'sequential-task',
@@ -128,7 +132,7 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'Agents pass a task along. The loss fits one planning benchmark; coding agents sharing files mostly lost far less.',
+      'Agents pass a task along. The loss is fitted to a planning test. In coding tests, it was mostly far lower.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
     answer: teamAnswer,
@@ -138,7 +142,7 @@ export const architectureExamples: Example[] = defineExamples([
     menu: 'architecture',
     designs: [...paperDesigns, 'hierarchy', 'chain'],
     nameRun: nameTeam,
-    sliderRanges: { agents: [2, 64] },
+    sliderRanges: { agents: [2, 16] },
     slidersReplayFrom: 0,
     keywords:
       'handoff, error propagation, context loss, planning, Gantt chart, LLM, compounding errors, step accuracy, forgotten instructions, long chain',

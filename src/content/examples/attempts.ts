@@ -31,6 +31,9 @@ const COST = 'environment.cost';
 const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
   unlessMissing(SUCCESS, 'Tasks do not finish', statement);
 
+export const isPerfectChecker = ({ setting }: Pick<Reading, 'setting'>): boolean =>
+  setting('architecture.testCatches') === 1 && setting('architecture.testAlarms') === 0;
+
 /** Sets the fewest votes that are enough against the user's number, or else against an end of the curve. */
 function describeVotes(run: Reading): string {
   const top = findTop(run, SUCCESS);
@@ -56,7 +59,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
-      'Copies of one LLM vote. In real runs of gpt-oss-20b on GPQA and AIME, 64 votes gained at most 2 points over 8 votes.',
+      'One LLM answers several times, and the most common answer wins. In real runs, 64 votes beat 8 by at most 2 points.',
     summary:
       'Eight voters get most of a vote’s gain, which levels off below 100%. Stopping once an answer leads by three does as well for less.',
     answer: { source: 'curve', state: unlessUnfinished(describeVotes) },
@@ -89,10 +92,8 @@ export const attemptExamples: Example[] = defineExamples([
       source: 'point',
       state: unlessUnfinished(
         contrast(SUCCESS, YES_IF_HIGHER, ([checked, voted], [run]) => {
-          const isPerfect =
-            run.setting('architecture.testCatches') === 1 && run.setting('architecture.testAlarms') === 0;
           const isFree = run.setting('architecture.checkCost') === 0;
-          const checker = `${isPerfect ? 'a perfect' : 'a fallible'}${isFree ? ', free' : ''} checker`;
+          const checker = `${isPerfectChecker(run) ? 'a perfect' : 'a fallible'}${isFree ? ', free' : ''} checker`;
           return `${checker} solves ${checked} of tasks, and a vote ${voted}`;
         }),
       ),

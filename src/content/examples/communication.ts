@@ -32,11 +32,13 @@ function describeGrowth(own: Reading, small: Reading, large: Reading): string {
     : `All-to-all takes ${messagesOf(other)} messages ${sizes}.`;
 }
 
+/** Whether a counter still rises at the end of the run. */
+const keepsRising = (run: Reading, counter: string): boolean =>
+  run.during(Math.max(0, run.duration - 2), run.duration).bySeed(`rate:${counter}`)[0] > 0;
+
 /** A hub and gossip stop once all know, which a crash can prevent. */
 function compareMessages(all: Reading, hub: Reading, gossip: Reading): string {
-  const keepsSending = (run: Reading): boolean =>
-    run.during(Math.max(0, run.duration - 2), run.duration).bySeed(`rate:${SENT}`)[0] > 0;
-  return [hub, gossip].every(keepsSending)
+  return [hub, gossip].every((run) => keepsRising(run, SENT))
     ? 'The hub and gossip keep sending, because an agent still lacks some news.'
     : `All-to-all sends ${messagesOf(all)} messages, the hub ${messagesOf(hub)} and gossip ${messagesOf(gossip)}.`;
 }
@@ -49,6 +51,15 @@ const compareTimes = contrast(TIME_TO_ALL, YES_IF_LOWER, ([byGossip, byBroadcast
     gossip.value(TIME_TO_ALL) < broadcast.value(TIME_TO_ALL) && gossip.value(SENT) > broadcast.value(SENT);
   return `gossip takes ${byGossip} instead of ${byBroadcast}, ${isTradeOff ? 'but' : 'and'} sends ${formatNumber(roughly(gossip.value(SENT)))} messages instead of ${messagesOf(broadcast)}`;
 });
+
+const compareSpread = (gossip: Reading, broadcast: Reading): string | undefined =>
+  gossip.has(TIME_TO_ALL) && broadcast.has(TIME_TO_ALL)
+    ? compareTimes(gossip, broadcast)
+    : `Gossip reaches ${describeReach(gossip)}, and broadcast ${describeReach(broadcast)}.`;
+
+/** Without loss, only its sender's crash ends a broadcast early. */
+const isStranded = (run: Reading): boolean =>
+  numberOf(run, 'network.loss') === 0 && run.value(COVERAGE) < 90 && !keepsRising(run, 'world.delivered');
 
 export const communicationExamples: Example[] = defineExamples([
   {
@@ -115,10 +126,11 @@ export const communicationExamples: Example[] = defineExamples([
       'One agent tells everyone itself, or all who know pass the news on until everyone has it. Bandwidth is limited.',
     summary: 'Yes: it reaches 1,000 agents in under 2 s instead of 50 s, for over ten times the messages.',
     answer: {
-      state: (gossip, broadcast) =>
-        gossip.has(TIME_TO_ALL) && broadcast.has(TIME_TO_ALL)
-          ? compareTimes(gossip, broadcast)
-          : `Gossip reaches ${describeReach(gossip)}, and broadcast ${describeReach(broadcast)}.`,
+      state: compareSpread,
+      inThisRun: (gossip, broadcast) =>
+        isStranded(broadcast) && gossip.value(COVERAGE) > 90
+          ? 'Broadcast stops when its one sender crashes. Gossip does not depend on any one agent.'
+          : compareSpread(gossip, broadcast),
     },
     suggestion: 'lower Agents to 8.',
     action: { set: { agents: 8 } },

@@ -90,13 +90,9 @@ export const gossipExamples: Example[] = defineExamples([
           TIME_TO_ALL,
           YES_IF_LOWER,
           ([rewired, ring], [run]) =>
-            `reaching everyone takes ${rewired} with ${run.setting('topology.rewired') === 0 ? 'nothing rewired' : 'shortcuts'}, and ${ring} on the plain ring`,
+            `reaching everyone takes ${rewired} with ${run.setting('topology.rewired') === 0 ? 'nothing rewired' : 'shortcuts'}, and ${ring} with no shortcuts`,
         ),
       ),
-      inThisRun: (rewired, ring) =>
-        rewired.has(TIME_TO_ALL) && ring.has(TIME_TO_ALL)
-          ? `The rumour takes ${rewired.text(TIME_TO_ALL)} in the small world, and ${ring.text(TIME_TO_ALL)} on the plain ring.`
-          : `The rumour reaches ${describeReach(rewired)} in the small world, and ${describeReach(ring)} on the plain ring.`,
     },
     suggestion: 'raise Rewiring probability to 80%.',
     action: { set: { 'topology.rewired': 0.8 } },

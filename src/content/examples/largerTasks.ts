@@ -42,6 +42,8 @@ export const largerTasksExamples = defineExamples([
     labels: { 'environment.parallelShare': 'Parallel steps', [LARGEST]: 'Largest task' },
     sliderRanges: { agents: [2, 64], 'environment.deadlineSeconds': [5, 20] },
     slidersReplayFrom: 0,
+    // By then, a team of any size has found its largest task.
+    slidersResumeAt: 142,
     stillAt: 142,
     keywords:
       'task size, task complexity, scale up, Gustafson, Amdahl, critical path, serial steps, deadline, big huge job context window too long split up due parallel finish sooner project divide',
@@ -80,8 +82,8 @@ export const largerTasksExamples = defineExamples([
       controls: ['environment.parallelShare', 'agents', 'environment.deadlineSeconds'],
       scaling: { measure: LARGEST, from: 1, to: 64, steps: 7, seeds: 2, axes: 'linear' },
       // By then, the two runs of the headline have finished their largest tasks.
-      start: 81,
-      pace: 3,
+      start: 82,
+      pace: 1.5,
       duration: 240,
     },
   },

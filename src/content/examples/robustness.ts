@@ -259,7 +259,6 @@ export const robustnessExamples: Example[] = defineExamples([
     },
     stillAt: 30,
     slidersReplayFrom: 12,
-    slidersResumeAt: 9,
     replayAt: 51,
     keywords: 'metastable failure, cascading failure, retry budget, backoff, overload',
     scenario: {
@@ -288,8 +287,10 @@ export const robustnessExamples: Example[] = defineExamples([
         'architecture.retries',
         'architecture.retryBudget',
       ],
-      pace: 3,
-      fastForward: [12, 39],
+      window: 2,
+      // The system with a budget is about to recover.
+      start: 21.5,
+      pace: 1.5,
       duration: 60,
     },
   },

@@ -79,7 +79,7 @@ export const scalingExamples: Example[] = defineExamples([
       charts: ['environment.throughput'],
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
       window: 0,
-      start: 4,
+      start: 3,
       pace: 0.04,
       duration: 20,
     },

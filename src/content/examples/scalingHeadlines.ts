@@ -3,6 +3,7 @@
  * and figures in words that hold whichever line wins.
  */
 import { formatNumber, formatShare } from '../../engine/contract/format.ts';
+import { isPerfectChecker } from './attempts.ts';
 import { CROWDED_AGENTS } from './hiddenPictureResult.ts';
 import { OVERLOADED } from './hotService.ts';
 import { count, roughly } from './resultPhrases.ts';
@@ -112,8 +113,8 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
   ]),
   'votes-level-off': headline('success', describeVotes),
   'finding-and-choosing': headline('success', (checker, vote) => [
-    pullsAway(checker, vote) && 'With more attempts, the checker pulls away from the vote.',
-    `Given ${vote.last.size} attempts, a checker solves ${checker.last.text} of tasks, and a vote ${vote.last.text}.`,
+    pullsAway(checker, vote) && 'With more agents, the checker pulls away from the vote.',
+    `With ${vote.last.size} agents, ${isPerfectChecker(checker) ? 'a perfect' : 'the'} checker solves ${checker.last.text} of tasks, and a vote ${vote.last.text}.`,
   ]),
 
   'how-far': headline('throughput', describeLocks),

@@ -50,6 +50,7 @@ it.each([
   ['partition', [0, 1, 2], /neither protocol can commit/],
   ['raft', [0, 1, 2], /no agent can win an election/],
   ['raft', [0], /majority is still running/],
+  ['gossip', [0], /roadcast stops when its one sender crashes/],
   ['talk', [0], /hub and gossip keep sending/],
   ['sequential-task', [2], /skips a crashed agent, which leaves fewer handoffs/],
   ['pbft', [1, 2], /quorum is lost/],

@@ -147,7 +147,7 @@ function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendI
     addLine('Traffic outside the topology', { stroke: palette.muted, dash: INDIRECT_DASH });
   else if (run.seen.traffic && edges)
     addLine(`${capitalize(edges[0]?.unit ?? 'message')}s (width)`, { stroke: palette.muted });
-  if (listShortcuts(frame).length > 0) addLine('Long-range link', shortcutStyle(frame));
+  if (listShortcuts(frame).length > 0) addLine('Shortcut', shortcutStyle(frame));
   if (frame.addedLinks.length > 0) addLine('Repair link', repairStyle(palette));
   if (edges?.some(({ inferred }) => inferred))
     addLine('Inferred link', { stroke: palette.muted, dash: INDIRECT_DASH });

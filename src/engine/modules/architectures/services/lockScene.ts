@@ -75,7 +75,6 @@ export function lockScene(deployment: Deployment): GraphScene {
       ? `${state.lockQueue.length} of ${workers} waiting for ${awaited}`
       : 'no lock, so nobody waits',
     isLabelled: true,
-    showsMessages: values.coherency > 0,
     layout: 'ring',
     groups: [{ name: 'Locks', ...(isPooled && workers === 0 && outage) }, { name: 'Workers' }],
     nodes: hasLock && workers > 0 ? [...nodes, ...locks] : nodes,

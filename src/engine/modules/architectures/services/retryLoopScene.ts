@@ -25,8 +25,8 @@ const PILE = { right: 1.12, rows: 5, columns: 9, tileSeconds: 1 };
 const WORKERS = { left: 1.16, max: 64 };
 const LOOP = { x: 1, radius: 0.33, steps: 16, headAt: 0.5 };
 const GATE = { halfWidth: 0.03, height: 0.11 };
-/** The width of the usual request rate, unless a ribbon would then exceed its limit. */
-const WIDTHS = { usual: 0.12, loop: 0.32, entrance: 0.36, exit: 0.2, thread: 0.008 };
+/** The width of the usual request rate, which is the same in compared runs, and the limit of each ribbon. */
+const WIDTHS = { usual: 0.08, loop: 0.32, entrance: 0.36, exit: 0.2, thread: 0.008 };
 const RIBBON_Y = { upper: 0.37, lower: 0.16 };
 const HEAD = { length: 0.1, overhang: 0.03 };
 
@@ -149,7 +149,7 @@ function drawWorkers(deployment: Deployment): PlotPoint[] {
 function listFlows({ state, host }: Deployment): PlotFlow[] {
   const stride = sampleStride(host);
   const style: SceneStyle = {
-    label: stride > 1 ? `${formatNumber(stride)} requests` : 'Request',
+    label: stride > 1 ? `1 in ${formatNumber(stride)} requests` : 'Request',
     colour: 'pink',
   };
   const across = (y: number, ...xs: number[]): PlotPosition[] => xs.map((x) => [x, y]);
@@ -174,24 +174,22 @@ export function retryLoopScene(deployment: Deployment, queues: readonly Queue[])
   const { host, values } = deployment;
   const { arrived, retried, refused, inTime, missed } = measureFlows(deployment);
   const usualRate = host.demand?.rate || arrived || 1;
-  const scale = Math.min(
-    WIDTHS.usual / usualRate,
-    WIDTHS.loop / (retried + refused),
-    WIDTHS.entrance / arrived,
-    WIDTHS.exit / Math.max(inTime, missed),
-  );
+  const widthOf = (rate: number, limit: number): number => Math.min(limit, (WIDTHS.usual * rate) / usualRate);
+  const entrance = widthOf(arrived, WIDTHS.entrance);
+  const [upperExit, lowerExit] = [inTime, missed].map((rate) => widthOf(rate, WIDTHS.exit));
+  const [wanted, sent] = [retried + refused, retried].map((rate) => widthOf(rate, WIDTHS.loop));
   const hasLoop = values.retries > 0 || retried > 0;
   const hasGate = hasLoop && values.retryBudget > 0;
   const waiting = sum(queues.map(({ length }) => length));
   const landmarks: Landmark[] = [
-    ...labelRate('new', arrived, [0.2, 0.46 + (scale * arrived) / 2], 'ink'),
+    ...labelRate('new', arrived, [0.2, 0.46 + entrance / 2], 'ink'),
     ...labelRate('client retries', retried, [0.33, 0.99], 'wrong'),
-    ...labelRate('in time', inTime, [1.78, 0.46 + (scale * inTime) / 2], 'blue'),
+    ...labelRate('in time', inTime, [1.78, 0.46 + upperExit / 2], 'blue'),
     { at: [LOOP.x, FLOOR.labelY], text: `${formatNumber(waiting)} waiting`, colour: 'ink', isLarge: true },
   ];
   if (missed > 0)
     landmarks.push({
-      at: [1.79, 0.07 - (scale * missed) / 2],
+      at: [1.79, 0.07 - lowerExit / 2],
       text: 'failed or late',
       colour: 'wrong',
       isLarge: true,
@@ -225,11 +223,11 @@ export function retryLoopScene(deployment: Deployment, queues: readonly Queue[])
     y: { range: [0, 1] },
     lines: [
       { positions: listCorners(BOX), style: NEW, look: 'area' },
-      ...drawRibbon(0, BOX.left, RIBBON_Y.upper, scale * arrived, NEW),
-      ...drawRibbon(BOX.right, 2, RIBBON_Y.upper, scale * inTime, IN_TIME),
-      ...drawRibbon(BOX.right, 2, RIBBON_Y.lower, scale * missed, MISSED),
-      ...(hasLoop ? [drawLoop(scale * (retried + refused), scale * retried)] : []),
-      ...(hasGate ? drawGate(scale * retried) : []),
+      ...drawRibbon(0, BOX.left, RIBBON_Y.upper, entrance, NEW),
+      ...drawRibbon(BOX.right, 2, RIBBON_Y.upper, upperExit, IN_TIME),
+      ...drawRibbon(BOX.right, 2, RIBBON_Y.lower, lowerExit, MISSED),
+      ...(hasLoop ? [drawLoop(wanted, sent)] : []),
+      ...(hasGate ? drawGate(sent) : []),
     ],
     flows: listFlows(deployment),
     points: [...drawPile(queues, Math.max(1, PILE.tileSeconds * usualRate)), ...drawWorkers(deployment)],

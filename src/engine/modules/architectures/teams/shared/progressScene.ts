@@ -2,7 +2,7 @@
 import { formatQuantity } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { drawBlock } from '../../../../contract/plotLayout.ts';
-import type { PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import type { TaskRun } from './state.ts';
 
 const WORKING: SceneStyle = { label: 'Working or done', colour: 'blue' };
@@ -48,6 +48,13 @@ function drawBand(
   });
 }
 
+/** Under the steps that must go in order. */
+function drawOrderArrow(steps: number): PlotLine {
+  const ends = [0, Math.min(steps, IN_ORDER.columns) * TILE.width];
+  const positions = ends.map((x) => [IN_ORDER.left + x, TOP - 1.5 * TILE.height] as const);
+  return { positions, style: TIME_USED, isArrow: true };
+}
+
 /** A bar that fills up to the deadline. */
 function drawClock(share: number): PlotPoint[] {
   const drawBar = (name: string, style: SceneStyle, width: number): PlotPoint =>
@@ -80,10 +87,9 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
     label: 'Task in progress',
     aspect: ASPECT,
     isLabelled: true,
-    showsMessages: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
-    lines: [],
+    lines: inOrder.length > 1 ? [drawOrderArrow(inOrder.length)] : [],
     points: [
       ...drawTeam(n, isWorking),
       ...drawBand(parallel, PARALLEL, styleOf),
@@ -91,18 +97,14 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
       ...drawClock(Math.min(1, (now - arrivedAt) / allowed)),
     ],
     landmarks: [
-      { at: [0, 0.92], text: `${waiting} idle`, isLarge: true, anchor: 'start' },
+      { at: [0, 0.92], text: waiting > 0 ? `${waiting} idle` : 'All busy', isLarge: true, anchor: 'start' },
+      { at: [LEFT, 0.92], text: `This task: ${formatQuantity(steps.length, 'steps')}`, anchor: 'start' },
       {
-        at: [LEFT, 0.92],
-        text: `Trying ${formatQuantity(steps.length, 'steps')}`,
-        isLarge: true,
-        anchor: 'start',
-      },
-      {
-        at: [IN_ORDER.left, 0.92],
+        at: [1, 0.92],
         text: `${inOrder.length} must go in order`,
         colour: 'ink',
-        anchor: 'start',
+        isLarge: true,
+        anchor: 'end',
       },
       { at: [1, 0.2], text: limit, anchor: 'end' },
     ],

@@ -88,7 +88,9 @@ function references(values: Values, scenario: Scenario): Scaling {
   const realModel = preset?.[values.model];
   return {
     formulas: { success: { ...formula, plateau } },
-    textbook: { success: { label: 'Independent errors', at: (n) => 100 * probability(independent, n) } },
+    textbook: {
+      success: { label: 'If errors were independent', at: (n) => 100 * probability(independent, n) },
+    },
     recorded: realModel && {
       success: {
         label: `${realModel.name}, ${name}`,
