@@ -9,7 +9,7 @@ export function PictureSwitch({ offered }: Pick<Views, 'offered'>): ReactNode {
   const pictures = listExamplePictures(usePlayground('catalog'), usePlayground('document'), offered);
   if (pictures.length < 2) return null;
   return (
-    <div className="segments" role="group" aria-label="Picture">
+    <div className="segments picture-switch" role="group" aria-label="Picture">
       {pictures.map(({ label, isShown, view }) => (
         <button key={label} type="button" aria-pressed={isShown} onClick={() => controller.setView(view)}>
           {label}
