@@ -23,8 +23,10 @@ const CATCH_UP_INTERVAL = 0.3;
  * and shrinks by `fall` per second played, up to `max` seconds.
  */
 const RELIEF = { rise: 0.3, fall: 0.02, max: 0.045 };
-/** From this speed on, single steps cannot be followed, so runs are updated only every `interval` real seconds. */
-const FAST = { speed: 4, interval: 0.04 };
+/** Real seconds between a playing run's updates. Pictures move on every frame, since they are drawn for the clock's time. */
+const UPDATE_INTERVAL = 0.03;
+/** Playback is choppy while frames take longer than this on average, in real seconds. */
+const SMOOTH_FRAME = 0.019;
 
 export interface ClockStatus {
   /** Simulated seconds, updated ten times a second. Canvases use `onFrame` instead. */
@@ -43,6 +45,8 @@ export interface ClockStatus {
   caughtUp: number | null;
   /** See `suspend`. */
   isSuspended: boolean;
+  /** Playback has just dropped frames. */
+  isChoppy: boolean;
 }
 
 /** Plays any number of runs in step. It requests animation frames only while something changes. */
@@ -66,6 +70,7 @@ export class PlaybackClock {
     achievedSpeed: null,
     caughtUp: null,
     isSuspended: false,
+    isChoppy: false,
   }));
   private readonly frames = new Listeners<number>();
   /** Calls the listener with the time on each frame in which time or data changed. Returns an unsubscribe function. */
@@ -82,8 +87,8 @@ export class PlaybackClock {
   private frameRequested = false;
   /** The timestamp of the last frame of playback, in milliseconds. Null makes the next frame take no time. */
   private lastFrameAt: number | null = null;
-  /** Real seconds since `status` was updated. */
-  private sinceStatus = 0;
+  /** The real seconds and the frames since `status` was updated. */
+  private sinceStatus = { seconds: 0, frames: 0 };
   /** Moving average of simulated seconds per real second. */
   private recentRate = 0;
   /** The seconds that have passed in the present interval of `SPEED_INTERVAL`. */
@@ -187,9 +192,10 @@ export class PlaybackClock {
   /** Runs one frame that took `seconds` of real time. In a browser the clock calls this itself. */
   tick(seconds: number): void {
     if (this.isRunning) this.advance(seconds);
-    this.sinceStatus += seconds;
+    this.sinceStatus.seconds += seconds;
+    this.sinceStatus.frames += 1;
     const wasCatchingUp = this.status.getState().caughtUp !== null;
-    if (!this.isRunning || wasCatchingUp || this.sinceStatus >= STATUS_INTERVAL) this.updateStatus();
+    if (!this.isRunning || wasCatchingUp || this.sinceStatus.seconds >= STATUS_INTERVAL) this.updateStatus();
     this.frames.notify(this.time);
   }
 
@@ -227,7 +233,7 @@ export class PlaybackClock {
     const elapsed = Math.max(0, Math.min(seconds * rate, limit - this.time));
     this.time = Math.min(this.time + elapsed, this.finalTime);
     if (this.time >= this.finalTime) return this.pause();
-    const minStep = speed >= FAST.speed ? FAST.interval * leadRate : 0;
+    const minStep = UPDATE_INTERVAL * leadRate;
     for (const source of this.sources)
       if (Math.abs(this.time - source.readyUntil) >= minStep) void source.seek(this.time, true);
     this.measureSpeed(seconds, elapsed);
@@ -251,13 +257,15 @@ export class PlaybackClock {
 
   private updateStatus(change: Partial<ClockStatus> = {}): void {
     const { time, caughtUp } = this;
-    this.sinceStatus = 0;
+    const { seconds, frames } = this.sinceStatus;
+    this.sinceStatus = { seconds: 0, frames: 0 };
     this.status.setState({
       ...change,
       time,
       caughtUp,
       end: Math.max(time, this.end),
       ended: time >= this.finalTime,
+      isChoppy: this.isRunning && seconds > SMOOTH_FRAME * frames,
     });
   }
 

@@ -204,6 +204,26 @@ describe('the playback clock', () => {
     expect(settledFrameRate(Infinity)).toBe(0);
   });
 
+  it('updates a run on every second frame, and says when frames are dropped', () => {
+    const clock = new PlaybackClock();
+    const run = new RecordedRun(record(raft, [], 20));
+    let readyUntil = 0;
+    Object.defineProperty(run, 'readyUntil', { get: () => readyUntil });
+    const seek = vi.spyOn(run, 'seek').mockImplementation(async (time) => void (readyUntil = time));
+    clock.attach(run);
+    clock.play();
+    const play = (frames: number) => {
+      seek.mockClear();
+      for (let frame = 0; frame < frames; frame++) clock.tick(1 / frames);
+      return { updates: seek.mock.calls.length, isChoppy: clock.status.getState().isChoppy };
+    };
+    play(60);
+    expect(play(60)).toEqual({ updates: 30, isChoppy: false });
+    expect(play(30)).toEqual({ updates: 30, isChoppy: true });
+    clock.pause();
+    expect(clock.status.getState().isChoppy).toBe(false);
+  });
+
   it('plays a finished recording', async () => {
     const run = new RecordedRun(record(raft, [{ time: 1, do: 'crash', agent: 2 }], 5));
     const clock = new PlaybackClock();

@@ -16,6 +16,8 @@ import type { PlaygroundState } from './state.ts';
 
 /** Work resumes this long after an edit or a jump, so that the picture moves first and a drag is computed once. */
 const REST_MS = 250;
+/** While playback is choppy, further seeds rest this long between slices of work. */
+const CHOPPY_REST_MS = 500;
 
 /** One seed of one run. */
 interface Job {
@@ -73,9 +75,11 @@ export class BackgroundRuns {
   private release: (() => void) | null = null;
   /** Resolves when the work that goes before further seeds has ended. */
   private priority: Promise<unknown> | undefined;
+  private isChoppy = false;
 
   /** Gives way to edits, jumps and studies, and takes over what the pictures' sessions have computed. */
-  follow({ edits, pinnedSessions }: PlaygroundState, { caughtUp, isSuspended }: ClockStatus): void {
+  follow({ edits, pinnedSessions }: PlaygroundState, { caughtUp, isSuspended, isChoppy }: ClockStatus): void {
+    this.isChoppy = isChoppy;
     // A mean over several seeds needs all of them ahead of the playhead.
     const changes = this.jobsByRun.map(
       (jobs, run) =>
@@ -213,19 +217,23 @@ export class BackgroundRuns {
   }
 
   private async compute(job: Job): Promise<void> {
+    const isFirstSeed = (): boolean => this.jobsByRun.some(([first]) => first === job);
+    const giveWay = async (): Promise<void> => {
+      if (this.isChoppy && !isFirstSeed()) await delay(CHOPPY_REST_MS);
+      await this.waitForTurn();
+    };
     // Only a run's first seed is drawn while it is being computed.
     const showProgress = (partial: MetricSeries): Promise<void> => {
-      const isFirstSeed = this.jobsByRun.some(([first]) => first === job);
-      if (isFirstSeed && partial.seconds > (job.result?.seconds ?? 0)) {
+      if (isFirstSeed() && partial.seconds > (job.result?.seconds ?? 0)) {
         job.result = partial;
         this.publish();
       }
-      return this.waitForTurn();
+      return giveWay();
     };
     const computation = { job };
     this.active = computation;
-    await this.waitForTurn();
-    if (!this.jobsByRun.some(([first]) => first === job)) await this.priority;
+    await giveWay();
+    if (!isFirstSeed()) await this.priority;
     if (this.active !== computation) return;
     const { horizon } = this;
     try {
