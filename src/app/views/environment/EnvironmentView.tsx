@@ -125,11 +125,13 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     const isCompared = (peers?.length ?? 0) > 1;
     const panels = isCompared ? dropGenericTitle(shownPanels(all)) : shownPanels(all);
     const { areas, ...drawn } = drawPanels(new CanvasSurface(element, size, ratio), palette, panels, size);
-    publishHeight(element, '--stack-height', panels, size);
-    publishHeight(element, '--phone-height', shownPanels(all, { ...size, height: MAX_PHONE_HEIGHT }), size);
     input.track(areas);
     editor.track(areas, size.scale);
-    return () => ({ ...drawn, legend: legend.update(drawn.legend, clock.time, playing) });
+    return () => {
+      publishHeight(element, '--stack-height', panels, size);
+      publishHeight(element, '--phone-height', shownPanels(all, { ...size, height: MAX_PHONE_HEIGHT }), size);
+      return { ...drawn, legend: legend.update(drawn.legend, clock.time, playing) };
+    };
   }
   const [scheduler] = useState(() => new PaintScheduler());
   const summary = useRunCanvas({ scheduler, canvas, clock, size, paint });

@@ -40,7 +40,9 @@ const MAX_DESCRIBED_POINTS = 12;
 function layOutAxis(axis: PlotAxis, pixels: [number, number], side: 'x' | 'y'): Ticks {
   const { label = '', range: domain, categories, isInteger: integer = false } = axis;
   const named = categories && { ticks: [...categories.keys()], format: (at: number) => categories[at] };
-  return layOutTicks({ label, title: label, domain, factor: 1, integer, ...named }, pixels, side);
+  // An axis without a label is not drawn.
+  const ticks = label ? named : { ticks: [] };
+  return layOutTicks({ label, title: label, domain, factor: 1, integer, ...ticks }, pixels, side);
 }
 
 const measureTop = ({ y }: PlotScene): number => (y.label ? Y_TITLE_HEIGHT : MARGIN);
