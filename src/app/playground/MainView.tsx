@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect } from 'react';
+import type { ViewSettings } from '../../content/documents/document.ts';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
@@ -6,18 +7,26 @@ import { useFailure } from '../views/drawing/useFailure.ts';
 import { ChartList } from './ChartList.tsx';
 import { useOptionalSession, usePlayground } from './context.ts';
 import { FrameCharts, useHasLoneCurve } from './FrameCharts.tsx';
-import { RunView } from './RunView.tsx';
+import { loadEnvironment, loadStage, RunView } from './RunView.tsx';
 import { comparedPicture } from './store/presentation.ts';
 import { isPicture, tabOf } from './store/views.ts';
 import type { Panels } from './usePanels.ts';
 import type { Views } from './useViews.ts';
 
-export const loadCompare = async () => (await import('./compare/CompareView.tsx')).CompareView;
+const loadCompare = async () => (await import('./compare/CompareView.tsx')).CompareView;
 const loadStageFrame = async () => (await import('./compare/CompareView.tsx')).StageFrame;
 const loadScaling = async () => (await import('./scaling/ScalingView.tsx')).ScalingView;
 const loadCode = async () => (await import('./code/CodeView.tsx')).CodeView;
 const loadCodeSide = async () => (await import('./code/CodeSide.tsx')).CodeSide;
 const loadRules = async () => (await import('./RulesPanel.tsx')).RulesPanel;
+
+/** Loads a view's code while the worker starts. The view itself reports a failure. */
+export function preloadView({ main, compared }: ViewSettings): void {
+  const picture = main === 'compare' ? compared : main;
+  if (main === 'compare' || main === 'stage') loadCompare().catch(() => null);
+  if (picture === 'stage') loadStage().catch(() => null);
+  if (picture === 'environment') loadEnvironment().catch(() => null);
+}
 
 interface LayoutProps {
   views: Views;

@@ -8,7 +8,7 @@ import { usePreview } from './usePreview.ts';
 import { useSearchableAgents } from './useSearchableAgents.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { ActionsContext, ControllerContext, SessionContext } from './context.ts';
-import { loadCompare } from './MainView.tsx';
+import { preloadView } from './MainView.tsx';
 import { StartingFrame } from './StartingFrame.tsx';
 import { Workspace, type WorkspaceOptions } from './Workspace.tsx';
 import './playground.css';
@@ -49,11 +49,8 @@ export function Playground({
 }: PlaygroundProps): ReactNode {
   const session = useStore(controller.store, (state) => (isStarting ? null : state.session));
   const isBusy = useStore(controller.store, (state) => isStarting || isReplacingRun(state));
-  const opening = useStore(controller.store, ({ draft }) => draft?.view.main);
-  useEffect(() => {
-    // Loads while the worker starts. The view itself reports a failure.
-    if (opening === 'compare' || opening === 'stage') loadCompare().catch(() => null);
-  }, [opening]);
+  const opening = useStore(controller.store, ({ draft }) => draft?.view);
+  useEffect(() => opening && preloadView(opening), [opening]);
   const box = useRef<HTMLDivElement>(null);
   const [layout, setLayout] = useState(chooseLayout(innerWidth));
   const isNarrow = layout !== 'wide';

@@ -11,6 +11,7 @@ import type { Route } from '../common/store/route.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
 import { Lazy } from '../common/Lazy.tsx';
+import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { EditableContext } from './context.ts';
 import { importFile, pickFile, saveDocument } from './files.ts';
 import { Playground } from './Playground.tsx';
@@ -18,7 +19,7 @@ import { Heading, Suggestion } from './Heading.tsx';
 import { DocumentItems } from './menus/DocumentItems.tsx';
 import { useReplay } from './useReplay.ts';
 
-const loadWayOn = async () => (await import('../gallery/WayOn.tsx')).WayOn;
+const loadWayOn = () => afterFirstPicture().then(async () => (await import('../gallery/WayOn.tsx')).WayOn);
 
 // These outlive the component, so that the document and its undo history survive a visit to another section.
 const controller = new PlaygroundController();

@@ -26,7 +26,8 @@ import {
 import { DEGREE_PICTURE } from '../../engine/contract/degreePicture.ts';
 import { sceneEditors } from './editScene/editors.ts';
 
-const loadEnvironment = async () => (await import('./RunEnvironment.tsx')).RunEnvironment;
+export const loadEnvironment = async () => (await import('./RunEnvironment.tsx')).RunEnvironment;
+export const loadStage = async () => (await import('./stage/Stage.tsx')).Stage;
 const loadSequence = async () => (await import('../views/sequence/SequenceDiagram.tsx')).SequenceDiagram;
 const loadEditBar = async () => (await import('./editNetwork/EditBar.tsx')).EditBar;
 const renderEditor = (props: EditorProps): ReactNode => <Lazy load={loadEditBar} props={props} />;

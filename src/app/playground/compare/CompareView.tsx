@@ -11,14 +11,13 @@ import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { useController, useOptionalSession, usePlayground, useRunLabels } from '../context.ts';
 import { LiveFigures, LiveNumber } from '../LiveNumber.tsx';
-import { RunView } from '../RunView.tsx';
+import { loadStage, RunView } from '../RunView.tsx';
 import type { Picture } from '../store/views.ts';
 import { Pane, SideBySide } from './SideBySide.tsx';
 import { useShownSession } from './useShownSession.ts';
 import '../stage/stage.css';
 
 const loadRows = async () => (await import('./CompareRows.tsx')).CompareRows;
-const loadStage = async () => (await import('../stage/Stage.tsx')).Stage;
 const loadPanelPicker = async () => (await import('./PanelPicker.tsx')).PanelPicker;
 const loadPinnedRun = async () => (await import('./PinnedRuns.tsx')).PinnedRun;
 
