@@ -28,6 +28,7 @@ const jobShop = {
   transport: 'at-once',
 };
 const FINISH = 'environment.earliest-finish';
+const TIME_TAKEN = 'environment.time-taken';
 const BREAKS_DOWN = 'faults.0.enabled';
 // Fraud and harmful posts are frequent enough that no single payment or post decides a run.
 const fraudReview = { id: 'fraud-review', alertFrom: 2, rate: 25, fraudShare: 0.03 };
@@ -205,10 +206,10 @@ export const industryExamples: Example[] = defineExamples([
     },
     suggestion: 'let the machines break down.',
     action: { set: { [BREAKS_DOWN]: true } },
-    mainFigure: FINISH,
+    mainFigure: TIME_TAKEN,
     labels: {
       agents: 'Machines',
-      [FINISH]: 'Finish time, at the earliest',
+      'environment.operations': 'Work done',
       [BREAKS_DOWN]: 'Machines break down',
       'environment.rule': 'Which job goes next',
       'makespan-ratio': 'Finish time ÷ ideal time',
@@ -216,6 +217,7 @@ export const industryExamples: Example[] = defineExamples([
     sliderRanges: { 'environment.jobs': [4, 20] },
     nameRun: (setting) => (setting('environment.rule') === 'plan' ? 'Central plan' : 'No plan'),
     stillAt: 7200,
+    replayAt: 2.4 * HOUR,
     slidersReplayFrom: 0,
     keywords: 'factory, production, makespan, Gantt chart, breakdown, ft06',
     scenario: {
@@ -229,11 +231,11 @@ export const industryExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Schedule',
-      charts: [FINISH],
+      charts: ['environment.operations'],
       controls: [BREAKS_DOWN, 'environment.jobs', 'environment.rule'],
-      pace: 1200,
-      // By then the two schedules differ.
-      start: 1.5 * HOUR,
+      pace: 300,
+      // Shortly before the first finish.
+      start: 1.7 * HOUR,
       duration: 6 * HOUR,
     },
   },

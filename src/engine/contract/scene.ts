@@ -89,7 +89,7 @@ export interface GridScene extends SceneHeading, Board, GridPaths {
   policy?: Int32Array;
   /** Whose `values` they are. Default: "Value". */
   valueLabel?: string;
-  /** A large label under the grid, which makes `values` the subject: strongly shaded, and written along `routes`. */
+  /** A large label under the grid, with which `values` are also written along `routes`. */
   valueCaption?: string;
   /** What the agents are called in the legend. Default: "Agent". */
   agentLabel?: string;
@@ -265,7 +265,7 @@ export interface ScheduleFlight {
 export interface Schedule {
   /** Written above the lanes, if the scene has several schedules. */
   label: string;
-  /** A summary lane is set apart in bold, under a line. If not all names fit, `isNamed` lanes come first. */
+  /** A summary lane comes last, and is higher and bold. If not all names fit, `isNamed` lanes come first. */
   lanes: readonly {
     name: string;
     /** Written beside the lane in place of its name. */
@@ -278,11 +278,11 @@ export interface Schedule {
   bars: readonly { lane: number; from: number; to: number; style: SceneStyle; text?: string }[];
   /** If given, even if empty, the bars are lower to leave room for the arrows. */
   flights?: readonly ScheduleFlight[];
-  /** The way of one job through the lanes, as its wait before each of its bars. The longest has its text written. */
+  /** The waits of one job. It is accepted, and not drawn. */
   route?: readonly { lane: number; from: number; to: number; text: string }[];
   /** A labelled bracket at the time `at`, around `count` lanes from `lane` on. */
   bracket?: { lane: number; count: number; at: number; text: string };
-  /** When the schedule was completed. Compared runs also show one another's finish lines. */
+  /** When the schedule was completed. Beside a compared run, the time between the two is marked. */
   finish?: number;
 }
 

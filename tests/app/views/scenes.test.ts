@@ -226,6 +226,12 @@ describe('scenes', () => {
     expect(legend.map(({ label }) => label)).toEqual(['Chosen', 'Payoff: 0 to 8']);
   });
 
+  it('says how far a finished schedule is ahead of a compared one, or behind it', () => {
+    expect(draw([schedule(6)], [schedule(8)]).words).toContain('2 s ahead');
+    expect(draw([schedule(8)], [schedule(6)]).words).toContain('2 s behind');
+    expect(draw([schedule(8)], [schedule(8)]).words).toContain('Finished at 8 s');
+  });
+
   it('scales items, schedules and bars to the largest of the compared runs', () => {
     const itemOf = (other: Scene[]) => draw([queue(10, 100)], other).result.areas[1].rect;
     expect(itemOf([queue(10, 400)]).width).toBeCloseTo(itemOf([]).width / 2);

@@ -292,7 +292,7 @@ test('11. each of the four industries has its own view and results', { tag: '@al
   const charts = {
     healthcare: 'Wait of less urgent cases',
     finance: 'Fraud losses',
-    manufacturing: 'Finish time, at the earliest',
+    manufacturing: 'Work done',
     entertainment: 'Harmful views',
   };
   for (const [example, chart] of Object.entries(charts)) {

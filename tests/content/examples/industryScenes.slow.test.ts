@@ -217,42 +217,19 @@ describe('a job shop, with local dispatching or a plan', () => {
     expect(drops).toEqual(isInOperation.map((isRunning) => (isRunning ? 1 : 0)));
   });
 
-  it('marks the operations that hold up the last job, which fill its waits', () => {
-    const [{ bars, route = [] }] = open('manufacturing').sceneAt('schedule', 6000).schedules;
-    const own = bars.filter(({ text }) => text === 'Job 2');
-    // Each leg of the route ends where the job's next operation starts, so a long leg is a wait.
-    expect(route.map(({ lane, to }) => [lane, to])).toEqual(own.map(({ lane, from }) => [lane, from]));
-    const waits = route.filter(({ from, to }) => to - from > 30);
-    const ahead = bars.filter(({ style }) => style.label === 'Holds up the blue job');
-    expect(waits).toHaveLength(2);
-    // It waits behind three operations on machine 1, and five on machine 4.
-    expect(ahead.map(({ lane }) => lane).toSorted()).toEqual([1, 1, 1, 4, 4, 4, 4, 4]);
-    for (const { to } of waits) expect(ahead.some((bar) => Math.abs(bar.to - to) < 1)).toBe(true);
-  });
-
-  it('blames the machine that the last job waits for, also after a breakdown interrupted it', () => {
-    const breakdown: Command[] = [
-      { time: 1000, do: 'crash', agent: 1 },
-      { time: 1030, do: 'restart', agent: 1 },
-    ];
-    const [{ bars }] = open('manufacturing', MAIN, breakdown).sceneAt('schedule', 8000).schedules;
-    const own = bars.filter(({ text }) => text === 'Job 2');
-    const ahead = bars.filter(({ style }) => style.label === 'Holds up the blue job');
-    // The interrupted operation has two bars.
-    expect(own).toHaveLength(OPERATIONS_PER_JOB + 1);
-    expect(ahead.filter(({ from }) => from > 1030)).not.toEqual([]);
-    for (const bar of ahead) expect(own.find(({ from }) => from >= bar.to)?.lane).toBe(bar.lane);
-  });
-
-  it('follows the longest job, and in the end the one that reaches the finish line', () => {
-    const { sceneAt } = open('manufacturing', BASELINE);
-    const [running] = sceneAt('schedule', 1000).schedules;
-    expect(running.bars.find(({ text }) => text)).toMatchObject({
-      text: 'Job 2',
-      style: { label: 'Longest job' },
+  it('fills each machine’s lane with work and idle time, and sums both up for the mean machine', () => {
+    const [slow, fast] = BOTH_RUNS.map((run) => {
+      const [{ bars, finish = NaN }] = open('manufacturing', run).sceneAt('schedule', 6000).schedules;
+      for (const lane of range(MACHINES + 1)) {
+        const own = bars.filter((bar) => bar.lane === lane);
+        expect(own.map(({ from }) => from)).toEqual([0, ...own.slice(0, -1).map(({ to }) => to)]);
+        expect(own.at(-1)?.to).toBe(finish);
+      }
+      return bars.filter(({ lane }) => lane === MACHINES).map(({ text }) => text);
     });
-    const [{ bars, finish }] = sceneAt('schedule', 6000).schedules;
-    expect(bars.findLast(({ style }) => style.label === 'Last job to finish')?.to).toBe(finish);
+    // The operations of ft06 take 197 minutes in all.
+    expect(slow).toEqual(['works 33 min', 'idle 55 min']);
+    expect(fast).toEqual(['works 33 min', expect.stringMatching(/^idle 2\d min$/)]);
   });
 
   it('draws a schedule up to the playhead, and its finish line at the makespan', () => {
@@ -262,9 +239,10 @@ describe('a job shop, with local dispatching or a plan', () => {
     expect(running.finish).toBeUndefined();
     const bound = data.metricAt('environment.earliest-finish', 1000);
     const [{ bars, finish = NaN }] = sceneAt('schedule', 6000).schedules;
-    expect(bars.filter(({ lane }) => lane < MACHINES)).toHaveLength(JOBS * OPERATIONS_PER_JOB);
+    expect(bars.filter(({ text }) => text?.startsWith('Job'))).toHaveLength(JOBS * OPERATIONS_PER_JOB);
     expect(finish).toBeCloseTo(60 * data.metricAt('environment.makespan', 6000));
     expect(data.metricAt('environment.earliest-finish', 6000)).toBe(finish);
+    expect(data.metricAt('environment.time-taken', 6000)).toBe(finish);
     expect(bound).toBeLessThanOrEqual(finish);
   });
 

@@ -2,28 +2,30 @@
  * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
  * arrows for messages between two lanes.
  */
-import { greatest, max, pairs, sort, sum } from 'd3';
+import { max, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
-import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
-import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
+import { writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
-import { formatCount, formatQuantity } from '../../../common/format.ts';
+import { formatCount, formatQuantity, formatTime } from '../../../common/format.ts';
 import { barOf, type Lanes, timeTicks } from '../../timeline/lanes.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { counterparts, keepNumber, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
 
-/** The line above each schedule, for its label and that of its finish line. */
+/** The line above each schedule, for its label and its finish. */
 const HEADER_HEIGHT = 18;
 const MAX_LANE_HEIGHT = 64;
+/** A summary lane is as high as this many others, one of which is the space around its bars. */
+const SUMMARY_LANES = 3.5;
 const MIN_NAME_HEIGHT = 13;
 /** The width that the lanes' names may take even in a narrow picture. */
 const MIN_NAME_ROOM = 56;
 const HEADER_FONT = { size: 13, bold: true };
+const GAP_FONT = { size: 18, bold: true };
 const BAR_FONT = { size: 12, bold: true };
 const FLIGHT_FONT = { size: 15, bold: true };
 
@@ -33,6 +35,9 @@ const BAR_SHARE = { plain: 0.8, withFlights: 0.6 };
 const MIN_FLIGHT_LANE_HEIGHT = 24;
 /** A failure whose bar is narrower than this is widened to it. */
 const FAILURE_MARK_SIZE = 14;
+
+const countLanes = ({ lanes }: Schedule): number =>
+  sum(lanes, ({ isSummary }) => (isSummary ? SUMMARY_LANES : 1));
 
 const showsFlights = ({ flights }: Schedule, { laneHeight }: Lanes): boolean =>
   flights !== undefined && laneHeight >= MIN_FLIGHT_LANE_HEIGHT;
@@ -46,26 +51,23 @@ const shortenBarText = (text: string | undefined, width: number): string | undef
 const endOf = ({ schedules, horizon }: ScheduleScene): number =>
   Math.max(horizon, max(schedules, ({ bars, finish }) => finish ?? max(bars, ({ to }) => to)) ?? 0);
 
-const formatTime = (seconds: number): string => formatQuantity(seconds, 's');
+const formatMoment = (seconds: number): string => formatQuantity(seconds, 's');
 
 function describeSchedule({ label, lanes, bars, finish }: Schedule): string {
-  const status = finish === undefined ? 'Not finished' : `Finished at ${formatTime(finish)}`;
+  const status = finish === undefined ? 'Not finished' : `Finished at ${formatMoment(finish)}`;
   const contents = `${formatCount(bars.length, 'bar')} in ${formatCount(lanes.length, 'lane')}`;
   return `${[label, contents, status].filter(Boolean).join('. ')}.`;
 }
 
-/** Names as many lanes as there is room for, those that declare `isNamed` first. A summary lane gets a rule above it. */
+/** Names as many lanes as there is room for, those that declare `isNamed` first. */
 function drawLaneNames(surface: Surface, palette: Palette, lanes: Lanes, schedule: Schedule): void {
   const stride = Math.ceil(MIN_NAME_HEIGHT / lanes.laneHeight);
-  const { plot, rect, laneHeight } = lanes;
+  const { plot, rect } = lanes;
   const fill = palette.ink;
   const named: number[] = [];
   for (const [lane, y] of sort(lanes.rows, ([one]) => !schedule.lanes[one].isNamed)) {
     const { name, label = name, isSummary, isNamed } = schedule.lanes[lane];
     const style = { fill, bold: isSummary };
-    const top = y - laneHeight / 2;
-    if (isSummary)
-      surface.path({ stroke: fill }, (path) => segment(path, rect.x, top, plot.x + plot.width, top));
     if (label === '' || !(isNamed || lane % stride === 0)) continue;
     if (named.some((other) => Math.abs(other - lane) < stride)) continue;
     named.push(lane);
@@ -81,19 +83,20 @@ function drawBars(
   schedule: Schedule,
 ): HitArea[] {
   return schedule.bars.map(({ lane, from, to, style, text }) => {
-    const { name, agent } = schedule.lanes[lane];
-    const bar = barOf(lanes, { agent: lane, from, to }, measureBarHeight(schedule, lanes));
+    const { name, agent, isSummary } = schedule.lanes[lane];
+    const height = isSummary ? (SUMMARY_LANES - 1) * lanes.laneHeight : measureBarHeight(schedule, lanes);
+    const bar = barOf(lanes, { agent: lane, from, to }, height);
     // An outline has no fill to hide the lane's line behind its text.
     if (style.isMissing) surface.path({ fill: palette.paper }, (path) => roundedRect(path, bar, 0));
     painter.drawTile(
       { ...bar, width: bar.width > 3 ? bar.width - 1 : bar.width },
       style,
       shortenBarText(text, bar.width),
-      clamp(0.36 * lanes.laneHeight, BAR_FONT.size, MAX_TEXT_SIZE),
+      isSummary ? MAX_TEXT_SIZE : clamp(0.36 * lanes.laneHeight, BAR_FONT.size, MAX_TEXT_SIZE),
     );
     const describe = (): string[] => [
       [name, style.label, text].filter(Boolean).join(': '),
-      `${formatTime(from)} to ${formatTime(to)}`,
+      `${formatMoment(from)} to ${formatMoment(to)}`,
     ];
     return { rect: bar, agent, describe };
   });
@@ -114,27 +117,6 @@ function drawBriefFailures(painter: ScenePainter, lanes: Lanes, schedule: Schedu
         style,
       );
   }
-}
-
-/** Joins one job's bars: it steps to the next lane as soon as it is ready, and runs level there while it waits. */
-function drawRoute(surface: Surface, palette: Palette, lanes: Lanes, { route = [] }: Schedule): void {
-  const [colour, waitColour] = [hueColours.blue, hueColours.wrong].map((hue) => resolveColour(palette, hue));
-  const width = clamp(lanes.laneHeight / 12, 1, 3);
-  const stops = route.map(({ lane, from, to, text }) => ({
-    left: lanes.scale(from),
-    right: lanes.scale(to),
-    y: lanes.rows.get(lane) ?? 0,
-    text,
-  }));
-  for (const [before, { left, y }] of pairs(stops))
-    surface.path({ stroke: colour, width }, (path) => segment(path, left, before.y, left, y));
-  for (const { left, right, y } of stops.filter((stop) => stop.right - stop.left >= 1))
-    surface.path({ fill: waitColour }, (path) => path.rect(left, y - 1.5 * width, right - left, 3 * width));
-  const longest = greatest(stops, ({ left, right }) => right - left);
-  const font = { ...FLIGHT_FONT, fill: waitColour, halo: palette.paper, anchor: 'middle' } as const;
-  if (!longest || textWidth(longest.text, font) > longest.right - longest.left) return;
-  const top = longest.y - (BAR_SHARE.plain * lanes.laneHeight) / 2;
-  surface.text(longest.text, (longest.left + longest.right) / 2, top - 0.6 * font.size, font);
 }
 
 /** Left out if its text does not fit. */
@@ -185,28 +167,26 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
   for (const [text, x, y] of labels) if (x + textWidth(text, style) <= right) surface.text(text, x, y, style);
 }
 
-/** The line above a schedule: its heading, and if it has finished, the label of a vertical line at that time. */
-function drawHeader(
+/** A line at the finish. A band and its label show the time from there to `rival`, the end of a compared run. */
+function drawFinish(
   surface: Surface,
   palette: Palette,
   { rect, scale }: Lanes,
-  { heading, finish, top, bottom }: { heading: string; finish?: number; top: number; bottom: number },
+  { finish, rival = finish, top, bottom }: { finish: number; rival?: number; top: number; bottom: number },
 ): void {
-  const style = { ...HEADER_FONT, fill: palette.ink };
-  const y = top - HEADER_HEIGHT / 2 - 1;
-  const title = heading && truncate(heading, rect.width / 2, style);
-  if (title) surface.text(title, rect.x, y, style);
-  if (finish === undefined) return;
-
   const x = scale(finish);
+  const gap = scale(rival) - x;
+  const fill = resolveColour(palette, hueColours[gap > 0 ? 'green' : 'wrong']);
+  surface.path({ fill, opacity: 0.45 }, (path) => path.rect(x, top, gap, bottom - top));
   surface.path({ stroke: palette.ink, width: 3 }, (path) => segment(path, x, top - 2, x, bottom));
-  const text = `Finished at ${formatTime(finish)}`;
+  const difference = `${formatTime(Math.abs(rival - finish), finish)} ${gap > 0 ? 'ahead' : 'behind'}`;
+  const [text, style] =
+    Math.abs(gap) < 1
+      ? [`Finished at ${formatMoment(finish)}`, { ...HEADER_FONT, fill: palette.ink }]
+      : [difference, { ...GAP_FONT, fill: gap > 0 ? palette.ink : fill }];
   const half = textWidth(text, style) / 2;
-  const titleWidth = textWidth(title, style);
-  const centre = clamp(x, rect.x + titleWidth + 8 + half, rect.x + rect.width - half - 1);
-  const labels = new LabelPlacer(surface, rect);
-  labels.reserve({ x: rect.x, y: y - 6, width: titleWidth, height: 12 });
-  if (!labels.place(text, centre, y, { ...style, anchor: 'middle' })) surface.omit?.(text);
+  const centre = clamp(x + gap / 2, rect.x + half, rect.x + rect.width - half - 1);
+  surface.text(text, centre, top - HEADER_HEIGHT / 2 - 1, { ...style, anchor: 'middle' });
 }
 
 /** The area to the right of the lanes' names and above the time axis. */
@@ -223,14 +203,6 @@ function layOutPlot({ schedules }: ScheduleScene, rect: Rect): Rect {
   };
 }
 
-/** Leaves out an entry such as "Job 3" if its bars say "3". */
-function dropNumberedEntries(legend: readonly LegendItem[], { schedules }: ScheduleScene): LegendItem[] {
-  const texts = new Set(schedules.flatMap(({ bars }) => bars.map(({ text }) => text)));
-  const isOnBars = ({ label }: LegendItem): boolean =>
-    keepNumber(label) !== label && texts.has(keepNumber(label));
-  return legend.filter((item) => !isOnBars(item));
-}
-
 function drawSchedules(
   surface: Surface,
   rect: Rect,
@@ -242,9 +214,10 @@ function drawSchedules(
   // Compared runs share the time axis.
   const [, ...comparedScenes] = counterparts(context, scene);
   const range = { from: scene.start ?? 0, to: max([scene, ...comparedScenes], endOf) ?? 1 };
+  const other = context.peers?.length === 2 ? comparedScenes.at(0)?.schedules.at(0) : undefined;
   const plot = layOutPlot(scene, rect);
   const ticks = timeTicks(range, plot);
-  const laneCount = sum(schedules, ({ lanes }) => lanes.length);
+  const laneCount = sum(schedules, countLanes);
   const laneHeight = Math.max(0.5, (plot.height - HEADER_HEIGHT * schedules.length) / laneCount);
   const painter = new ScenePainter(surface, palette);
   drawXAxis(surface, palette, plot, ticks, ticks.title);
@@ -252,9 +225,10 @@ function drawSchedules(
   const areas: HitArea[][] = [];
   let top = rect.y + HEADER_HEIGHT;
   for (const schedule of schedules) {
-    const bottom = top + laneHeight * schedule.lanes.length;
+    const bottom = top + laneHeight * countLanes(schedule);
     const rows = new Map<number, number>();
-    for (const lane of schedule.lanes.keys()) rows.set(lane, top + (lane + 0.5) * laneHeight);
+    for (const [lane, { isSummary }] of schedule.lanes.entries())
+      rows.set(lane, top + (lane + (isSummary ? SUMMARY_LANES : 1) / 2) * laneHeight);
     surface.path({ stroke: palette.grid }, (path) => {
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
@@ -263,17 +237,28 @@ function drawSchedules(
     for (const [lane, { agent }] of schedule.lanes.entries())
       areas.push(agentArea(context, agent, { ...plot, y: top + lane * laneHeight, height: laneHeight }));
     areas.push(drawBars(surface, painter, palette, lanes, schedule));
-    drawRoute(surface, palette, lanes, schedule);
     drawBracket(surface, palette, lanes, schedule);
     drawBriefFailures(painter, lanes, schedule);
     if (showsFlights(schedule, lanes)) drawFlights(surface, palette, lanes, schedule);
-    const heading = schedules.length > 1 ? schedule.label : '';
-    drawHeader(surface, palette, lanes, { heading, finish: schedule.finish, top, bottom });
+    if (schedules.length > 1) {
+      const style = { ...HEADER_FONT, fill: palette.ink };
+      surface.text(
+        truncate(schedule.label, rect.width / 2, style),
+        rect.x,
+        top - HEADER_HEIGHT / 2 - 1,
+        style,
+      );
+    }
+    const { finish } = schedule;
+    if (finish !== undefined) {
+      const rival = other && (other.finish ?? max([finish, ...other.bars.map(({ to }) => to)]));
+      drawFinish(surface, palette, lanes, { finish, rival, top, bottom });
+    }
     top = bottom + HEADER_HEIGHT;
   }
   return {
     areas: areas.flat(),
-    legend: dropNumberedEntries(painter.legend, scene),
+    legend: painter.legend,
     description: schedules.map(describeSchedule).join(' '),
   };
 }

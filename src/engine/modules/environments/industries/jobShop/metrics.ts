@@ -12,8 +12,15 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     unit: 'units',
     help: 'Time until the last job finishes, or the elapsed time while jobs remain.',
     better: 'less',
-    read: ({ jobsDone, shop, finishedAt }, { now }, { unitSeconds }) =>
-      (jobsDone === shop.jobs.length ? finishedAt : now) / unitSeconds,
+    read: (state, host, { unitSeconds }) => secondsTaken(state, host) / unitSeconds,
+  },
+  {
+    id: 'time-taken',
+    label: 'Time taken',
+    unit: 's',
+    help: 'The makespan as a stopwatch, which stops when the last job finishes.',
+    better: 'less',
+    read: (state, host) => secondsTaken(state, host),
   },
   {
     id: 'operations',
@@ -94,6 +101,9 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     read: (state, _host, { unitSeconds }) => Math.max(0, state.finishedAt / unitSeconds - lastJobWork(state)),
   },
 ];
+
+const secondsTaken = ({ jobsDone, shop, finishedAt }: JobShopState, { now }: Host): number =>
+  jobsDone === shop.jobs.length ? finishedAt : now;
 
 const lastJobWork = ({ shop, lastJob }: JobShopState): number =>
   (shop.jobs[lastJob] ?? []).reduce((sum, { duration }) => sum + duration, 0);

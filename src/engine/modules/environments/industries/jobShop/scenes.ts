@@ -1,7 +1,7 @@
 /**
- * The job shop's pictures: a Gantt chart, each job's route, and the machines' queues. The Gantt chart follows
- * one job, and marks the operations that hold it up. Work is in the shop's units of `unitSeconds`, and times are in
- * seconds. A job's `progress` counts its finished operations. An idle machine's `currentJob` is -1.
+ * The job shop's pictures: a Gantt chart, each job's route, and the machines' queues. Work is in the shop's
+ * units of `unitSeconds`, and times are in seconds. A job's `progress` counts its finished operations. An
+ * idle machine's `currentJob` is -1.
  */
 import { formatNumber } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
@@ -14,23 +14,23 @@ import type {
   Schedule,
   ScheduleScene,
 } from '../../../../contract/scene.ts';
+import { sum } from '../../../../math/sum.ts';
 import { makespanLowerBound } from '../../../tasks/jobShop.ts';
 import type { Values } from './params.ts';
 import { agentMachines, type JobShopState, machineAgent } from './state.ts';
 
 type Bar = Schedule['bars'][number];
 type Operation = JobShopState['pastOperations'][number];
-type Wait = Omit<Operation, 'job'>;
 
 /** In a larger shop, only the latest operations are drawn. */
 const MAX_BARS = 3000;
+/** With more jobs, their numbers would clutter the bars. */
+const MAX_NUMBERED_JOBS = 8;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
 const HORIZON_FACTOR = 1.5;
-const LONGEST: SceneStyle = { label: 'Longest job', colour: 'blue' };
-const LAST: SceneStyle = { label: 'Last job to finish', colour: 'blue' };
-const BLOCKING: SceneStyle = { label: 'Holds up the blue job', colour: 'wrong', pale: true };
-const OTHER: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
-const TO_DO: SceneStyle = { label: 'Other jobs', colour: 'grey' };
+const WORKING: SceneStyle = { label: 'Working', colour: 'blue' };
+const IDLE: SceneStyle = { label: 'Idle', colour: 'grey', pale: true };
+const TO_DO: SceneStyle = { label: 'Still to do', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'ink', glyph: '×', isMissing: true };
 
@@ -43,26 +43,6 @@ const CAPTIONS: Record<Values['rule'], string> = {
   plan: 'machines follow one plan for the whole shop',
 };
 
-/** The first of the jobs with the most work. */
-function findLongestJob({ shop }: JobShopState): number {
-  const work = shop.jobs.map((operations) => operations.reduce((sum, { duration }) => sum + duration, 0));
-  return work.reduce((longest, amount, job) => (amount > work[longest] ? job : longest), 0);
-}
-
-/** When a job waited for each machine: before each operation that it has started, and until `now` for the next. */
-function listWaits(state: JobShopState, job: number, started: readonly Operation[], now: number): Wait[] {
-  // A breakdown makes an operation start twice, so `started` does not line up with the job's route.
-  const waits = started.map(({ machine, from }, index) => ({
-    machine,
-    from: index > 0 ? started[index - 1].to : 0,
-    to: from,
-  }));
-  const next = state.shop.jobs[job].at(state.progress[job]);
-  if (next && !state.currentJob.includes(job))
-    waits.push({ machine: next.machine, from: started.at(-1)?.to ?? 0, to: now });
-  return waits;
-}
-
 const formatWork = (seconds: number): string =>
   seconds < 60 ? `${formatNumber(seconds, 2)} s` : `${Math.round(seconds / 60)} min`;
 
@@ -73,17 +53,12 @@ function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values
     const machine = currentJob.indexOf(job);
     return Math.max(0, remainingWork[job] * unitSeconds - (machine < 0 ? 0 : now - startedAt[machine]));
   };
-  const longestJob = findLongestJob(state);
   const rows = shop.jobs.map((operations, job) => ({
     label: `Job ${job + 1}`,
     cells: operations.map(({ machine }, index): MatrixCell => {
       if (index < progress[job]) return { style: DONE, text: '✓' };
       const isRunning = index === progress[job] && currentJob[machine] === job;
-      return {
-        style: job === longestJob ? LONGEST : TO_DO,
-        text: `M${machine + 1}`,
-        mark: isRunning ? 'On its machine' : undefined,
-      };
+      return { style: TO_DO, text: `M${machine + 1}`, mark: isRunning ? 'On its machine' : undefined };
     }),
     note: remainingWork[job] > 0 ? `${formatWork(secondsLeft(job))} left` : 'finished',
   }));
@@ -104,11 +79,27 @@ function listOperations({ pastOperations, currentJob, startedAt }: JobShopState,
   return operations;
 }
 
-/** Whether an operation held its machine during one of the waits for that machine. */
-function causesWait({ machine, from, to }: Operation, waits: readonly Wait[], unitSeconds: number): boolean {
-  const overlap = (wait: Wait): number => Math.min(to, wait.to) - Math.max(from, wait.from);
-  // An overlap of less than half a unit comes from the latency of messages.
-  return waits.some((wait) => wait.machine === machine && overlap(wait) > unitSeconds / 2);
+/** Each operation, and the time that each machine stood idle between them, up to the time `end`. */
+function listMachineBars({ shop }: JobShopState, operations: readonly Operation[], end: number): Bar[] {
+  const freeSince = new Float64Array(shop.machines);
+  const bars = operations.flatMap(({ machine: lane, job, from, to }): Bar[] => {
+    const idle = { lane, from: freeSince[lane], to: from, style: IDLE };
+    const text = shop.jobs.length <= MAX_NUMBERED_JOBS ? `Job ${job + 1}` : undefined;
+    freeSince[lane] = to;
+    return [idle, { lane, from, to, style: WORKING, text }];
+  });
+  for (const [lane, from] of freeSince.entries()) bars.push({ lane, from, to: end, style: IDLE });
+  return bars.filter(({ from, to }) => to > from).slice(-MAX_BARS);
+}
+
+/** The mean machine's working time, followed by its idle time. */
+function listMeanBars({ shop }: JobShopState, operations: readonly Operation[], end: number): Bar[] {
+  const lane = shop.machines;
+  const work = sum(operations.map(({ from, to }) => to - from)) / shop.machines;
+  return [
+    { lane, from: 0, to: work, style: WORKING, text: `works ${formatWork(work)}` },
+    { lane, from: work, to: end, style: IDLE, text: `idle ${formatWork(end - work)}` },
+  ].filter(({ from, to }) => to > from);
 }
 
 /** A bar on each machine of a crashed agent, up to the time `end`. */
@@ -122,33 +113,24 @@ function listBreakdownBars(state: JobShopState, host: Host, end: number): Bar[] 
   return bars;
 }
 
-/** A Gantt chart with a lane for each machine, and the route of the longest job, or in the end of the last one. */
+/** A Gantt chart with a lane for each machine, and one for their mean. */
 function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
   const { shop } = state;
   const finish = state.jobsDone === shop.jobs.length ? state.finishedAt : undefined;
-  const [followed, style] = finish === undefined ? [findLongestJob(state), LONGEST] : [state.lastJob, LAST];
+  const end = finish ?? host.now;
   const operations = listOperations(state, host.now);
-  const started = operations.filter(({ job }) => job === followed);
-  const waits = listWaits(state, followed, started, host.now);
-  function toBar(operation: Operation): Bar {
-    const { machine: lane, job, from, to } = operation;
-    if (job === followed) return { lane, from, to, style, text: `Job ${job + 1}` };
-    return { lane, from, to, style: causesWait(operation, waits, unitSeconds) ? BLOCKING : OTHER };
-  }
   const lanes = state.queues.map((_, machine) => ({
     name: `Machine ${machine + 1}`,
     agent: machineAgent(host, machine),
   }));
   const schedule = {
     label: 'Machines',
-    lanes,
-    bars: [...operations.slice(-MAX_BARS).map(toBar), ...listBreakdownBars(state, host, finish ?? host.now)],
-    route: waits.map(({ machine: lane, from, to }) => ({
-      lane,
-      from,
-      to,
-      text: `waits ${formatWork(to - from)}`,
-    })),
+    lanes: [...lanes, { name: 'Average', isSummary: true, isNamed: true }],
+    bars: [
+      ...listMachineBars(state, operations, end),
+      ...listBreakdownBars(state, host, end),
+      ...listMeanBars(state, operations, end),
+    ],
     finish,
   };
   return {
