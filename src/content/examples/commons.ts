@@ -56,7 +56,7 @@ export const commonsExamples = defineExamples([
     title: 'The tragedy of the commons',
     question: 'Do more boats catch more fish?',
     description:
-      'Each boat learns whether fishing pays for itself. One alone catches a tonne, and every other boat at sea lowers that.',
+      'Each boat learns whether fishing pays. Alone it catches a tonne a day. Every other boat lowers that.',
     summary:
       'Selfish boats go out until fishing hardly pays. A fee equal to the harm that each does keeps the catch at its best.',
     answer: { source: 'curve', state: unlessMissing(CATCH, 'The boats do not fish', describeCatch) },
@@ -70,7 +70,7 @@ export const commonsExamples = defineExamples([
       agents: 'Boats',
       'environment.crowding': 'Harm to each other boat',
       [FEE]: 'Share of harm paid',
-      [CATCH]: 'Whole fleet’s mean catch',
+      [CATCH]: 'Tonnes caught per day',
     },
     sliderRanges: { agents: [1, 36], 'environment.crowding': [0, 0.2] },
     stillAt: 10,

@@ -13,7 +13,7 @@ export const recommenderExamples = defineExamples([
     title: 'Recommenders that share clicks',
     question: 'Should recommenders share what their audiences like?',
     description:
-      'Each dot is a recommender that tries shows on its own audience. A show’s fans are the audiences that like it best.',
+      'Each dot is a recommender that tries shows on its own audience, and learns the favourite from the clicks.',
     summary: 'Shared clicks find the favourite show sooner if tastes are alike, and mislead if they differ.',
     answer: {
       source: 'point',
@@ -26,12 +26,16 @@ export const recommenderExamples = defineExamples([
             behind: differ ? 'Not if tastes differ this much' : 'No',
           },
           ([sharing, alone]) =>
-            `recommenders pick the best show ${sharing} of the time if they share, and ${alone} alone`,
+            `recommenders pick the favourite ${sharing} of the time if they share, and ${alone} alone`,
         )(...runs);
       },
     },
     suggestion: 'raise Difference in tastes to 0.3.',
     action: { set: { [TASTES]: 0.3 } },
+    runNotes: {
+      'Sharing clicks': 'Each learns from every audience',
+      Alone: 'Each learns from its own audience',
+    },
     labels: {
       agents: 'Recommenders',
       [TASTES]: 'Difference in tastes',

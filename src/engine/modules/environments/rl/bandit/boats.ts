@@ -1,77 +1,75 @@
 /** The first arm as a fishing ground. Over each boat at sea stand its catch and what the other boats cost it. */
-import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { drawBlock } from '../../../../contract/plotLayout.ts';
-import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { crowdingOf } from './arms.ts';
 import { type Crowd, MAX_AGENTS_OBSERVED } from './crowd.ts';
 import type { Values } from './params.ts';
 
 const CATCH: SceneStyle = { label: 'Catch', colour: 'blue' };
-const LOST: SceneStyle = { label: 'Lost to other boats', colour: 'wrong', pale: true };
+const LOST: SceneStyle = { label: 'Lost to other boats', colour: 'grey', isMissing: true };
+const FEE: SceneStyle = { label: 'Pays a fee', colour: 'ochre', glyph: '$' };
 const AT_SEA: SceneStyle = { label: '', colour: 'ink' };
 const IN_PORT: SceneStyle = { label: '', colour: 'grey' };
+const WATER: SceneStyle = { label: '', colour: 'cyan', pale: true };
 
 /** Heights in a unit square. A column is as high as the catch of a boat that fishes alone. */
-const [PORT, SEA, COLUMN_FOOT, COLUMN_HEIGHT] = [0, 0.28, 0.44, 0.44];
-const [HULL, SAIL] = [0.04, 0.085];
-/** A row has this many places, unless it has more boats. */
+const [SEA, COLUMN_FOOT, COLUMN_HEIGHT, COIN] = [0.16, 0.36, 0.54, 0.97];
+const [HULL, SAIL] = [0.05, 0.11];
+/** The row has this many places, unless there are more boats. */
 const PLACES = 18;
-const WATER = drawBlock('Sea', { label: '', colour: 'cyan', pale: true }, [0.5, SEA - 0.02], [1, 0.03]);
 
 export function boatsScene(crowd: Crowd, { alive }: Host, values: Values): PlotScene {
   const boats = [...crowd.latestArm.keys()];
   const isAtSea = (agent: number): boolean => crowd.latestArm[agent] === 0 && alive[agent] === 1;
-  const [atSea, inPort] = [boats.filter(isAtSea), boats.filter((agent) => !isAtSea(agent))];
+  const [atSea, ashore] = [boats.filter(isAtSea), boats.filter((agent) => !isAtSea(agent))];
+  const inPort = ashore.filter((agent) => alive[agent]).length;
   const alone = values.arms[0][0];
   const loss = crowdingOf(values) * Math.max(0, atSea.length - 1);
   const caught = alone > loss ? (COLUMN_HEIGHT * (alone - loss)) / alone : 0;
+  const drawn = [...atSea, ...ashore].slice(0, MAX_AGENTS_OBSERVED);
+  const width = 1 / Math.max(PLACES, drawn.length);
+  const shore = Math.min(1, atSea.length * width);
 
   const sails: PlotLine[] = [];
-
-  function drawRow(agents: number[], y: number, style: SceneStyle): PlotPoint[] {
-    const drawn = agents.slice(0, MAX_AGENTS_OBSERVED);
-    const width = 1 / Math.max(PLACES, drawn.length);
-    return drawn.flatMap((agent, place): PlotPoint[] => {
-      const x = (place + 0.5) * width;
-      const boat = { ...drawBlock(`Boat ${agent}`, style, [x, y], [0.85 * width, HULL]), agent };
-      const [mast, boom] = [x - 0.2 * width, y + HULL + 0.01];
-      const positions: PlotLine['positions'] = [
-        [mast, boom],
-        [mast, boom + SAIL],
-        [x + 0.38 * width, boom],
-      ];
-      sails.push({ positions, style, look: 'filled' });
-      if (style === IN_PORT) return [boat];
-      return [
-        boat,
-        drawBlock(CATCH.label, CATCH, [x, COLUMN_FOOT], [0.8 * width, caught]),
-        drawBlock(LOST.label, LOST, [x, COLUMN_FOOT + caught], [0.8 * width, COLUMN_HEIGHT - caught]),
-      ];
-    });
+  const points = [drawBlock('Sea', WATER, [shore / 2, SEA - 0.03], [shore, 0.04])];
+  for (const [place, agent] of drawn.entries()) {
+    const style = isAtSea(agent) ? AT_SEA : IN_PORT;
+    const x = (place + 0.5) * width;
+    const [mast, boom] = [x - 0.2 * width, SEA + HULL + 0.01];
+    const positions: PlotLine['positions'] = [
+      [mast, boom],
+      [mast, boom + SAIL],
+      [x + 0.38 * width, boom],
+    ];
+    sails.push({ positions, style, look: 'filled' });
+    points.push({ ...drawBlock(`Boat ${agent}`, style, [x, SEA], [0.85 * width, HULL]), agent });
+    if (style === IN_PORT) continue;
+    points.push(
+      drawBlock(LOST.label, LOST, [x, COLUMN_FOOT + caught], [0.7 * width, COLUMN_HEIGHT - caught]),
+      drawBlock(CATCH.label, CATCH, [x, COLUMN_FOOT], [0.8 * width, caught]),
+    );
+    if (values.fee * loss > 0)
+      points.push({ name: FEE.label, style: FEE, at: [x, COIN], size: 'node', room: [0.9 * width, 0.12] });
   }
-
-  const points = [WATER, ...drawRow(atSea, SEA, AT_SEA), ...drawRow(inPort, PORT, IN_PORT)];
-  const result = `each ${alone < loss ? 'loses' : 'catches'} ${formatFixed(Math.abs(alone - loss))}`;
-  const fee = values.fee > 0 ? `, pays ${formatFixed(values.fee * loss)}` : '';
   return {
     kind: 'plot',
     label: 'Boats',
     caption: 'a column is what a boat would catch alone',
     isLabelled: true,
+    totals: {
+      label: 'Whole fleet’s mean catch',
+      minScale: 4 * alone,
+      bars: [[{ label: 'Tonnes', colour: CATCH.colour, metric: 'environment.total' }]],
+    },
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: sails,
     points,
     landmarks: [
-      {
-        at: [0, 0.96],
-        text: atSea.length > 0 ? `Now ${atSea.length} at sea: ${result}${fee}` : 'None at sea',
-        isLarge: true,
-        anchor: 'start',
-      },
-      { at: [0, 0.19], text: `${inPort.length} in port`, isLarge: true, anchor: 'start' },
+      { at: [0, 0.03], text: `${atSea.length} at sea`, isLarge: true, anchor: 'start' },
+      { at: [1, 0.03], text: `${inPort} in port`, isLarge: true, anchor: 'end' },
     ],
-    data: [{ 'At sea': atSea.length, 'In port': inPort.length, 'Catch per boat': alone - loss }],
+    data: [{ 'At sea': atSea.length, 'In port': inPort, 'Catch per boat': alone - loss }],
   };
 }
