@@ -17,7 +17,7 @@ const compareSteps = contrast(
   STEPS,
   YES_IF_HIGHER,
   (_texts, [large, small]) =>
-    `learning the way takes ${describeSteps(small)} on a ${describeSize(small)} grid, and ${describeSteps(large)} on ${describeSize(large)}`,
+    `learning the way takes ${describeSteps(large)} on a ${describeSize(large)} grid, and ${describeSteps(small)} on ${describeSize(small)}`,
 );
 
 export const largerWorldExamples: Example[] = defineExamples([

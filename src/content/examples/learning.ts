@@ -192,6 +192,7 @@ export const learningExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Learned route',
       charts: [KNOWING, 'environment.episodes'],
+      scaling: { from: 1, to: 64, steps: 7, axes: 'log-x' },
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
       pace: 0.6,
       // The first agents that share are about to know the way.

@@ -13,7 +13,7 @@ import { drawFittedText } from './scenePainter.ts';
 const RAMP_STEPS = 32;
 /** The colour of the highest value, and its share in the cell. It stays pale, so that the agents stand out. */
 const PALE_RAMP = { hue: BLUE, strength: 0.38, ticks: 5 };
-/** Values with a caption are the subject of the picture, and deepen towards the colour of the goal. */
+/** Values under titles are the subject of the picture, and deepen towards the colour of the goal. */
 const STRONG_RAMP = { hue: GREEN, strength: 0.85, ticks: 10 };
 /** In smaller cells, a number would not be legible. */
 const MIN_NUMBERED_CELL = 32;
@@ -26,7 +26,7 @@ export function createValueScale(
   scene: GridScene,
   shaded: readonly number[],
 ): { shadeOf(cell: number): string; legend: LegendItem[] } {
-  const { hue, strength, ticks } = scene.valueCaption ? STRONG_RAMP : PALE_RAMP;
+  const { hue, strength, ticks } = scene.titles ? STRONG_RAMP : PALE_RAMP;
   const [least = 0, most = 0] = extent(shaded);
   // The ends are rounded to a tick, so that the scale seldom changes.
   const [min, max] = nice(Number(least.toPrecision(3)), Number(most.toPrecision(3)), ticks);

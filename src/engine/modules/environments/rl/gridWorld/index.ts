@@ -11,7 +11,7 @@ import { editCell, isBlocked, toBoard } from './board.ts';
 import { findEnclosedCells, followGreedyPolicy, percentKnowing, percentWithRoute } from './knownRoutes.ts';
 import { mapTextOf, params, rewardsOf, type Values } from './params.ts';
 import { createRecentFalls, percentWithFall, RECENT_EPISODES, recordEpisode } from './recentFalls.ts';
-import { recordFirstTrip } from './routeScene.ts';
+import { MAX_AGENTS_WITH_TRAIL, recordFirstTrip } from './routeScene.ts';
 import { gridWorldScaling } from './scaling.ts';
 import { gridWorldScenes, UNREACHABLE_GOAL } from './scenes.ts';
 import type { GridWorldState } from './state.ts';
@@ -188,7 +188,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       // In a recorded run, `log.recordMove` notes each cell that the agent visits.
       if (log && state.steps[agent] === 0) log.recordMove(agent, map.start);
       log?.recordMove(agent, result.next);
-      if (log && n === 1) recordFirstTrip(state, result.next);
+      if (log && agent === 0 && n <= MAX_AGENTS_WITH_TRAIL) recordFirstTrip(state, result.next);
       state.cell[agent] = result.done ? map.start : result.next;
       rewards[agent] = result.reward;
       done[agent] = result.done ? 1 : 0;

@@ -12,6 +12,8 @@ import type { GridWorldState } from './state.ts';
 
 /** The first trip is drawn up to this step. */
 const MAX_TRIP_STEPS = 2000;
+/** In a larger group, one agent's trail would only be clutter. */
+export const MAX_AGENTS_WITH_TRAIL = 4;
 /** In a grid's `policy`: a cell without an arrow. */
 const NO_MOVE = -1;
 
@@ -23,7 +25,7 @@ type Titles = NonNullable<GridScene['titles']>;
 
 const formatSteps = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
 
-/** Call it after each move of a lone agent, before the step is counted. */
+/** Call it after each move of agent 0, before the step is counted. */
 export function recordFirstTrip({ firstTrip, episodes, map }: GridWorldState, cell: number): void {
   if (episodes[0] > 0) return;
   if (firstTrip.steps === 0) firstTrip.cells.push(map.start);
@@ -53,9 +55,7 @@ function explainValues(values: Float32Array, route?: readonly number[]): string 
   if (!route) return 'Learning what each cell is worth';
   const passed = route.slice(0, -1).map((cell) => values[cell]);
   const isRising = passed.every((value, step) => step === 0 || value > passed[step - 1]);
-  return isRising
-    ? 'Value spreads back from the goal, and the route climbs it'
-    : 'The route takes the best-valued move in each cell';
+  return isRising ? 'Value spreads back from the goal' : 'The route takes the best-valued move in each cell';
 }
 
 /** The value of the first agent's best move in each cell, and the moves along its route, or all until it has one. */
@@ -81,24 +81,24 @@ function describePolicy(map: GridMap, host: Host, route?: readonly number[]): Pa
 }
 
 function describeLoneAgent(
-  { firstTrip, map }: GridWorldState,
+  { firstTrip, map, episodes }: GridWorldState,
   host: Host,
   route?: readonly number[],
 ): Partial<GridScene> {
-  const { cells, steps } = firstTrip;
+  const text = episodes[0] > 0 ? `First trip: ${formatSteps(firstTrip.steps)}` : 'Looking for the goal';
   return {
-    titles: [{ text: `First trip: ${formatSteps(steps)}`, colour: 'grey' }, nameRoute(route)],
-    trail: cells,
+    titles: [{ text, colour: 'grey' }, nameRoute(route)],
     ...describePolicy(map, host, route),
   };
 }
 
-function describeGroup({ n }: Host, routes: readonly (number[] | null)[]): Partial<GridScene> {
+function describeGroup(map: GridMap, host: Host, routes: readonly (number[] | null)[]): Partial<GridScene> {
   const knowing = routes.filter(Boolean).length;
-  const text = `${knowing} of ${n > MAX_AGENTS_SHOWN ? 'the first ' : ''}${routes.length} agents know the way`;
+  const text = `${knowing} of ${host.n > MAX_AGENTS_SHOWN ? 'the first ' : ''}${routes.length} agents know the way`;
   return {
     titles: [{ text, colour: knowing > 0 ? 'blue' : 'grey' }],
-    showsMessages: true,
+    values: describePolicy(map, host).values,
+    valueLabel: 'Value to one agent',
     agentStyles: routes.map((route) => (route ? KNOWING : SEARCHING)),
   };
 }
@@ -112,13 +112,14 @@ export function routeScene(
   const route = findTypicalRoute(routes);
   const describe = (): Partial<GridScene> => {
     if (state.map.cells.includes(CLIFF)) return describeCliff(state, route);
-    return host.n === 1 ? describeLoneAgent(state, host, route) : describeGroup(host, routes);
+    return host.n === 1 ? describeLoneAgent(state, host, route) : describeGroup(state.map, host, routes);
   };
   return {
     kind: 'grid',
     label: 'Learned route',
     ...toBoard(state.map, state.cell.subarray(0, routes.length)),
     placeable: [],
+    trail: state.map.cells.includes(CLIFF) ? undefined : state.firstTrip.cells,
     routes: route && [route],
     agentStyles: routes.map(() => AGENT),
     ...describe(),

@@ -10,6 +10,6 @@ export interface GridWorldState extends Returns {
   falls: number;
   recentFalls: RecentFalls;
   convergence: Convergence;
-  /** For scenes: the first episode of a lone agent in a recorded run. */
+  /** For scenes: the first episode of agent 0 in a recorded run. */
   firstTrip: { cells: number[]; steps: number };
 }
