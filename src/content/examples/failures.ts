@@ -83,6 +83,7 @@ export const failureExamples: Example[] = defineExamples([
     suggestion: 'raise Agents to 25.',
     action: { set: { agents: 25 } },
     labels: CRASH_LABELS,
+    runNotes: { 'Majority needed': 'Late if the agent asked, or the leader, is down' },
     stillAt: 28,
     sliderRanges: { agents: [3, 25], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [0.1, 4] },
     slidersReplayFrom: 0,

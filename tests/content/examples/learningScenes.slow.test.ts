@@ -202,7 +202,9 @@ it('shows requests that are late during an outage if all agents are needed, and 
   const countSinceCrash = ({ points }: PlotScene, outcome: string): number =>
     points.filter(({ at, style }) => at[0] > outageStart && style.label === outcome).length;
   expect(outages).toHaveLength(1);
-  expect(listLabels(all)[0]).toMatch(/^1 of 9 down, \d+ still waiting$/);
+  expect(listLabels(all)[0]).toBe('1 of 9 agents down');
+  const places = all.points.filter(({ name }) => name.startsWith('Request')).map(({ at }) => at.join());
+  expect(new Set(places).size).toBe(places.length);
   expect(countSinceCrash(all, 'In time')).toBe(0);
   expect(countSinceCrash(all, 'Too late')).toBeGreaterThan(10);
   expect(countSinceCrash(majority, 'In time')).toBeGreaterThan(10);
