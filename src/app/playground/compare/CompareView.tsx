@@ -10,6 +10,7 @@ import type { PictureShape } from '../../views/environment/draw/arrange.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { useController, useOptionalSession, usePlayground, useRunLabels } from '../context.ts';
+import { TargetPicture } from '../drawing/TargetPicture.tsx';
 import { LiveFigures, LiveNumber } from '../LiveNumber.tsx';
 import { loadStage, RunView } from '../RunView.tsx';
 import type { Picture } from '../store/views.ts';
@@ -79,6 +80,7 @@ function RunPane({
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
         <LiveFigures run={index} />
+        {index === 0 && <TargetPicture controls={[]} />}
       </div>
     </>
   );

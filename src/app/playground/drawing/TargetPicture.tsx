@@ -27,7 +27,7 @@ export function TargetPicture({ controls }: { controls?: readonly string[] }): R
   );
   if (path === undefined) return null;
   const picture = (
-    <svg className="target-pixels" viewBox={`0 0 ${PIXEL_SIDE} ${PIXEL_SIDE}`} aria-hidden>
+    <svg key={shape} className="target-pixels" viewBox={`0 0 ${PIXEL_SIDE} ${PIXEL_SIDE}`} aria-hidden>
       <path d={shape} />
     </svg>
   );
