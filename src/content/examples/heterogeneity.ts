@@ -10,6 +10,8 @@ import { MAJORITY_VOTE, taskStream, teamNetwork } from './teamSettings.ts';
 const EQUAL_SKILLS = 'alike';
 const ALLOCATION = { firstAvailable: 'turn', mostSkilled: 'skill' };
 
+const TASKS_SOLVED = { 'environment.allRight': 'Tasks solved', success: 'Tasks solved' };
+
 const parallelSubtasks = { ...taskStream, shape: 'apart' };
 
 /** Each agent repeats its attempts until it has spent its own budget, in thousands of tokens. */
@@ -36,7 +38,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     title: 'Specialists and generalists',
     question: 'Do specialists beat generalists?',
     description:
-      'Each part of a task needs one skill, shown as a letter. An orchestrator decides which worker gets it.',
+      'A task is solved if every part is right. Each part needs one skill, shown as a letter, and goes to one worker.',
     summary:
       'Specialists beat generalists because the orchestrator gives each part to a worker with the skill for it.',
     answer: {
@@ -56,8 +58,9 @@ export const heterogeneityExamples: Example[] = defineExamples([
     action: { set: { 'architecture.giving': ALLOCATION.firstAvailable } },
     runNotes: {
       Specialists: 'each has one specialty',
-      Generalists: 'each is average at every skill',
+      Generalists: 'same total skill, spread evenly',
     },
+    labels: TASKS_SOLVED,
     menu: 'population',
     // `own` and `foreign` are the skill inside and outside an agent's specialty.
     sliderRanges: { agents: [2, 64], 'population.own': [0.35, 1], 'population.foreign': [0, 0.85] },
@@ -153,7 +156,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     },
     suggestion: 'raise Dishonest agents to 60%.',
     action: { set: { 'population.dishonest': 0.6 }, from: 150 },
-    labels: { 'environment.allRight': 'Tasks solved', success: 'Tasks solved' },
+    labels: { ...TASKS_SOLVED, 'remedies.0.below': 'Threshold, of mean trust' },
     sliderRanges: { agents: [5, 40], 'population.dishonest': [0.1, 0.8], 'population.skill': [0.4, 1] },
     stillAt: 150,
     slidersReplayFrom: 30,
@@ -173,7 +176,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Trust',
       charts: ['environment.allRight', 'remedies.0.quarantined', 'agents:reputation'],
-      scaling: { against: 'population.dishonest', from: 0, to: 0.6, steps: 7, spacing: 'linear' },
+      scaling: { against: 'population.dishonest', from: 0, to: 0.8, steps: 9, spacing: 'linear' },
       colour: 'standing',
       controls: ['agents', 'population.dishonest', 'population.skill', 'remedies.0.below'],
       pace: 6,

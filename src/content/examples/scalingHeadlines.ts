@@ -76,6 +76,21 @@ function describeCatch(selfish: Line, paying: Line): (string | false)[] {
   ];
 }
 
+function describeQuarantine(quarantine: Line, none: Line): (string | false)[] {
+  const leads = quarantine.leads(none);
+  const from = none.points.findIndex(({ n }) => leads.includes(n));
+  const to = none.points.findLastIndex(({ n }) => leads.includes(n));
+  const gains = none.points.map(({ mean }, i) => quarantine.points[i].mean - mean);
+  const widest = gains.indexOf(Math.max(...gains));
+  const [held, open] = [quarantine.points[widest], none.points[widest]];
+  return [
+    to > from &&
+      to - from + 1 === leads.length &&
+      `Quarantine pays off when ${none.points[from].size} to ${none.points[to].size} of the agents are dishonest.`,
+    `If ${open.size} are dishonest, the team solves ${held.text} of tasks with quarantine, and ${open.text} without.`,
+  ];
+}
+
 function describeOpinions(many: Line, one: Line): (string | undefined)[] {
   if (one.setting('environment.readers') !== 1 || many.setting('environment.readers') === 1) return [];
   const opinions = many.label.toLowerCase();
@@ -164,13 +179,13 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
   ]),
 
   'larger-world': headline({ measure: 'steps-to-route', axis: 'environment.side' }, (line) => [
-    powerOf(line) > 2.5 && 'The effort grows even faster than the number of cells.',
-    `Learning the way takes ${line.first.text} steps on a ${line.first.size} × ${line.first.size} grid, and ${line.last.text} on ${line.last.size} × ${line.last.size}.`,
+    powerOf(line) > 2.5 && 'The effort grows even faster than the world.',
+    `With ${formatNumber((line.last.n / line.first.n) ** 2, 2)} times the cells, learning the way takes ${formatNumber(roughly(line.last.mean / line.first.mean))} times the steps.`,
   ]),
   'shared-q-learning': headline('steps-to-route', (sharing, alone) => [
     pullsAway(sharing, alone) &&
       sharing.trend === 'falls' &&
-      'The more agents share, the less each has to explore.',
+      `The more agents share, the less each has to explore${sharing.best[0].n < sharing.last.n ? `, up to about ${sharing.best[0].size} agents` : ''}.`,
     `With ${alone.last.size} agents, each learns the route in ${sharing.last.text} steps together, and in ${alone.last.text} alone.`,
   ]),
   'shared-learning': headline('regret', (sharing, alone) => [
@@ -201,11 +216,7 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     `With ${free.last.size} workers, training runs at ${waiting.last.text} of full speed if they wait, and at ${free.last.text} if not.`,
   ]),
   commons: headline('environment.total', describeCatch),
-  trust: headline({ measure: 'success', axis: 'population.dishonest' }, (quarantine, none) => [
-    findTakeover(quarantine, none) &&
-      `Quarantine pays once about ${findTakeover(quarantine, none)?.size} of the agents are dishonest.`,
-    `If ${none.last.size} are dishonest, the team solves ${quarantine.last.text} of tasks with quarantine, and ${none.last.text} without.`,
-  ]),
+  trust: headline({ measure: 'success', axis: 'population.dishonest' }, describeQuarantine),
 
   'more-failures': headline('environment.in-time', (all, majority) => [
     all.trend === 'falls' && beats(majority, all) && 'The more agents, the more often one is down.',
@@ -241,7 +252,7 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     const saving = formatShare(1 - winner.last.mean / loser.last.mean);
     const verdict =
       winner === plan
-        ? `a central plan finishes about ${saving} sooner`
+        ? `even a quick plan finishes about ${saving} sooner`
         : `a plan loses: without one, the jobs finish about ${saving} sooner`;
     return [
       local.trend === 'rises' && plan.trend === 'rises' && 'Larger shops lose more time waiting.',
@@ -249,7 +260,7 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     ];
   }),
   recommenders: headline('environment.optimal', (sharing, alone) => [
-    pullsAway(sharing, alone) && 'The more recommenders share their clicks, the better they choose.',
+    pullsAway(sharing, alone) && 'The larger the group that shares its clicks, the better it chooses.',
     beats(alone, sharing) &&
       sharing.setting('environment.spread') !== 0 &&
       'Shared clicks mislead, because tastes differ.',

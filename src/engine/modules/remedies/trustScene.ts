@@ -13,7 +13,6 @@ import type {
   PlotScene,
   SceneStyle,
 } from '../../contract/scene.ts';
-import type { SceneTotals } from '../../contract/sceneTotals.ts';
 import type { Judged } from '../../contract/task.ts';
 import { sum } from '../../math/sum.ts';
 
@@ -25,7 +24,7 @@ const DISC_SHARE = 0.88;
 const RIBBON_SHARE = 0.68;
 /** The middle and the height of each row. */
 const AGENTS = { y: 0.8, height: 0.2 };
-const RESULTS = { y: 0.02, height: 0.13 };
+const RESULTS = { y: 0.08, height: 0.16 };
 const FENCE = { bottom: 0.58, top: 0.92 };
 /** A narrower part of the bar is not named. */
 const MIN_WORD_WIDTH = 0.13;
@@ -37,7 +36,6 @@ const LONG_NOTE_MARGIN = 0.32;
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong' };
 const QUARANTINE: SceneStyle = { label: 'Quarantine', colour: 'ink' };
-const RESULT: SceneStyle = { label: 'Result', colour: 'pink' };
 /** The parts of the bar. Honest mistakes stand apart, because they seldom agree and so seldom win a vote. */
 const PARTS: readonly { text: string; verdict: 'right' | 'wrong'; isHonest?: boolean; style: SceneStyle }[] =
   [
@@ -45,17 +43,6 @@ const PARTS: readonly { text: string; verdict: 'right' | 'wrong'; isHonest?: boo
     { text: 'errors', verdict: 'wrong', isHonest: true, style: { label: '', colour: 'grey' } },
     { text: 'lies', verdict: 'wrong', isHonest: false, style: { label: '', colour: 'wrong', glyph: '×' } },
   ];
-
-const TASKS: SceneTotals = {
-  label: 'Tasks',
-  bars: [
-    [
-      { label: 'Succeeded', colour: 'blue', metric: 'environment.allRight' },
-      { label: 'Failed', colour: 'wrong' },
-    ],
-  ],
-  isLow: true,
-};
 
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
@@ -119,14 +106,14 @@ function drawResults(
       const departures = latest
         .filter((one) => one.agent === column.agent && one[verdict] > 0)
         .map(({ at }) => at);
-      flows.push({ positions: curveBetween([x, AGENTS.y], end), departures, style: RESULT });
+      flows.push({ positions: curveBetween([x, AGENTS.y], end), departures, style });
       if (!column.isQuarantined) filledTo += width;
     }
     if (filledTo === start) continue;
     bar.push({
       name: `${formatShare((filledTo - start) / barWidth)} of the active agents’ recent results were ${text}`,
       text: filledTo - start < MIN_WORD_WIDTH ? undefined : text,
-      style,
+      style: isHonest ? { ...style, label: 'Honest errors' } : style,
       at: [(start + filledTo) / 2, RESULTS.y],
       size: 'tile',
       room: [filledTo - start, RESULTS.height],
@@ -195,8 +182,6 @@ export function trustScene(
   return {
     kind: 'plot',
     label: 'Trust',
-    totals: TASKS,
-    showsFigure: true,
     isLabelled: true,
     data: columns.map(({ agent, score, right, wrong, isHonest, isQuarantined }) => ({
       Agent: agent,
