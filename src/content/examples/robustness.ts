@@ -67,6 +67,7 @@ export const robustnessExamples: Example[] = defineExamples([
     action: { set: { agents: 3 } },
     labels: { [RIGHT]: 'Correct answers', success: 'Correct answers' },
     sliderRanges: { agents: [3, 31], 'environment.difficulty': [0.3, 0.9] },
+    slidersReplayFrom: 0,
     nameRun(setting) {
       const correlation = formatShare(Number(setting('architecture.correlation')), 2);
       return correlation === '0%' ? 'Independent errors' : `Correlated errors (${correlation})`;
@@ -107,7 +108,7 @@ export const robustnessExamples: Example[] = defineExamples([
       source: 'point',
       state: achieves('environment.spread', ([coded, plain], [run]) => {
         const size = 1 + numberOf(run, 'remedies.0.spares') / numberOf(run, 'remedies.0.parts');
-        return `with spare fragments, ${coded} of agents get it, against ${plain} without. That takes ${Number(size.toFixed(1))} times the data`;
+        return `with spare fragments, ${coded} of agents get the message, against ${plain} without. That takes ${Number(size.toFixed(1))} times the data`;
       }),
     },
     suggestion: 'lower Parity fragments to 1.',
@@ -118,10 +119,8 @@ export const robustnessExamples: Example[] = defineExamples([
       'remedies.0.parts': [1, 16],
       'remedies.0.spares': [1, 16],
     },
-    runNotes: {
-      'Erasure coding': 'Many packets per message: a drop loses a fragment',
-      'No error correction': 'One packet per message: a drop loses it all',
-    },
+    runNotes: { 'Erasure coding': 'Spare fragments replace the lost ones' },
+    mainFigure: 'environment.spread',
     labels: { 'environment.spread': 'Agents reached', coverage: 'Agents reached' },
     stillAt: 2.1,
     slidersReplayFrom: 0,
@@ -141,6 +140,8 @@ export const robustnessExamples: Example[] = defineExamples([
       scaling: { measure: 'coverage', to: 128 },
       controls: ['agents', 'network.loss', 'remedies.0.parts', 'remedies.0.spares'],
       pace: 0.22,
+      // The first branch of the plain tree has been cut off.
+      start: 1.2,
       duration: 3.5,
     },
   },

@@ -118,7 +118,7 @@ describe('glyphs', () => {
     expect(summary.legend.map(({ label }) => label)).toEqual(
       expect.arrayContaining(['Message', 'Parity fragment']),
     );
-    expect(capture((surface) => drawNetwork(surface, frame)).paths.some(({ fill }) => fill === 'teal')).toBe(
+    expect(capture((surface) => drawNetwork(surface, frame)).paths.some(({ fill }) => fill === 'green')).toBe(
       true,
     );
   });

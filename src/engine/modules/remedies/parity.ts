@@ -133,7 +133,7 @@ export const parity = defineRemedy<typeof params, State>({
   timers: ['alarm'],
   messages: [
     { id: 'part', label: 'Data fragment', glyph: 'payload', colour: 'pink' },
-    { id: 'parity', label: 'Parity fragment', glyph: 'payload', colour: 'cyan', showsValue: true },
+    { id: 'parity', label: 'Parity fragment', glyph: 'payload', colour: 'green', showsValue: true },
   ],
   drawnKind: ({ value: index, payload }) =>
     index < (payload as EncodedMessage).needed ? DATA_FRAGMENT : PARITY_FRAGMENT,

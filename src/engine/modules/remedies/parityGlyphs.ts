@@ -70,7 +70,7 @@ export const createGlyphs = <Code>(
     label: 'Fragments received',
     isCounted: true,
     parts: () => ['Data', 'Parity', 'Missing'],
-    colours: ['blue', 'cyan', 'grey'],
+    colours: ['blue', 'green', 'grey'],
     read: (state, host, _values, agent) => countFragments(state, host, agent),
   },
   {

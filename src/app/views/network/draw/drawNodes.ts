@@ -8,7 +8,7 @@ import { drawStrips } from './drawStrips.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 import { drawTiles } from './tiles/drawTiles.ts';
 
-/** In a smaller circle a cross blurs into a grey dot, so the cross is dark and reaches beyond it. */
+/** In a smaller circle a cross blurs into a grey dot, so the cross reaches beyond it. */
 const MIN_ENCLOSING_RADIUS = 6;
 
 /**
@@ -33,7 +33,7 @@ function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: 
       cross(path, x, y, 0.42 * radius);
     });
     if (radius < MIN_ENCLOSING_RADIUS && !appliesWhenCrashed)
-      surface.path({ stroke: palette.ink, width: 0.4 * radius }, (path) => cross(path, x, y, radius));
+      surface.path({ stroke: palette.soft, width: 0.3 * radius }, (path) => cross(path, x, y, radius));
   }
   if (frame.byzantine[agent] && shape !== 'triangle') {
     const badgeSize = clamp(0.48 * radius, 3.5, 11);

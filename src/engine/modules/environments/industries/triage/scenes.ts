@@ -49,8 +49,9 @@ const MEAN_WAITS: SceneTotals = {
 };
 
 const PATIENT: SceneStyle = { label: 'Patient', colour: 'grey' };
-const LATE: SceneStyle = { ...OVERDUE, label: 'Overdue' };
-const SECOND_OPINION: SceneStyle = { label: 'Further opinion', colour: 'ochre', glyph: '?' };
+/** The bar of outcomes names its colour. */
+const LATE: SceneStyle = { ...OVERDUE, label: '' };
+const SECOND_OPINION: SceneStyle = { label: 'Further opinion', colour: 'ochre' };
 const OUTCOMES: SceneTotals = {
   label: 'Patients so far',
   minScale: 100,

@@ -82,7 +82,7 @@ function listBars(spans: readonly ComputeSpan[], lane: number, start: number, no
 }
 
 function describeSynchronization({ pace, bound }: ServerValues): string {
-  if (pace === 'together') return 'each round waits for the slowest worker';
+  if (pace === 'together') return 'each round waits for the slowest running worker';
   return pace === 'bounded'
     ? `no worker may lead by more than ${bound} updates`
     : 'no worker waits for another';
