@@ -1,6 +1,6 @@
-import { integer, number, type ValuesOf } from '../../../../contract/params.ts';
+import { integer, type ValuesOf } from '../../../../contract/params.ts';
+import { timeoutParam } from '../shared/timeoutParam.ts';
 
-/** Timeouts are in multiples of the mean message latency, so that the defaults suit any network. */
 export const createParams = (chained: boolean) => ({
   batch: integer({
     label: 'Block size',
@@ -21,35 +21,20 @@ export const createParams = (chained: boolean) => ({
     max: 1000,
     scale: 'log',
   }),
-  timeoutDelays: number({
+  timeoutDelays: timeoutParam({
     label: 'View timeout',
     help: 'Wait before a replica abandons a view, in multiples of the mean latency. It doubles with each consecutive timeout.',
     default: chained ? 10 : 20,
-    min: 1,
-    max: 1000,
-    scale: 'log',
-    unit: '× latency',
-    live: true,
   }),
-  resendDelays: number({
+  resendDelays: timeoutParam({
     label: 'Retransmission timeout',
     help: 'Wait without progress before a replica resends its last message, in multiples of the mean latency.',
     default: 6,
-    min: 1,
-    max: 1000,
-    scale: 'log',
-    unit: '× latency',
-    live: true,
   }),
-  retryDelays: number({
+  retryDelays: timeoutParam({
     label: 'Client timeout',
     help: 'Wait for matching replies before a client resends to all replicas, in multiples of the mean latency.',
     default: 30,
-    min: 1,
-    max: 1000,
-    scale: 'log',
-    unit: '× latency',
-    live: true,
   }),
 });
 

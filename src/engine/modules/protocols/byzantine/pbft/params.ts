@@ -1,6 +1,6 @@
-import { integer, number, type ValuesOf } from '../../../../contract/params.ts';
+import { integer, type ValuesOf } from '../../../../contract/params.ts';
+import { timeoutParam } from '../shared/timeoutParam.ts';
 
-/** Timeouts are in multiples of the mean message latency, so that the defaults suit any network. */
 export const params = {
   batch: integer({
     label: 'Max batch size',
@@ -29,35 +29,20 @@ export const params = {
     unit: 'batches',
     scale: 'log',
   }),
-  timeoutDelays: number({
+  timeoutDelays: timeoutParam({
     label: 'View-change timeout',
     help: 'Wait for execution before a backup starts a view change, in multiples of the mean latency. It doubles with each consecutive change.',
     default: 16,
-    min: 1,
-    max: 1000,
-    scale: 'log',
-    unit: '× latency',
-    live: true,
   }),
-  retryDelays: number({
+  retryDelays: timeoutParam({
     label: 'Client timeout',
     help: 'Wait for matching replies before a client resends to all replicas, in multiples of the mean latency.',
     default: 12,
-    min: 1,
-    max: 1000,
-    scale: 'log',
-    unit: '× latency',
-    live: true,
   }),
-  statusDelays: number({
+  statusDelays: timeoutParam({
     label: 'Status interval',
     help: 'Wait without progress before a replica requests missing messages, in multiples of the mean latency.',
     default: 10,
-    min: 1,
-    max: 1000,
-    scale: 'log',
-    unit: '× latency',
-    live: true,
   }),
 };
 

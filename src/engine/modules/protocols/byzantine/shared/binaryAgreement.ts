@@ -2,6 +2,7 @@
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { choice, integer, number } from '../../../../contract/params.ts';
+import { timeoutParam } from './timeoutParam.ts';
 import { mixDigest } from './requests.ts';
 import { recordViolation } from './violation.ts';
 
@@ -40,15 +41,10 @@ export const binaryAgreementParams = {
     min: 0,
     max: 1000,
   }),
-  repeatDelays: number({
+  repeatDelays: timeoutParam({
     label: 'Retransmission timeout',
     help: 'Wait before requesting missing messages, in multiples of the mean latency.',
     default: 12,
-    min: 1,
-    max: 1000,
-    scale: 'log',
-    unit: '× latency',
-    live: true,
   }),
 };
 
