@@ -25,6 +25,7 @@ import {
   RULES,
   runRound,
   startStep,
+  type SentModel,
   type State,
 } from './rounds.ts';
 
@@ -91,7 +92,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   describeMessage: (kind, value, payload) => [
     { label: kind === MODEL ? 'Round' : 'Model version', value },
     // The payload of a delta is the resulting model, not the delta itself.
-    ...(kind === DELTA ? [] : describeWeights(payload as readonly number[] | undefined)),
+    ...(kind === DELTA ? [] : describeWeights((payload as SentModel | undefined)?.model)),
   ],
   channels: trainingChannels,
   rules: RULES,
