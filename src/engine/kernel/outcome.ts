@@ -36,25 +36,32 @@ export interface MetricReader {
   source?: { metric: Metric; layer: World['layers'][number] };
 }
 
+/** The latest description of each metric, because a study lists a run's metrics at every check. */
+const latest = new WeakMap<object, { path: string; isRegression: boolean; info: MetricInfo }>();
+
+function named(path: string, metric: Metric | WorldMetric, isRegression: boolean): MetricInfo {
+  const known = latest.get(metric);
+  if (known?.path === path && known.isRegression === isRegression) return known.info;
+  const info = { ...describeMetric(metric, isRegression), id: `${path}.${metric.id}` };
+  latest.set(metric, { path, isRegression, info });
+  return info;
+}
+
 /** All metrics of a simulation: those of each layer, then the common "world.*" ones. */
 export function metricReaders(world: World): MetricReader[] {
   const isRegression = world.layers.some(
     ({ path, module, values }) => path === 'environment' && (module as Environment).isRegression?.(values),
   );
-  const named = (path: string, metric: Metric | WorldMetric): MetricInfo => ({
-    ...describeMetric(metric, isRegression),
-    id: `${path}.${metric.id}`,
-  });
   return [
     ...world.layers.flatMap((layer) =>
       (layer.module.metrics ?? []).map((metric) => ({
-        info: named(layer.path, metric),
+        info: named(layer.path, metric, isRegression),
         read: () => metric.read(layer.state, layer.host, layer.values),
         source: { metric, layer },
       })),
     ),
     ...world.parts.metrics.map((metric) => ({
-      info: named('world', metric),
+      info: named('world', metric, isRegression),
       read: () => metric.read(world),
     })),
   ];

@@ -85,7 +85,7 @@ export class MetricSampler {
   }
 
   private *readWithTotals(): Resumable<Sample> {
-    return { ...(yield* this.read()), ...readTotals(this.readers), tick: this.ticks };
+    return Object.assign(yield* this.read(), readTotals(this.readers), { tick: this.ticks });
   }
 }
 

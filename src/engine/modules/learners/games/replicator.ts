@@ -178,24 +178,25 @@ function longestStableStep(play: Play, n: number): number {
 
 interface Fitness {
   /** The payoff of each action, and their mean over the population. */
-  payoffs: Float64Array;
+  payoffs: number[];
   mean: number;
 }
 
 /** The fitness of the agent's population x when it plays against the population y. */
-function measureFitness(play: Play, agent: number, x: Float64Array, y: Float64Array): Fitness {
-  const payoffs = Float64Array.from(x, (_, a) => {
+function measureFitness(play: Play, agent: number, x: ArrayLike<number>, y: ArrayLike<number>): Fitness {
+  const payoffs: number[] = [];
+  let mean = 0;
+  for (let a = 0; a < x.length; a++) {
     let value = 0;
     for (let b = 0; b < y.length; b++) value += (play.payoff?.(agent, a, b) ?? 0) * y[b];
-    return value;
-  });
-  let mean = 0;
-  for (let a = 0; a < x.length; a++) mean += x[a] * payoffs[a];
+    payoffs.push(value);
+    mean += x[a] * value;
+  }
   return { payoffs, mean };
 }
 
 /** ẋ for the agent's population x playing against y. */
-function growthRates(play: Play, agent: number, x: Float64Array, y: Float64Array): Float64Array {
+function growthRates(play: Play, agent: number, x: ArrayLike<number>, y: ArrayLike<number>): number[] {
   const { payoffs, mean } = measureFitness(play, agent, x, y);
   return payoffs.map((value, a) => x[a] * (value - mean));
 }
@@ -204,8 +205,8 @@ function growthRates(play: Play, agent: number, x: Float64Array, y: Float64Array
 const findOpponent = ({ play, values }: Context<ValuesOf<typeof params>>, agent: number): number =>
   values.population === 'one' ? agent : (play.partner?.(agent) ?? -1);
 
-const eulerStep = (x: Float64Array, rate: Float64Array, step: number): Float64Array =>
-  x.map((frequency, a) => frequency + step * rate[a]);
+const eulerStep = (x: Float64Array, rates: readonly number[], step: number): number[] =>
+  rates.map((rate, a) => x[a] + step * rate);
 
 /** One fourth-order Runge–Kutta step for an agent and its partner, which may be the agent itself. */
 function rungeKuttaStep(
@@ -219,7 +220,7 @@ function rungeKuttaStep(
   const isSinglePopulation = agent === partner;
   const x = frequenciesOf(memory, agent);
   const y = frequenciesOf(memory, partner);
-  const slopesAt = (atX: Float64Array, atY: Float64Array): Slopes => {
+  const slopesAt = (atX: ArrayLike<number>, atY: ArrayLike<number>): Slopes => {
     const dx = growthRates(play, agent, atX, atY);
     return { dx, dy: isSinglePopulation ? dx : growthRates(play, partner, atY, atX) };
   };
@@ -235,12 +236,12 @@ function rungeKuttaStep(
 
 /** The growth rates of two populations x and y. */
 interface Slopes {
-  dx: Float64Array;
-  dy: Float64Array;
+  dx: number[];
+  dy: number[];
 }
 
 /** Moves frequencies along the weighted mean of four slopes, and keeps them a probability distribution. */
-function advance(frequencies: Float64Array, [k1, k2, k3, k4]: readonly Float64Array[], step: number): void {
+function advance(frequencies: Float64Array, [k1, k2, k3, k4]: readonly number[][], step: number): void {
   let sum = 0;
   for (let a = 0; a < frequencies.length; a++) {
     const slope = (k1[a] + 2 * k2[a] + 2 * k3[a] + k4[a]) / 6;

@@ -179,7 +179,8 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
     // A tie leaves only weak votes, which never converge.
     if (first < 0 || initialLeadOfA === 0) return null;
     const isA = supportsA(x[first]);
-    if (x.some((vote, agent) => alive[agent] === 1 && supportsA(vote) !== isA)) return null;
+    for (let agent = first; agent < x.length; agent++)
+      if (supportsA(x[agent]) !== isA && alive[agent] === 1) return null;
     const wasALeading = initialLeadOfA > 0;
     const isCorrect = wasALeading === isA;
     const name = isA ? 'A' : 'B';

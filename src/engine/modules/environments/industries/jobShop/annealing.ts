@@ -21,6 +21,9 @@ interface DisjunctiveGraph {
   jobNext: Int32Array;
   machinePrevious: Int32Array;
   machineNext: Int32Array;
+  /** Scratch space for the topological sort. */
+  inDegree: Uint8Array;
+  ready: Int32Array;
 }
 
 /** A cap on operations × moves, which is about a second of computation. */
@@ -92,6 +95,8 @@ function buildInitialGraph(shop: JobShop): DisjunctiveGraph {
     jobNext: Int32Array.from(operations, ({ isLast }, i) => (isLast ? -1 : i + 1)),
     machinePrevious: new Int32Array(n).fill(-1),
     machineNext: new Int32Array(n).fill(-1),
+    inDegree: new Uint8Array(n),
+    ready: new Int32Array(n),
   };
   const lastOnMachine = new Int32Array(shop.machines).fill(-1);
   // Zero-length operations can share a start time with another, so ties go to the one that ends first.
@@ -112,18 +117,17 @@ function buildInitialGraph(shop: JobShop): DisjunctiveGraph {
 
 /** Writes the earliest start times (longest paths, in topological order) and returns the makespan. */
 function computeStartTimes(
-  { duration, jobPrevious, jobNext, machinePrevious, machineNext }: DisjunctiveGraph,
+  { duration, jobPrevious, jobNext, machinePrevious, machineNext, inDegree, ready }: DisjunctiveGraph,
   starts: Float64Array,
 ): number {
   const n = starts.length;
-  const inDegree = new Uint8Array(n);
-  const ready: number[] = [];
+  let readyCount = 0;
   for (let i = 0; i < n; i++) {
     inDegree[i] = (jobPrevious[i] >= 0 ? 1 : 0) + (machinePrevious[i] >= 0 ? 1 : 0);
-    if (inDegree[i] === 0) ready.push(i);
+    if (inDegree[i] === 0) ready[readyCount++] = i;
   }
   let makespan = 0;
-  for (let head = 0; head < ready.length; head++) {
+  for (let head = 0; head < readyCount; head++) {
     const i = ready[head];
     const inJob = jobPrevious[i];
     const onMachine = machinePrevious[i];
@@ -132,8 +136,8 @@ function computeStartTimes(
       onMachine < 0 ? 0 : starts[onMachine] + duration[onMachine],
     );
     makespan = Math.max(makespan, starts[i] + duration[i]);
-    for (const next of [jobNext[i], machineNext[i]])
-      if (next >= 0 && --inDegree[next] === 0) ready.push(next);
+    if (jobNext[i] >= 0 && --inDegree[jobNext[i]] === 0) ready[readyCount++] = jobNext[i];
+    if (machineNext[i] >= 0 && --inDegree[machineNext[i]] === 0) ready[readyCount++] = machineNext[i];
   }
   return makespan;
 }
