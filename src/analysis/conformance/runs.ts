@@ -14,6 +14,7 @@ import {
   countInFlight,
   fingerprint,
   findHorizon,
+  MAX_WORK,
   readOutputs,
   restoreWorld,
   openCheckedWorld,
@@ -63,15 +64,28 @@ function sampleCommands(world: World, family: Family, entry: Entry, until: numbe
 /** A check on short runs of a small scenario that contains the module. `until` is their length in seconds. */
 const runCheck = (
   says: string,
-  check: (scenario: Scenario, until: number, makeCommands: () => Command[]) => void,
+  check: (scenario: Scenario, until: number, family: Family, entry: Entry) => void,
 ): ConformanceCheck => ({
   says,
   check(family, entry) {
     const scenario = scenarioWith(family, entry.id);
-    const until = findHorizon(scenario);
-    check(scenario, until, () => sampleCommands(openCheckedWorld(scenario), family, entry, until));
+    check(scenario, findHorizon(scenario), family, entry);
   },
 });
+
+/** The same with commands. A rate at its extreme multiplies the work, so the runs may have to be shorter. */
+const commandCheck = (
+  says: string,
+  check: (scenario: Scenario, until: number, commands: Command[]) => void,
+) =>
+  runCheck(says, (scenario, horizon, family, entry) => {
+    for (let until = horizon; ; until /= 4) {
+      const commands = sampleCommands(openCheckedWorld(scenario), family, entry, until);
+      const probe = openCheckedWorld(scenario, commands);
+      const isAffordable = probe.advance(until, 20 * MAX_WORK) || probe.verdict !== null;
+      if (isAffordable || until <= horizon / 64) return check(scenario, until, commands);
+    }
+  });
 
 const expectRun = (world: World, expected: string, what: string): void =>
   expectSame(fingerprint(world), expected, `digest of ${what}`);
@@ -93,8 +107,7 @@ export const runChecks: readonly ConformanceCheck[] = [
     expectThat(!same, 'another seed gives the same events; expected others');
   }),
 
-  runCheck('gives the same run with live and replayed commands', (scenario, until, makeCommands) => {
-    const commands = makeCommands();
+  commandCheck('gives the same run with live and replayed commands', (scenario, until, commands) => {
     const live = openCheckedWorld(scenario);
     for (const command of commands) {
       live.advance(command.time);
@@ -126,8 +139,7 @@ export const runChecks: readonly ConformanceCheck[] = [
     expectRun(watched, fingerprint(runUntil(scenario, until)), 'the observed run');
   }),
 
-  runCheck('continues identically from a snapshot', (scenario, until, makeCommands) => {
-    const commands = makeCommands();
+  commandCheck('continues identically from a snapshot', (scenario, until, commands) => {
     const world = openCheckedWorld(scenario, commands);
     world.advance(until * 0.45);
     const snapshot = save(world);
