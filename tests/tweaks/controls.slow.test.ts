@@ -1,15 +1,25 @@
 import { expect, it } from 'vitest';
 import { controlsOf } from '../../src/app/playground/store/presentation.ts';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../src/content/documents/document.ts';
 import type { Example } from '../../src/content/examples/example.ts';
 import { examples } from '../../src/content/examples/index.ts';
-import { catalog, findExample, otherValues, simulate, tweak } from '../app/playground/tweaks.ts';
+import { metricValues } from '../../src/engine/kernel/outcome.ts';
+import { openWorld } from '../../src/engine/open.ts';
+import { catalog, findExample, otherValues, tweak } from '../app/playground/tweaks.ts';
 import { timesOf } from '../helpers/demos.ts';
 import { sampled } from '../helpers/sample.ts';
+import { computeOnce } from '../helpers/sharedResults.ts';
 
 const TIMEOUT_MS = 120_000;
 /** Most controls act at once, so the whole duration is simulated only for the others. */
-const SHARES_OF_DURATION = [0.05, 1];
+const SHARES_OF_DURATION = [0.05, 0.25, 1];
+
+const readMetrics = ({ scenario, commands }: RunSpec, seconds: number): string =>
+  computeOnce(['metric values', scenario, commands, seconds], () => {
+    const world = openWorld(scenario, commands, { checks: false });
+    world.advance(seconds);
+    return Object.values(metricValues(world)).join();
+  });
 
 /** Whether another value of the control changes a metric of any of the runs. */
 function hasEffect(example: Example, path: string): boolean {
@@ -18,10 +28,9 @@ function hasEffect(example: Example, path: string): boolean {
   const { horizon } = timesOf(example.document);
   return SHARES_OF_DURATION.some((share) =>
     otherValues(example, path).some((value) =>
-      runsOf(tweak(example.document, path, value)).some((run, index) => {
-        const [before, after] = [original[index], run].map((one) => simulate(one, share * horizon));
-        return String(before.series.values) !== String(after.series.values);
-      }),
+      runsOf(tweak(example.document, path, value)).some(
+        (run, index) => readMetrics(run, share * horizon) !== readMetrics(original[index], share * horizon),
+      ),
     ),
   );
 }

@@ -121,9 +121,13 @@ it('follows the live figures after a live change, if the large figure is a total
 
 it('states this run if further seeds do not finish', async () => {
   const { controller, settled, finish } = await watch('raft');
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
   finish.mockImplementationOnce(
     (_run, _seconds, signal) => new Promise((_, reject) => signal.addEventListener('abort', reject)),
   );
   await controller.setParameter('agents', 3);
+  await vi.waitUntil(() => finish.mock.calls.length > 0, { timeout: 60_000 });
+  await vi.advanceTimersByTimeAsync(7000);
   expect((await settled())?.text).toMatch(/^By the end of this run, /);
 });

@@ -63,6 +63,13 @@ export function drive(
 export const driveSlowly: typeof drive = (scenario, commands, parts, horizon) =>
   drive(scenario, commands, parts, horizon, 1);
 
+/** A session samples its history only as densely as its horizon needs, which for this one is hardly at all. */
+const DISTANT_HORIZON = 1e9;
+
+/** The same for a test that reads no history of metrics or channels, which can cost more than the run itself. */
+export const driveWithoutHistory = (scenario: Scenario, commands: readonly Command[] = []) =>
+  drive(scenario, commands, partsOf(scenario), DISTANT_HORIZON);
+
 /** The real service behind Comlink, in this thread. */
 export function connect(): Connection {
   const { port1, port2 } = new MessageChannel();

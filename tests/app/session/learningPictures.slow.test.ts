@@ -5,12 +5,14 @@ import { STEP_COST_MAZE } from '../../../src/engine/modules/learners/shared/demo
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { patched } from '../../../src/analysis/studies/patched.ts';
-import { drive } from './helpers.ts';
+import { driveWithoutHistory } from './helpers.ts';
 
 /** Run 0 is the example's own, and the others are its pinned runs. */
 function watch(id: string, run: number, seconds: number, set: Record<string, Value> = {}) {
   const [{ document }] = examples.filter((example) => example.id === id);
-  const { data, seek } = drive(completeScenario(patched([document, ...document.pinned][run].scenario, set)));
+  const { data, seek } = driveWithoutHistory(
+    completeScenario(patched([document, ...document.pinned][run].scenario, set)),
+  );
   seek(seconds);
   const rules = (data.recording.rules ?? [])
     .filter(({ path }) => path === 'learner')
@@ -46,7 +48,7 @@ it.each([
   ['q-learning', 1, 'Exploiting'],
 ])('with %s at ε = %d, never reports the rule %s', (id, epsilon, trigger) => {
   const environment = { id: 'grid-world', ...STEP_COST_MAZE };
-  const { data, seek } = drive(
+  const { data, seek } = driveWithoutHistory(
     completeScenario({ ...plainScenario, agents: 1, environment, learner: { id, epsilon } }),
   );
   seek(200);

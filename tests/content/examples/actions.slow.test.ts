@@ -16,10 +16,8 @@ const VISIBLE_GAP = 0.1;
 
 function simulate({ scenario, commands }: RunSpec, seeds: number, seconds: number): MetricSeries[] {
   return Array.from({ length: seeds }, (_, offset) => {
-    const run = new MetricRun(partsOf({ ...scenario, seed: scenario.seed + offset }), commands, {
-      now: () => 0,
-      isLate: () => false,
-    });
+    const parts = partsOf({ ...scenario, seed: scenario.seed + offset });
+    const run = new MetricRun(parts, commands, { now: () => 0, isLate: () => false }, { horizon: seconds });
     return atOnce(run.advance(seconds, Infinity));
   });
 }

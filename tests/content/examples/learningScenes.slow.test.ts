@@ -4,7 +4,8 @@ import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { GridScene, PlotScene, PlotStack, Scene } from '../../../src/engine/contract/scene.ts';
 import { populationScene } from '../../../src/engine/modules/learners/games/imitation/populationScene.ts';
 import { TIT_FOR_TAT } from '../../../src/engine/modules/learners/games/imitation/strategies.ts';
-import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
+import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
+import { DEFAULT_WORK_LIMIT, partsOf } from '../../../src/engine/open.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { findExample } from '../../app/playground/tweaks.ts';
 import { findMatrix, findPlot } from '../../engine/modules/learners/sceneHelpers.ts';
@@ -15,10 +16,8 @@ import { experiment } from './experiment.ts';
 function watch(id: string, run: number, changes = {}): (time: number) => Scene[] {
   const document = examples.find((example) => example.id === id)?.document;
   if (!document) throw new RangeError(`example: no example is called "${id}"`);
-  const recorder = startRecorder({
-    ...document,
-    scenario: { ...[document, ...document.pinned][run].scenario, ...changes },
-  });
+  const parts = partsOf({ ...[document, ...document.pinned][run].scenario, ...changes });
+  const recorder = new Recorder(parts, document.commands, Infinity, { metricHistory: false });
   return (time) => {
     atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
     return readScenes(recorder.world, 0);

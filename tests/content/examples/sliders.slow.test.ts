@@ -6,8 +6,7 @@ import { timeAfter } from '../../../src/content/documents/pacing.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Param, Value } from '../../../src/engine/contract/params.ts';
-import { partsOf } from '../../../src/engine/open.ts';
-import { drive } from '../../app/session/helpers.ts';
+import { driveWithoutHistory } from '../../app/session/helpers.ts';
 import { catalog } from '../../helpers/demos.ts';
 
 /** The slider is moved after this many seconds of playback, when a single event is over. */
@@ -17,7 +16,7 @@ const GLANCES = [0.7, 2.1, 4.3, 7.1, 10];
 
 /** The data behind the opening picture at each glance. */
 function* watch({ scenario, commands }: RunSpec, view: ViewSettings, from: number): Generator {
-  const { data, seek } = drive(scenario, commands, partsOf(scenario), view.duration);
+  const { data, seek } = driveWithoutHistory(scenario, commands);
   const picture = view.compared ?? view.main ?? 'network';
   for (const seconds of GLANCES) {
     const time = timeAfter(view, seconds, from);
