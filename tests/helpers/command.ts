@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { built } from '../../src/node/tools/cli.mjs';
+import { awaitOnce } from './sharedResults.ts';
 
 export interface CommandResult {
   code: number | null;
@@ -31,11 +32,10 @@ export async function start(
 export const murmuration = async (...options: string[]): Promise<CommandResult> =>
   (await start(...options)).ended;
 
-const helpTexts = new Map<string, string>();
-
 /** The flags in a command's help, or in the program's for an empty name. The tests of every release ask for them. */
 export async function flagsOf(command: string): Promise<string[]> {
-  const help = helpTexts.get(command) ?? (await murmuration(...[command, '--help'].filter(Boolean))).out;
-  helpTexts.set(command, help);
-  return help.match(/--[a-z-]+/g) ?? [];
+  const { out } = await awaitOnce(['help', command], () =>
+    murmuration(...[command, '--help'].filter(Boolean)),
+  );
+  return out.match(/--[a-z-]+/g) ?? [];
 }

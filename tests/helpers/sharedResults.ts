@@ -18,15 +18,27 @@ export default function createFolder(project: TestProject): () => void {
   return remove;
 }
 
-/** Computes plain data, unless some worker has done so for equal inputs. */
-export function computeOnce<T>(inputs: unknown, compute: () => T): T {
+function fileFor(inputs: unknown): string | undefined {
   const folder = process.env.MURMURATION_SHARED_RESULTS;
-  if (!folder) return compute();
-  const file = join(folder, createHash('sha1').update(JSON.stringify(inputs)).digest('hex'));
-  if (existsSync(file)) return deserialize(readFileSync(file));
-  const result = compute();
+  return folder && join(folder, createHash('sha1').update(JSON.stringify(inputs)).digest('hex'));
+}
+
+function store<T>(file: string | undefined, result: T): T {
+  if (!file) return result;
   // Renamed into place, so that another worker never reads half a file.
   writeFileSync(`${file}.${process.pid}`, serialize(result));
   renameSync(`${file}.${process.pid}`, file);
   return result;
+}
+
+/** Computes plain data, unless some worker has done so for equal inputs. */
+export function computeOnce<T>(inputs: unknown, compute: () => T): T {
+  const file = fileFor(inputs);
+  return file && existsSync(file) ? deserialize(readFileSync(file)) : store(file, compute());
+}
+
+/** `computeOnce` for asynchronous work. */
+export async function awaitOnce<T>(inputs: unknown, compute: () => Promise<T>): Promise<T> {
+  const file = fileFor(inputs);
+  return file && existsSync(file) ? deserialize(readFileSync(file)) : store(file, await compute());
 }

@@ -4,6 +4,7 @@ import { mean, range } from 'd3';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { resolveQuestionLink } from '../../../src/content/documents/readQuestion.ts';
 import { describe } from '../../../src/engine/describe.ts';
+import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { defaultExample } from '../../../src/content/examples/index.ts';
 import { compareDesigns } from '../../../src/analysis/studies/sweep/comparison.ts';
 import type { Solution, Step } from '../../../src/content/lessons/lesson.ts';
@@ -18,6 +19,9 @@ import {
 import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import { experiment, type ReadMetric, type Variation } from '../examples/experiment.ts';
 import { connect } from '../../app/session/helpers.ts';
+import { awaitOnce } from '../../helpers/sharedResults.ts';
+
+const catalog = describe();
 
 /** As in the Scaling view. */
 const DEFAULT_SCALING_SEEDS = 6;
@@ -33,7 +37,7 @@ export function challengeOf(id: string): Step {
   return step;
 }
 
-/** Presses Check after making these changes, through the same worker service as the page. */
+/** Presses Check after making these changes, through the same worker service as the page. Equal attempts run once. */
 export function check(
   { title, playground, challenge }: Step,
   changes: Solution = {},
@@ -41,7 +45,15 @@ export function check(
 ): Promise<ChallengeResult> {
   if (!playground || !challenge) throw new Error(`"${title}" has no challenge`);
   const attempt = attemptOf(playground, applySolution(playground, changes));
-  return checkChallenge(challenge, attempt, new SeriesRun(connect(), attempt, { keepsHistory }), describe());
+  const inputs = [
+    'challenge',
+    challenge,
+    { ...attempt, scenario: completeScenario(attempt.scenario) },
+    keepsHistory,
+  ];
+  return awaitOnce(inputs, () =>
+    checkChallenge(challenge, attempt, new SeriesRun(connect(), attempt, { keepsHistory }), catalog),
+  );
 }
 
 /** Ways to measure what a step shows. */

@@ -9,7 +9,7 @@ import { correct, mutants } from './mutants.ts';
 const runner = createCheckRunner();
 /** No default check of these programs makes fewer runs. */
 const MAX_RUNS = 1600;
-const BATCH = 50;
+const BATCH = 10;
 
 const asFile = (source: string, runs?: number): CheckRequest => ({
   scenario: withProtocol(source),
