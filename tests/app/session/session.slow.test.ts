@@ -5,7 +5,8 @@ import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { Recording } from '../../../src/engine/contract/recording.ts';
 import { TABLE_WINDOW, tableNames } from '../../../src/engine/contract/session.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
-import { openWorld, partsOf, record } from '../../../src/engine/open.ts';
+import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
+import { DEFAULT_WORK_LIMIT, openWorld, partsOf, record } from '../../../src/engine/open.ts';
 import { Checkpoints } from '../../../src/engine/session/checkpoints.ts';
 import { inspectAgent } from '../../../src/engine/session/inspect.ts';
 import { findHorizon } from '../../../src/analysis/conformance/worlds.ts';
@@ -14,7 +15,7 @@ import { questions } from '../../../src/content/questions/index.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { scenarioWith } from '../../../src/analysis/conformance/scenarios.ts';
 import { everyEntry } from '../../helpers/catalogEntries.ts';
-import { driveSlowly, gossip, raft, serialsInFlight } from './helpers.ts';
+import { driveSlowly, driveWithoutHistory, gossip, raft, serialsInFlight } from './helpers.ts';
 
 function expectSameAsReplay({ session, data }: ReturnType<typeof driveSlowly>): void {
   const commands: Command[] = JSON.parse(JSON.stringify(data.commands));
@@ -55,7 +56,11 @@ describe('updates add up to record(), after a rewind and a command', () => {
   ];
 
   it.each(cases)('$name', ({ scenario }) => {
-    const horizon = record(scenario, [], findHorizon(scenario)).seconds;
+    const probe = new Recorder(partsOf(scenario), [], Infinity, {
+      metricHistory: false,
+      agentHistory: false,
+    });
+    const horizon = atOnce(probe.record(findHorizon(scenario), DEFAULT_WORK_LIMIT)).seconds;
     const live = driveSlowly(scenario);
     for (const share of [0.2, 0.5, 0.8, 0.4]) live.seek(horizon * share);
     atOnce(inspectAgent(live.session.world, 0));
@@ -63,7 +68,7 @@ describe('updates add up to record(), after a rewind and a command', () => {
       live.session.contents.describe(serial);
     live.command({ do: 'set', path: 'network.loss', value: 0.1 });
     // A session ends as soon as no event remains.
-    const { time } = driveSlowly(scenario, live.data.commands).seek(horizon);
+    const { time } = driveWithoutHistory(scenario, live.data.commands).seek(horizon);
     const recorded = record(scenario, live.data.commands, time);
     for (const share of [0.7, 0.1, 0.6, 1]) live.seek(recorded.seconds * share);
     expectSameRows(live.data.recording, recorded);
