@@ -146,12 +146,14 @@ export default defineConfig({
   test: {
     include: ['tests/**/*.test.ts'],
     sequence: { sequencer: SlowFirst },
-    globalSetup: 'tests/helpers/sharedResults.ts',
+    globalSetup: ['tests/helpers/sharedResults.ts', 'tests/helpers/bundle.ts'],
     // Each worker reads the engine once, and not for every file.
     isolate: false,
-    // Vitest turns every use of an import into a getter call, which slows simulations, so Node loads the lowest layers.
-    server: { deps: { external: [/\/src\/(engine|input|analysis)\//] } },
-    execArgv: ['--import', './tests/helpers/registerTypeScript.mjs', ...v8Flags],
+    // Node loads the layers that tests/helpers/bundle.ts has bundled.
+    server: {
+      deps: { external: [/\/src\/(engine|input|analysis|content|programs|traces|evidence)\/.*\.ts$/] },
+    },
+    execArgv: ['--import', './tests/helpers/registerBundle.mjs', ...v8Flags],
     // By itself it would leave a core idle, which on two is half of the machine.
     maxWorkers: '100%',
     // The contract loops over the whole catalog; nothing asserts time, so the limit only ends a hang.

@@ -11,7 +11,7 @@ const ownBuilds = fileURLToPath(new URL('../../../dist-cli/', import.meta.url));
 const DAY = 24 * 3600 * 1000;
 
 /** Removes the cached builds that have not been used for a day. @param {string} builds */
-function removeStaleBuilds(builds) {
+export function removeStaleBuilds(builds) {
   for (const name of readdirSync(builds)) {
     const isPackageOrLauncher = name === 'package' || name.endsWith('.js');
     if (isPackageOrLauncher) continue;

@@ -1,0 +1,3 @@
+import { register } from 'node:module';
+
+register('./bundleHook.mjs', import.meta.url);
