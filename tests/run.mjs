@@ -25,9 +25,11 @@ const DIGEST_SAMPLING = 16;
 const stages = runsAll
   ? [['types', 'format', 'lint', 'build'], ['unit'], ['browser'], ['firefox'], ['webkit']]
   : [
-      ['types', 'format', 'lint', 'build', 'unit'],
+      ['types', 'format', 'lint', 'build'],
       ['browser', 'firefox', 'webkit'],
     ];
+/** These run beside all stages. The quick unit tests outlast the first, and would leave a core idle. */
+const spanning = runsAll ? [] : ['unit'];
 const chosen = process.argv.slice(2).filter((argument) => argument !== '--all');
 /** @param {string} name */
 const isSelected = (name) => (chosen.length > 0 ? chosen.includes(name) : runsAll || name !== 'webkit');
@@ -189,11 +191,15 @@ if (unknown.length > 0) {
 
 mkdirSync(output, { recursive: true });
 const results = [];
+const beside = spanning.filter(isSelected);
+const spanningResults = Promise.all(beside.map((name) => runStep(name, !stages.flat().some(isSelected))));
 for (const stage of stages) {
   const names = stage.filter(isSelected);
-  if (names.length > 1) console.log(`\nRunning ${names.join(', ')} side by side…`);
-  results.push(...(await Promise.all(names.map((name) => runStep(name, names.length === 1)))));
+  const running = [...names, ...beside];
+  if (running.length > 1) console.log(`\nRunning ${running.join(', ')} side by side…`);
+  results.push(...(await Promise.all(names.map((name) => runStep(name, running.length === 1)))));
 }
+results.push(...(await spanningResults));
 
 console.log(`\n── summary ${'─'.repeat(53)}`);
 const total = { passed: 0, failed: 0, skipped: 0 };
