@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { PlaybackClock } from '../../../../src/app/session/clock.ts';
 import { LiveSession } from '../../../../src/app/session/liveSession.ts';
 import { StagePlayer } from '../../../../src/app/views/stage/store/player.ts';
+import type { Cause } from '../../../../src/engine/contract/causes.ts';
 import { connect } from '../../session/helpers.ts';
 import { attempts } from './cases.ts';
 
@@ -154,6 +155,24 @@ it('opens on the finished picture of a task with a reason, and holds it', async 
   await vi.waitUntil(() => player.store.getState().outcome, { timeout: 20_000 });
   player.advance(1);
   expect([player.store.getState().outcome?.has, player.position]).toEqual(['saved', 5]);
+});
+
+it('shows a reason in a task that the other row solves, if a recent one is such', async () => {
+  const { clock, sessions, player } = await open();
+  const template = (await sessions[0].readReplay(0)) ?? expect.unreachable();
+  const failing = (serials: number[]) => ({
+    data: sessions[0].data,
+    async readReplay(maxSerial: number) {
+      const serial = Math.min(9, maxSerial);
+      return { ...template, serial, causes: serials.includes(serial) ? [{ kind: 'error' } as Cause] : [] };
+    },
+  });
+  clock.play();
+  await player.setSources([failing([7, 8, 9]), failing([9])]);
+  player.setPlan({ duration: 4, moments: [] }, [outcomeOf('spoiled')]);
+  player.advance(0.01);
+  await vi.waitUntil(() => player.store.getState().outcome);
+  expect(player.store.getState().replays.map((replay) => replay?.serial)).toEqual([8, 8]);
 });
 
 it('replays a spoiled task when asked, then an earlier one, and says if there is none', async () => {

@@ -13,6 +13,8 @@ const HOLD_SECONDS = 3.5;
 const UNDEBATED_HOLD_SECONDS = 1;
 /** This early, a task has shown no result, so one that is chosen by outcome can take its place. */
 const OPENING_SECONDS = 0.6;
+/** A reason shows best in a task that only some rows solve, so this many recent ones are tried. */
+const CONTRAST_TRIES = 3;
 /** While the stage waits for a task, it asks this often. */
 const POLL_SECONDS = 0.25;
 /** The stage follows the playback speed only as far as one can still watch it. */
@@ -186,16 +188,19 @@ export class StagePlayer {
     void this.load(findNext, isOver || isEmpty ? undefined : Infinity);
   }
 
-  /** The latest task with the outcome that is most due, of those that have occurred since the last change. */
+  /** A recent task with the outcome that is most due, of those that have occurred since the last change. */
   private async chooseByOutcome(latest: Staged['replays']): Promise<Choice | null> {
     for (const outcome of this.turns.order(this.outcomes)) {
-      const found = await this.sources[outcome.row]?.readReplay(latest[outcome.row]?.serial ?? -1, outcome);
-      if (!found || !this.isCurrent(found, outcome.row)) continue;
-      const same = await this.read(found.serial);
-      return {
-        outcome,
-        replays: same.map((one, row) => (one && this.isCurrent(one, row) ? one : latest[row])),
-      };
+      let [choice, maxSerial]: [Choice | null, number] = [null, latest[outcome.row]?.serial ?? -1];
+      for (let tries = outcome.isPlain ? 1 : CONTRAST_TRIES; tries > 0; tries--) {
+        const found = await this.sources[outcome.row]?.readReplay(maxSerial, outcome);
+        if (!found || !this.isCurrent(found, outcome.row)) break;
+        const same = await this.read(found.serial);
+        const replays = same.map((one, row) => (one && this.isCurrent(one, row) ? one : latest[row]));
+        [choice, maxSerial] = [{ outcome, replays }, found.serial - 1];
+        if (replays.length === 1 || new Set(replays.map((one) => one?.causes.length === 0)).size > 1) break;
+      }
+      if (choice) return choice;
     }
     return null;
   }

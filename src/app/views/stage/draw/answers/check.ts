@@ -111,10 +111,10 @@ function layOutSide(
 function addVerdictNotes(
   draft: Draft,
   { all, passed, rejected }: Verdicts,
-  { pill, offset }: PileLayout,
+  { pill, offset, tileSize }: PileLayout,
   { answerCell, judgedAt, answeredAt }: { answerCell: Point; judgedAt: number; answeredAt: number },
 ): void {
-  const [above, below] = [shift(pill, 10, -offset), shift(pill, 10, offset)];
+  const [above, below] = [-offset, offset].map((y) => shift(pill.entry, 10 + tileSize / 2, y));
   if (!all.some(isRight)) addNote(draft, 'nobody had it right', 'wrong', judgedAt, answerCell);
   else if (!passed.some(isRight)) addNote(draft, 'right, but rejected', 'right', judgedAt, below);
 
