@@ -49,16 +49,15 @@ describe('glyphs', () => {
     expect(capture((surface) => drawNetwork(surface, contested)).words).toContain('timed out');
   });
 
-  it('attaches to each Raft server its numbered entries, solid for every command that it has committed', () => {
+  it('attaches to each Raft server its numbered entries, solid for every one that it has committed', () => {
     const { frame } = show(exampleScenario('raft'), 0.365);
-    // The first entry is the leader's no-op.
-    const commands = readChannel(exampleScenario('raft'), 'commit', 0.365).map((index) => index - 1);
-    expect(new Set(commands)).toEqual(new Set([1, 2]));
+    const committed = readChannel(exampleScenario('raft'), 'commit', 0.365);
+    expect(new Set(committed)).toEqual(new Set([2, 3]));
     expect(
       findStrips(frame)?.tiles.map((tiles) => tiles.filter((tile) => tile && !tile.pale).length),
-    ).toEqual(commands);
+    ).toEqual(committed);
     const { words } = capture((surface) => drawNetwork(surface, frame));
-    expect(words.filter((word) => word === '2')).toHaveLength(commands.length);
+    expect(words.filter((word) => word === '2')).toHaveLength(committed.length);
     expect(findStrips(show({ ...raft, agents: 8 }, 0.365).frame)).toBeUndefined();
   });
 
@@ -76,7 +75,7 @@ describe('glyphs', () => {
     expect(summary.legend.length).toBeLessThanOrEqual(5);
     expect(summary.legend.map(({ label }) => label)).toContain('End of log (pale: uncommitted)');
     expect(summary.description).toContain(
-      'Latest at Agent 0: 1 × committed entry of term 1, 1 × uncommitted entry of term 1.',
+      'Latest at Agent 0: 2 × committed entry of term 1, 1 × uncommitted entry of term 1.',
     );
   });
 

@@ -196,7 +196,7 @@ describe('Raft’s ring', () => {
     expect(strips?.tiles[0].map((tile) => tile?.pale)).toEqual([false, true, true, undefined]);
   });
 
-  it('attaches no tile for a no-op in a snapshot', () => {
+  it('attaches the same tiles for entries in a snapshot', () => {
     const [whole, compacted] = [0, 1].map(
       (snapshotEntries) =>
         look('raft', 0.365, 0, { protocol: { id: 'raft', snapshotEntries } }).ofKind('matrix')[0],

@@ -6,15 +6,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { conflictScenes } from './conflictScenes.ts';
-import {
-  entryAt,
-  lastLogIndex,
-  lastLogTerm,
-  latestConfiguration,
-  type Log,
-  NO_OP_ENTRY,
-  termAt,
-} from './log.ts';
+import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, termAt } from './log.ts';
 import { standardRules } from './rules.ts';
 import { CANDIDATE, LEADER, type State } from './state.ts';
 
@@ -181,26 +173,21 @@ function describeRole(
 const setLeaderApart = (rows: MatrixRow[], leader: number): MatrixRow[] =>
   rows[leader] ? [{ ...rows[leader], isSummary: true }, ...rows.toSpliced(leader, 1)] : rows;
 
-/** The same few positions of every log, up to the `longest`. Positions with only no-ops are skipped. */
+/** The same few positions of every log, up to the `longest`. */
 function createStrips(state: State, longest: number, showsTerms: boolean): MatrixScene['strips'] {
   const { servers, history } = state;
-  const findCommand = (log: Log, index: number) => {
-    const entry = index <= log.baseIndex ? historyAt(history, index - 1) : entryAt(log, index);
-    return entry?.kind === NO_OP_ENTRY ? undefined : entry;
-  };
-  const indices: number[] = [];
-  for (let index = longest; index >= 1 && indices.length < STRIP_ENTRIES; index--)
-    if (servers.some(({ log }) => findCommand(log, index))) indices.unshift(index);
+  const firstIndex = Math.max(1, longest - STRIP_ENTRIES + 1);
   const tiles = servers.map(({ log }, agent) =>
     Array.from({ length: STRIP_ENTRIES }, (_, slot): SceneStyle | null => {
-      const entry = slot < indices.length && findCommand(log, indices[slot]);
+      const index = firstIndex + slot;
+      const entry = index <= log.baseIndex ? historyAt(history, index - 1) : entryAt(log, index);
       if (!entry) return null;
-      const isCommitted = isKnownCommitted(state, agent, indices[slot]);
+      const isCommitted = isKnownCommitted(state, agent, index);
       return {
         label: `${isCommitted ? 'Committed' : 'Uncommitted'} entry of term ${entry.term}`,
         colour: ENTRY_KEY.colour,
         pale: !isCommitted,
-        glyph: String(showsTerms ? entry.term : indices[slot]),
+        glyph: String(showsTerms ? entry.term : index),
       };
     }),
   );
