@@ -120,11 +120,7 @@ export const architectureExamples: Example[] = defineExamples([
     scenario: { ...team, environment: { ...tasks, parallelShare: 1 } },
     label: 'Team',
     pinned: { 'Single agent': singleAgent },
-    view: {
-      ...teamView,
-      scaling: { ...teamView.scaling, cost: TOKENS },
-      controls: [...teamControls, 'architecture.overlook'],
-    },
+    view: { ...teamView, controls: [...teamControls, 'architecture.overlook'] },
   },
   {
     id: 'sequential-task',

@@ -59,7 +59,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
-      'One LLM answers several times, and the most common answer wins. In real runs, 64 votes beat 8 by at most 2 points.',
+      'An LLM’s most common answer wins. For one real model on two benchmarks, 64 votes beat 8 by at most 2 points.',
     summary:
       'Eight voters get most of a vote’s gain, which levels off below 100%. Stopping once an answer leads by three does as well for less.',
     answer: { source: 'curve', state: unlessUnfinished(describeVotes) },

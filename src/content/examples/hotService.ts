@@ -92,8 +92,8 @@ export const hotServiceExamples = defineExamples([
       controls: ['architecture.machineMemory', 'agents', 'environment.spikeFactor'],
       scaling: { measure: MISSED, from: 4, to: 16, steps: 7, spacing: 'linear', seeds: 6, axes: 'linear' },
       window: 0,
-      // Until the new copies have started, both designs miss requests. By now, that weighs little.
-      start: 28,
+      // Until the new copies have started, both designs miss requests.
+      start: 22,
       pace: 2,
       duration: 70,
     },

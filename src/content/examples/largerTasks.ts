@@ -42,7 +42,7 @@ export const largerTasksExamples = defineExamples([
     labels: { 'environment.parallelShare': 'Parallel steps', [LARGEST]: 'Largest task' },
     sliderRanges: { agents: [2, 64], 'environment.deadlineSeconds': [5, 20] },
     slidersReplayFrom: 0,
-    // By then, a team of any size has found its largest task.
+    // The search for the largest task takes longer at other settings.
     slidersResumeAt: 142,
     stillAt: 142,
     keywords:
@@ -82,7 +82,7 @@ export const largerTasksExamples = defineExamples([
       controls: ['environment.parallelShare', 'agents', 'environment.deadlineSeconds'],
       scaling: { measure: LARGEST, from: 1, to: 64, steps: 7, seeds: 2, axes: 'linear' },
       // By then, the two runs of the headline have finished their largest tasks.
-      start: 82,
+      start: 81,
       pace: 1.5,
       duration: 240,
     },

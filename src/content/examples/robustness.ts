@@ -288,10 +288,9 @@ export const robustnessExamples: Example[] = defineExamples([
         'architecture.retries',
         'architecture.retryBudget',
       ],
-      window: 2,
-      // The system with a budget is about to recover.
-      start: 21.5,
-      pace: 1.5,
+      // The system with a budget has begun to recover.
+      start: 25,
+      pace: 2,
       duration: 60,
     },
   },
