@@ -49,7 +49,7 @@ function CurveCharts({
     <div key={chart.y.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
       <Chart
         {...chart}
-        lead={`${setup.axis.path === 'agents' && chart.x.label === setup.axis.label ? 'More' : 'By'} ${inSentence(chart.x.label.split(' (')[0])}`}
+        lead={`${setup.axis.path === 'agents' && chart.x.label.endsWith('s') ? 'More' : 'By'} ${inSentence(chart.x.label.split(' (')[0])}`}
         name={`${chart.y.label} against ${chart.x.label}`}
         subtitle={isMeasuring ? 'measuring…' : chart.subtitle}
         caption={`Lines: means of ${setup.seeds} complete simulated runs. Points: ${settingMeaning}.`}

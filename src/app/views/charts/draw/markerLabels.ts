@@ -34,16 +34,14 @@ export function groupMarkers(markers: readonly ChartMarker[], scale: (x: number)
   return groups;
 }
 
-interface LabelPlace {
-  /** The x of the marker's edge that the label belongs to. */
-  edge: number;
-  /** -1 for a label left of that edge, and 1 for one right of it. */
-  side: number;
-  distance: number;
-}
-
-/** The horizontal positions that a marker's label may take, nearest first. */
-function listPlaces({ plot, x }: ChartLayout, marker: ChartMarker): LabelPlace[] {
+/**
+ * The horizontal positions that a marker's label may take, nearest first. `edge` is the x of the marker's edge that the
+ * label belongs to, and `side` is -1 for its left and 1 for its right.
+ */
+function listPlaces(
+  { plot, x }: ChartLayout,
+  marker: ChartMarker,
+): Record<'edge' | 'side' | 'distance', number>[] {
   const leftEdge = x.scale(marker.x);
   const rightEdge = Math.min(plot.x + plot.width, x.scale(marker.end ?? marker.x));
   // The left is tried first: the lines before a marker no longer change, so a label there stays in place.
