@@ -1,4 +1,5 @@
-import { test as base, expect, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test as base } from './tab.ts';
 
 export { expect };
 
@@ -37,13 +38,6 @@ export const test = base.extend<{ address: string; lab: Lab; problems: string[] 
   },
   lab: async ({ page, address, problems }, use) => {
     watch(page, address, problems);
-    await page.exposeFunction('reportViolation', (text: string) => problems.push(`policy: ${text}`));
-    await page.addInitScript(() => {
-      document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) => {
-        const { reportViolation } = window as unknown as { reportViolation: (text: string) => void };
-        reportViolation(`${violatedDirective} ${blockedURI}`);
-      });
-    });
     await use(new Lab(page, address));
   },
 });

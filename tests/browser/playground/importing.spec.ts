@@ -75,24 +75,27 @@ test('lessons, traces and data open wherever they are dropped', async ({ playgro
   await expect(playground.report).toContainText('Mermaid, read as a workflow: 3 nodes');
 });
 
-test('browser storage of release 0.2 opens whole', async ({ playground, page }) => {
-  const storage = JSON.parse(released('storage'));
-  const links = JSON.parse(released('links'));
-  await playground.open();
-  await page.evaluate(async ({ localStorage: entries, indexedDB: [{ name, stores }] }) => {
-    Object.assign(localStorage, entries);
-    const request = indexedDB.open(name);
-    request.addEventListener('upgradeneeded', () => request.result.createObjectStore('keyval'));
-    await new Promise((resolve) => request.addEventListener('success', resolve));
-    const transaction = request.result.transaction('keyval', 'readwrite');
-    for (const [key, value] of Object.entries(stores.keyval))
-      transaction.objectStore('keyval').put(value, key);
-    await new Promise((resolve) => transaction.addEventListener('complete', resolve));
-  }, storage);
-  await page.reload();
-  await playground.open(links.long.slice(1));
-  await expect(playground.view.getByRole('img', { name: /150 agents/ })).toBeVisible();
-  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
-  await expect(page.getByRole('list', { name: 'Your drafts' })).toContainText('Spreading news');
-  await expect(page.getByText('Continue at step 3')).toBeVisible();
+test.describe('on a first visit', () => {
+  test.use({ isFirstVisit: true });
+  test('browser storage of release 0.2 opens whole', async ({ playground, page }) => {
+    const storage = JSON.parse(released('storage'));
+    const links = JSON.parse(released('links'));
+    await playground.open();
+    await page.evaluate(async ({ localStorage: entries, indexedDB: [{ name, stores }] }) => {
+      Object.assign(localStorage, entries);
+      const request = indexedDB.open(name);
+      request.addEventListener('upgradeneeded', () => request.result.createObjectStore('keyval'));
+      await new Promise((resolve) => request.addEventListener('success', resolve));
+      const transaction = request.result.transaction('keyval', 'readwrite');
+      for (const [key, value] of Object.entries(stores.keyval))
+        transaction.objectStore('keyval').put(value, key);
+      await new Promise((resolve) => transaction.addEventListener('complete', resolve));
+    }, storage);
+    await page.reload();
+    await playground.open(links.long.slice(1));
+    await expect(playground.view.getByRole('img', { name: /150 agents/ })).toBeVisible();
+    await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+    await expect(page.getByRole('list', { name: 'Your drafts' })).toContainText('Spreading news');
+    await expect(page.getByText('Continue at step 3')).toBeVisible();
+  });
 });

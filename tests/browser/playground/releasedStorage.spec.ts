@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './fixture.ts';
 
+test.use({ isFirstVisit: true });
+
 const released = (version: string, name: string) =>
   JSON.parse(
     readFileSync(
