@@ -4,6 +4,9 @@ import { findings } from './axe.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test } from './lab.ts';
 
+// Runs start paused, which keeps these tests cheap.
+test.use({ reducedMotion: 'reduce' });
+
 test('a dropped table of attempts gives a forecast, and opens in the Playground', { tag: '@all' }, async ({
   lab,
   page,

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './lab.ts';
 import { type Host, host } from './releases.ts';
 
-test.use({ serviceWorkers: 'allow' });
+test.use({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
 
 const releaseCached = (page: Page): Promise<void> =>
   page.evaluate(async () => {

@@ -6,6 +6,15 @@ import { chromiumFlags, findChromium } from '../../src/node/tools/chromium.mjs';
 const sources = new URL('../../src/', import.meta.url).href;
 register('../helpers/stripTypes.mjs', import.meta.url, { data: sources });
 
+/** A test's page lives for seconds, too briefly to repay early optimization and frequent garbage collection. */
+const v8Flags = [
+  '--invocation-count-for-maglev=2000',
+  '--invocation-count-for-turbofan=60000',
+  '--min-semi-space-size=32',
+  '--initial-old-space-size=256',
+  '--single-threaded-gc',
+];
+
 /** The built page, served with its headers, in a real Chromium. `npm test` finds or installs one first. */
 export default defineConfig({
   testDir: '.',
@@ -31,6 +40,9 @@ export default defineConfig({
     actionTimeout: 15_000,
     trace: 'off',
     video: 'off',
-    launchOptions: { executablePath: findChromium() ?? undefined, args: chromiumFlags },
+    launchOptions: {
+      executablePath: findChromium() ?? undefined,
+      args: [...chromiumFlags, `--js-flags=${v8Flags.join(' ')}`],
+    },
   },
 });

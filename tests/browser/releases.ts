@@ -43,18 +43,22 @@ export async function host(keeps: 'nothing' | 'anything'): Promise<Host> {
   };
 }
 
+/** The hash and the extension of an asset's name. */
+const HASHED_ENDING = /-[\w-]{8}\.\w+/g;
+
 function rename(folder: string): void {
   const assets = join(folder, 'assets');
-  const names = readdirSync(assets).map((name) => {
-    const [, before, hash, ending] = /^(.*)-([\w-]{8})(\.\w+)$/.exec(name) ?? [];
-    return [name, `${before}-${hash.slice(4)}${hash.slice(0, 4)}${ending}`];
-  });
-  for (const [old, next] of names) renameSync(join(assets, old), join(assets, next));
+  const nextEndings = new Map<string, string>();
+  for (const name of readdirSync(assets)) {
+    const [, before, hash, extension] = /^(.*)-([\w-]{8})(\.\w+)$/.exec(name) ?? [];
+    const ending = `-${hash.slice(4)}${hash.slice(0, 4)}${extension}`;
+    nextEndings.set(`-${hash}${extension}`, ending);
+    renameSync(join(assets, name), join(assets, before + ending));
+  }
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile() || !isText.test(entry.name)) continue;
     const file = join(entry.parentPath, entry.name);
-    let text = readFileSync(file, 'utf8');
-    for (const [old, next] of names) text = text.replaceAll(old, next);
+    let text = readFileSync(file, 'utf8').replace(HASHED_ENDING, (old) => nextEndings.get(old) ?? old);
     // The name of the release, in the service worker.
     if (entry.name === 'offline.js') text = text.replace('"version":"', '"version":"next-');
     writeFileSync(file, text);
