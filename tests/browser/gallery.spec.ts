@@ -2,7 +2,6 @@ import { newStep } from '../../src/app/lessons/store/newParts.ts';
 import { defaultExample } from '../../src/content/examples/index.ts';
 import { chapters } from '../../src/content/gallery/chapters.ts';
 import { lessonLink, packLesson } from '../../src/content/lessons/links.ts';
-import { describe } from '../../src/engine/describe.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './playground/fixture.ts';
 
@@ -95,6 +94,8 @@ test('a link with trailing punctuation opens, and a mistyped id offers the neare
 });
 
 test('the start page keeps its picture, tally and switches in a lesson', async ({ playground, page }) => {
+  // The quick test above need not wait for the engine to load.
+  const { describe } = await import('../../src/engine/describe.ts');
   await playground.open();
   const step = newStep('One', { playground: { ...defaultExample.document, example: undefined } }, describe());
   await page.evaluate(

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { loadLink } from '../../src/content/documents/load.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { readLink } from './readLink.ts';
 
 // Runs start paused, which keeps these tests cheap.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -46,7 +46,7 @@ test('a cell of the map sets every run, and the curve is one choice away', async
   await page.getByRole('option', { name: /^Network latency: 150 ms.* with 13 servers/ }).click();
   await expect(lab.answer).toContainText('With 13 servers, Timeout 1–2 s did best');
   await expect(page).toHaveURL(/#v2\./);
-  const { document } = loadLink(page.url());
+  const document = await readLink(page.url());
   const expected = { scenario: { agents: 13, network: { meanSeconds: 0.15 } } };
   expect([document, ...document.pinned]).toMatchObject([expected, expected, expected]);
   await page.getByRole('combobox', { name: 'Map by' }).selectOption({ label: 'Nothing' });

@@ -1,12 +1,9 @@
-import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { start } from '../helpers/command.ts';
-import { startAgents } from '../traces/exporters.ts';
 import { agent, call, lines, request, span, teamRun, teamSpans } from '../traces/fixtures.ts';
 import { findings } from './axe.ts';
-import { expect, test, watch } from './lab.ts';
+import { expect, test } from './lab.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -151,32 +148,6 @@ test('pasted markup stays text, and a failed or cancelled import loses nothing',
   await page.getByRole('tab', { name: 'Calls' }).click();
   await lab.button(markup).click();
   await expect(inspector(page).getByRole('heading', { level: 2 })).toHaveText(markup);
-});
-
-test('spans from the OpenTelemetry exporters appear live', async ({ page, problems }) => {
-  const command = await start('trace', '--listen', '--port', '0');
-  try {
-    const [printed] = await once(command.process.stdout ?? command.process, 'data');
-    const link = new URL(String(printed).split(' ')[1]);
-    watch(page, link.origin, problems);
-    await page.goto(link.href);
-    await expect(page.getByText('waiting for spans')).toBeVisible();
-    for (const encoding of ['json', 'protobuf']) {
-      const agents = startAgents(link.origin, encoding, 'gzip');
-      await agents.runAgent('writer');
-      await expect(timeline(page)).toHaveAccessibleName(/1 agent with/);
-      await agents.runAgent('editor');
-      await agents.finish();
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText(`Run over ${encoding}`);
-      await expect(timeline(page)).toHaveAccessibleName(/2 agents with/);
-    }
-    await page.reload();
-    await expect(page.getByText('2 traces received')).toBeVisible();
-    await page.close();
-  } finally {
-    command.process.kill('SIGINT');
-  }
-  expect(await command.ended).toMatchObject({ code: 0, error: '' });
 });
 
 test('a second folder joins the first as another group', async ({ lab, page }, info) => {

@@ -1,5 +1,5 @@
-import { loadLink } from '../../../src/content/documents/load.ts';
 import { openViewMenu } from '../../../src/node/generate/screenshots/controls.ts';
+import { readLink } from '../readLink.ts';
 import { expect, test } from './fixture.ts';
 
 test('messages and time grow by different laws for flooding and gossip @quick', async ({
@@ -39,7 +39,7 @@ test('a second parameter gives a Map, whose cells can be run', async ({ playgrou
   await playground.choose('Map by', 'Agents');
   await page.keyboard.press('Escape');
   await expect(playground.view).toContainText('Simulated: mean and');
-  await expect.poll(() => loadLink(page.url()).document.view.scaling?.mapBy?.path).toBe('agents');
+  await expect.poll(async () => (await readLink(page.url())).view.scaling?.mapBy?.path).toBe('agents');
   await playground.click('Run this point');
   await expect(playground.field('Agents')).toHaveValue('50');
 });
@@ -62,7 +62,7 @@ test('a vote is drawn beside its recorded curve, and can be plotted against cost
   await expect(playground.view).toContainText('gpt-oss-20b, vote');
   await playground.choose('Against', 'Cost per task');
   await expect(answer).toContainText('One cheap way to come within 2 points');
-  await expect.poll(() => loadLink(page.url()).document.view.scaling?.against).toBe('environment.cost');
+  await expect.poll(async () => (await readLink(page.url())).view.scaling?.against).toBe('environment.cost');
 });
 
 test('a dropped table is fitted, and stays in the link', async ({ playground, page }) => {
@@ -78,7 +78,7 @@ test('a dropped table is fitted, and stays in the link', async ({ playground, pa
   await expect(page).toHaveURL(/#v2\./);
   await playground.dropFile('short.csv', 'users,throughput\n1,10\n2,19\n');
   await expect(playground.view.getByRole('alert')).toContainText('Too few points');
-  await expect.poll(() => loadLink(page.url()).document.view.measured?.name).toBe('short.csv');
+  await expect.poll(async () => (await readLink(page.url())).view.measured?.name).toBe('short.csv');
   await page.reload();
   await expect(playground.view.getByRole('alert')).toContainText('Too few points');
 });
@@ -105,6 +105,6 @@ test('a benchmark with two systems gives two curves, and another reading can be 
   await page.getByRole('button', { name: 'Preview' }).click();
   await expect(page.getByRole('row', { name: '2 3 ms mutex 714.3/s' })).toBeVisible();
   await expect
-    .poll(() => loadLink(page.url()).document.view.measured)
+    .poll(async () => (await readLink(page.url())).view.measured)
     .toMatchObject({ y: 'Latency', group: ['Lock'], curve: 'sharded' });
 });
