@@ -30,6 +30,13 @@ export class LessonDriver extends PlaygroundDriver {
     await (await reach(this.page, 'button', name)).press('Enter');
   }
 
+  /** Leaves Present, and waits until the window can be resized again. */
+  async stopPresenting(): Promise<void> {
+    await this.page.waitForFunction(() => document.fullscreenElement !== null);
+    await this.press('Exit');
+    await this.page.waitForFunction(() => document.fullscreenElement === null);
+  }
+
   async check(outcome: 'Solved.' | 'Not solved yet.'): Promise<void> {
     await this.button('Check').click();
     await expect(this.group('Challenge')).toContainText(outcome);
@@ -71,6 +78,21 @@ export const sidewaysOverflow = (page: Page): Promise<number> =>
   page
     .locator('html, main, .shell-header, .lesson-body')
     .evaluateAll((boxes) => Math.max(...boxes.map((box) => box.scrollWidth - box.clientWidth)));
+
+/** Polls on every frame, where a locator would back off for up to a second. */
+export function waitForText(page: Page, text: string, needsPicture = true): Promise<unknown> {
+  return page.waitForFunction(
+    ([wanted, pictures]) => {
+      const main = document.querySelector('main');
+      return (
+        (main?.querySelector('.lesson-body') ?? main)?.textContent.includes(wanted) &&
+        main?.querySelector(pictures) &&
+        !main.querySelector('[aria-busy=true]')
+      );
+    },
+    [text, needsPicture ? 'figure, .architecture-bar, .code' : 'h1'],
+  );
+}
 
 interface Fixtures {
   app: LessonDriver;

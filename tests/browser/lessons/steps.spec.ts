@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { examples } from '../../../src/content/examples/index.ts';
+import { group } from 'd3';
 import type { Step } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { lessonLink } from '../../../src/content/lessons/links.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { sampled } from '../../helpers/sample.ts';
-import { expect, type LessonDriver, sidewaysOverflow, test } from './fixture.ts';
+import { expect, type LessonDriver, sidewaysOverflow, test, waitForText } from './fixture.ts';
 import { expectSlide, PROJECTOR } from './slide.ts';
 
 /** The time limit of a test grows by this much with each page that it opens. */
@@ -16,6 +16,7 @@ const steps = builtInLessons
   .filter(({ lesson }) => !lesson.tour)
   .flatMap(({ id, lesson }) =>
     lesson.steps.map((step, index) => ({
+      lessonId: id,
       step,
       link: lessonLink(id, index + 1),
       nextTitle: lesson.steps.at(index + 1)?.title ?? 'Takeaway',
@@ -24,21 +25,6 @@ const steps = builtInLessons
 
 /** Follows a link without loading the app again. */
 const goTo = (page: Page, link: string) => page.evaluate((hash) => location.assign(`#${hash}`), link);
-
-/** Polls on every frame, where a locator would back off for up to a second. */
-function waitForText(page: Page, text: string, needsPicture = true): Promise<unknown> {
-  return page.waitForFunction(
-    ([wanted, pictures]) => {
-      const main = document.querySelector('main');
-      return (
-        (main?.querySelector('.lesson-body') ?? main)?.textContent.includes(wanted) &&
-        main?.querySelector(pictures) &&
-        !main.querySelector('[aria-busy=true]')
-      );
-    },
-    [text, needsPicture ? 'figure, .architecture-bar, .code' : 'h1'],
-  );
-}
 
 /** Takes a step to its result, and calls `inspect` in each state that has a picture. */
 async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<void>): Promise<void> {
@@ -83,41 +69,52 @@ async function switchScreen(page: Page): Promise<void> {
   });
 }
 
-const modes = [{ name: 'on a laptop and a phone' }, { name: 'as slides', isPresented: true }];
+/** Plays steps through, and calls `inspect` with a step's link in each of its states. */
+async function walk(
+  app: LessonDriver,
+  walked: typeof steps,
+  inspect: (link: string) => Promise<void>,
+): Promise<void> {
+  const { page } = app;
+  for (const { step, link, nextTitle } of walked) {
+    await goTo(page, link);
+    await playStep(app, step, async () => {
+      expect.soft(await sidewaysOverflow(page), link).toBe(0);
+      expect.soft(await page.locator('[role=alert]').allTextContents(), link).toEqual([]);
+      await inspect(link);
+    });
+    await page.keyboard.press('PageDown');
+    await waitForText(page, nextTitle, false);
+  }
+}
 
-for (const { name, isPresented } of modes)
-  test(`lesson steps play through ${name}`, async ({ app, lab, page }) => {
-    const sample = sampled(steps, ({ link }) => `${name} ${link}`, 12);
-    test.setTimeout(MS_PER_PAGE * sample.length);
-    await page.setViewportSize(PROJECTOR);
-    await lab.open('lessons/gossip/summary');
-    if (isPresented) await app.press('Present');
-    for (const { step, link, nextTitle } of sample) {
-      await goTo(page, link);
-      await playStep(app, step, async () => {
-        expect.soft(await sidewaysOverflow(page), link).toBe(0);
-        expect.soft(await page.locator('[role=alert]').allTextContents(), link).toEqual([]);
-        if (isPresented) return expectSlide(page, link);
+// A lesson's second walk follows its first at once, and so finds its curves measured and its code compiled.
+test('lesson steps play through on a laptop and a phone, and as slides', async ({ app, lab, page }) => {
+  const chosen = sampled(steps, ({ link }) => link, 12);
+  const sample = steps.filter((step) => chosen.includes(step));
+  test.setTimeout(2 * MS_PER_PAGE * sample.length);
+  await page.setViewportSize(PROJECTOR);
+  await lab.open('lessons/gossip/summary');
+  for (const [id, walked] of group(sample, ({ lessonId }) => lessonId))
+    await test.step(id, async () => {
+      await walk(app, walked, async (link) => {
         await switchScreen(page);
         await expect.poll(() => sidewaysOverflow(page), link).toBe(0);
       });
-      await page.keyboard.press('PageDown');
-      await waitForText(page, nextTitle, false);
-    }
-  });
+      if (page.viewportSize()?.width === PHONE.width) await switchScreen(page);
+      await app.press('Present');
+      await walk(app, walked, (link) => expectSlide(page, link));
+      await app.stopPresenting();
+    });
+});
 
-test('examples and questions fit a slide', async ({ app, page }) => {
-  const pages = [
-    ...examples.map(({ id, question }) => ({ title: question, link: `playground?example=${id}` })),
-    ...questions.flatMap(({ id, title }) =>
-      ['run', 'curve'].map((view) => ({ title, link: `${id}?scale=${view}` })),
-    ),
-  ];
-  const sample = new Set([
-    ...pages.filter(({ link }) => link.endsWith('=team-designs')),
-    ...sampled(pages, ({ link }) => link, 25),
-  ]);
-  test.setTimeout(MS_PER_PAGE * sample.size);
+// examples.spec.ts checks the slides of the examples.
+test('Raft’s panels and all questions fit a slide', async ({ app, page }) => {
+  const pages = questions.flatMap(({ id, title }) =>
+    ['run', 'curve'].map((view) => ({ title, link: `${id}?scale=${view}` })),
+  );
+  const sample = sampled(pages, ({ link }) => link, 25);
+  test.setTimeout(MS_PER_PAGE * (sample.length + 3));
   await page.setViewportSize(PROJECTOR);
   await app.openExample('raft');
   await app.press('Present');

@@ -1,23 +1,8 @@
-import { examples } from '../../../src/content/examples/index.ts';
-import { sampled } from '../../helpers/sample.ts';
 import { findings } from '../axe.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
+import { countControls } from './measures.ts';
 
 const whole = { ratio: 0.99 };
-
-/** Runs in the page: the controls that are on the screen or that scrolling brings there. */
-const countControls = (): number =>
-  [...document.querySelectorAll('a[href], button, input, select, textarea, summary, [role=slider]')].filter(
-    (control) =>
-      control.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-      control.getBoundingClientRect().bottom > 0,
-  ).length;
-
-/** Runs in the page: the area between the axes of each chart. Its lines are clipped 6 px outside that. */
-const measurePlots = (): { width: number; height: number }[] =>
-  [...document.querySelectorAll<SVGSVGElement>('.viz-chart .viz-layer > svg:last-of-type')].map(
-    ({ width, height }) => ({ width: width.baseVal.value - 12, height: height.baseVal.value - 12 }),
-  );
 
 async function search({ page }: PlaygroundDriver, command: string): Promise<void> {
   await page.getByRole('button', { name: 'Search' }).click();
@@ -48,31 +33,6 @@ test('the start page has few controls, a large picture and a readable curve', as
   await expect(exportButton).toHaveCSS('opacity', '0');
   await exportButton.focus();
   await expect(exportButton).toHaveCSS('opacity', '1');
-});
-
-test('examples have large plots, at most 48 controls, and a left column that needs no scrolling', async ({
-  playground,
-  page,
-}) => {
-  const ids = new Set(['raft', ...sampled(examples, ({ id }) => id, 12).map(({ id }) => id)]);
-  test.setTimeout(15_000 * ids.size);
-  for (const id of ids) {
-    await playground.openExample(id);
-    await expect(page).toHaveTitle(`${examples.find((example) => example.id === id)?.title} · Murmuration`);
-    expect.soft(await page.evaluate(countControls), id).toBeLessThanOrEqual(48);
-    await expect.soft(playground.button('All parameters'), id).toBeInViewport(whole);
-
-    await expect(page.locator('.playground-side .playground-tile:not(:has(.x-axis))'), id).toHaveCount(0);
-    const plots = await page.evaluate(measurePlots);
-    expect.soft(plots.length, id).toBeGreaterThan(0);
-    expect
-      .soft(
-        plots.filter(({ width, height }) => width < 240 || height < 200),
-        id,
-      )
-      .toEqual([]);
-    await expect.soft(page.locator('.viz-chart').last(), id).toBeInViewport(whole);
-  }
 });
 
 test('All parameters filters, is remembered, adds what was changed to the sliders, and closes on Escape', async ({
@@ -255,20 +215,23 @@ test('a window of 640×480 has a chart beside the picture', async ({ playground,
   await expect(playground.view.getByRole('img', { name: /^Network/ })).toBeInViewport(whole);
 });
 
-for (const link of ['example=raft', 'example=shared-learning', 'module=protocol.raft'])
-  test(`${link} opens with one title and one picture size`, async ({ playground, page }) => {
-    await page.addInitScript(() => {
-      const seen = new Set<string>();
-      new MutationObserver(() => {
-        const picture = document.querySelector('canvas.viz-layer');
-        if (!picture) return;
-        seen.add(`${document.querySelector('h1')?.textContent} ${picture.clientHeight}`);
-        document.body.dataset.seen = [...seen].join('|');
-      }).observe(document, { childList: true, subtree: true });
+test.describe('on a first visit', () => {
+  test.use({ isFirstVisit: true });
+  for (const link of ['example=raft', 'example=shared-learning', 'module=protocol.raft'])
+    test(`${link} opens with one title and one picture size`, async ({ playground, page }) => {
+      await page.addInitScript(() => {
+        const seen = new Set<string>();
+        new MutationObserver(() => {
+          const picture = document.querySelector('canvas.viz-layer');
+          if (!picture) return;
+          seen.add(`${document.querySelector('h1')?.textContent} ${picture.clientHeight}`);
+          document.body.dataset.seen = [...seen].join('|');
+        }).observe(document, { childList: true, subtree: true });
+      });
+      await playground.open(`playground?${link}`);
+      await expect(page.getByRole('list', { name: 'Legend' }).first()).toBeVisible();
+      await expect(page.locator('.viz-chart .x-axis').first()).toBeAttached();
+      await expect(page.locator('.playground-tile[aria-busy=true]')).toHaveCount(0);
+      await expect(page.locator('body')).toHaveAttribute('data-seen', /^[^|]+$/);
     });
-    await playground.open(`playground?${link}`);
-    await expect(page.getByRole('list', { name: 'Legend' }).first()).toBeVisible();
-    await expect(page.locator('.viz-chart .x-axis').first()).toBeAttached();
-    await expect(page.locator('.playground-tile[aria-busy=true]')).toHaveCount(0);
-    await expect(page.locator('body')).toHaveAttribute('data-seen', /^[^|]+$/);
-  });
+});
