@@ -9,7 +9,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:f
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromiumOrInstall } from '../src/node/tools/chromium.mjs';
-import { browsers } from './crossBrowser/browsers.mjs';
+import { browsers, withBrowser } from './crossBrowser/browsers.mjs';
 import { runSmokeTest } from './crossBrowser/smoke.mjs';
 import { compareDigests, prepareDigests } from './digest/compare.mjs';
 
@@ -127,23 +127,28 @@ async function browser(write) {
 
 /** @type {ReturnType<typeof prepareDigests> | undefined} */
 let nodeDigests;
+const prepareOnce = () => (nodeDigests ??= prepareDigests(runsAll ? 1 : DIGEST_SAMPLING));
 
 /** The smoke test and the digests in another browser, if it is installed. @param {string} name @param {Write} write @returns {Promise<Tally>} */
 async function otherBrowser(name, write) {
   /** @param {string} line */
   const log = (line) => write(`${line}\n`);
+  /** @type {((visit: import('./crossBrowser/browsers.mjs').Visit) => Promise<boolean>)[]} */
   const tests = [
-    () => runSmokeTest(name, log),
-    async () =>
-      compareDigests(name, await (nodeDigests ??= prepareDigests(runsAll ? 1 : DIGEST_SAMPLING)), log),
+    (visit) => runSmokeTest(name, visit, log),
+    async (visit) => compareDigests(name, visit, await prepareOnce(), log),
   ];
   if (!browsers[name].find()) {
     log(`Skipped: ${name} was not found. Install ${browsers[name].requirement}.`);
     return { passed: 0, failed: 0, skipped: tests.length };
   }
+  // The digests are built during the smoke test. Their own test reports a failure.
+  prepareOnce().catch(() => {});
   let passed = 0;
-  for (const test of tests)
-    if (await test().catch((error) => log(`${name}: FAILED, ${error.message}`))) passed++;
+  await withBrowser(name, async (visit) => {
+    for (const test of tests)
+      if (await test(visit).catch((error) => log(`${name}: FAILED, ${error.message}`))) passed++;
+  });
   return { passed, failed: tests.length - passed, skipped: 0 };
 }
 

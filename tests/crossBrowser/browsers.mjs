@@ -79,10 +79,11 @@ const environment = {
   no_proxy: 'localhost',
 };
 
-/** Runs a command until the report arrives, then ends it with its children. @param {string[]} command @param {string} home @param {Promise<string>} report */
-async function runUntilReport([program, ...options], home, report) {
+/** Starts a browser. `failure` rejects if it exits or hangs, and `end` ends it with its children. @param {string[]} command @param {string} home */
+function launch([program, ...options], home) {
   const env = { ...process.env, ...environment, HOME: home, TMPDIR: home };
   const child = spawn(program, options, { stdio: 'ignore', detached: true, env });
+  /** @type {NodeJS.Timeout | undefined} */
   let timer;
   /** @type {Promise<never>} */
   const failure = new Promise((_, reject) => {
@@ -103,9 +104,9 @@ async function runUntilReport([program, ...options], home, report) {
     process.exit(130);
   };
   process.once('SIGINT', interrupt);
-  try {
-    return await Promise.race([report, failure]);
-  } finally {
+  // The browser also exits when nobody waits for a report.
+  failure.catch(() => {});
+  async function end() {
     process.off('SIGINT', interrupt);
     clearTimeout(timer);
     // Xvfb removes its lock file only if it is given time.
@@ -113,40 +114,66 @@ async function runUntilReport([program, ...options], home, report) {
     await sleep(200);
     stop('SIGKILL');
   }
+  return { failure, end };
 }
 
 /**
- * Serves a site on the loopback interface, opens it with a new profile, and returns the JSON that it posts to `/report`.
- * @param {string} name A key of `browsers`.
- * @param {import('../../src/node/server/serve.mjs').ServeOptions} site
- * @param {string} [query] Appended to the site's address.
+ * Serves a site on the loopback interface, opens it, and returns the JSON that it posts to `/report`. The page must then
+ * go to the address that it gets in reply. `query` is appended to the site's address.
+ * @typedef {(site: import('../../src/node/server/serve.mjs').ServeOptions, query?: string) => Promise<any>} Visit
  */
-export async function collectReport(name, site, query = '') {
-  const command = browsers[name].find();
-  if (!command) throw new Error(`${name} was not found; install ${browsers[name].requirement}.`);
-  /** @type {(body: Promise<string>) => void} */
-  let receive = () => {};
-  /** @type {Promise<string>} */
-  const report = new Promise((resolve) => {
-    receive = resolve;
-  });
-  const server = await serve({
-    ...site,
-    answer(request, response) {
-      if (request.method !== 'POST' || request.url !== '/report')
-        return site.answer?.(request, response) ?? false;
-      receive(text(request).finally(() => response.writeHead(204).end()));
-      return true;
-    },
-  });
+
+/**
+ * Lets `use` visit one site after another in a browser with a new profile, which starts only once.
+ * @template T
+ * @param {string} name A key of `browsers`.
+ * @param {(visit: Visit) => Promise<T>} use
+ */
+export async function withBrowser(name, use) {
+  const command = browsers[name].find() ?? [];
+  if (command.length === 0) throw new Error(`${name} was not found; install ${browsers[name].requirement}.`);
   const profile = mkdtempSync(join(tmpdir(), 'murmuration-'));
+  /** @type {Awaited<ReturnType<typeof serve>>[]} */
+  const servers = [];
+  /** @type {ReturnType<typeof launch> | undefined} */
+  let browser;
+  /** The reply that the last page waits for. @type {import('node:http').ServerResponse | undefined} */
+  let reply;
+
+  /** @type {Visit} */
+  async function visit(site, query = '') {
+    /** @type {(body: Promise<string>) => void} */
+    let receive = () => {};
+    /** @type {Promise<string>} */
+    const report = new Promise((resolve) => {
+      receive = resolve;
+    });
+    const server = await serve({
+      ...site,
+      answer(request, response) {
+        // Over the loopback interface, compression only takes time.
+        delete request.headers['accept-encoding'];
+        if (request.method !== 'POST' || request.url !== '/report')
+          return site.answer?.(request, response) ?? false;
+        reply = response;
+        receive(text(request));
+        return true;
+      },
+    });
+    servers.push(server);
+    const address = server.address + query;
+    const port = Number(new URL(address).port);
+    reply?.writeHead(200, { 'Content-Type': 'text/plain' }).end(address);
+    reply = undefined;
+    browser ??= launch([...command, ...browsers[name].prepare(profile, port), address], profile);
+    return JSON.parse(await Promise.race([report, browser.failure]));
+  }
+
   try {
-    const options = browsers[name].prepare(profile, Number(new URL(server.address).port));
-    return JSON.parse(
-      await runUntilReport([...command, ...options, server.address + query], profile, report),
-    );
+    return await use(visit);
   } finally {
-    await server.close();
+    await browser?.end();
+    for (const server of servers) await server.close();
     await rm(profile, { recursive: true, force: true, maxRetries: 10 });
   }
 }

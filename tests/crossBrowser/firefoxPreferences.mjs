@@ -33,6 +33,9 @@ const disabled = [
   'network.captive-portal-service.enabled',
   'network.connectivity-service.enabled',
   'network.prefetch-next',
+  // Spare processes and tabs
+  'browser.newtab.preload',
+  'dom.ipc.processPrelaunch.enabled',
   // Ways around the proxy
   'network.proxy.allow_bypass',
   'network.proxy.failover_direct',

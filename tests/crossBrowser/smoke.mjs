@@ -2,12 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { headers } from '../../src/node/server/headers.mjs';
-import { collectReport } from './browsers.mjs';
 
 const folder = fileURLToPath(new URL('../../dist', import.meta.url));
 
-/** Prints each step's result and returns whether all passed. @param {string} browser @param {(line: string) => void} log */
-export async function runSmokeTest(browser, log) {
+/** Prints each step's result and returns whether all passed. @param {string} browser @param {import('./browsers.mjs').Visit} visit @param {(line: string) => void} log */
+export async function runSmokeTest(browser, visit, log) {
   const page = readFileSync(`${folder}/index.html`, 'utf8');
   /** @type {Record<string, [type: string, body: string]>} */
   const files = {
@@ -18,7 +17,7 @@ export async function runSmokeTest(browser, log) {
     '/smokeSteps.mjs': ['text/javascript', readFileSync(new URL('smokeSteps.mjs', import.meta.url), 'utf8')],
   };
   /** @type {{ passed: string[], problems: string[] }} */
-  const { passed, problems } = await collectReport(browser, {
+  const { passed, problems } = await visit({
     folder,
     answer({ url = '' }, response) {
       if (!Object.hasOwn(files, url)) return false;

@@ -108,4 +108,5 @@ for (const [name, step] of Object.entries(steps)) {
     break;
   }
 }
-await fetch('./report', { method: 'POST', body: JSON.stringify({ passed, problems }) });
+const reply = await fetch('./report', { method: 'POST', body: JSON.stringify({ passed, problems }) });
+location.replace(await reply.text());

@@ -1,9 +1,13 @@
 import { computeDigests } from './rows.ts';
-import workerUrl from './worker.ts?worker&url';
+
+const WORKER_URL = './worker.js';
+/** The app simulates in workers, so the worker computes every digest. The page repeats one in this many. */
+const PAGE_SAMPLING = 16;
 
 /** Posts this browser's digests, from the main thread and from a worker, or an error, to the test server. */
 async function report(body: unknown): Promise<void> {
-  await fetch('./report', { method: 'POST', body: JSON.stringify(body) });
+  const reply = await fetch('./report', { method: 'POST', body: JSON.stringify(body) });
+  location.replace(await reply.text());
 }
 
 interface Policies {
@@ -20,7 +24,10 @@ try {
   const policy = (globalThis as Policies).trustedTypes?.createPolicy('murmuration', {
     createScriptURL: (url) => url,
   });
-  const worker = new Worker(policy?.createScriptURL(workerUrl) ?? workerUrl, { type: 'module', name: oneIn });
+  const worker = new Worker(policy?.createScriptURL(WORKER_URL) ?? WORKER_URL, {
+    type: 'module',
+    name: oneIn,
+  });
   const nextMessage = (): Promise<unknown> =>
     new Promise((resolve, reject) => {
       worker.onmessage = ({ data }) => resolve(data);
@@ -29,7 +36,7 @@ try {
   // A worker needs the main thread to start. After that, both compute at once.
   await nextMessage();
   const fromWorker = nextMessage();
-  const page = computeDigests(Number(oneIn));
+  const page = computeDigests(Number(oneIn) * PAGE_SAMPLING);
   await report({ agent: navigator.userAgent, page, worker: await fromWorker });
 } catch (error) {
   await report({ agent: navigator.userAgent, error: String(error) });

@@ -1,5 +1,5 @@
 /** `npm run digest`: checks that Node, Chromium, Firefox and WebKit produce identical run digests. Missing browsers are listed. */
-import { browsers } from '../crossBrowser/browsers.mjs';
+import { browsers, withBrowser } from '../crossBrowser/browsers.mjs';
 import { compareDigests, prepareDigests } from './compare.mjs';
 
 const reference = await prepareDigests(1);
@@ -12,7 +12,7 @@ for (const [name, { find, requirement }] of Object.entries(browsers)) {
     continue;
   }
   try {
-    allEqual = (await compareDigests(name, reference)) && allEqual;
+    allEqual = (await withBrowser(name, (visit) => compareDigests(name, visit, reference))) && allEqual;
     ran.push(name);
   } catch (error) {
     allEqual = false;

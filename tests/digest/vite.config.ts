@@ -10,13 +10,16 @@ export default defineConfig(({ isSsrBuild }) => ({
   publicDir: false,
   // The QuickJS binary must be inlined for Node too.
   ssr: { noExternal: true },
-  worker: { format: 'es' },
   build: {
     outDir: here(isSsrBuild ? '../output/digest/node' : '../output/digest/page'),
     emptyOutDir: true,
     chunkSizeWarningLimit: Infinity,
     target: isSsrBuild ? 'node20' : 'es2022',
     modulePreload: { polyfill: false },
-    rolldownOptions: { input: here(isSsrBuild ? 'node.ts' : 'index.html') },
+    rolldownOptions: {
+      // As a second entry, the worker shares the page's copy of the engine.
+      input: (isSsrBuild ? ['node.ts'] : ['index.html', 'worker.ts']).map(here),
+      output: { entryFileNames: '[name].js' },
+    },
   },
 }));
