@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './lab.ts';
 
 const assets = new URL('../../dist/assets/', import.meta.url);
 
