@@ -5,12 +5,11 @@ import { defineProtocol } from '../../../contract/protocol.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
   acceptIfNew,
-  clearAgent,
-  clearSlot,
   createSeenSet,
   informedChannel,
   informedStates,
   markSeen,
+  seenSetHooks,
 } from '../shared/seenSet.ts';
 import { copiesSentGlyph, type ObservedSources, observeSources } from './broadcastGlyphs.ts';
 import { broadcastDemo } from './demos.ts';
@@ -60,11 +59,7 @@ export const broadcast = defineProtocol<Params, ObservedSources>({
     if (acceptIfNew(seen, host, to, from, slot)) host.log?.followed(to, RULES.keep);
   },
 
-  restart(seen, host, _values, agent, wiped) {
-    if (wiped) clearAgent(seen, host, agent);
-  },
-
-  retired: (seen, _host, _values, slot) => clearSlot(seen, slot),
+  ...seenSetHooks,
 });
 
 /** Sends the update in `slot` of `host.items` to every other agent. The message's value is the slot. */

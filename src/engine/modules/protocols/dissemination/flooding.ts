@@ -5,13 +5,12 @@ import { copiesGlyph, usedLinksGlyph } from '../shared/copyGlyphs.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
   acceptIfNew,
-  clearAgent,
-  clearSlot,
   createSeenSet,
   informedChannel,
   informedStates,
   markSeen,
   type SeenSet,
+  seenSetHooks,
 } from '../shared/seenSet.ts';
 import { floodingDemo } from './demos.ts';
 import { floodingScaling } from './scaling.ts';
@@ -84,13 +83,7 @@ export const flooding = defineProtocol<Params, SeenSet>({
     if (isNew) forward(host, to, from, slot);
   },
 
-  // The seen set is persistent: it survives a crash unless the agent's disk was wiped.
-  restart(seen, host, _values, agent, wiped) {
-    if (wiped) clearAgent(seen, host, agent);
-  },
-
-  // The update was discarded, and its slot will be reused for another.
-  retired: (seen, _host, _values, slot) => clearSlot(seen, slot),
+  ...seenSetHooks,
 });
 
 /** Sends an update to every neighbour of `agent` except `sender`. The message's value is the slot. */

@@ -6,13 +6,12 @@ import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
   acceptAtSource,
   acceptIfNew,
-  clearAgent,
-  clearSlot,
   createSeenSet,
   hasSeen,
   HEADER_BYTES,
   informedChannel,
   newestSlot,
+  seenSetHooks,
 } from '../shared/seenSet.ts';
 import { infectAndDieDemo } from './demos.ts';
 import { glyphs, type ObservedForwarding, observeForwarding } from './infectAndDieGlyphs.ts';
@@ -98,11 +97,7 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
     observeForwarding(state, host, slot)?.received(to, from);
   },
 
-  restart(seen, host, _values, agent, wiped) {
-    if (wiped) clearAgent(seen, host, agent);
-  },
-
-  retired: (seen, _host, _values, slot) => clearSlot(seen, slot),
+  ...seenSetHooks,
 
   verdict({ lastForwardAt }, host) {
     const slot = newestSlot(host);

@@ -60,6 +60,14 @@ export function clearAgent(seen: SeenSet, host: Host, agent: number): void {
   seen.bits.fill(0, agent * seen.words, (agent + 1) * seen.words);
 }
 
+/** For a protocol whose state is a seen set, which survives a crash unless the agent's disk was wiped. */
+export const seenSetHooks = {
+  restart(seen: SeenSet, host: Host, _values: unknown, agent: number, wiped: boolean): void {
+    if (wiped) clearAgent(seen, host, agent);
+  },
+  retired: (seen: SeenSet, _host: Host, _values: unknown, slot: number): void => clearSlot(seen, slot),
+};
+
 /**
  * Whether the message being received refers to the item that is in the slot now. It does not if its item was
  * retired while the message was in flight.
