@@ -8,7 +8,7 @@ import { SPREAD_OPTIMA } from '../shared/demos.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
 import { describeWeights } from '../shared/inspect.ts';
 import { trainingMetrics } from '../shared/metrics.ts';
-import { applyCommand, createModelState, missingDataWarnings } from '../shared/models.ts';
+import { applyCommand, createModelState, missingDataWarnings, type SentModel } from '../shared/models.ts';
 import { createChocoState } from './choco.ts';
 import { federatedScaling } from '../shared/scaling.ts';
 import { modelScenes, withTrace } from '../shared/scenes.ts';
@@ -25,7 +25,6 @@ import {
   RULES,
   runRound,
   startStep,
-  type SentModel,
   type State,
 } from './rounds.ts';
 

@@ -37,7 +37,7 @@ export function onModel(
   values: ServerValues,
   agent: number,
   version: number,
-  model: readonly number[],
+  model: Float64Array,
 ): void {
   if (!state.waiting[agent]) return;
   baseModel(state, agent).set(model);

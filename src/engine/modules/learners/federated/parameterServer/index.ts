@@ -6,7 +6,7 @@ import { trainingChannels } from '../shared/channels.ts';
 import { hasAttackers, trainingGlyphs } from '../shared/glyphs.ts';
 import { describeWeights } from '../shared/inspect.ts';
 import { trainingMetrics } from '../shared/metrics.ts';
-import { applyCommand, createModelState, missingDataWarnings } from '../shared/models.ts';
+import { applyCommand, createModelState, missingDataWarnings, type SentModel } from '../shared/models.ts';
 import { onModel, startCompute } from './compute.ts';
 import { params, serverWarnings } from './params.ts';
 import { RULES } from './rules.ts';
@@ -77,7 +77,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   ],
   describeMessage(kind, value, payload) {
     if (kind === PULL) return [{ label: 'Updates pushed', value }];
-    const weights = kind === PUSH ? (payload as Push).delta : (payload as readonly number[]);
+    const weights = kind === PUSH ? (payload as Push).delta : (payload as SentModel | undefined)?.model;
     return [{ label: 'Model version', value }, ...describeWeights(weights)];
   },
   rules: RULES,
@@ -176,7 +176,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     if (agent === SERVER) restartBarrierTimer(host, values);
   },
   receive(state, host, values, to, from, kind, value, payload) {
-    if (kind === MODEL) onModel(state, host, values, to, value, payload as readonly number[]);
+    if (kind === MODEL) onModel(state, host, values, to, value, (payload as SentModel).model);
     else if (kind === PUSH) onPush(state, host, values, from, payload as Push);
     else if (kind === PULL) onPull(state, host, from);
   },

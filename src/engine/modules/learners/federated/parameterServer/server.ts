@@ -10,7 +10,7 @@ import {
   agentModel,
   aggregateModels,
   checkModelDivergence,
-  toNumbers,
+  toSentModel,
   applyCommand,
 } from '../shared/models.ts';
 import { onModel } from './compute.ts';
@@ -155,15 +155,14 @@ export function onPull(state: ParameterServerState, host: Host, agent: number): 
 function reply(state: ParameterServerState, host: Host, values: ServerValues, agent: number): void {
   state.blocked[agent] = 0;
   host.log?.followed(SERVER, RULES.release);
-  if (agent === SERVER)
-    onModel(state, host, values, SERVER, state.version, toNumbers(agentModel(state, SERVER)));
+  if (agent === SERVER) onModel(state, host, values, SERVER, state.version, agentModel(state, SERVER));
   else sendModel(state, host, agent);
 }
 
 function sendModel(state: ParameterServerState, host: Host, agent: number): void {
   const bytes = state.dimension * BYTES_PER_NUMBER;
   state.bytes += bytes;
-  host.route(SERVER, agent, MODEL, state.version, Object.freeze(toNumbers(agentModel(state, SERVER))), bytes);
+  host.route(SERVER, agent, MODEL, state.version, toSentModel(agentModel(state, SERVER)), bytes);
 }
 
 /** In synchronous mode, limits how long the server waits for missing updates. */

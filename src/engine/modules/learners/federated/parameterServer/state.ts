@@ -23,7 +23,7 @@ export interface Push {
   baseVersion: number;
   /** The worker's count of its pushes, from 1. */
   clock: number;
-  delta: readonly number[];
+  delta: Float64Array;
 }
 
 /** One local training of a worker, in simulated seconds. */

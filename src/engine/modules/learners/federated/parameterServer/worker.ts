@@ -2,7 +2,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { difference, encodeUpdate } from '../shared/encodeUpdate.ts';
-import { agentModel, checkModelDivergence, runLocalSgd, toNumbers } from '../shared/models.ts';
+import { agentModel, checkModelDivergence, runLocalSgd } from '../shared/models.ts';
 import { sampleDropout } from '../shared/unreliableAgents.ts';
 import { baseModel, onModel } from './compute.ts';
 import type { ServerValues } from './params.ts';
@@ -41,11 +41,10 @@ export function* trainAndPush(
   state.clock[agent] += 1;
   observeWorker(state, host, values, agent)?.trained(base, sentModel);
   host.log?.followed(agent, RULES.push);
-  const delta = Object.freeze(toNumbers(difference(sentModel, base)));
   const message: Push = Object.freeze({
     baseVersion: state.baseVersion[agent],
     clock: state.clock[agent],
-    delta,
+    delta: difference(sentModel, base),
   });
   if (agent === SERVER) {
     // The server's own update needs no message.
@@ -61,5 +60,5 @@ export function sendPull(state: ParameterServerState, host: Host, values: Server
   host.log?.followed(agent, RULES.pull);
   if (agent !== SERVER) host.route(agent, SERVER, PULL, state.clock[agent]);
   else if (!state.blocked[SERVER])
-    onModel(state, host, values, SERVER, state.version, toNumbers(agentModel(state, SERVER)));
+    onModel(state, host, values, SERVER, state.version, agentModel(state, SERVER));
 }

@@ -60,12 +60,9 @@ export const agentVector = (vectors: Float64Array, dimension: number, agent: num
 export const agentModel = ({ models, dimension }: ModelState, agent: number): Float64Array =>
   agentVector(models, dimension, agent);
 
-/** A plain array for a message. `Array.from` is several times slower, because it uses an iterator. */
-export function toNumbers(vector: Float64Array): number[] {
-  const numbers: number[] = [];
-  for (let d = 0; d < vector.length; d++) numbers.push(vector[d]);
-  return numbers;
-}
+/** A payload. All receivers keep the same copy, and none changes it. */
+export type SentModel = Readonly<{ model: Float64Array }>;
+export const toSentModel = (model: Float64Array): SentModel => Object.freeze({ model: model.slice() });
 
 /** Handles `freeze` and `forget`. `exploit` has no effect, because these learners do not explore. */
 export function applyCommand(
