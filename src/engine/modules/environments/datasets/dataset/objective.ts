@@ -115,16 +115,33 @@ export function computeLoss(
   return sum / count + (values.l2 / 2) * squares;
 }
 
-/**
- * Test accuracy for classification, and R² for regression (negative if the mean predicts better). NaN if the
- * test set is empty.
- */
+type Evaluation = { model: Float64Array; count: number; accuracy: number };
+
+/** The latest evaluations on data without drift. Metrics are sampled several times before a model changes. */
+const latest = new WeakMap<Dataset, Evaluation[]>();
+const MAX_KEPT = 256;
+
 export function computeAccuracy(
   data: Dataset,
   host: Host,
   values: DatasetValues,
   model: Float64Array,
 ): number {
+  const kept = (values.drift === 'none' && latest.get(data)) || [];
+  const known = kept.find((one) => one.model.every((weight, w) => Object.is(weight, model[w])));
+  const found = known ?? evaluate(data, host.now, values, model);
+  const keptCount = Math.min(2 * host.n, MAX_KEPT);
+  if (values.drift === 'none' && !known) latest.set(data, [found, ...kept].slice(0, keptCount));
+  host.worked(found.count * model.length);
+  return found.accuracy;
+}
+
+/**
+ * Test accuracy for classification, and R² for regression (negative if the mean predicts better). NaN if the
+ * test set is empty.
+ */
+function evaluate(data: Dataset, now: number, values: DatasetValues, weights: Float64Array): Evaluation {
+  const model = weights.slice();
   const shape = getModelShape(data, values);
   const { predictor } = selectModel(values.model, data.classes);
   const scratch = createScratch(shape);
@@ -136,7 +153,7 @@ export function computeAccuracy(
   let sum = 0;
   let squares = 0;
   for (let sample = start; sample < data.samples; sample += stride) {
-    const target = readSample(data, sample, host.now, values, scratch.x);
+    const target = readSample(data, sample, now, values, scratch.x);
     predictor.forward(model, shape, scratch);
     count += 1;
     if (data.classes > 0) correct += predictClass(scratch.scores, shape) === target ? 1 : 0;
@@ -146,10 +163,8 @@ export function computeAccuracy(
       squares += target * target;
     }
   }
-  if (count === 0) return Number.NaN;
-  host.worked(count * model.length);
-  if (data.classes > 0) return correct / count;
+  if (count === 0 || data.classes > 0) return { model, count, accuracy: correct / count };
   // Σ(y − mean)² = Σy² − (Σy)²/count.
   const squaredErrorOfMean = squares - (sum * sum) / count;
-  return squaredErrorOfMean > 0 ? 1 - squaredError / squaredErrorOfMean : 0;
+  return { model, count, accuracy: squaredErrorOfMean > 0 ? 1 - squaredError / squaredErrorOfMean : 0 };
 }
