@@ -218,7 +218,8 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
 /** The scenario's architecture (a team of agents) decides the round if there is one, and else the analysts do. */
 function openRound(state: AnalystsState, host: Host, values: Values): void {
   advanceTimetable(state, host, values);
-  state.usesArchitecture = offerToArchitecture(state, host, values);
+  if (state.round < 0 || state.usesArchitecture)
+    state.usesArchitecture = offerToArchitecture(state, host, values);
   if (!state.usesArchitecture) startRound(state, host, values);
 }
 
