@@ -12,6 +12,9 @@ export interface CommandResult {
 /** Finding the build hashes every source file, so each test worker does it once. */
 let build: Promise<string> | undefined;
 
+/** Those of vite.config.ts, which spare a short run much of its compiling. */
+const v8Flags = process.execArgv.filter((flag) => /^--(max-semi|max-inlined|interrupt-budget)/.test(flag));
+
 /** Starts the CLI with its output piped. `ended` resolves when the process exits. */
 export async function start(
   ...options: string[]
@@ -19,7 +22,10 @@ export async function start(
   const file = join(await (build ??= built()), 'murmuration.js');
   // Playwright sets FORCE_COLOR, which makes Node warn on stderr if the user has set NO_COLOR.
   const env = { ...process.env, FORCE_COLOR: undefined };
-  const child = spawn(process.execPath, [file, ...options], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [...v8Flags, file, ...options], {
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   let [out, error] = ['', ''];
   child.stdout.on('data', (text) => (out += text));
   child.stderr.on('data', (text) => (error += text));

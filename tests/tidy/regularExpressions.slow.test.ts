@@ -1,6 +1,6 @@
 import { createContext, Script } from 'node:vm';
 import { expect, it } from 'vitest';
-import { filesUnder, formatLocation, parseFile, walk } from '../helpers/source.ts';
+import { filesMatching, filesUnder, formatLocation, parseFile, walk } from '../helpers/source.ts';
 
 /**
  * On this many characters, a linear match takes milliseconds and a quadratic one half a minute. The limit is
@@ -20,6 +20,9 @@ const exemptions: Readonly<Record<string, string>> = {
   [/[^*]{1,40}(?=\**\.?$)/.source]: 'the end of a reply',
 };
 
+/** A line that can hold a regular expression: it has two slashes, and is no import or comment. */
+const TWO_SLASHES = /^(?! *(?:\/?\*|\/\/|import |\} from ))[^\n/]*\/[^\n/]*\//m;
+
 const trial = new Script('for (const run of runs) run.search(expression)');
 
 function isSlow(expression: RegExp): boolean {
@@ -35,7 +38,8 @@ it('no regular expression takes quadratic time on a long run of one character', 
   const slow: string[] = [];
   const tried = new Set<string>();
   // The evidence code parses the project's own reference cases, not users' files.
-  for (const path of filesUnder('src').filter((file) => !file.startsWith('src/evidence/')))
+  const paths = filesUnder('src').filter((file) => !file.startsWith('src/evidence/'));
+  for (const path of filesMatching(paths, TWO_SLASHES))
     walk(parseFile(path), (node) => {
       if (node.type !== 'Literal' || !('regex' in node)) return;
       const { pattern, flags } = node.regex;

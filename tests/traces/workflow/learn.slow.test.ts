@@ -5,6 +5,7 @@ import { parseTraces } from '../../../src/traces/read.ts';
 import { learnFromPilot } from '../../../src/traces/workflow/learn.ts';
 import { readPilot } from '../../../src/traces/workflow/pilot.ts';
 import { fitLaw } from '../../../src/traces/workflow/regression.ts';
+import { computeOnce } from '../../helpers/sharedResults.ts';
 import { call, lines, readSpans, request, span, teamSpans } from '../fixtures.ts';
 import { graphRuns, repeat, runSpans, type Steps } from './graphRuns.ts';
 
@@ -90,6 +91,8 @@ describe('the width', () => {
     [{ node: 'merge', input: 20 + 50 * width }],
   ];
   const oneWidth = graphRuns(repeat(5, shared(4)));
+  const predictFromOne = (width: number, work: 'total' | 'each' = 'total') =>
+    computeOnce(['from one width', width, work], () => learnWorkflow(oneWidth, { width, work }).prediction);
 
   it('is extrapolated from two widths, and runs under the limit', () => {
     const runs = graphRuns([...repeat(4, shared(2)), ...repeat(4, shared(4))]);
@@ -114,20 +117,18 @@ describe('the width', () => {
 
   it('needs to be told what is fixed if there is only one', () => {
     expect(() => learnWorkflow(oneWidth, { width: 8 })).toThrow(/expected work=total .* work=each/);
-    const tokens = (work: 'total' | 'each') =>
-      learnWorkflow(oneWidth, { width: 8, work }).prediction.meanTokens?.value;
+    const tokens = (work: 'total' | 'each') => predictFromOne(8, work).meanTokens?.value;
     // One width cannot show that the merge reads the workers' output.
     expect(tokens('total')).toBe(4 * 450 + 230);
     expect(tokens('each')).toBe(8 * 450 + 230);
   });
 
   it('covers instructions that every copy repeats, which one width cannot tell from shared work', () => {
-    const tokens = (width: number) => learnWorkflow(oneWidth, { width, work: 'total' }).prediction.meanTokens;
+    const tokens = (width: number) => predictFromOne(width).meanTokens;
     expect(tokens(8)).toMatchObject({ low: 4 * 450 + 230, high: 8 * 450 + 230 });
     expect(tokens(2)).toMatchObject({ low: 2 * 450 + 230, high: 4 * 450 + 230 });
     expect(tokens(4)).toMatchObject({ low: 4 * 450 + 230, high: 4 * 450 + 230 });
-    const isMarked = (width: number) =>
-      learnWorkflow(oneWidth, { width, work: 'total' }).prediction.assumesSharing;
+    const isMarked = (width: number) => predictFromOne(width).assumesSharing;
     expect([4, 8].map(isMarked)).toEqual([false, true]);
   });
 
