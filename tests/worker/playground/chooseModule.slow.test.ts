@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { finderOf } from '../../../src/engine/contract/description.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
-import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { metricReaders } from '../../../src/engine/kernel/outcome.ts';
 import { channelReaders } from '../../../src/engine/kernel/recording/descriptions.ts';
@@ -21,7 +20,6 @@ import { describeAdjustments, reviseDocument } from '../../../src/app/playground
 import { type Family, unavailableReason } from '../../../src/worker/playground/availability.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
-import { computeOnce } from '../../helpers/sharedResults.ts';
 
 const catalog = describeCatalog();
 const choices = catalog.flatMap(({ family, parts }) => parts.map(({ id }) => ({ family, id })));
@@ -38,13 +36,8 @@ const choose = (document: PlaygroundDocument, family: Family, id: string): Playg
 
 /** Whether any of the document's charts changes its value as the run goes on. */
 function chartsMove(document: PlaygroundDocument): boolean {
+  const world = openWorld(document.scenario);
   const charts = chartsOf(catalog, document).map(metricOfChart);
-  // Many choices lead to the same scenario from different examples.
-  return computeOnce(['charts move', document.scenario, charts], () => anyChanges(document.scenario, charts));
-}
-
-function anyChanges(scenario: Scenario, charts: readonly string[]): boolean {
-  const world = openWorld(scenario);
   const metrics = metricReaders(world).filter(({ info }) => charts.includes(info.id));
   const channels = channelReaders(world).filter(({ info }) => charts.includes(agentChartId(info)));
   const read = (): string =>
@@ -78,8 +71,7 @@ function failuresFrom(start: PlaygroundDocument, tried: typeof choices): string[
       const document = choose(start, family, id);
       if (![document.scenario[family]].flat().some((choice) => choice?.id === id))
         return [`${id}: not chosen`];
-      for (const { scenario } of document.pinned)
-        computeOnce(['opens', scenario], () => openWorld(scenario).n);
+      for (const { scenario } of document.pinned) openWorld(scenario);
       // A topology can bring enough agents to keep an example's own metric, such as waiting time, at zero.
       const moves = chartsMove(document) || (family === 'topology' && chartsMove({ ...document, view: {} }));
       return moves ? [] : [`${id}: flat charts`];
