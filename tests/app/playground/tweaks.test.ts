@@ -27,6 +27,12 @@ describe('after a tweak', () => {
     expect(runLabels(catalog, tweaked(id, path, value))[0]).toBe(name);
   });
 
+  it('no run of paxos-duel is named for a short timeout once that is 2 s', () => {
+    const labels = runLabels(catalog, tweaked('paxos-duel', 'protocol.timeoutMin', 2));
+    expect(labels[0]).toMatch(/^Timeout of 2 s/);
+    expect(labels.join()).not.toContain('under a round trip');
+  });
+
   it('a pinned run keeps what defines it, and a name returns with its setting', () => {
     const same = tweaked('finance', 'environment.order', 'first');
     const restored = tweak(same, 'environment.order', 'loss');
