@@ -70,7 +70,7 @@ export function addFailureNotes(
   const step = compared.find(
     ({ serial, causes }) => serial === replay.serial && causes.at(0)?.kind === 'overlooked',
   )?.causes[0].step;
-  if (step !== undefined && replay.steps.at(step)?.result === RIGHT) {
+  if (step !== undefined && replay.causes.length === 0 && replay.steps.at(step)?.result === RIGHT) {
     const text = `${replay.agents > 1 ? 'the team' : 'it'} noticed part ${stepText(replay, step)}`;
     notes.push({ text, tone: 'right', from: arrivals.get(step) ?? 0, at: ends.answer.cells[step] });
   }
