@@ -53,22 +53,9 @@ export const chainedHotstuffDemo: Demo = {
 };
 
 export const basicHotstuffDemo: Demo = {
-  topic: 'byzantine',
+  ...chainedHotstuffDemo,
   tagline: 'Vote three times through a leader, despite traitors',
-  scenario: {
-    agents: 4,
-    network: latency(0.02),
-    environment: { id: 'records', rate: 40 },
-    faults: [traitors(1)],
-  },
-  view: {
-    main: 'environment',
-    charts: ['protocol.certificates', 'protocol.committed'],
-    controls: ['agents', 'faults.0.liars', 'protocol.tenure', 'network.meanSeconds'],
-    pace: 0.045,
-    start: 0.24,
-    duration: 2,
-  },
+  view: { ...chainedHotstuffDemo.view, pace: 0.045, start: 0.24 },
 };
 
 export const benOrDemo: Demo = {
