@@ -108,6 +108,10 @@ export const integer = (spec: Omit<NumberParam, 'kind' | 'integer'>): NumberPara
   step: 1,
   ...spec,
 });
+/** A share from 0 to 1, which is shown and set in whole percent. */
+export const percentage = (
+  spec: Omit<NumberParam, 'kind' | 'min' | 'max' | 'step' | 'percent'>,
+): NumberParam => number({ min: 0, max: 1, percent: true, step: 0.01, ...spec });
 export const choice = <V extends string>(spec: Omit<ChoiceParam<V>, 'kind'>): ChoiceParam<V> => ({
   kind: 'choice',
   ...spec,

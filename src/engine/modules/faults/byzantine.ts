@@ -1,4 +1,4 @@
-import { choice, integer, number, toggle, type ValuesOf } from '../../contract/params.ts';
+import { choice, integer, percentage, toggle, type ValuesOf } from '../../contract/params.ts';
 import { DELAYING, EQUIVOCATING, HONEST, type Host, LYING, SILENT } from '../../contract/host.ts';
 import { defineFault } from '../../contract/fault.ts';
 import { selectTargets, targetParams } from './schedule/targets.ts';
@@ -44,15 +44,11 @@ const params = {
     help: 'Byzantine agents all report the same wrong result instead of independent ones.',
     default: false,
   }),
-  turning: number({
+  turning: percentage({
     label: 'Compromise probability',
     words: 'prompt injection, infection, contagion, worm, jailbreak',
     help: 'Probability that an agent becomes Byzantine after reading a Byzantine agent’s message, as in prompt injection.',
     default: 0,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
   }),
 };
 

@@ -1,4 +1,4 @@
-import { number } from '../../contract/params.ts';
+import { percentage } from '../../contract/params.ts';
 import { EdgeSet } from './build/edgeSet.ts';
 import { type EdgeList, EDGES_PER_YIELD, checkAgentCount } from './build/edges.ts';
 import { neighboursPerSideParam, clampNeighbours, ringSizeWarnings, ringEdges } from './build/ringLattice.ts';
@@ -10,14 +10,10 @@ import { isPauseDue, type Resumable } from '../../contract/resumable.ts';
 
 const params = {
   eachSide: neighboursPerSideParam(3),
-  rewired: number({
+  rewired: percentage({
     label: 'Rewiring probability',
     help: 'Probability that a ring edge is rewired to a random agent: 0% keeps the ring, 100% gives a random graph.',
     default: 0.1,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
   }),
 };
 

@@ -1,6 +1,6 @@
 import { degree, neighbour } from '../../../contract/graph.ts';
 import { NO_AGENT } from '../../../contract/host.ts';
-import { number } from '../../../contract/params.ts';
+import { percentage } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { periodSeconds } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
@@ -28,14 +28,10 @@ import { attemptsGlyph, generationGlyph, REED_FROST_RULES, transmissionGlyph } f
 import { reedFrostScaling } from './scaling.ts';
 
 const params = {
-  chance: number({
+  chance: percentage({
     label: 'Transmission probability',
     help: 'Probability that an infected agent infects each neighbour, in a single attempt.',
     default: 0.1,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
   periodSeconds: {

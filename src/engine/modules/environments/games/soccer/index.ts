@@ -5,7 +5,7 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { sum } from '../../../../math/sum.ts';
-import { number } from '../../../../contract/params.ts';
+import { number, percentage } from '../../../../contract/params.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import {
@@ -25,14 +25,10 @@ import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl
 import { fieldScene, movesScene } from './scenes.ts';
 
 const params = {
-  draw: number({
+  draw: percentage({
     label: 'Draw chance per step',
     help: 'Probability that a game ends in a draw after each step, equivalent to a discount factor of 1 minus this value.',
     default: 0.1,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
   goal: number({

@@ -1,4 +1,4 @@
-import { choice, integer, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, percentage, toggle, type ValuesOf } from '../../../../contract/params.ts';
 
 export const params = {
   visits: number({
@@ -54,14 +54,10 @@ export const params = {
     max: 3,
     step: 0.1,
   }),
-  badShare: number({
+  badShare: percentage({
     label: 'Harmful upload rate',
     help: 'Percentage of uploads that violate the rules.',
     default: 0.05,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
   lure: number({
@@ -124,14 +120,10 @@ export const params = {
     scale: 'log',
     live: true,
   }),
-  reviewFrom: number({
+  reviewFrom: percentage({
     label: 'Review threshold',
     help: 'Estimated probability of harm at which an item is queued for review. 0 queues all items.',
     default: 0.05,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
   order: choice({

@@ -1,4 +1,4 @@
-import { choice, integer, number, text, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, percentage, text, type ValuesOf } from '../../../../contract/params.ts';
 import { boards, validateMap } from '../gridMap.ts';
 
 type BoardId = keyof typeof boards;
@@ -67,14 +67,10 @@ export const params = {
     live: true,
     when: whenCustom,
   }),
-  slip: number({
+  slip: percentage({
     label: 'Slip probability',
     help: 'Probability that a move goes in a uniformly random direction, which may be the intended one.',
     default: 0,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
   ends: choice({

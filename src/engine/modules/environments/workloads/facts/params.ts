@@ -1,4 +1,4 @@
-import { integer, number, toggle } from '../../../../contract/params.ts';
+import { integer, number, percentage, toggle } from '../../../../contract/params.ts';
 
 export const params = {
   meanSeconds: number({
@@ -38,14 +38,10 @@ export const params = {
     min: 0,
     max: 999999,
   }),
-  witnesses: number({
+  witnesses: percentage({
     label: 'Initial carriers',
     help: 'Percentage of agents that observe each update directly, in addition to its source. In an epidemic, they are the first infected.',
     default: 0,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
   memory: integer({

@@ -1,4 +1,4 @@
-import { number, type ValuesOf } from '../../../../contract/params.ts';
+import { number, percentage, type ValuesOf } from '../../../../contract/params.ts';
 
 export const params = {
   timeoutSeconds: number({
@@ -12,14 +12,10 @@ export const params = {
     unit: 's',
     live: true,
   }),
-  refusal: number({
+  refusal: percentage({
     label: 'Abort probability',
     help: 'Probability that a participant votes to abort.',
     default: 0,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
 };

@@ -1,15 +1,11 @@
-import { number } from '../../../../contract/params.ts';
+import { number, percentage } from '../../../../contract/params.ts';
 
 /** The parameters common to the voter model and majority dynamics. */
 export const pollParams = {
-  share: number({
+  share: percentage({
     label: 'Initial support for A',
     help: 'Percentage of agents, chosen at random, that start with opinion A. The rest start with B.',
     default: 0.5,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
   }),
   periodSeconds: number({
     label: 'Polling interval',

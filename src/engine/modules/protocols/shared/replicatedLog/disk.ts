@@ -2,7 +2,7 @@
 // the change. Until the write is synced, outgoing messages are held back and a crash rolls the change back.
 
 import type { Host } from '../../../../contract/host.ts';
-import { choice, number, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, number, percentage, type ValuesOf } from '../../../../contract/params.ts';
 
 /** Disk parameters, shared by Raft and Multi-Paxos. */
 export const diskParams = {
@@ -27,14 +27,10 @@ export const diskParams = {
     ],
     live: true,
   }),
-  diskCached: number({
+  diskCached: percentage({
     label: 'Cached writes',
     help: 'Percentage of writes that a durable cache completes instantly.',
     default: 0,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
     live: true,
   }),
 };
