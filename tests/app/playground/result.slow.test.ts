@@ -36,7 +36,13 @@ describe('the sentence after a crash', () => {
     const snapshot = snapshotAt(crash('how-far', 4, [3]), 5);
     const [best, next] = [1, 2].map((run) => Math.round(snapshot.read(run, 'environment.throughput').value));
     expect(statePlayhead(catalog, snapshot)).toBe(
-      `After the crash, “Nothing shared” still leads: ${best}/s against ${next}/s.`,
+      `After the crash, “Nothing shared” still leads: ${best}/s against ${next}/s for “Shared lock”.`,
+    );
+  });
+
+  it('names no run that is not on screen', () => {
+    expect(stateAt(crash('votes-level-off', 100, [2]), 110)).toMatch(
+      /^After the crash, the [^“]+ is holding up\.$/,
     );
   });
 
@@ -44,6 +50,19 @@ describe('the sentence after a crash', () => {
     const most = Array.from({ length: 14 }, (_, agent) => agent);
     expect(stateAt(crash('how-far', 4, most), 12)).toMatch(
       /^After the crash, “.+” has worsened from \d+\/s to \d+\/s\.$/,
+    );
+  });
+
+  it('compares the progress of runs while one of their stopwatches is running', () => {
+    expect(stateAt(crash('gossip', 5, [7]), 10)).toMatch(/“Gossip” still leads: 100% against \d\d%\.$/);
+  });
+
+  it('does not say that a run still leads once the leader has fallen behind it', () => {
+    const { document } = findExample('larger-tasks');
+    const commands = [{ time: 150, do: 'crash', agent: 1 } as const];
+    const scenario = { ...document.scenario, agents: 23 };
+    expect(stateAt({ ...document, scenario, commands }, 156)).toMatch(
+      /^For now, “23 agents” has worsened from /,
     );
   });
 

@@ -206,10 +206,11 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     // A figure without a span, such as a total, carries on through a change. Most means start again.
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
     if (!isMixed && (seeds > 1 || moment)) return text;
-    const readsEnd = seeds === 1 && !moment && quoted.length > 0;
+    const hasFigures = /\d/.test(text);
+    const readsEnd = seeds === 1 && !moment && quoted.length > 0 && hasFigures;
     // `stateStandings` takes over.
-    if (readsEnd && /\d/.test(text) && findAction(catalog, document)) return '';
-    const scope = isMixed ? 'Including the time before the change' : 'In this run';
+    if (readsEnd && findAction(catalog, document)) return '';
+    const scope = isMixed && hasFigures ? 'Including the time before the change' : 'In this run';
     // The panes may not have got as far as the figures, so a sentence without a deadline of its own gets one.
     const opening = readsEnd && !asClause(text).startsWith('within ') ? 'By the end of this run' : scope;
     return general.some((one) => one === statement)

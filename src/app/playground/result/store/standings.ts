@@ -12,7 +12,7 @@ import type { Catalog } from '../../store/parameters.ts';
 import { chartsOf, exampleOf, mainFigureOf } from '../../store/presentation.ts';
 import { runLabels } from '../../store/runLabels.ts';
 import type { Figure } from './figure.ts';
-import { ownCommands } from './request.ts';
+import { ownCommands, runsOf } from './request.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The user's latest action, if the example has large live figures. */
@@ -22,11 +22,22 @@ export function findAction(catalog: Catalog, document: PlaygroundDocument): Comm
   return ownCommands(document).findLast(({ time }) => time > 0);
 }
 
+/** The large figure. A stopwatch that is still running says less than the progress under it. */
+function chooseFigure(catalog: Catalog, { document, describe, read }: Snapshot): string {
+  const main = mainFigureOf(document) ?? chartsOf(catalog, document)[0];
+  const progress = describe(0, main)?.unit === 's' ? document.display?.figures?.at(0) : undefined;
+  const isRunning =
+    progress &&
+    describe(0, progress)?.unit === '%' &&
+    runsOf(document).some((_, run) => read(run, progress).value < 100);
+  return isRunning ? progress : main;
+}
+
 /** Undefined without an action, or if the large figure is neither better nor worse for being higher. */
 export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | undefined {
   const { document } = snapshot;
   const action = findAction(catalog, document);
-  const chart = mainFigureOf(document) ?? chartsOf(catalog, document)[0];
+  const chart = chooseFigure(catalog, snapshot);
   const { better, unit, label = '' } = snapshot.describe(0, chart) ?? {};
   if (!action || !better) return undefined;
   const sign = better === 'more' ? 1 : -1;
@@ -34,8 +45,10 @@ export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | u
   const estimate = ({ value, margin }: Figure) => ({ mean: sign * value, half: margin || 0 });
   const relate = (a: Figure, b: Figure): Relation =>
     relateEstimates(estimate(a), estimate(b), defaultMargin(a.value, b.value, unit === '%'));
-  const runs = runLabels(catalog, document).map((name, run) => ({
-    name: document.pinned.length > 0 ? `“${name}”` : 'the group',
+  // Beside a single stage, no other run has a figure or a line.
+  const names = runLabels(catalog, document).slice(0, document.view.main === 'stage' ? 1 : undefined);
+  const runs = names.map((name, run) => ({
+    name: names.length > 1 ? `“${name}”` : 'the group',
     now: snapshot.read(run, chart),
     before: snapshot.readEarlier(run, chart, Math.min(action.time, snapshot.time)),
     isDown: snapshot.read(run, 'world.alive').value === 0,
@@ -54,10 +67,15 @@ export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | u
     const trend = relate(best.now, best.before) === 'behind' ? 'has worsened' : 'is holding up';
     return `${opening} the ${inSentence(label)} ${trend}.`;
   }
-  const figures = `${text(best.now)} against ${text(next.now)}`;
+  // A change of places may have another cause, so it is not tied to the action.
+  const [former] = runs.toSorted((a, b) => sign * (b.before.value - a.before.value));
+  if (former !== best && relate(former.now, former.before) === 'behind')
+    return `For now, ${former.name} has worsened from ${text(former.before)} to ${text(former.now)}.`;
+  const figures = `${text(best.now)} against ${text(next.now)}${runs.length > 2 ? ` for ${next.name}` : ''}`;
   const lead = relate(best.now, next.now);
-  if (lead === 'tied') return `${opening} no design is ahead: ${figures}.`;
-  if (lead !== 'ahead') return `${opening} ${best.name} is ahead, perhaps by chance: ${figures}.`;
-  const hadLead = relate(best.before, next.before) === 'ahead';
-  return `${opening} ${best.name} ${hadLead ? 'still leads' : 'leads for now'}: ${figures}.`;
+  if (lead === 'tied') return `For now, the designs are close: ${figures}.`;
+  if (lead !== 'ahead') return `For now, ${best.name} leads, perhaps by chance: ${figures}.`;
+  if (former !== best || relate(best.before, next.before) !== 'ahead')
+    return `For now, ${best.name} leads: ${figures}.`;
+  return `${opening} ${best.name} still leads: ${figures}.`;
 }
