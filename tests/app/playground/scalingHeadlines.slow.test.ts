@@ -100,9 +100,16 @@ it.each(['how-far', 'commons'])('%s names the peak that its chart marks', async 
 
 it('marks the points that the headline quotes, and no others', async () => {
   const { setup, curves, headline } = await open('hidden-picture');
-  const marked = curves.flatMap((curve) => findQuoted(curve, subjectOf(setup), headline));
+  const marked = findQuoted(curves, subjectOf(setup), headline);
   expect(marked.map(({ label }) => label)).toEqual(headline.match(/\d+%/g));
   expect(marked.map(({ n }) => n)).toEqual([Number(/About (\d+)/.exec(headline)?.[1]), 128]);
+});
+
+it('marks a quoted value once, though several points have it', async () => {
+  const { setup, curves, headline } = await open('votes-level-off');
+  expect(findQuoted(curves, subjectOf(setup), headline).map(({ label }) => label)).toEqual(
+    headline.match(/\d+%/g),
+  );
 });
 
 it('keeps the colour of each alternative, whichever is running', () => {

@@ -133,7 +133,7 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   // "Simulated" says something only beside real data.
   const isAlone = curves.length === 1 && !ownCurve && recordedCount === 0;
   const styled = isAlone ? drawn.map((curve) => ({ ...curve, label: measure.label })) : drawn;
-  const landmarks = isPlain ? drawn.flatMap((curve) => findQuoted(curve, subject, props.headline)) : [];
+  const landmarks = isPlain ? findQuoted(drawn, subject, props.headline) : [];
   // A law peaks above the line that joins the points, and a plain chart has only that line.
   const joined = { x: chosen.points.map(({ n }) => n), y: chosen.points.map(({ mean }) => mean) };
   const onLine = interpolate(joined, peak?.n ?? NaN, isLogX(axes), isLogY(axes));

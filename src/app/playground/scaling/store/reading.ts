@@ -189,15 +189,19 @@ export function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subje
   };
 }
 
-/** The points whose value a sentence quotes, if they end the curve or it also names their size. */
-export function findQuoted({ points, colour }: SimulatedCurve, subject: Subject, sentence = ''): Landmark[] {
+/** A point for each value that a sentence quotes: one that ends a curve, or whose size it also names. */
+export function findQuoted(curves: readonly SimulatedCurve[], subject: Subject, sentence = ''): Landmark[] {
   const { format, parameter } = roughen(subject);
   const words = ` ${sentence.replace(/[,.](?=\s|$)/g, '')} `;
   const isQuoted = (text: string): boolean => words.includes(` ${text} `);
-  return points
-    .filter(({ n }, i) => i === points.length - 1 || isQuoted((parameter?.format ?? formatNumber)(n)))
-    .map(({ n, mean }) => ({ n, value: mean, label: format(mean), colour }))
-    .filter(({ label }) => isQuoted(label));
+  const marks = curves.flatMap(({ points, colour }) =>
+    points
+      .filter(({ n }, i) => i === points.length - 1 || isQuoted((parameter?.format ?? formatNumber)(n)))
+      .map(({ n, mean }) => ({ n, value: mean, label: format(mean), colour })),
+  );
+  return marks.filter(
+    (mark) => isQuoted(mark.label) && marks.find(({ label }) => label === mark.label) === mark,
+  );
 }
 
 /** `compared` are the other designs, which may show that a mechanism makes no difference. */
