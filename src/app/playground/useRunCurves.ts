@@ -75,11 +75,19 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const previousRun = usePlayground('previousRun');
   const pinnedSessions = usePlayground('pinnedSessions');
   const { time } = useStore(clock.status);
-  const { runs } = useStore(background.store);
+  const { runs, remaining } = useStore(background.store);
   const xAxis = data.recording.metrics.find(({ id }) => id === view.xAxis)?.id;
   const changes = changeTimes(document);
+  // Until all seeds have come, the first must not wait for as many samples as a lone run.
+  const shared = {
+    xAxis,
+    horizon,
+    window: view.window,
+    changes,
+    seeds: remaining > 0 ? view.seeds : undefined,
+  };
   return charts.map((chart) => {
-    const options: CurveOptions = { chart, xAxis, horizon, window: view.window, changes };
+    const options: CurveOptions = { ...shared, chart };
     const backgroundCurves = runs.map(({ seeds }, run) => {
       const ofRun = { ...options, chart: chartOfRun(document, run, chart) };
       // Until the background has a seed of a pinned run, the session behind its picture supplies the line.

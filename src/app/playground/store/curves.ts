@@ -46,6 +46,8 @@ export interface CurveOptions {
   window?: number;
   /** See `changeTimes`. */
   changes?: readonly number[];
+  /** The number of seeds that share the samples that a point needs. Default: those that are combined. */
+  seeds?: number;
 }
 
 /** When a parameter of any run changed during playback. All runs restart their windows then, so that they stay comparable. */
@@ -113,10 +115,17 @@ export function rateOf(
 /** One run's line. Against a counter, it has a point wherever the counter has advanced. */
 export function curveOf(
   run: SampledRun,
-  { chart, xAxis, horizon, until = horizon, window = defaultWindow(horizon), changes }: CurveOptions,
-  seedCount = 1,
+  {
+    chart,
+    xAxis,
+    horizon,
+    until = horizon,
+    window = defaultWindow(horizon),
+    changes,
+    seeds = 1,
+  }: CurveOptions,
 ): Curve | null {
-  const windowed = windowedSeries(run, chart, { seconds: window, runs: seedCount, changes });
+  const windowed = windowedSeries(run, chart, { seconds: window, runs: seeds, changes });
   const series = windowed ?? seriesOf(run, metricOfChart(chart));
   const positions = xAxis ? seriesOf(run, xAxis)?.values : series?.times;
   if (!series || !positions) return null;
@@ -172,7 +181,9 @@ export function combineSeeds(
   seeds: readonly (SampledRun & { finished: boolean })[],
   options: CurveOptions,
 ): Curve | null {
-  const curves = seeds.flatMap((run) => curveOf(run, options, seeds.length) ?? []);
+  const curves = seeds.flatMap(
+    (run) => curveOf(run, { ...options, seeds: options.seeds ?? seeds.length }) ?? [],
+  );
   if (curves.length < 2) return curves.at(0) ?? null;
   const endOf = ({ x }: Curve): number => x.at(-1) ?? 0;
   const longestFirst = curves.toSorted((a, b) => endOf(b) - endOf(a));
