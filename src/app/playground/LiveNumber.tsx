@@ -26,7 +26,7 @@ function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined)
   });
 }
 
-/** The same in a few words, which follow the figure's name. Undefined where “now” or “so far” says enough. */
+/** The same in a few words, which follow the figure's name. Undefined where “lately” or “so far” says enough. */
 function nameRecentPeriod({ document, horizon }: Snapshot, span: Span | undefined): string | undefined {
   if (!span?.seconds) return span?.restarted ? ' since the change' : undefined;
   const seconds = formatTime(span.seconds, horizon).replace(' ', '\u00a0');
@@ -52,6 +52,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const isSoFar = figure?.span
     ? !figure.span.seconds
     : document.view.window === 0 || mainFigure !== undefined;
+  const present = figure?.span ? 'lately' : 'now';
   // "So far" would read oddly after a time such as "Time to full coverage".
   const isOneTime = metric.id === mainFigure && metric.unit === 's' && !metric.cumulative && !figure?.span;
   const method = [
@@ -63,7 +64,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
     <p className="playground-number" title={method.filter(Boolean).join(', ')}>
       <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
       <span>
-        {!isOneTime && <b>{isSoFar ? 'so\u00a0far ' : 'now '}</b>}
+        {!isOneTime && <b>{isSoFar ? 'so\u00a0far' : present} </b>}
         {document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
         {recent}
         {figure?.spansChange && ', since start'}
