@@ -55,7 +55,7 @@ const compareTeam = contrast(
     if (relation === 'behind' && explains(STATE_LOST))
       return `the team loses track at handoffs, and solves ${together} of tasks to one agent’s ${alone}`;
     const team = relation === 'ahead' && explains(OVERLOOKED) ? 'a team misses fewer parts: it' : 'the team';
-    return `${team} solves ${together} of tasks, and one agent ${alone}. The team uses ${multiple(TOKENS, group, single)} tokens`;
+    return `${team} solves ${together} of tasks to one agent’s ${alone}, and uses ${multiple(TOKENS, group, single)} tokens`;
   },
 );
 

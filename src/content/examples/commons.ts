@@ -39,8 +39,13 @@ function describeCatch(own: Reading, other: Reading): string {
   const boats = numberOf(own, 'agents');
   const isSame = relationOf(CATCH, own, other) === 'tied' || formatCatch(own) === formatCatch(other);
   if (!isSame && numberOf(own, FEE) === 0 && own.value(CATCH) < other.value(CATCH) / 2) {
-    const remedy = `If ${describeFee(numberOf(other, FEE))}, they catch ${formatCatch(other)}`;
-    return conclude(own, CATCH, 'No', `${boats} boats overfish and catch ${formatCatch(own)}. ${remedy}`);
+    const remedy = `If ${describeFee(numberOf(other, FEE))}, it catches ${formatCatch(other)}`;
+    return conclude(
+      own,
+      CATCH,
+      'No',
+      `a fleet of ${boats} catches only ${formatCatch(own)} a day. ${remedy}`,
+    );
   }
   const rival = isSame
     ? 'whatever the fee'

@@ -137,7 +137,7 @@ export const communicationExamples: Example[] = defineExamples([
     mainFigure: ELAPSED,
     figures: [COVERAGE],
     labels: {
-      [ELAPSED]: 'Time taken so far',
+      [ELAPSED]: 'Time taken',
       [COVERAGE]: 'Agents reached',
       [SENT]: 'Messages sent or queued',
     },

@@ -31,8 +31,8 @@ function compareClusters(all: Reading, majority: Reading, small: Reading): strin
   const agents = numberOf(all, 'agents');
   if (agents <= SMALL_CLUSTER || relationOf(IN_TIME, all, small) !== 'behind')
     return compareQuorums(all, majority);
-  const facts = `${agents} agents answer ${all.text(IN_TIME)} of requests in time. If a majority will do, they answer ${majority.text(IN_TIME)}`;
-  return conclude(all, IN_TIME, 'Yes, if all are needed', facts);
+  const facts = `if all ${agents} agents must be up, only ${all.text(IN_TIME)} of answers are in time. If a majority will do, ${majority.text(IN_TIME)} are`;
+  return conclude(all, IN_TIME, 'Yes', facts);
 }
 
 function compareOutages(monolith: Reading, services: Reading): string {

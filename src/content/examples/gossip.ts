@@ -101,7 +101,7 @@ export const gossipExamples: Example[] = defineExamples([
     nameRun: (setting) => (setting('topology.rewired') === 0 ? 'Nothing rewired' : undefined),
     mainFigure: 'environment.elapsed',
     figures: ['environment.spread'],
-    labels: { 'environment.elapsed': 'Time taken so far', 'environment.spread': 'Agents reached' },
+    labels: { 'environment.elapsed': 'Time taken', 'environment.spread': 'Agents reached' },
     stillAt: 15,
     slidersReplayFrom: 15,
     keywords: 'Watts–Strogatz, ring lattice, topology, diameter',

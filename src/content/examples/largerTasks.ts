@@ -16,7 +16,7 @@ function describeTeams(...runs: Reading[]): string {
     const subject = agents === 1 ? 'one agent finishes' : `${agents} agents finish`;
     return `${subject} ${steps === MAX_STEPS ? 'at least ' : qualifier}${count(steps, 'step')}`;
   };
-  const first = `${describe(smallest)} in time`;
+  const first = `by the deadline, ${describe(smallest)}`;
   if (!team) return asSentence(first);
   const gain = team.value(LARGEST) / smallest.value(LARGEST);
   const growth = numberOf(team, 'agents') / numberOf(smallest, 'agents');

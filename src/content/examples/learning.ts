@@ -58,7 +58,7 @@ function describeKnowing(...runs: Reading[]): string {
   const [sharing, lone] = runs.map(
     (run) => ({ 0: 'none', 100: 'all' })[run.value(KNOWING)] ?? run.text(KNOWING),
   );
-  return `${sharing} of the agents that share know the way, and so far ${lone} of the lone ones`;
+  return `${sharing} of the sharing agents know the way, and ${lone} of the lone ones do${lone === 'none' ? ' yet' : ''}`;
 }
 
 /** Compares the groups once all who share know the way in every seed, or else at the end. */

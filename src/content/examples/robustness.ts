@@ -101,7 +101,7 @@ export const robustnessExamples: Example[] = defineExamples([
     title: 'Error correction on a lossy network',
     question: 'Can a message survive lost packets?',
     description:
-      'An update travels down a tree, and lost packets stay lost. One run sends it in fragments, with spare ones called parity.',
+      'An update travels down a tree, and lost packets stay lost. One run is slower: it sends spare fragments, called parity.',
     summary:
       'A Reed–Solomon code adds parity fragments, so that an update crosses a lossy tree, at the price of more data.',
     answer: {
@@ -141,7 +141,6 @@ export const robustnessExamples: Example[] = defineExamples([
       controls: ['agents', 'network.loss', 'remedies.0.parts', 'remedies.0.spares'],
       pace: 0.22,
       // The first branch of the plain tree has been cut off.
-      start: 1.2,
       duration: 3.5,
     },
   },
@@ -230,7 +229,7 @@ export const robustnessExamples: Example[] = defineExamples([
           (run) => run.value(MISSED) >= NOTABLE_FAILURES && run.value('rate:architecture.timeouts') >= 1,
         );
         // The runs differ only in their retries, so these are the cause if just one recovers.
-        const verdict = ['Both systems recover', 'Retries keep it going', 'Neither recovers'][
+        const verdict = ['Both systems recover', 'Retries outlast the spike', 'Neither recovers'][
           overloaded.length
         ];
         const budget = formatShare(Number(other.setting('architecture.retryBudget')), 2);
@@ -239,7 +238,7 @@ export const robustnessExamples: Example[] = defineExamples([
             own,
             MISSED,
             verdict,
-            'with no retry budget the system stays overloaded, and with one it recovers',
+            'the system stays overloaded without a retry budget, and recovers with one',
           );
         const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
         return conclude(own, MISSED, verdict, facts);

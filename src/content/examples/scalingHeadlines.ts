@@ -252,11 +252,11 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     const saving = formatShare(1 - winner.last.mean / loser.last.mean);
     const verdict =
       winner === plan
-        ? `even a quick plan finishes about ${saving} sooner`
+        ? `the jobs finish about ${saving} sooner with a quickly made plan than without`
         : `a plan loses: without one, the jobs finish about ${saving} sooner`;
     return [
       local.trend === 'rises' && plan.trend === 'rises' && 'Larger shops lose more time waiting.',
-      `With ${plan.last.size} machines, ${beats(winner, loser) ? `${verdict} on average` : 'a plan makes no clear difference'}.`,
+      `With ${plan.last.size} machines, ${beats(winner, loser) ? verdict : 'a plan makes no clear difference'}.`,
     ];
   }),
   recommenders: headline('environment.optimal', (sharing, alone) => [

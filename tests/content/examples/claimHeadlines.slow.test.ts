@@ -13,7 +13,7 @@ it.each<[string, string, Value, RegExp]>([
     'larger-tasks',
     'environment.parallelShare',
     0,
-    /^One agent finishes 14 steps in time, and 64 agents finish only 11 steps/,
+    /^By the deadline, one agent finishes 14 steps, and 64 agents finish only 11 steps/,
   ],
   ['larger-tasks', 'environment.parallelShare', 1, /64 agents finish at least 200 steps\.$/],
   ['commons', 'agents', 6, /a fleet of 6 catches 3\.6\stonnes, whatever the fee\.$/],

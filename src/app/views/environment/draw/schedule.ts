@@ -176,10 +176,10 @@ function drawFinish(
 ): void {
   const x = scale(finish);
   const gap = scale(rival) - x;
-  const fill = resolveColour(palette, hueColours[gap > 0 ? 'green' : 'wrong']);
+  const fill = resolveColour(palette, hueColours[gap > 0 ? 'grey' : 'wrong']);
   surface.path({ fill, opacity: 0.45 }, (path) => path.rect(x, top, gap, bottom - top));
   surface.path({ stroke: palette.ink, width: 3 }, (path) => segment(path, x, top - 2, x, bottom));
-  const difference = `${formatTime(Math.abs(rival - finish), finish)} ${gap > 0 ? 'ahead' : 'behind'}`;
+  const difference = `${formatTime(Math.abs(rival - finish), finish, 2)} ${gap > 0 ? 'ahead' : 'behind'}`;
   const [text, style] =
     Math.abs(gap) < 1
       ? [`Finished at ${formatMoment(finish)}`, { ...HEADER_FONT, fill: palette.ink }]

@@ -21,7 +21,7 @@ const MACHINE_WIDTH = 0.84;
 const COPY = { width: 0.7, fill: 0.93 };
 /** The share of the width that the names of the rows take. */
 const NAMES_SHARE = 0.15;
-/** From this share of the workers on, the callout is about those that cannot start. */
+/** If this share of the workers cannot start, the callout says why. */
 const NOTABLE_SHARE = 0.25;
 
 /** The service that needs the most memory, in GB. */
@@ -72,7 +72,7 @@ function describeWorkers(deployment: Deployment): { text: string; note?: string;
   const { service, size } = findLargest(deployment);
   const isCause = 2 * size > Math.max(...state.memoryPerCopy);
   return {
-    text: `${blocked} of ${total} workers cannot start`,
+    text: `Only ${total - blocked} of ${total} workers can start`,
     note: isCause ? `because ${serviceName(values, service)} fills the memory` : 'because the memory is full',
     colour: 'wrong',
   };

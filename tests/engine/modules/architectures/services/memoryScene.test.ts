@@ -7,11 +7,15 @@ const [{ document }] = hotServiceExamples;
 
 // A copy of the monolith needs 6 GB for its services and 0.5 GB for its runtime. A machine has four workers.
 it.each([
-  { machineMemory: 16, copies: 2, callout: '2 of 4 workers cannot start because Inventory fills the memory' },
+  {
+    machineMemory: 16,
+    copies: 2,
+    callout: 'Only 2 of 4 workers can start because Inventory fills the memory',
+  },
   {
     machineMemory: 19.5,
     copies: 3,
-    callout: '1 of 4 workers cannot start because Inventory fills the memory',
+    callout: 'Only 3 of 4 workers can start because Inventory fills the memory',
   },
   { machineMemory: 32, copies: 4, callout: '4 of 4 workers can start' },
 ])('draws $copies copies of the monolith in $machineMemory GB', ({ machineMemory, copies, callout }) => {

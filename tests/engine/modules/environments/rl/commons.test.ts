@@ -58,7 +58,7 @@ it('draws each boat’s catch and loss in proportion', () => {
   const { points, landmarks = [] } = boatsScene(state, host, values);
   const heights = (name: string): number[] =>
     points.flatMap((one) => (one.name === name ? (one.room?.[1] ?? []) : []));
-  expect(landmarks.map(({ text }) => text)).toEqual(['3 at sea', '1 in port']);
+  expect(landmarks.map(({ text }) => text)).toEqual(['3 at sea today', '1 in port']);
   expect(heights('Pays a fee')).toHaveLength(3);
   expect(heights('Catch')).toHaveLength(3);
   expect(heights('Catch')[0] / heights('Lost to other boats')[0]).toBeCloseTo(3);

@@ -58,7 +58,7 @@ export function boatsScene(crowd: Crowd, { alive }: Host, values: Values): PlotS
     caption: 'a column is what a boat would catch alone',
     isLabelled: true,
     totals: {
-      label: 'Whole fleet’s mean catch',
+      label: 'The fleet’s catch on an average day',
       minScale: 4 * alone,
       bars: [[{ label: 'Tonnes', colour: CATCH.colour, metric: 'environment.total' }]],
     },
@@ -67,7 +67,7 @@ export function boatsScene(crowd: Crowd, { alive }: Host, values: Values): PlotS
     lines: sails,
     points,
     landmarks: [
-      { at: [0, 0.03], text: `${atSea.length} at sea`, isLarge: true, anchor: 'start' },
+      { at: [0, 0.03], text: `${atSea.length} at sea today`, isLarge: true, anchor: 'start' },
       { at: [1, 0.03], text: `${inPort} in port`, isLarge: true, anchor: 'end' },
     ],
     data: [{ 'At sea': atSea.length, 'In port': inPort, 'Catch per boat': alone - loss }],

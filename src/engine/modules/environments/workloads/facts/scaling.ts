@@ -15,7 +15,7 @@ export const spreadingScaling = (): Scaling => ({
       id: 'messages',
       label: 'Messages until all know',
       unit: '',
-      help: 'Messages sent until one update has reached every agent.',
+      help: 'Messages sent until the news has reached every agent.',
       kind: 'cost',
       metric: 'world.sent',
       laws: TRAFFIC_LAWS,
