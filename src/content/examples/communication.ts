@@ -57,9 +57,12 @@ const compareSpread = (gossip: Reading, broadcast: Reading): string | undefined 
     ? compareTimes(gossip, broadcast)
     : `Gossip reaches ${describeReach(gossip)}, and broadcast ${describeReach(broadcast)}.`;
 
-/** Without loss, only its sender's crash ends a broadcast early. */
+/** Without loss, a broadcast that ends early after a crash has lost its sender. */
 const isStranded = (run: Reading): boolean =>
-  numberOf(run, 'network.loss') === 0 && run.value(COVERAGE) < 90 && !keepsRising(run, 'world.delivered');
+  run.value('world.alive') < numberOf(run, 'agents') &&
+  numberOf(run, 'network.loss') === 0 &&
+  run.value(COVERAGE) < 90 &&
+  !keepsRising(run, 'world.delivered');
 
 export const communicationExamples: Example[] = defineExamples([
   {

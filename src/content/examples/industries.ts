@@ -207,6 +207,7 @@ export const industryExamples: Example[] = defineExamples([
     suggestion: 'let the machines break down.',
     action: { set: { [BREAKS_DOWN]: true } },
     mainFigure: TIME_TAKEN,
+    figures: ['environment.operations'],
     labels: {
       agents: 'Machines',
       'environment.operations': 'Work done',

@@ -49,7 +49,7 @@ describe('the sentence after a crash', () => {
   it('reports a clear fall of a settled mean, in place of its lead', () => {
     const most = Array.from({ length: 14 }, (_, agent) => agent);
     expect(stateAt(crash('how-far', 4, most), 12)).toMatch(
-      /^After the crash, “.+” has worsened from \d+\/s to \d+\/s\.$/,
+      /^For now, “.+” has worsened from \d+\/s to \d+\/s\.$/,
     );
   });
 
@@ -63,6 +63,17 @@ describe('the sentence after a crash', () => {
     const scenario = { ...document.scenario, agents: 23 };
     expect(stateAt({ ...document, scenario, commands }, 156)).toMatch(
       /^For now, “23 agents” has worsened from /,
+    );
+  });
+
+  it('does not call a stopwatch worse for running on', () => {
+    const { document } = findExample('manufacturing');
+    const commands = [
+      { time: 60, do: 'crash', agent: 1 } as const,
+      { time: 61, do: 'recover', agent: 1 } as const,
+    ];
+    expect(stateAt({ ...document, commands }, 3 * 3600)).toMatch(
+      /^For now, .*: \d+\smin against \d+\smin\.$/,
     );
   });
 

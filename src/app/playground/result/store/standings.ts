@@ -38,7 +38,7 @@ export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | u
   const { document } = snapshot;
   const action = findAction(catalog, document);
   const chart = chooseFigure(catalog, snapshot);
-  const { better, unit, label = '' } = snapshot.describe(0, chart) ?? {};
+  const { better, unit, cumulative, label = '' } = snapshot.describe(0, chart) ?? {};
   if (!action || !better) return undefined;
   const sign = better === 'more' ? 1 : -1;
   const text = ({ value }: Figure): string => formatReading(value, unit).replace(' ', '\u00a0');
@@ -58,24 +58,27 @@ export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | u
   const absent = runs.find(({ now, isDown }) => isDown || Number.isNaN(now.value));
   if (absent) return `${opening} ${absent.name} has ${absent.isDown ? 'no agent left' : 'no result yet'}.`;
 
-  // A mean since the start has settled, so its fall is the action's doing. It would keep its lead for long.
-  const fallen = runs.find(({ now, before }) => now.span?.seconds === 0 && relate(now, before) === 'behind');
-  if (fallen)
-    return `${opening} ${fallen.name} has worsened from ${text(fallen.before)} to ${text(fallen.now)}.`;
   const [best, next] = runs.toSorted((a, b) => sign * (b.now.value - a.now.value));
+  // A fall matters if it cost the lead, or if a mean since the start hides it. A total or a stopwatch can only rise.
+  const fallen = runs.find(
+    ({ now, before }) =>
+      relate(now, before) === 'behind' &&
+      (now.span !== undefined || !(cumulative || unit === 's')) &&
+      (now.span?.seconds === 0 || relate(before, best.before) === 'ahead'),
+  );
+  // It may have another cause, so it is not tied to the action.
+  if (fallen)
+    return `For now, ${fallen.name} has worsened from ${text(fallen.before)} to ${text(fallen.now)}.`;
   if (runs.length === 1) {
     const trend = relate(best.now, best.before) === 'behind' ? 'has worsened' : 'is holding up';
     return `${opening} the ${inSentence(label)} ${trend}.`;
   }
-  // A change of places may have another cause, so it is not tied to the action.
-  const [former] = runs.toSorted((a, b) => sign * (b.before.value - a.before.value));
-  if (former !== best && relate(former.now, former.before) === 'behind')
-    return `For now, ${former.name} has worsened from ${text(former.before)} to ${text(former.now)}.`;
   const figures = `${text(best.now)} against ${text(next.now)}${runs.length > 2 ? ` for ${next.name}` : ''}`;
   const lead = relate(best.now, next.now);
   if (lead === 'tied') return `For now, the designs are close: ${figures}.`;
   if (lead !== 'ahead') return `For now, ${best.name} leads, perhaps by chance: ${figures}.`;
-  if (former !== best || relate(best.before, next.before) !== 'ahead')
-    return `For now, ${best.name} leads: ${figures}.`;
-  return `${opening} ${best.name} still leads: ${figures}.`;
+  const hadLead = runs.every((run) => run === best || relate(best.before, run.before) === 'ahead');
+  return hadLead
+    ? `${opening} ${best.name} still leads: ${figures}.`
+    : `For now, ${best.name} leads: ${figures}.`;
 }
