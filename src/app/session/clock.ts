@@ -25,8 +25,8 @@ const CATCH_UP_INTERVAL = 0.3;
 const RELIEF = { rise: 0.3, fall: 0.02, max: 0.045 };
 /** Real seconds between a playing run's updates. Pictures move on every frame, since they are drawn for the clock's time. */
 const UPDATE_INTERVAL = 0.03;
-/** Playback is choppy while frames take longer than this on average, in real seconds. */
-const SMOOTH_FRAME = 0.019;
+/** Playback is choppy while frames take this many times as long as at 60 a second, or at a slower display's rate. */
+const CHOPPY_RATIO = 1.15;
 
 export interface ClockStatus {
   /** Simulated seconds, updated ten times a second. Canvases use `onFrame` instead. */
@@ -89,6 +89,7 @@ export class PlaybackClock {
   private lastFrameAt: number | null = null;
   /** The real seconds and the frames since `status` was updated. */
   private sinceStatus = { seconds: 0, frames: 0 };
+  private shortestFrame = Infinity;
   /** Moving average of simulated seconds per real second. */
   private recentRate = 0;
   /** The seconds that have passed in the present interval of `SPEED_INTERVAL`. */
@@ -194,6 +195,7 @@ export class PlaybackClock {
     if (this.isRunning) this.advance(seconds);
     this.sinceStatus.seconds += seconds;
     this.sinceStatus.frames += 1;
+    if (seconds > 0) this.shortestFrame = Math.min(this.shortestFrame, seconds);
     const wasCatchingUp = this.status.getState().caughtUp !== null;
     if (!this.isRunning || wasCatchingUp || this.sinceStatus.seconds >= STATUS_INTERVAL) this.updateStatus();
     this.frames.notify(this.time);
@@ -265,7 +267,7 @@ export class PlaybackClock {
       caughtUp,
       end: Math.max(time, this.end),
       ended: time >= this.finalTime,
-      isChoppy: this.isRunning && seconds > SMOOTH_FRAME * frames,
+      isChoppy: this.isRunning && seconds > CHOPPY_RATIO * Math.max(1 / 60, this.shortestFrame) * frames,
     });
   }
 

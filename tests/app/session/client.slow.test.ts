@@ -217,6 +217,8 @@ describe('the playback clock', () => {
       for (let frame = 0; frame < frames; frame++) clock.tick(1 / frames);
       return { updates: seek.mock.calls.length, isChoppy: clock.status.getState().isChoppy };
     };
+    // Until it has shown a shorter frame, the display may be that slow.
+    expect(play(30).isChoppy).toBe(false);
     play(60);
     expect(play(60)).toEqual({ updates: 30, isChoppy: false });
     expect(play(30)).toEqual({ updates: 30, isChoppy: true });
