@@ -265,7 +265,7 @@ export interface ScheduleFlight {
 export interface Schedule {
   /** Written above the lanes, if the scene has several schedules. */
   label: string;
-  /** A summary lane comes last, and is higher and bold. If not all names fit, `isNamed` lanes come first. */
+  /** A summary lane is higher and bold. If not all names fit, `isNamed` lanes come first. */
   lanes: readonly {
     name: string;
     /** Written beside the lane in place of its name. */

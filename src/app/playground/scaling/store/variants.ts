@@ -51,9 +51,9 @@ export function listVariants(catalog: Catalog, document: PlaygroundDocument): Va
 function listAlternatives(catalog: Catalog, run: RunSpec, { path, options }: Alternatives): Variant[] {
   const current = findParameter(catalog, run.scenario, path)?.value;
   // The options run from least to most. The least is a mere baseline, and so comes last.
-  const [least, ...others] = Object.entries(options);
+  const listed = Object.entries(options);
   // Named by its value, an alternative has the same studies whichever one is running.
-  const variants = [...others, least].map(([value, label], colourIndex) => ({
+  const variants = [...listed.slice(1), ...listed.slice(0, 1)].map(([value, label], colourIndex) => ({
     label,
     colourIndex,
     design: value,

@@ -227,15 +227,20 @@ function drawSchedules(
   for (const schedule of schedules) {
     const bottom = top + laneHeight * countLanes(schedule);
     const rows = new Map<number, number>();
-    for (const [lane, { isSummary }] of schedule.lanes.entries())
-      rows.set(lane, top + (lane + (isSummary ? SUMMARY_LANES : 1) / 2) * laneHeight);
+    let above = 0;
+    for (const [lane, { isSummary, agent }] of schedule.lanes.entries()) {
+      const span = isSummary ? SUMMARY_LANES : 1;
+      rows.set(lane, top + (above + span / 2) * laneHeight);
+      areas.push(
+        agentArea(context, agent, { ...plot, y: top + above * laneHeight, height: span * laneHeight }),
+      );
+      above += span;
+    }
     surface.path({ stroke: palette.grid }, (path) => {
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     drawLaneNames(surface, palette, lanes, schedule);
-    for (const [lane, { agent }] of schedule.lanes.entries())
-      areas.push(agentArea(context, agent, { ...plot, y: top + lane * laneHeight, height: laneHeight }));
     areas.push(drawBars(surface, painter, palette, lanes, schedule));
     drawBracket(surface, palette, lanes, schedule);
     drawBriefFailures(painter, lanes, schedule);
