@@ -83,26 +83,36 @@ it('a rejected result travels back, and is noted only from its review on', () =>
   }
 });
 
-/** The steps of the tiles that are shown between the task and the answer at the end. */
-function stepsBesideWorkers(replay: TaskReplay): number[] {
+/** The tiles that are shown between the task and the answer at the end. */
+function tilesBesideWorkers(replay: TaskReplay) {
   const { script, plan } = stage(replay, { ...WIDE, height: 300 });
   const [task, answer] = script.trays;
-  return script.tiles
+  const tiles = script.tiles
     .filter((tile) => isShown(tile, plan.duration))
-    .filter(({ route: [{ x }] }) => x > task.x + task.width && x < answer.x)
-    .map(({ step }) => step);
+    .filter(({ route: [{ x }] }) => x > task.x + task.width && x < answer.x);
+  return { script, tiles };
 }
 
 it.each([team('centralized', 4), team('single', 1)])('a finished part is only in the answer', (scenario) => {
   const { replays } = runTasks(scenario);
   expect(replays).toHaveLength(TASKS);
-  expect(replays.flatMap(stepsBesideWorkers)).toEqual([]);
+  expect(replays.flatMap((replay) => tilesBesideWorkers(replay).tiles)).toEqual([]);
 });
 
 it('a result also stays beside a worker that was chosen for its skill', () => {
   const overrides = { population: { id: 'specialists', kinds: 4 }, architecture: { tries: 'once' } };
-  const [replay] = runTasks(team('centralized', 5, overrides)).replays;
-  expect(stepsBesideWorkers(replay).sort()).toEqual(replay.attempts.map(({ step }) => step).sort());
+  const { replays } = runTasks(team('centralized', 5, overrides));
+  expect(replays).toHaveLength(TASKS);
+  for (const replay of replays) {
+    const { script, tiles } = tilesBesideWorkers(replay);
+    const shown = tiles.map(({ step, look, route: [{ y }] }) => [
+      step,
+      script.discs.find((disc) => !disc.decides && disc.y === y)?.agent,
+      look.state === 'right',
+    ]);
+    const made = replay.attempts.map(({ step, agent, result }) => [step, agent, result === RIGHT]);
+    expect(shown.sort()).toEqual(made.sort());
+  }
 });
 
 it('says that the team noticed the part that a single agent overlooks', () => {
