@@ -140,7 +140,6 @@ export const robustnessExamples: Example[] = defineExamples([
       scaling: { measure: 'coverage', to: 128 },
       controls: ['agents', 'network.loss', 'remedies.0.parts', 'remedies.0.spares'],
       pace: 0.22,
-      // The first branch of the plain tree has been cut off.
       duration: 3.5,
     },
   },

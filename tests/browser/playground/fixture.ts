@@ -1,11 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
-import {
-  closeMenu,
-  openMenu,
-  reach,
-  reachParameter,
-} from '../../../src/node/generate/screenshots/controls.ts';
+import { openMenu, reach, reachParameter } from '../../../src/node/generate/screenshots/controls.ts';
 import { Driver } from '../../../src/node/generate/screenshots/driver.ts';
 import { test as base, expect } from '../lab.ts';
 
@@ -13,6 +8,10 @@ export { expect };
 
 const moduleFamilies = ['Learner', 'Architecture', 'Protocol', 'Environment', 'Population', 'Topology'];
 const unitFactors: Record<string, number> = { ms: 0.001, min: 60, h: 3600 };
+
+export async function closeMenu(page: Page): Promise<void> {
+  if ((await page.locator('.menu:popover-open').count()) > 0) await page.keyboard.press('Escape');
+}
 
 /** Adds the controls and readings that only tests need. */
 export class PlaygroundDriver extends Driver {

@@ -1,8 +1,8 @@
 import type { Locator } from '@playwright/test';
 import { murmuration } from '../../helpers/command.ts';
 import { findings } from '../axe.ts';
-import { closeMenu, reach } from '../../../src/node/generate/screenshots/controls.ts';
-import { expect, type PlaygroundDriver, test } from '../playground/fixture.ts';
+import { reach } from '../../../src/node/generate/screenshots/controls.ts';
+import { closeMenu, expect, type PlaygroundDriver, test } from '../playground/fixture.ts';
 
 /** A point of the picture, as shares of its width and height. */
 type Spot = readonly [number, number];

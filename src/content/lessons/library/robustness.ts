@@ -111,7 +111,7 @@ export const robustness: BuiltInLesson = {
           ],
           hint: 'More data fragments make every fragment smaller, the parity fragments too.',
           explanation:
-            'A small parity fragment can replace any lost one, so a code protects more per byte than copies do. The enlarged agent shows which fragments it used: teal is parity.',
+            'A small parity fragment can replace any lost one, so a code protects more per byte than copies do. The enlarged agent shows which fragments it used: green is parity.',
           solution: { set: { 'remedies.0.parts': 4, 'remedies.0.spares': 4 } },
         },
         notes:

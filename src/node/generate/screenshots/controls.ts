@@ -20,10 +20,6 @@ export async function openMenu(page: Page, name: string | RegExp): Promise<Locat
 
 export const openViewMenu = (page: Page): Promise<Locator> => openMenu(page, VIEW_MENU);
 
-export async function closeMenu(page: Page): Promise<void> {
-  if ((await page.locator('.menu:popover-open').count()) > 0) await page.keyboard.press('Escape');
-}
-
 /** A button or drop-down, after opening the menu that holds it if it is not on the screen. */
 export async function reach(
   page: Page,
