@@ -1,5 +1,5 @@
 import { isPauseDue } from '../../contract/resumable.ts';
-import { number } from '../../contract/params.ts';
+import { percentage } from '../../contract/params.ts';
 import { EdgeSet } from './build/edgeSet.ts';
 import { checkAgentCount, EDGES_PER_YIELD } from './build/edges.ts';
 import { neighboursPerSideParam, clampNeighbours, ringSizeWarnings, ringEdges } from './build/ringLattice.ts';
@@ -9,14 +9,10 @@ import type { Topology } from '../../contract/topology.ts';
 
 const params = {
   eachSide: neighboursPerSideParam(2),
-  shortcuts: number({
+  shortcuts: percentage({
     label: 'Shortcut probability',
     help: 'Probability, per ring edge, of adding a shortcut between two random agents.',
     default: 0.1,
-    min: 0,
-    max: 1,
-    step: 0.01,
-    percent: true,
   }),
 };
 

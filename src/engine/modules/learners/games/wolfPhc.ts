@@ -1,4 +1,4 @@
-import { number } from '../../../contract/params.ts';
+import { number, percentage } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { maxValue, sampleIndex } from '../shared/actionSelection.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
@@ -40,14 +40,10 @@ const params = {
     scale: 'log',
     live: true,
   }),
-  epsilon: number({
+  epsilon: percentage({
     label: 'Exploration rate',
     help: 'Probability ε of a random action.',
     default: 0.05,
-    percent: true,
-    min: 0,
-    max: 1,
-    step: 0.01,
     live: true,
   }),
   ...rlParams,

@@ -1,4 +1,4 @@
-import { number } from '../../../contract/params.ts';
+import { percentage } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import type { MatrixCell } from '../../../contract/scene.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
@@ -62,14 +62,10 @@ const rule: ExchangeRule = {
 };
 
 const params = {
-  share: number({
+  share: percentage({
     label: 'Initial support for A',
     help: 'Share of agents that vote A, drawn at random and rounded to whole agents; the others vote B.',
     default: 0.55,
-    min: 0,
-    max: 1,
-    step: 0.01,
-    percent: true,
   }),
   ...pairwiseParams,
 };

@@ -1,4 +1,4 @@
-import { choice, number, toggle } from '../../../../contract/params.ts';
+import { choice, number, percentage, toggle } from '../../../../contract/params.ts';
 
 export type Aggregation = 'concatenate' | 'alike' | 'record';
 
@@ -55,15 +55,11 @@ export const aggregationParams = {
     live: true,
     when: { key: 'splitsBudget', is: [true] },
   }),
-  contamination: number({
+  contamination: percentage({
     label: 'Error spread in concatenation',
     words: 'error amplification, contamination, unchecked concatenation',
     help: 'Probability that another agent’s wrong result spoils a correct step when answers are concatenated.',
     default: 0,
-    min: 0,
-    max: 1,
-    step: 0.01,
-    percent: true,
     live: true,
     when: { key: 'voting', is: ['concatenate'] },
   }),

@@ -1,4 +1,4 @@
-import { choice, integer, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, percentage, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import type { Incentive } from '../incentives/params.ts';
 import { stoppingParams, type StoppingRule } from './stopping.ts';
 import { testParams } from './verification.ts';
@@ -42,26 +42,18 @@ export const teamParams = {
     unit: 's',
     live: true,
   }),
-  overlook: number({
+  overlook: percentage({
     label: 'Overlooked subtasks (fitted)',
     words: 'omission, coverage, missed work',
     help: 'Probability that an agent overlooks a parallel subtask, capped at its mean step error rate. A team misses a subtask only if all its agents do. Fitted to arXiv:2512.08296.',
     default: 0.09,
-    min: 0,
-    max: 1,
-    step: 0.01,
-    percent: true,
     live: true,
   }),
-  stateLoss: number({
+  stateLoss: percentage({
     label: 'State loss per handoff (fitted)',
     words: 'context fragmentation, lost context, sequential dependency',
     help: 'Probability that state is lost when a sequential step goes to another agent than the step before it, which makes the step wrong. Fitted to arXiv:2512.08296.',
     default: 0.28,
-    min: 0,
-    max: 1,
-    step: 0.01,
-    percent: true,
     live: true,
   }),
   ...testParams,
@@ -87,15 +79,11 @@ export const teamParams = {
     step: 0.05,
     live: true,
   }),
-  handoffLoss: number({
+  handoffLoss: percentage({
     label: 'Handoff loss',
     words: 'handoff, information loss',
-    percent: true,
     help: 'Probability that a step fails because one of its inputs came from another agent. The default is an assumption, and too high for coding agents that share files.',
     default: 0.1,
-    min: 0,
-    max: 1,
-    step: 0.01,
     live: true,
   }),
   eachKnows: toggle({
