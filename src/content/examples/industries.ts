@@ -218,7 +218,7 @@ export const industryExamples: Example[] = defineExamples([
     sliderRanges: { 'environment.jobs': [4, 20] },
     nameRun: (setting) => (setting('environment.rule') === 'plan' ? 'Central plan' : 'No plan'),
     stillAt: 7200,
-    replayAt: 2.4 * HOUR,
+    replayAt: 2.6 * HOUR,
     slidersReplayFrom: 0,
     keywords: 'factory, production, makespan, Gantt chart, breakdown, ft06',
     scenario: {

@@ -89,7 +89,7 @@ it('states this run after a manual action, until Reset', async () => {
   await controller.clock.seek(1);
   await controller.send({ do: 'crash', agent: 2 });
   const headline = await settled();
-  expect(headline?.text).toMatch(/^By the end of this run, /);
+  expect(headline?.text).toMatch(/^In this run, a majority is still running/);
   await controller.clock.seek(2.5);
   expect(await settled()).toBe(headline);
   await controller.reset();
