@@ -70,7 +70,7 @@ describe('the sentence after a crash', () => {
     const { document } = findExample('manufacturing');
     const commands = [
       { time: 60, do: 'crash', agent: 1 } as const,
-      { time: 61, do: 'recover', agent: 1 } as const,
+      { time: 61, do: 'restart', agent: 1 } as const,
     ];
     expect(stateAt({ ...document, commands }, 3 * 3600)).toMatch(
       /^For now, .*: \d+\smin against \d+\smin\.$/,
