@@ -38,6 +38,8 @@ import { type RunCurves, useRunCurves } from './useRunCurves.ts';
 
 /** A line has left its peak once it is below this share of it. */
 const PAST_PEAK_SHARE = 0.9;
+/** While more seeds are to come, the band of fewer than these would only fill the plot. */
+const MIN_BAND_SEEDS = 6;
 
 /** The chart itself, then the other charts of the same quantity, whose range its y-axis must cover too. */
 function useChartGroup(metric: MetricInfo): string[] {
@@ -63,12 +65,16 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const document = usePlayground('document');
   const previousRun = usePlayground('previousRun');
   const variants = useMemo(() => listVariants(catalog, document), [catalog, document]);
+  const isEarly = useStore(
+    useController().background.store,
+    ({ runs, remaining }) => remaining > 0 && (runs.at(0)?.seeds.length ?? 0) < MIN_BAND_SEEDS,
+  );
   // The stage and the curve beside it state the margins. The bands of a mean's first tasks would fill the plot.
-  const noBand = isStaged(catalog, document) && { low: undefined, high: undefined };
+  const noBand = (isEarly || isStaged(catalog, document)) && { low: undefined, high: undefined };
   const series = useRunLabels().flatMap((label, index): ChartSeries[] => {
     // A run that is not on the stage has no line beside it.
     const curve = document.view.main === 'stage' && index > 0 ? null : shown[index];
-    const colour = runColour(variants[index].colourIndex);
+    const colour = runColour(variants.at(index)?.colourIndex ?? index);
     return curve ? [{ ...curve, ...noBand, label, colour, live: curve === live }] : [];
   });
   const isMeanOfSingleRun = shown.length === 1 && shown[0] !== live;
