@@ -193,6 +193,7 @@ export class PlaybackClock {
   /** Runs one frame that took `seconds` of real time. In a browser the clock calls this itself. */
   tick(seconds: number): void {
     if (this.isRunning) this.advance(seconds);
+    else this.advanceAwaitedRuns();
     this.sinceStatus.seconds += seconds;
     this.sinceStatus.frames += 1;
     if (seconds > 0) this.shortestFrame = Math.min(this.shortestFrame, seconds);
@@ -210,9 +211,23 @@ export class PlaybackClock {
     return Math.min(...this.sources.map(({ readyUntil }) => readyUntil));
   }
 
+  /** The time that every run must reach before playback goes on. */
+  private get awaitedTime(): number {
+    return Math.min(this.jumpTime, this.time);
+  }
+
+  private get awaitedRuns(): RunSource[] {
+    return this.sources.filter(({ readyUntil }) => readyUntil < this.awaitedTime);
+  }
+
   private get caughtUp(): number | null {
-    const goal = Math.min(this.jumpTime, this.time);
-    return this.readyUntil < goal ? this.readyUntil / goal : null;
+    return this.awaitedRuns.length > 0 ? this.readyUntil / this.awaitedTime : null;
+  }
+
+  /** Every frame that waits asks the runs that it waits for, so no cause of the wait can leave one of them idle. */
+  private advanceAwaitedRuns(): void {
+    const { playing, isSuspended } = this.status.getState();
+    if (!isSuspended) for (const source of this.awaitedRuns) void source.seek(this.time, playing);
   }
 
   private get end(): number {
@@ -287,7 +302,7 @@ export class PlaybackClock {
         return this.requestFrame();
       this.lastFrameAt = this.isRunning ? now : null;
       if (this.isRunning) this.requestFrame();
-      if (this.caughtUp !== null && now < this.quietUntil) return;
+      if (this.caughtUp !== null && now < this.quietUntil) return this.advanceAwaitedRuns();
       this.quietUntil = now + 1000 * CATCH_UP_INTERVAL;
       this.tick(seconds);
     });
