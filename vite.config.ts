@@ -48,7 +48,7 @@ const examplePreviews: Plugin = {
       logLevel: 'error',
       define: buildConstants(),
       ssr: { noExternal: true },
-      build: { ssr: 'src/app/playground/store/buildPreviews.ts', write: false },
+      build: { ssr: 'src/app/playground/preview/store/buildPreviews.ts', write: false },
     })) as Rolldown.RolldownOutput;
     const code = Buffer.from(`${output[0].code}\n//# sourceURL=buildPreviews.js`).toString('base64');
     const { buildPreviews } = await import(`data:text/javascript;base64,${code}`);

@@ -12,7 +12,7 @@ import { type CheckedAttempt, readAttempts, withAttempt } from './store/attempts
 import { isResultMeasured } from './store/verdict.ts';
 import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
-import { type ChartGoals, ChartGoalsContext } from '../playground/chartGoals.ts';
+import { type ChartGoals, ChartGoalsContext } from '../playground/charts/chartGoals.ts';
 import { type ChartOverrides, ChartOverridesContext, FixedScenarioContext } from '../playground/context.ts';
 import { TargetPicture } from '../playground/drawing/TargetPicture.tsx';
 import { Playground } from '../playground/Playground.tsx';

@@ -4,8 +4,8 @@ import { splitFragment } from '../../content/documents/fragment.ts';
 import { defaultExample } from '../../content/examples/index.ts';
 import { PlaygroundController } from './store/controller.ts';
 import { showError } from '../common/store/errors.ts';
-import { headingOf } from './store/presentation.ts';
-import { UrlState } from './store/urlState.ts';
+import { headingOf } from './store/document/presentation.ts';
+import { UrlState } from './files/store/urlState.ts';
 import { pendingFileStore } from '../common/store/handover.ts';
 import type { Route } from '../common/store/route.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
@@ -13,11 +13,11 @@ import { type Capture, useCapture } from '../common/capture.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { EditableContext } from './context.ts';
-import { importFile, pickFile, saveDocument } from './files.ts';
+import { importFile, pickFile, saveDocument } from './files/files.ts';
 import { Playground } from './Playground.tsx';
-import { Heading, Suggestion } from './Heading.tsx';
+import { Heading, Suggestion } from './workspace/Heading.tsx';
 import { DocumentItems } from './menus/DocumentItems.tsx';
-import { useReplay } from './useReplay.ts';
+import { useReplay } from './playback/useReplay.ts';
 
 const loadWayOn = () => afterFirstPicture().then(async () => (await import('../gallery/WayOn.tsx')).WayOn);
 

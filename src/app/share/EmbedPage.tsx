@@ -1,13 +1,13 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { viewNames } from '../../content/documents/document.ts';
 import { PlaygroundController } from '../playground/store/controller.ts';
-import { openLink } from '../playground/store/editing.ts';
-import { headingOf } from '../playground/store/presentation.ts';
+import { openLink } from '../playground/files/store/editing.ts';
+import { headingOf } from '../playground/store/document/presentation.ts';
 import { type EmbedOptions, parseEmbedQuery } from '../common/store/embed.ts';
 import { type Route, sectionOf } from '../common/store/route.ts';
 import { usePlayground } from '../playground/context.ts';
 import { Playground } from '../playground/Playground.tsx';
-import { useReplay } from '../playground/useReplay.ts';
+import { useReplay } from '../playground/playback/useReplay.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { useAsync } from '../common/useAsync.ts';

@@ -7,9 +7,9 @@ import { Lazy } from '../common/Lazy.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { Playground } from '../playground/Playground.tsx';
 import type { PlaygroundController } from '../playground/store/controller.ts';
-import { openLink } from '../playground/store/editing.ts';
+import { openLink } from '../playground/files/store/editing.ts';
 import { tabOf } from '../playground/store/views.ts';
-import type { WorkspaceOptions } from '../playground/Workspace.tsx';
+import type { WorkspaceOptions } from '../playground/workspace/Workspace.tsx';
 
 const loadAdvisor = async () => (await import('../questions/advisor/Advisor.tsx')).Advisor;
 const loadPaper = async () => (await import('../evidence/paper/PaperResults.tsx')).PaperResults;

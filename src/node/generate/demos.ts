@@ -1,6 +1,10 @@
 /** Opens modules' demos as the page does, without a browser. */
-import { prepareDemo } from '../../app/playground/store/demos.ts';
-import { blankDocument, initialHorizon, learningPace } from '../../app/playground/store/presentation.ts';
+import { prepareDemo } from '../../app/playground/controls/store/demos.ts';
+import {
+  blankDocument,
+  initialHorizon,
+  learningPace,
+} from '../../app/playground/store/document/presentation.ts';
 import { initialState, type PlaygroundState } from '../../app/playground/store/state.ts';
 import type { PlaygroundDocument } from '../../content/documents/document.ts';
 import { timeAfter } from '../../content/documents/pacing.ts';

@@ -9,7 +9,7 @@ import {
 } from '../../app/playground/result/store/request.ts';
 import { type ScalingService, setUpScaling } from '../../app/playground/scaling/store/setup.ts';
 import { type ShippedCurves, shippedKey } from '../../app/playground/scaling/store/shippedCurves.ts';
-import { exampleOf } from '../../app/playground/store/presentation.ts';
+import { exampleOf } from '../../app/playground/store/document/presentation.ts';
 import type { PlaygroundDocument } from '../../content/documents/document.ts';
 import type { Example } from '../../content/examples/example.ts';
 import { examples } from '../../content/examples/index.ts';

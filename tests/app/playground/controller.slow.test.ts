@@ -3,19 +3,26 @@ import { expose } from 'comlink';
 import { randomLcg } from 'd3';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as liveRegion from '../../../src/app/common/store/announce.ts';
-import { announcePlayground, shownResults } from '../../../src/app/playground/store/announcements.ts';
-import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
+import {
+  announcePlayground,
+  shownResults,
+} from '../../../src/app/playground/workspace/store/announcements.ts';
+import { tryAction } from '../../../src/app/playground/controls/store/tryAction.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
-import { blankDocument } from '../../../src/app/playground/store/presentation.ts';
+import { blankDocument } from '../../../src/app/playground/store/document/presentation.ts';
 import { addCommands, applyEdit, moveItems } from '../../../src/app/playground/schedule/store/edits.ts';
 import { readSchedule } from '../../../src/app/playground/schedule/store/items.ts';
-import { chooseModule } from '../../../src/app/playground/store/choosing.ts';
-import { editPin } from '../../../src/app/playground/store/pinning.ts';
+import { chooseModule } from '../../../src/app/playground/controls/store/choosing.ts';
+import { editPin } from '../../../src/app/playground/compare/store/pinning.ts';
 import { currentSettings } from '../../../src/app/playground/store/state.ts';
-import { HOLD_MS, replayExamples } from '../../../src/app/playground/store/replay.ts';
+import { HOLD_MS, replayExamples } from '../../../src/app/playground/playback/store/replay.ts';
 import { keepRun } from '../../../src/app/playground/store/views.ts';
-import { openLink } from '../../../src/app/playground/store/editing.ts';
-import { isSwitchedOn, switchesOf, switchValue } from '../../../src/app/playground/store/switches.ts';
+import { openLink } from '../../../src/app/playground/files/store/editing.ts';
+import {
+  isSwitchedOn,
+  switchesOf,
+  switchValue,
+} from '../../../src/app/playground/store/document/switches.ts';
 import { exampleLink } from '../../../src/content/documents/exampleLink.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { defaultExample, examples } from '../../../src/content/examples/index.ts';

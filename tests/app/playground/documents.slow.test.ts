@@ -11,15 +11,15 @@ stubBrowser({
   series: () => new SessionService(),
 });
 const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
-const { openFile, setText } = await import('../../../src/app/playground/store/importing.ts');
+const { openFile, setText } = await import('../../../src/app/playground/files/store/importing.ts');
 const { editPin, removePin, sendToRun, updatePin } = await import(
-  '../../../src/app/playground/store/pinning.ts'
+  '../../../src/app/playground/compare/store/pinning.ts'
 );
 const { chooseModule, combineModule, removeModule, revealModule } = await import(
-  '../../../src/app/playground/store/choosing.ts'
+  '../../../src/app/playground/controls/store/choosing.ts'
 );
-const { modulesOf } = await import('../../../src/app/playground/store/parameters.ts');
-const { UrlState } = await import('../../../src/app/playground/store/urlState.ts');
+const { modulesOf } = await import('../../../src/app/playground/store/document/parameters.ts');
+const { UrlState } = await import('../../../src/app/playground/files/store/urlState.ts');
 const { keepRun, showAlone } = await import('../../../src/app/playground/store/views.ts');
 const { listChoices } = await import('../../../src/app/playground/schedule/store/choices.ts');
 const { dialogStore } = await import('../../../src/app/common/store/dialogs.ts');

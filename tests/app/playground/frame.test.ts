@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { arrangePanes } from '../../../src/app/playground/compare/draw/arrangement.ts';
 import { growsLinearly, limitForPeak } from '../../../src/app/playground/scaling/draw/axisShape.ts';
-import { fitFrame, MAX_CHARTS, planFrame } from '../../../src/app/playground/store/frame.ts';
+import { fitFrame, MAX_CHARTS, planFrame } from '../../../src/app/playground/charts/store/frame.ts';
 import type { PlaygroundDocument, ViewSettings } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog } from '../../helpers/demos.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { buildPreview } from '../../../src/app/playground/store/buildPreviews.ts';
-import { formatPreview, parsePreview } from '../../../src/app/playground/store/previews.ts';
+import { buildPreview } from '../../../src/app/playground/preview/store/buildPreviews.ts';
+import { formatPreview, parsePreview } from '../../../src/app/playground/preview/store/previews.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog } from '../../helpers/demos.ts';
 

@@ -16,7 +16,7 @@ vi.stubGlobal('fetch', () => Promise.reject(new Error('Offline.')));
 const { catalog } = await import('./tweaks.ts');
 const { sectionOf } = await import('../../../src/app/common/store/route.ts');
 const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
-const { openLink } = await import('../../../src/app/playground/store/editing.ts');
+const { openLink } = await import('../../../src/app/playground/files/store/editing.ts');
 const { changeSetting, questionDocument, revealAnswer } = await import(
   '../../../src/app/playground/question/store/document.ts'
 );

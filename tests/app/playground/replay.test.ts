@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { replayExamples } from '../../../src/app/playground/store/replay.ts';
+import { replayExamples } from '../../../src/app/playground/playback/store/replay.ts';
 import type { PlaygroundState } from '../../../src/app/playground/store/state.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { partial } from '../../helpers/partial.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../src/app/playground/scaling/store/reading.ts';
 import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
 import { listVariants } from '../../../src/app/playground/scaling/store/variants.ts';
-import { withValue } from '../../../src/app/playground/store/parameters.ts';
+import { withValue } from '../../../src/app/playground/store/document/parameters.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { readHeadlines, runnerFor } from '../../../src/node/generate/headlines.ts';
 import { catalog, findExample } from './tweaks.ts';

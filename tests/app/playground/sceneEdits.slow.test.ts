@@ -8,15 +8,15 @@ import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { games } from '../../../src/engine/math/matrixGames.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
-import { withLiveValues } from '../../../src/app/playground/store/parameters.ts';
+import { followCommands } from '../../../src/app/playground/store/document/linkedRuns.ts';
+import { withLiveValues } from '../../../src/app/playground/store/document/parameters.ts';
 import {
   kindAt,
   moveCell,
   paintCells,
   setField,
   traceCells,
-} from '../../../src/app/playground/store/sceneEdits.ts';
+} from '../../../src/app/playground/editScene/store/sceneEdits.ts';
 import { murmuration } from '../../helpers/command.ts';
 import { drive } from '../session/helpers.ts';
 

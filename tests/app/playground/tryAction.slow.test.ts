@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { runDifferences } from '../../../src/app/playground/store/differences.ts';
-import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
+import { runDifferences } from '../../../src/app/playground/store/document/differences.ts';
+import { reviseDocument } from '../../../src/app/playground/store/document/revise.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
-import { applySettings, headingOf } from '../../../src/app/playground/store/presentation.ts';
+import { applySettings, headingOf } from '../../../src/app/playground/store/document/presentation.ts';
 import { initialState } from '../../../src/app/playground/store/state.ts';
-import { isApplied, wordSuggestion } from '../../../src/app/playground/store/tryAction.ts';
+import { isApplied, wordSuggestion } from '../../../src/app/playground/controls/store/tryAction.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';

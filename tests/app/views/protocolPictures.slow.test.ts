@@ -5,8 +5,8 @@ import type { MatrixScene, GraphScene } from '../../../src/engine/contract/scene
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { twoPhaseCommitDemo } from '../../../src/engine/modules/protocols/consensus/demos.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { MAX_AGENT_LINES, readAgentLines } from '../../../src/app/playground/store/agentLines.ts';
-import { eventMarkers } from '../../../src/app/playground/store/markers.ts';
+import { MAX_AGENT_LINES, readAgentLines } from '../../../src/app/playground/charts/store/agentLines.ts';
+import { eventMarkers } from '../../../src/app/playground/store/document/markers.ts';
 import type { RunData } from '../../../src/app/session/runData.ts';
 import { windowedSeries } from '../../../src/app/session/trailingWindow.ts';
 import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';

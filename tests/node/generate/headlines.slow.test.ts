@@ -3,7 +3,7 @@ import { measurePoints } from '../../../src/app/playground/result/store/curvePoi
 import { runsOf, settle } from '../../../src/app/playground/result/store/request.ts';
 import { resultsOfSeries } from '../../../src/app/playground/result/store/results.ts';
 import { furtherStudies, scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
-import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
+import { followCommands } from '../../../src/app/playground/store/document/linkedRuns.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import type { Answer } from '../../../src/content/examples/answer.ts';
 import shipped from '../../../src/content/examples/headlines.json';

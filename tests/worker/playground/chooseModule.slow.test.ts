@@ -15,8 +15,8 @@ import {
   chartsOf,
   headingOf,
   metricOfChart,
-} from '../../../src/app/playground/store/presentation.ts';
-import { describeAdjustments, reviseDocument } from '../../../src/app/playground/store/revise.ts';
+} from '../../../src/app/playground/store/document/presentation.ts';
+import { describeAdjustments, reviseDocument } from '../../../src/app/playground/store/document/revise.ts';
 import { type Family, unavailableReason } from '../../../src/worker/playground/availability.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';

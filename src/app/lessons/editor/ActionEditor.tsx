@@ -3,7 +3,7 @@ import type { Step, StepAction } from '../../../content/lessons/lesson.ts';
 import { MAX_AGENTS } from '../../../content/overview/systems.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
 import { Slider } from '../../common/controls/Slider.tsx';
-import { type Catalog, findParameter } from '../../playground/store/parameters.ts';
+import { type Catalog, findParameter } from '../../playground/store/document/parameters.ts';
 import { Checkbox } from '../../share/Checkbox.tsx';
 import { stageChoices } from '../../share/store/choices.ts';
 import { LineField, NumberField, SelectField, TextField } from './fields.tsx';

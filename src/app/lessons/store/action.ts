@@ -3,11 +3,11 @@ import type { PlaygroundDocument } from '../../../content/documents/document.ts'
 import type { StepAction } from '../../../content/lessons/lesson.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
-import { commandsWithout } from '../../playground/store/differences.ts';
-import { findParameter, isSameValue } from '../../playground/store/parameters.ts';
-import { applySettings } from '../../playground/store/presentation.ts';
+import { commandsWithout } from '../../playground/store/document/differences.ts';
+import { findParameter, isSameValue } from '../../playground/store/document/parameters.ts';
+import { applySettings } from '../../playground/store/document/presentation.ts';
 import { currentSettings, isReplacingRun, type PlaygroundState } from '../../playground/store/state.ts';
-import { isApplied, listCrashTargets, tryAction } from '../../playground/store/tryAction.ts';
+import { isApplied, listCrashTargets, tryAction } from '../../playground/controls/store/tryAction.ts';
 
 const isOnScreen = (state: PlaygroundState, document: PlaygroundDocument): boolean =>
   state.opened === document && !isReplacingRun(state);

@@ -9,7 +9,7 @@ import {
   isSameValue,
   withLiveValues,
   withValue,
-} from '../../playground/store/parameters.ts';
+} from '../../playground/store/document/parameters.ts';
 import { seriesOf } from '../../session/series.ts';
 import type { SeriesRun } from '../../session/seriesRun.ts';
 import { formatQuantity } from '../../common/format.ts';

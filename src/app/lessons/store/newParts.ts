@@ -12,8 +12,18 @@ import {
 } from '../../../content/lessons/lesson.ts';
 import { MAX_AGENTS } from '../../../content/overview/systems.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
-import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
-import { chartsOf, comparedPicture, controlsOf, metricOfChart } from '../../playground/store/presentation.ts';
+import {
+  agentsParameter,
+  type Catalog,
+  modulesOf,
+  parametersOf,
+} from '../../playground/store/document/parameters.ts';
+import {
+  chartsOf,
+  comparedPicture,
+  controlsOf,
+  metricOfChart,
+} from '../../playground/store/document/presentation.ts';
 import { stageChoices } from '../../share/store/choices.ts';
 
 /** Seconds of playback for which a class can wait. Every example makes its point sooner. */

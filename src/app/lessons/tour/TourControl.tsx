@@ -4,7 +4,7 @@ import type { PlaygroundDocument } from '../../../content/documents/document.ts'
 import type { StepAction } from '../../../content/lessons/lesson.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
-import { findParameter } from '../../playground/store/parameters.ts';
+import { findParameter } from '../../playground/store/document/parameters.ts';
 import { currentSettings } from '../../playground/store/state.ts';
 import { ActionButton } from '../ActionPanel.tsx';
 import type { ActionState } from '../useStepAction.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, use, useCallback, useRef, useState } from 'react';
-import { editPin } from '../store/pinning.ts';
-import { chartsOf } from '../store/presentation.ts';
+import { editPin } from './store/pinning.ts';
+import { chartsOf } from '../store/document/presentation.ts';
 import { measureColumn } from './draw/measures.ts';
 import { type Comparison, describeRows, drawRows, rowsTable } from './draw/rows.ts';
 import { CanvasSurface } from '../../views/drawing/draw/canvasSurface.ts';
@@ -24,7 +24,7 @@ import {
   useRunLabels,
   useSession,
 } from '../context.ts';
-import type { PinnedResult } from '../usePinnedSession.ts';
+import type { PinnedResult } from './usePinnedSession.ts';
 import { PinnedSource } from './PinnedSource.tsx';
 
 const MAX_COLUMNS = 4;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { runDifferences } from '../store/differences.ts';
+import { runDifferences } from '../store/document/differences.ts';
 import { showError } from '../../common/store/errors.ts';
-import { editPin, removePin, updatePin } from '../store/pinning.ts';
+import { editPin, removePin, updatePin } from './store/pinning.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { runStyle } from '../../views/drawing/draw/runStyle.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
 import type { RunSpec } from '../../../content/documents/document.ts';
-import type { PinnedResult } from '../usePinnedSession.ts';
+import type { PinnedResult } from './usePinnedSession.ts';
 import { useShownSession } from './useShownSession.ts';
 
 interface PinnedSourceProps {

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { useController, usePlayground } from '../context.ts';
-import { type PinnedResult, usePinnedSession } from '../usePinnedSession.ts';
+import { type PinnedResult, usePinnedSession } from './usePinnedSession.ts';
 
 /** Runs the pinned run with this index for a picture, and lets the inspector reach it while it is shown. */
 export function useShownSession(run: RunSpec, index: number): PinnedResult {

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { showError } from '../../common/store/errors.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
-import { settingsOf } from '../store/givenLabels.ts';
-import { isSameValue } from '../store/parameters.ts';
-import { editPin } from '../store/pinning.ts';
+import { settingsOf } from '../store/document/givenLabels.ts';
+import { isSameValue } from '../store/document/parameters.ts';
+import { editPin } from '../compare/store/pinning.ts';
 
 /** Names the linked runs that a parameter's control does not reach, and offers to edit them. */
 export function ContrastNote({ path }: { path: string }): ReactNode {

@@ -6,7 +6,7 @@ import { Lazy } from '../../common/Lazy.tsx';
 import { storedRecords } from '../../common/store/storedRecords.ts';
 import { usePlayground } from '../context.ts';
 import { FaultsMenu } from '../menus/FaultsMenu.tsx';
-import { type Switch, useDocumentSwitch } from '../usePanels.ts';
+import { type Switch, useDocumentSwitch } from '../workspace/usePanels.ts';
 import { MainControls, NamedControls, PHONE_CONTROLS } from './MainControls.tsx';
 
 const loadAllParameters = async () => (await import('./AllParameters.tsx')).AllParameters;

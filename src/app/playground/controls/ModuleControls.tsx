@@ -8,16 +8,16 @@ import { type FamilyDescription, findDescription, finderOf } from '../../../engi
 import { PROGRAM_ID } from '../../../engine/contract/program.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { whyProtocolIsFutile } from '../../../worker/playground/noEffect.ts';
-import { chooseModule, combineModule, isBlank, removeModule, showModule } from '../store/choosing.ts';
+import { chooseModule, combineModule, isBlank, removeModule, showModule } from './store/choosing.ts';
 import { showError } from '../../common/store/errors.ts';
-import { groupModules, listingOf, separateReplacing } from '../store/moduleMenu.ts';
+import { groupModules, listingOf, separateReplacing } from './store/moduleMenu.ts';
 import {
   type Catalog,
   type Family,
   isListFamily,
   type ScenarioModule,
   unavailableReason,
-} from '../store/parameters.ts';
+} from '../store/document/parameters.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import './moduleOptions.css';

@@ -1,13 +1,13 @@
 import { memo, type ReactNode } from 'react';
 import type { Value } from '../../../engine/contract/params.ts';
 import { showError } from '../../common/store/errors.ts';
-import type { Parameter } from '../store/parameters.ts';
+import type { Parameter } from '../store/document/parameters.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
 import { Lazy } from '../../common/Lazy.tsx';
 import { useController } from '../context.ts';
-import { pickFile } from '../files.ts';
+import { pickFile } from '../files/files.ts';
 import type { PlaygroundController } from '../store/controller.ts';
-import { controlsOf } from '../store/presentation.ts';
+import { controlsOf } from '../store/document/presentation.ts';
 
 const loadAgentField = async () => (await import('../editNetwork/AgentField.tsx')).AgentField;
 const loadIdleNote = async () => (await import('./IdleNote.tsx')).IdleNote;
@@ -48,7 +48,8 @@ export const ParameterField = memo(function ParameterField({
   const change = async (next: Value): Promise<void> => {
     const isTyped = param.kind === 'text' || param.kind === 'table';
     if (joinsSliders && !isTyped) keepInView(controller, path);
-    if (takesFile) return (await import('../store/importing.ts')).setText(controller, path, String(next));
+    if (takesFile)
+      return (await import('../files/store/importing.ts')).setText(controller, path, String(next));
     const applied = controller.setParameter(path, next);
     // A text field shows a rejection under itself. Other controls cannot.
     return isTyped ? applied : applied.catch(showError);

@@ -10,9 +10,9 @@ import { navigate, TOUR_HASH } from '../../common/store/route.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
 import { useController } from '../context.ts';
 import type { PlaygroundController } from '../store/controller.ts';
-import { findParameter } from '../store/parameters.ts';
+import { findParameter } from '../store/document/parameters.ts';
 import { currentSettings } from '../store/state.ts';
-import { isSwitchedOn, nextSwitch, switchValue, withOnly } from '../store/switches.ts';
+import { isSwitchedOn, nextSwitch, switchValue, withOnly } from '../store/document/switches.ts';
 import { ParameterField } from './ParameterField.tsx';
 import './switches.css';
 
@@ -101,7 +101,7 @@ export function AlternativePicker({
   const controller = useController();
   const choose = async (option: string): Promise<void> =>
     path === 'architecture'
-      ? (await import('../store/choosing.ts')).showModule(controller, path, option)
+      ? (await import('./store/choosing.ts')).showModule(controller, path, option)
       : controller.setParameter(path, option);
   const labelId = useId();
   return (

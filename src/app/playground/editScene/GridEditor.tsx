@@ -19,7 +19,7 @@ import {
   moveCell,
   paintCells,
   traceCells,
-} from '../store/sceneEdits.ts';
+} from './store/sceneEdits.ts';
 import { announce } from '../../common/store/announce.ts';
 import { clamp } from '../../views/drawing/draw/surface.ts';
 import { capitalize } from '../../common/format.ts';

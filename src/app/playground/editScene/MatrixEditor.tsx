@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { CellField, MatrixScene } from '../../../engine/contract/scene.ts';
 import { errorText } from '../../../engine/contract/values.ts';
-import { readField, setField } from '../store/sceneEdits.ts';
+import { readField, setField } from './store/sceneEdits.ts';
 import { acceptedSettings } from '../store/state.ts';
 import { announce } from '../../common/store/announce.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';

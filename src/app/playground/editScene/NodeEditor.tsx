@@ -7,8 +7,8 @@ import { Picker } from '../../common/controls/Picker.tsx';
 import { announce } from '../../common/store/announce.ts';
 import type { NodeEditorProps } from '../../views/environment/editorProps.ts';
 import { useController } from '../context.ts';
-import { cautionAt, listNodeChoices, type NodeChoice } from '../store/nodeChoices.ts';
-import { listNodeFields, type NodeField } from '../store/nodeEdits.ts';
+import { cautionAt, listNodeChoices, type NodeChoice } from './store/nodeChoices.ts';
+import { listNodeFields, type NodeField } from './store/nodeEdits.ts';
 import { acceptedSettings, currentSettings } from '../store/state.ts';
 import '../../views/environment/editors.css';
 

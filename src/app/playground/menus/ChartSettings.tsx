@@ -1,14 +1,14 @@
 /** The menus that add a chart, choose its metric, and set the window, smoothing, seeds and scales of the charts. */
 import type { ReactNode } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
-import { chartMetric, countedNoun } from '../store/curves.ts';
-import { modulesOf, ownerOf } from '../store/parameters.ts';
-import { agentChartId, RATE_PREFIX } from '../store/presentation.ts';
+import { chartMetric, countedNoun } from '../charts/store/curves.ts';
+import { modulesOf, ownerOf } from '../store/document/parameters.ts';
+import { agentChartId, RATE_PREFIX } from '../store/document/presentation.ts';
 import { defaultWindow } from '../../session/trailingWindow.ts';
 import { describeWindow } from '../../views/charts/draw/span.ts';
 import { capitalize, formatTime } from '../../common/format.ts';
 import { Select } from '../../common/controls/Select.tsx';
-import { ChartRange } from '../ChartRange.tsx';
+import { ChartRange } from '../charts/ChartRange.tsx';
 import { useCharts, useController, usePlayground, useSession } from '../context.ts';
 
 const smoothingWidths = [1, 5, 10, 25, 50];

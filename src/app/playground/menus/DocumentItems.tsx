@@ -3,9 +3,9 @@ import { useStore } from 'zustand';
 import { MainMenuItems } from '../../common/HeaderActions.tsx';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { showError } from '../../common/store/errors.ts';
-import { pickFile, saveDocument } from '../files.ts';
+import { pickFile, saveDocument } from '../files/files.ts';
 import type { PlaygroundController } from '../store/controller.ts';
-import { blankDocument } from '../store/presentation.ts';
+import { blankDocument } from '../store/document/presentation.ts';
 
 /** New, Open and Save, in the main menu. */
 export function DocumentItems({ controller }: { controller: PlaygroundController }): ReactNode {

@@ -9,7 +9,7 @@ import { showError } from '../../common/store/errors.ts';
 import { canTakeEffect, partitionFrom } from '../../session/genericCommands.ts';
 import { ActionsContext, EditableContext, useController, useOptionalSession } from '../context.ts';
 import { editModeStore } from '../editNetwork/store/editMode.ts';
-import { ReachNote } from '../ReachNote.tsx';
+import { ReachNote } from '../run/ReachNote.tsx';
 
 const loadModuleList = async () => (await import('./ModuleList.tsx')).ModuleList;
 const loadSchedule = async () => (await import('../schedule/ScheduleDialog.tsx')).ScheduleDialog;

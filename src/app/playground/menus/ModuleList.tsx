@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import { finderOf, type PartDescription } from '../../../engine/contract/description.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController, usePlayground } from '../context.ts';
-import { chooseModule } from '../store/choosing.ts';
-import { groupModules, listingOf } from '../store/moduleMenu.ts';
-import { unavailableReason } from '../store/parameters.ts';
+import { chooseModule } from '../controls/store/choosing.ts';
+import { groupModules, listingOf } from '../controls/store/moduleMenu.ts';
+import { unavailableReason } from '../store/document/parameters.ts';
 import { currentSettings } from '../store/state.ts';
 import './moduleList.css';
 

@@ -13,11 +13,11 @@ import type { SlotRefs } from '../../common/useSlots.ts';
 import { ExportGroup, type ViewMenuSlots } from '../../common/ViewMenuItems.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import { startEditing } from '../editNetwork/store/editMode.ts';
-import { useHasEnvironment } from '../RunView.tsx';
-import { comparedPicture, hasStage } from '../store/presentation.ts';
+import { useHasEnvironment } from '../run/RunView.tsx';
+import { comparedPicture, hasStage } from '../store/document/presentation.ts';
 import { canCompare, type RunChoice, runChoiceLabels, tabOf, viewForChoice } from '../store/views.ts';
-import type { Panels, Switch } from '../usePanels.ts';
-import type { Views } from '../useViews.ts';
+import type { Panels, Switch } from '../workspace/usePanels.ts';
+import type { Views } from '../workspace/useViews.ts';
 import { CompareItems, loadPinnedRuns } from './CompareMenu.tsx';
 
 const loadAgentPicker = async () => (await import('./AgentPicker.tsx')).AgentPicker;

@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode, useEffect, useSyncExternalStore } f
 import { useStore } from 'zustand';
 import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
-import { shownResults } from '../store/announcements.ts';
+import { shownResults } from '../workspace/store/announcements.ts';
 import { noFeed, useResultCode, useSnapshot } from './useSnapshot.ts';
 import { ForQuestion } from '../question/ForQuestion.tsx';
 

@@ -17,7 +17,7 @@ export function AddMeasuredData(): ReactNode {
   const controller = useController();
   const input = useRef<HTMLInputElement>(null);
   const open = async (file: File): Promise<void> => {
-    const { openMeasurements } = await import('../store/measurements.ts');
+    const { openMeasurements } = await import('../files/store/measurements.ts');
     await openMeasurements(controller, file);
   };
   return (

@@ -7,7 +7,7 @@ import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController, usePlayground } from '../context.ts';
-import { defaultPicture } from '../store/presentation.ts';
+import { defaultPicture } from '../store/document/presentation.ts';
 import { agreesWithForecast, measuredCurve } from './measured.ts';
 import { TooFewPoints } from './MeasuredScaling.tsx';
 import { OwnForecast } from './OwnForecast.tsx';

@@ -7,9 +7,9 @@ import { provideSamples } from '../../views/sweep/store/measurements.ts';
 import { scalingService } from '../../views/sweep/store/workers.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { usePlayground } from '../context.ts';
-import { type Catalog, isSameValue } from '../store/parameters.ts';
-import { loadedPreviews } from '../store/previews.ts';
-import { withoutSwitches } from '../store/switches.ts';
+import { type Catalog, isSameValue } from '../store/document/parameters.ts';
+import { loadedPreviews } from '../preview/store/previews.ts';
+import { withoutSwitches } from '../store/document/switches.ts';
 import {
   costChartOf,
   furtherStudies,

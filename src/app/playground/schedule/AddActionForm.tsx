@@ -3,7 +3,7 @@ import type { Value } from '../../../engine/contract/params.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { roundNoise } from '../../common/store/quantity.ts';
 import type { PlaygroundController } from '../store/controller.ts';
-import { describeCommand } from '../store/markers.ts';
+import { describeCommand } from '../store/document/markers.ts';
 import { listChoices } from './store/choices.ts';
 import { addCommands, applyEdit } from './store/edits.ts';
 import { closingCommand } from './store/items.ts';

@@ -11,9 +11,9 @@ import {
   type ViewSettings,
 } from '../../../content/documents/document.ts';
 import type { PlaygroundController } from './controller.ts';
-import type { Catalog } from './parameters.ts';
+import type { Catalog } from './document/parameters.ts';
 import { showError } from '../../common/store/errors.ts';
-import { comparedPicture, defaultPicture, hasStage } from './presentation.ts';
+import { comparedPicture, defaultPicture, hasStage } from './document/presentation.ts';
 
 export type Tab = 'run' | 'scaling' | 'code';
 /** A network, a sequence diagram or an environment. */

@@ -2,9 +2,14 @@ import { viewNames } from '../../../content/documents/document.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Stage } from '../../../content/lessons/lesson.ts';
 import { questionControls, questionViews } from '../../../content/lessons/questionControls.ts';
-import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
-import { controlsOf } from '../../playground/store/presentation.ts';
-import { switchesOf, switchPaths } from '../../playground/store/switches.ts';
+import {
+  agentsParameter,
+  type Catalog,
+  modulesOf,
+  parametersOf,
+} from '../../playground/store/document/parameters.ts';
+import { controlsOf } from '../../playground/store/document/presentation.ts';
+import { switchesOf, switchPaths } from '../../playground/store/document/switches.ts';
 
 export interface ControlChoice {
   id: string;

@@ -4,8 +4,8 @@
  */
 import { parseArgs } from 'node:util';
 import { formatCount } from '../../../app/common/format.ts';
-import { applySettings } from '../../../app/playground/store/presentation.ts';
-import { reviseDocument } from '../../../app/playground/store/revise.ts';
+import { applySettings } from '../../../app/playground/store/document/presentation.ts';
+import { reviseDocument } from '../../../app/playground/store/document/revise.ts';
 import { examples } from '../../../content/examples/index.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { errorText } from '../../../engine/contract/values.ts';

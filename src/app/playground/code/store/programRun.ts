@@ -4,9 +4,15 @@ import { PROGRAM_ID, type Program } from '../../../../engine/contract/program.ts
 import type { Choice, Scenario } from '../../../../engine/contract/scenario.ts';
 import { checkValue } from '../../../../engine/contract/values.ts';
 import type { Starter } from '../../../../programs/starters.ts';
-import { type Catalog, findParameter, isSameValue, modulesOf, ownerOf } from '../../store/parameters.ts';
-import { chartsOf, controlsOf } from '../../store/presentation.ts';
-import { reviseDocument } from '../../store/revise.ts';
+import {
+  type Catalog,
+  findParameter,
+  isSameValue,
+  modulesOf,
+  ownerOf,
+} from '../../store/document/parameters.ts';
+import { chartsOf, controlsOf } from '../../store/document/presentation.ts';
+import { reviseDocument } from '../../store/document/revise.ts';
 
 const MIN_CHARTS = 2;
 

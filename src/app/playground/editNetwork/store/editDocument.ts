@@ -9,10 +9,10 @@ import type {
   ViewSettings,
 } from '../../../../content/documents/document.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
-import { runDifferences, scenarioDifferences } from '../../store/differences.ts';
-import { runLabels } from '../../store/runLabels.ts';
-import type { Catalog } from '../../store/parameters.ts';
-import { reviseDocument } from '../../store/revise.ts';
+import { runDifferences, scenarioDifferences } from '../../store/document/differences.ts';
+import { runLabels } from '../../store/document/runLabels.ts';
+import type { Catalog } from '../../store/document/parameters.ts';
+import { reviseDocument } from '../../store/document/revise.ts';
 import { type GraphChange, indexAfter, toGraphText } from './drawnGraph.ts';
 import { renumberRun } from './renumber.ts';
 

@@ -4,8 +4,8 @@ import type { PlaygroundDocument, ViewSettings } from '../../../../content/docum
 import { examples } from '../../../../content/examples/index.ts';
 import type { RunSettings } from '../../../../content/questions/question.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
-import { type Catalog, modulesOf } from '../../store/parameters.ts';
-import { defaultPicture, findDemo, hasStage, subjectOf } from '../../store/presentation.ts';
+import { type Catalog, modulesOf } from '../../store/document/parameters.ts';
+import { defaultPicture, findDemo, hasStage, subjectOf } from '../../store/document/presentation.ts';
 
 const scenariosOf = (document: PlaygroundDocument): Scenario[] =>
   [document, ...document.pinned].map(({ scenario }) => scenario);

@@ -1,9 +1,9 @@
 /** Computes the finished runs behind a headline. The page and `npm run headlines` supply their own `Runner`. */
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
-import { changeTimes } from '../../store/curves.ts';
-import type { Catalog } from '../../store/parameters.ts';
-import { applySettings, exampleOf } from '../../store/presentation.ts';
+import { changeTimes } from '../../charts/store/curves.ts';
+import type { Catalog } from '../../store/document/parameters.ts';
+import { applySettings, exampleOf } from '../../store/document/presentation.ts';
 import { measurePoints, type StudyRunner } from './curvePoint.ts';
 import { type Headline, runsOf } from './request.ts';
 import { type Results, resultsOfSeries } from './results.ts';

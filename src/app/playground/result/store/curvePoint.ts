@@ -13,8 +13,8 @@ import {
   scalingStudies,
 } from '../../scaling/store/setup.ts';
 import { listVariants } from '../../scaling/store/variants.ts';
-import { scenarioDifferences } from '../../store/differences.ts';
-import { findParameter } from '../../store/parameters.ts';
+import { scenarioDifferences } from '../../store/document/differences.ts';
+import { findParameter } from '../../store/document/parameters.ts';
 import { combineReadings, missingFigure } from './figure.ts';
 import { type Results, SAFETY_VIOLATED } from './results.ts';
 

@@ -9,8 +9,8 @@ import {
   type TrailingWindow,
   trailingWindow,
 } from '../../../session/trailingWindow.ts';
-import { chartMetric, MIN_SEED_SHARE, rateOf } from '../../store/curves.ts';
-import { metricOfChart, RATE_PREFIX } from '../../store/presentation.ts';
+import { chartMetric, MIN_SEED_SHARE, rateOf } from '../../charts/store/curves.ts';
+import { metricOfChart, RATE_PREFIX } from '../../store/document/presentation.ts';
 
 /** The noise of one run's mean is estimated from this many consecutive parts of its window. */
 const BATCHES = 8;

@@ -3,8 +3,8 @@ import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import shipped from '../../../../content/examples/headlines.json';
 import { Listeners } from '../../../session/listeners.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { commandsWithout } from '../../store/differences.ts';
-import { chartsOf, exampleOf, mainFigureOf } from '../../store/presentation.ts';
+import { commandsWithout } from '../../store/document/differences.ts';
+import { chartsOf, exampleOf, mainFigureOf } from '../../store/document/presentation.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 import { hasDefaultSettings, type Headline, settle, withoutViewChoices } from './request.ts';
 

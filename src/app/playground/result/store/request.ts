@@ -2,11 +2,11 @@
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Command } from '../../../../engine/contract/command.ts';
-import { commandsWithout, runDifferences } from '../../store/differences.ts';
-import { type Catalog, withLiveValues } from '../../store/parameters.ts';
-import { exampleOf } from '../../store/presentation.ts';
-import { runLabels } from '../../store/runLabels.ts';
-import { switchCommands } from '../../store/switches.ts';
+import { commandsWithout, runDifferences } from '../../store/document/differences.ts';
+import { type Catalog, withLiveValues } from '../../store/document/parameters.ts';
+import { exampleOf } from '../../store/document/presentation.ts';
+import { runLabels } from '../../store/document/runLabels.ts';
+import { switchCommands } from '../../store/document/switches.ts';
 
 export interface Headline {
   /** Empty if there is nothing sound to say. */

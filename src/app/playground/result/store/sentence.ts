@@ -10,13 +10,19 @@ import type { Answer, Reading, ResultStatement } from '../../../../content/examp
 import { relationOf } from '../../../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../../../content/examples/results.ts';
 import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
-import { changeTimes, countedNoun } from '../../store/curves.ts';
-import { hasAssumedKinds } from '../../store/customWorkflow.ts';
-import { changesBeyondControls } from '../../store/differences.ts';
-import { settingsOf } from '../../store/givenLabels.ts';
-import { type Catalog, withLiveValues } from '../../store/parameters.ts';
-import { chartOfRun, chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
-import { runLabels } from '../../store/runLabels.ts';
+import { changeTimes, countedNoun } from '../../charts/store/curves.ts';
+import { hasAssumedKinds } from '../../run/store/customWorkflow.ts';
+import { changesBeyondControls } from '../../store/document/differences.ts';
+import { settingsOf } from '../../store/document/givenLabels.ts';
+import { type Catalog, withLiveValues } from '../../store/document/parameters.ts';
+import {
+  chartOfRun,
+  chartsOf,
+  exampleOf,
+  findExampleRuns,
+  mainFigureOf,
+} from '../../store/document/presentation.ts';
+import { runLabels } from '../../store/document/runLabels.ts';
 import type { Figure } from './figure.ts';
 import { runsOf } from './request.ts';
 import { noResults, type Results, SAFETY_VIOLATED } from './results.ts';

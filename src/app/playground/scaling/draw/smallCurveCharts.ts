@@ -12,7 +12,7 @@ import { formatQuantity } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
 import { ownCommands, runsOf } from '../../result/store/request.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
-import { findParameter, withLiveValues } from '../../store/parameters.ts';
+import { findParameter, withLiveValues } from '../../store/document/parameters.ts';
 import { currentSettings, type PlaygroundState } from '../../store/state.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
 import { type SimulatedCurve, subjectOf } from '../store/reading.ts';

@@ -19,10 +19,10 @@ import type { ByPath, Study } from '../../../../analysis/studies/study.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ScenarioService } from '../../../../worker/studies/scenarioService.ts';
 import { formatQuantity } from '../../../common/format.ts';
-import { hasSettledMeans } from '../../store/frame.ts';
-import { settingsOf } from '../../store/givenLabels.ts';
-import { chartsOf, hasStage } from '../../store/presentation.ts';
-import type { Catalog } from '../../store/parameters.ts';
+import { hasSettledMeans } from '../../charts/store/frame.ts';
+import { settingsOf } from '../../store/document/givenLabels.ts';
+import { chartsOf, hasStage } from '../../store/document/presentation.ts';
+import type { Catalog } from '../../store/document/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
 import { furtherValues, scalingSettingsOf, type SweptAxis, sweptAxis } from './axis.ts';
 import {

@@ -11,17 +11,17 @@ import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
-import { scenarioDifferences, summarizeDifferences } from '../../store/differences.ts';
-import { settingsOf } from '../../store/givenLabels.ts';
+import { scenarioDifferences, summarizeDifferences } from '../../store/document/differences.ts';
+import { settingsOf } from '../../store/document/givenLabels.ts';
 import {
   type Catalog,
   findParameter,
   isSameValue,
   withLiveValues,
   withValue,
-} from '../../store/parameters.ts';
-import { exampleOf } from '../../store/presentation.ts';
-import { runLabels } from '../../store/runLabels.ts';
+} from '../../store/document/parameters.ts';
+import { exampleOf } from '../../store/document/presentation.ts';
+import { runLabels } from '../../store/document/runLabels.ts';
 
 export interface Variant extends RunSpec {
   label: string;

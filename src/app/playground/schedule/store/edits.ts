@@ -9,10 +9,10 @@ import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { roundNoise } from '../../../common/store/quantity.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { Turn } from '../../store/turn.ts';
-import { commandsWithout } from '../../store/differences.ts';
-import { followCommands } from '../../store/linkedRuns.ts';
-import { type Catalog, findParameter, isSameValue, withValue } from '../../store/parameters.ts';
-import { reviseDocument } from '../../store/revise.ts';
+import { commandsWithout } from '../../store/document/differences.ts';
+import { followCommands } from '../../store/document/linkedRuns.ts';
+import { type Catalog, findParameter, isSameValue, withValue } from '../../store/document/parameters.ts';
+import { reviseDocument } from '../../store/document/revise.ts';
 import { closingCommand, isMovable, type ScheduledItem } from './items.ts';
 
 export type ScheduleEdit = (catalog: Catalog, document: PlaygroundDocument) => PlaygroundDocument;

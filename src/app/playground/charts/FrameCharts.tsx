@@ -1,0 +1,63 @@
+import { type ReactNode, use } from 'react';
+import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
+import { Lazy } from '../../common/Lazy.tsx';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
+import { ChartGoalsContext } from './chartGoals.ts';
+import { ChartList } from './ChartList.tsx';
+import { ChartOverridesContext, useCharts, usePlayground } from '../context.ts';
+import { fitFrame, type FramePlan, planFrame } from './store/frame.ts';
+import type { Views } from '../workspace/useViews.ts';
+
+/** The code of the curves loads late, so that it does not delay the main picture. */
+async function loadCurves() {
+  await afterFirstPicture();
+  return (await import('../scaling/SmallCurves.tsx')).SmallCurves;
+}
+
+interface FrameChartsProps extends Pick<Views, 'offered'> {
+  /** The most charts that there is room for. */
+  limit?: number;
+  /** Where the limit leaves no room for both, keeps an example's scaling curve rather than its live chart. */
+  prefersCurve?: boolean;
+}
+
+function useFramePlan(offered: Views['offered']): FramePlan {
+  const { hidesCurves } = use(ChartOverridesContext);
+  // A challenge draws its goals on the live charts, so curves must not replace them.
+  const hasGoals = use(ChartGoalsContext) !== null;
+  const allowsCurve = offered.includes('scaling') && !hidesCurves && !hasGoals;
+  return planFrame(usePlayground('catalog'), usePlayground('document'), allowsCurve);
+}
+
+/** Whether a scaling curve is the only chart beside the picture. A second one would plot the second chart's metric. */
+export function useHasLoneCurve(offered: Views['offered']): boolean {
+  const { live, curves } = useFramePlan(offered);
+  return Math.min(curves, useCharts().length) === 1 && live === 0 && offered.includes('charts');
+}
+
+/** The charts that accompany a picture: those of the playing run, then small versions of the Scaling tab's curves. */
+export function FrameCharts({
+  offered,
+  limit = Infinity,
+  prefersCurve = false,
+}: FrameChartsProps): ReactNode {
+  const document = usePlayground('document');
+  const { live: liveCount, curves: curveCount } = fitFrame(useFramePlan(offered), limit, prefersCurve);
+  const placeholder = <div className="playground-tile" aria-busy="true" />;
+  // If the scenario turns out to have no curve, the next live charts take the room.
+  const fallback = <ChartList from={liveCount} limit={curveCount} />;
+  return (
+    <>
+      <ChartList limit={liveCount} />
+      {curveCount > 0 && (
+        <ErrorBoundary key={document.example} name="Scaling">
+          <Lazy
+            load={loadCurves}
+            props={{ limit: curveCount, placeholder, fallback }}
+            placeholder={placeholder}
+          />
+        </ErrorBoundary>
+      )}
+    </>
+  );
+}

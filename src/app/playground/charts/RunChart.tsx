@@ -1,0 +1,235 @@
+import { type ReactNode, use, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
+import type { MetricInfo } from '../../../engine/contract/frame.ts';
+import {
+  areComparable,
+  chartedTime,
+  chartMetric,
+  countedNoun,
+  curveUntil,
+  recentTimes,
+  timeAxis,
+} from './store/curves.ts';
+import { isStaged } from './store/frame.ts';
+import { isSameValue } from '../store/document/parameters.ts';
+import { describePrevious } from '../store/document/runLabels.ts';
+import { describeSpan } from '../../views/charts/draw/span.ts';
+import { sharedExtent } from '../../views/charts/draw/axis.ts';
+import { settledLimit } from '../../views/charts/draw/range.ts';
+import type { ChartAxis, ChartSeries } from '../../views/charts/draw/types.ts';
+import { runColour } from '../../views/drawing/draw/palette.ts';
+import { capitalize, formatReading } from '../../common/format.ts';
+import { Chart } from '../../views/charts/Chart.tsx';
+import { ChartGoalsContext } from './chartGoals.ts';
+import { useChartRange } from './ChartRange.tsx';
+import {
+  ChartOverridesContext,
+  useCaption,
+  useChartMarkers,
+  useCharts,
+  useController,
+  usePlayground,
+  useRunLabels,
+  useSession,
+} from '../context.ts';
+import { listVariants } from '../scaling/store/variants.ts';
+import { type RunCurves, useRunCurves } from './useRunCurves.ts';
+
+/** A line has left its peak once it is below this share of it. */
+const PAST_PEAK_SHARE = 0.9;
+/** While more seeds are to come, the band of fewer than these would only fill the plot. */
+const MIN_BAND_SEEDS = 6;
+
+/** The chart itself, then the other charts of the same quantity, whose range its y-axis must cover too. */
+function useChartGroup(metric: MetricInfo): string[] {
+  const { metrics } = useSession().data.recording;
+  const others = useCharts().filter((chart) => {
+    const other = chartMetric(metrics, chart);
+    return other && chart !== metric.id && areComparable(metric, other);
+  });
+  return [metric.id, ...others];
+}
+
+/** Says that lower is better, if a chart beside this one is better upwards. */
+function useDirectionNote({ better }: MetricInfo): string | false {
+  const { metrics } = useSession().data.recording;
+  const charts = useCharts();
+  const isMixed = better === 'less' && charts.some((chart) => chartMetric(metrics, chart)?.better === 'more');
+  return isMixed && 'lower is better';
+}
+
+/** A line per compared run. A grey one shows the run before the latest change, or the live seed beside a mean. */
+function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
+  const previousRun = usePlayground('previousRun');
+  const variants = useMemo(() => listVariants(catalog, document), [catalog, document]);
+  const isEarly = useStore(
+    useController().background.store,
+    ({ runs, remaining }) => remaining > 0 && (runs.at(0)?.seeds.length ?? 0) < MIN_BAND_SEEDS,
+  );
+  // The stage and the curve beside it state the margins. The bands of a mean's first tasks would fill the plot.
+  const noBand = (isEarly || isStaged(catalog, document)) && { low: undefined, high: undefined };
+  const series = useRunLabels().flatMap((label, index): ChartSeries[] => {
+    // A run that is not on the stage has no line beside it.
+    const curve = document.view.main === 'stage' && index > 0 ? null : shown[index];
+    const colour = runColour(variants.at(index)?.colourIndex ?? index);
+    return curve ? [{ ...curve, ...noBand, label, colour, live: curve === live }] : [];
+  });
+  const isMeanOfSingleRun = shown.length === 1 && shown[0] !== live;
+  if (previous && previousRun) {
+    const label = describePrevious(catalog, previousRun, document);
+    const { x, y } = previous;
+    series.push({ x, y, label, colour: 'muted', dashed: false, hasOptionalLabel: true });
+  } else if (isMeanOfSingleRun)
+    series.push({ ...live, label: `Seed ${document.scenario.seed} alone`, colour: 'muted', live: true });
+  return series;
+}
+
+/** A labelled dot on the highest point of each run's line, once the line has left it. */
+function usePeakDots({ peakMetric, unit }: MetricInfo, { shown }: RunCurves): ChartSeries[] {
+  const document = usePlayground('document');
+  // A peak can fall between two samples, so its height comes from a metric of its own.
+  const peaks = useRunCurves(peakMetric && !document.view.smoothing ? [peakMetric] : []).at(0);
+  return (peaks?.shown ?? []).flatMap((curve, run): ChartSeries[] => {
+    const peak = curve?.y.at(-1) ?? NaN;
+    const isPast = (shown[run]?.y.at(-1) ?? NaN) < PAST_PEAK_SHARE * peak;
+    // The mean of several seeds' peaks is not on the line of their means.
+    if (!curve || curve.low || !isPast) return [];
+    const dot = { x: [curve.x[curve.y.indexOf(peak)]], y: [peak], valueLabel: formatReading(peak, unit) };
+    return [{ ...dot, label: 'Peak', colour: runColour(run), decoration: true, live: true }];
+  });
+}
+
+interface ValueAxisOptions {
+  wantsLog: boolean | undefined;
+  /** The user's zoom, or 'all' after "Show all". */
+  range: readonly [number, number] | 'all' | undefined;
+  /** The lines that the axis must cover. */
+  lines: readonly ChartSeries[];
+  /** An upper limit that cuts off early outliers, if there are any. */
+  findLimit: () => number | undefined;
+}
+
+function valueAxis(
+  { label, unit, better }: MetricInfo,
+  { wantsLog, range, lines, findLimit }: ValueAxisOptions,
+): ChartAxis {
+  const [lowest = 0] = sharedExtent(lines);
+  const log = wantsLog && lowest >= 0;
+  const isScore = unit === '%' && better === 'more';
+  return {
+    label,
+    unit,
+    log,
+    include: [...sharedExtent(lines, 'y', log), ...(isScore ? [100] : [])],
+    domain: typeof range === 'object' ? range : undefined,
+    limit: log || range || unit === '%' ? undefined : findLimit(),
+    ignoresIntervals: true,
+  };
+}
+
+/** An x-axis of episodes or rounds. It spans at least five of them. */
+const counterAxis = (
+  counter: MetricInfo,
+  lines: readonly ChartSeries[],
+  zoom: ChartAxis['domain'],
+): ChartAxis => ({
+  label: capitalize(countedNoun(counter) ?? counter.label),
+  domain: zoom,
+  include: [0, 5, ...sharedExtent(lines, 'x')],
+});
+
+/** One metric up to the playhead: the current run, the pinned runs, and the run before the latest change. */
+export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: ReactNode }): ReactNode {
+  const { clock, background } = useController();
+  const { data } = useSession();
+  const document = usePlayground('document');
+  const { view } = document;
+  const horizon = usePlayground('horizon');
+  const { time } = useStore(clock.status);
+  const { runs } = useStore(background.store);
+  const [range, setRange] = useChartRange(metric.id);
+  const group = useRunCurves(useChartGroup(metric));
+  const [own] = group;
+  const series = useSeries(own);
+  const peakDots = usePeakDots(metric, own);
+  // The whole curves, also beyond the playhead, so that the axes hold still.
+  const known = group.flatMap((curves) => curves.known);
+  const until = range.x ? horizon : chartedTime(time, horizon);
+  // The wide intervals of the first few samples must not set the range.
+  const lines = known.map((curve) => curveUntil(curve, until)).map(({ x, y }) => ({ x, y, label: '' }));
+
+  // The x-axis is time, or else a counter such as episodes.
+  const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
+  const recent = document.display?.replayAt === 'endless' ? recentTimes(time, view.duration) : undefined;
+  const x = counter ? counterAxis(counter, lines, range.x) : timeAxis(time, horizon, range.x ?? recent);
+  const counts = counter && data.series(counter.id);
+  const markers = useChartMarkers(time, (moment) =>
+    counts ? counts.values[counts.times.findLastIndex((at) => at <= moment)] : moment,
+  );
+  const wantsLog = range.log ?? view.logScale;
+  const y = valueAxis(metric, {
+    wantsLog,
+    range: range.y,
+    lines,
+    findLimit: () => settledLimit(known, series),
+  });
+  const isCutOff = y.limit !== undefined;
+
+  // Beside a picture, a legend would take its height from the plot.
+  const hasLegendRoom = view.main === 'charts';
+  const notes = [
+    describeSpan(own.known, { horizon, counts: counter && countedNoun(counter) }) || metric.period,
+    useDirectionNote(metric),
+    !hasLegendRoom && series.some(({ low }) => low) && 'with 95% interval',
+    isCutOff && 'early values off scale',
+    wantsLog && !y.log && 'linear scale, as values are negative',
+  ];
+  // Only runs with several seeds have an interval to label.
+  const seedCount = Math.min(...runs.map(({ seeds }) => seeds.length).filter((count) => count > 1));
+  // A goal bounds the whole run, so it does not apply to a trailing window.
+  const goalLines = use(ChartGoalsContext)?.lines.filter(
+    (line) => line.metric === metric.id && !own.live.span?.seconds,
+  );
+  // The gap between two runs is shaded, unless they have confidence bands (`low`), which it would be mistaken for.
+  const comparesTwoRuns =
+    series.length === 2 && series.every(({ colour, low }) => colour !== 'muted' && !low);
+  const isZoomed = Boolean(range.x ?? range.y);
+  // A zoom that came with the example or lesson is not the user's, so its reset button shows only on hover.
+  const { presetRanges = originalOf(document)?.view.ranges } = use(ChartOverridesContext);
+  const isPreset = !range.x && isSameValue(range.y, presetRanges?.[metric.id]?.y);
+  return (
+    <Chart
+      x={x}
+      y={y}
+      lead={hasLegendRoom ? undefined : 'Over time'}
+      subtitle={notes.filter(Boolean).join('; ')}
+      series={[...series, ...peakDots]}
+      shadesGap={comparesTwoRuns}
+      labels="ends"
+      markers={markers}
+      references={goalLines}
+      smoothing={view.smoothing}
+      intervalLabel={`95% confidence interval, mean of ${seedCount} seeds`}
+      intervalInLegend={hasLegendRoom}
+      caption={useCaption()}
+      onZoom={(zoom) => setRange({ ...range, ...zoom })}
+      actions={
+        <>
+          {(isZoomed || isCutOff) && (
+            <button
+              type="button"
+              className={isPreset ? 'viz-button on-hover' : 'viz-button'}
+              onClick={() => setRange({ log: range.log, y: isZoomed ? undefined : 'all' })}
+            >
+              {isZoomed ? 'Reset zoom' : 'Show all'}
+            </button>
+          )}
+          {actions}
+        </>
+      }
+    />
+  );
+}

@@ -1,0 +1,37 @@
+import type { Recording } from '../../../../engine/contract/recording.ts';
+
+/** More lines would merge into a band and slow the chart down. */
+export const MAX_AGENT_LINES = 50;
+
+export interface AgentLines {
+  lines: { agent: number; x: number[]; y: number[] }[];
+  /** Over all agents, including those without a line. */
+  initialMean: number;
+}
+
+/** The history of a channel (a value that each agent has) up to a time. In a large run, only one agent in `stride` gets a line. */
+export function readAgentLines({ states, n }: Recording, channel: number, until: number): AgentLines {
+  const stride = Math.ceil(n / MAX_AGENT_LINES);
+  const lines = Array.from({ length: Math.ceil(n / stride) }, (_, i) => ({
+    agent: i * stride,
+    x: [0],
+    y: [0],
+  }));
+  let initialSum = 0;
+  for (let row = 0; row < states.count && states.at[row] <= until; row++) {
+    if (states.channel[row] !== channel) continue;
+    const [agent, time, value] = [states.agent[row], states.at[row], states.value[row]];
+    if (time === 0) initialSum += value;
+    if (agent % stride !== 0) continue;
+    // A value at time 0 replaces the placeholder with which each line starts.
+    const { x, y } = lines[agent / stride];
+    if (time > 0) x.push(time);
+    y[x.length - 1] = value;
+  }
+  // Each line holds its last value up to `until`.
+  for (const { x, y } of lines) {
+    x.push(until);
+    y.push(y[y.length - 1]);
+  }
+  return { lines, initialMean: initialSum / n };
+}

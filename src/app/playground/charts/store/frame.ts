@@ -1,0 +1,69 @@
+/**
+ * Decides how many charts accompany the Playground's main picture. A live chart plots a metric as the run plays. A curve
+ * is a small version of the Scaling tab's chart, which plots complete runs against a setting.
+ */
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { Catalog } from '../../store/document/parameters.ts';
+import { comparedPicture, exampleOfCharts } from '../../store/document/presentation.ts';
+
+export const MAX_CHARTS = 2;
+
+/** Charts that the user or a lesson chose are all shown, however many they are. */
+const ALL = Infinity;
+/** The `view.window` with which charts average over the whole run so far. */
+const SINCE_START = 0;
+
+export interface FramePlan {
+  /** How many of the document's charts are drawn as the run plays, or ALL. */
+  live: number;
+  /** The most curves to draw. The first shows the Scaling tab's measure, and the second a cost. */
+  curves: number;
+  /** The live chart is a mean that has settled, so a curve says more if only one chart fits. */
+  isSettled?: boolean;
+}
+
+/** Whether the main picture is the stage (the replay of a team's task), for one run or a comparison. */
+export const isStaged = (catalog: Catalog, document: PlaygroundDocument): boolean =>
+  (document.view.main === 'compare' ? comparedPicture(catalog, document) : document.view.main) === 'stage';
+
+/** Whether an example plots means since the start, which soon become flat lines. A learner's keep moving. */
+export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
+  !document.scenario.learner && originalOf(document)?.view.window === SINCE_START;
+
+/** The stage has curves in place of live charts. A second one shows the tokens, if they are the second chart. */
+const planForStage = ({ view }: PlaygroundDocument): FramePlan => ({
+  live: 0,
+  curves: view.charts?.[1] === 'environment.tokens' ? 2 : 1,
+});
+
+function isLiveChartFlat(document: PlaygroundDocument): boolean {
+  const { window, start = 0 } = document.view;
+  const skipsWarmUp = start > 0;
+  return hasSettledMeans(document) && window === SINCE_START && skipsWarmUp;
+}
+
+/** The charts that a document asks for. `allowsCurve` is false where a lesson or an embed withholds curves. */
+export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
+  const hasStage = isStaged(catalog, document);
+  const wantsCurve = document.view.scaling?.tile ?? hasStage;
+  if (!allowsCurve || !wantsCurve) return { live: hasStage ? MAX_CHARTS : ALL, curves: 0 };
+  const example = exampleOfCharts(document);
+  const isSettled = isLiveChartFlat(document);
+  // Every card has the same two charts. Elsewhere, a second curve replaces a live chart that would be flat.
+  if (example?.listing.card) return { live: 1, curves: 1, ...(isSettled && { isSettled }) };
+  if (hasStage) return planForStage(document);
+  if (!example) return { live: ALL, curves: 1 };
+  return isSettled ? { live: 0, curves: 2 } : { live: 1, curves: 1 };
+}
+
+/** Cuts a plan down to `limit` charts. Live charts come first. `prefersCurve` reverses that, except for chosen ones. */
+export function fitFrame(plan: FramePlan, limit: number, prefersCurve: boolean): FramePlan {
+  if (limit === Infinity) return plan;
+  if ((prefersCurve || plan.isSettled) && plan.live !== ALL) {
+    const curves = Math.min(plan.curves, limit);
+    return { curves, live: Math.min(plan.live, limit - curves) };
+  }
+  const live = Math.min(plan.live, limit);
+  return { live, curves: Math.min(plan.curves, limit - live) };
+}

@@ -1,0 +1,60 @@
+import { useEffect, useRef, useState } from 'react';
+import type { RunSpec } from '../../../content/documents/document.ts';
+import { cacheKey } from '../../../content/documents/longTexts.ts';
+import { errorText } from '../../../engine/contract/values.ts';
+import { openSession } from '../../session/client.ts';
+import type { PlaybackClock } from '../../session/clock.ts';
+import type { LiveSession, OpenOptions } from '../../session/liveSession.ts';
+import { useController } from '../context.ts';
+
+/** Opens a session, and resolves once it has been simulated up to the clock's time. */
+async function openAtClock(spec: RunSpec, clock: PlaybackClock, options: OpenOptions): Promise<LiveSession> {
+  const session = await openSession(spec, options);
+  const close = (): void => session.close();
+  options.signal?.addEventListener('abort', close);
+  await session.seek(clock.time);
+  options.signal?.removeEventListener('abort', close);
+  return session;
+}
+
+export interface PinnedResult {
+  session?: LiveSession;
+  error?: string;
+  /** The session runs an earlier scenario. */
+  isOutdated?: boolean;
+}
+
+/**
+ * Runs a pinned run on the Playground's clock. A new scenario joins at once, so that the clock waits for it.
+ * After a change of commands, the old session stays until the new one has caught up.
+ */
+export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult {
+  const { clock, store } = useController();
+  const [result, setResult] = useState<{ session?: LiveSession; scenarioKey?: string; error?: string }>({});
+  // Keeps one object for as long as the contents are equal, so that the effect does not open the run again.
+  const [spec, setSpec] = useState({ scenario, commands });
+  if (cacheKey(spec) !== cacheKey({ scenario, commands })) setSpec({ scenario, commands });
+  const { session, scenarioKey, error } = result;
+  const isOutdated = session && scenarioKey !== cacheKey(scenario);
+  const isPlaying = useRef(false);
+  useEffect(() => {
+    isPlaying.current = isOutdated === false;
+    return session && !isOutdated ? clock.attach(session) : undefined;
+  }, [session, isOutdated, clock]);
+  useEffect(() => () => session?.close(), [session]);
+  useEffect(() => {
+    const request = new AbortController();
+    const { signal } = request;
+    const options = { signal, horizon: store.getState().document.view.duration };
+    const opening = isPlaying.current ? openAtClock(spec, clock, options) : openSession(spec, options);
+    opening.then(
+      (opened) =>
+        signal.aborted
+          ? opened.close()
+          : setResult({ session: opened, scenarioKey: cacheKey(spec.scenario) }),
+      (error) => signal.aborted || setResult({ error: errorText(error) }),
+    );
+    return () => request.abort();
+  }, [spec, clock, store]);
+  return { session, error, isOutdated };
+}

@@ -1,0 +1,199 @@
+/** Chooses, adds and removes modules. */
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { type DemoFamily, demoFamilies } from '../../../../engine/contract/demo.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { finderOf } from '../../../../engine/contract/description.ts';
+import { fitsSystem } from '../../../../worker/playground/fit.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { Turn } from '../../store/turn.ts';
+import { prepareDemo } from './demos.ts';
+import { counterpart } from '../../store/document/differences.ts';
+import { callEditor } from '../../store/editorClient.ts';
+import {
+  type Catalog,
+  type Family,
+  findParameter,
+  isListFamily,
+  isSameValue,
+  modulesOf,
+  type ScenarioModule,
+  withValue,
+} from '../../store/document/parameters.ts';
+import {
+  blankDocument,
+  chartsOf,
+  controlsOf,
+  findDemo,
+  offersDesign,
+} from '../../store/document/presentation.ts';
+import { describeAdjustments } from '../../store/document/revise.ts';
+import { acceptedSettings, type PlaygroundState } from '../../store/state.ts';
+
+/** More charts than this do not fit in one row under a comparison. */
+const MAX_CHARTS = 3;
+
+/**
+ * The document's charts and one for the main metric of its last mitigation. Without it, a circuit breaker that
+ * lowers latency by rejecting most requests would seem to cost nothing.
+ */
+function addMitigationChart(catalog: Catalog, document: PlaygroundDocument): string[] {
+  const charts = chartsOf(catalog, document);
+  const mitigation = modulesOf(catalog, document.scenario).findLast(({ family }) => family === 'remedies');
+  const metric = mitigation?.description.metrics.find(({ primary }) => primary);
+  if (!mitigation || !metric || charts.length >= MAX_CHARTS) return charts;
+  return [...new Set([...charts, `${mitigation.path}.${metric.id}`])];
+}
+
+async function applyChoice(
+  controller: PlaygroundController,
+  turn: Turn,
+  family: Family,
+  id: string,
+): Promise<void> {
+  const { catalog, horizon } = controller.state;
+  const before = acceptedSettings(controller.state);
+  const after = await callEditor((editor) => editor.chooseModule(before, family, id, horizon));
+  const adjustments = describeAdjustments(catalog, before, after, family);
+  await turn.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
+  if (isListFamily(family))
+    controller.store.setState({ added: `${family}.${(after[family]?.length ?? 0) - 1}` });
+  if (family === 'remedies')
+    controller.setView({ charts: addMitigationChart(catalog, controller.state.document) });
+}
+
+/** Chooses a module within the current scenario, adds a fault or mitigation, or with an empty id removes a module. */
+export function chooseModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  return controller.edit((turn) => applyChoice(controller, turn, family, id), { isLoading: true });
+}
+
+async function openDemo(
+  controller: PlaygroundController,
+  turn: Turn,
+  family: DemoFamily,
+  id: string,
+): Promise<void> {
+  const { state } = controller;
+  const opening = await prepareDemo(state, family, id, {
+    chooseDemo: (request) => callEditor((editor) => editor.chooseDemo(request)),
+    trialRun: (...args) => callEditor((editor) => editor.trialRun(...args)),
+  });
+  // A change of the view during the trial would be lost.
+  if (controller.state.document !== state.document) return openDemo(controller, turn, family, id);
+  await turn.open(opening.document, opening.options);
+}
+
+/** Puts another architecture into the example, with the present values of the parameters that it shares. */
+function swapDesign(catalog: Catalog, settings: Scenario, id: string): Scenario {
+  const swapped = { ...settings, architecture: { id } };
+  const shared = Object.entries(settings.architecture ?? {}).filter(([key]) =>
+    findParameter(catalog, swapped, `architecture.${key}`),
+  );
+  return { ...swapped, architecture: { ...Object.fromEntries(shared), id } };
+}
+
+/** Chooses a module, and opens its demo if it has one. */
+export function showModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  if (family === 'architecture' && offersDesign(controller.state.document, id))
+    return controller.restart((settings) => swapDesign(controller.state.catalog, settings, id));
+  const subject = demoFamilies.find((name) => name === family);
+  const demo = subject && findDemo(controller.state.catalog, subject, id);
+  if (!demo) return chooseModule(controller, family, id);
+  return controller.edit((turn) => openDemo(controller, turn, subject, id), { isLoading: true });
+}
+
+/** Whether this is a new scenario in which no protocol, learner, architecture or environment has been chosen yet. */
+export const isBlank = ({ opened, chosen, document }: PlaygroundState): boolean =>
+  chosen === null &&
+  isSameValue(opened.scenario, blankDocument.scenario) &&
+  demoFamilies.every((family) => document.scenario[family]?.id === opened.scenario[family]?.id);
+
+/** Changes only that module if it fits. Any other, or the first in a new scenario, opens its demo. */
+export function combineModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  if (isListFamily(family)) return chooseModule(controller, family, id);
+  return controller.edit(
+    async (turn) => {
+      const { state } = controller;
+      const { catalog } = state;
+      const before = acceptedSettings(state);
+      const fits = fitsSystem(finderOf(catalog), before, family, id);
+      const subject = demoFamilies.find((name) => name === family && findDemo(catalog, name, id));
+      if (subject && (!fits || isBlank(state))) return openDemo(controller, turn, subject, id);
+      if (!fits) return applyChoice(controller, turn, family, id);
+      const after = await callEditor((editor) => editor.swapModule(before, family, id));
+      const adjustments = describeAdjustments(catalog, before, after, family);
+      return turn.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
+    },
+    { isLoading: true },
+  );
+}
+
+export function removeModule(controller: PlaygroundController, module: ScenarioModule): Promise<void> {
+  const { family } = module;
+  if (!isListFamily(family)) return chooseModule(controller, family, '');
+  return controller.edit(async (turn) => {
+    const settings = acceptedSettings(controller.state);
+    // An earlier edit may have moved or removed it.
+    const present = counterpart(module, modulesOf(controller.state.catalog, settings));
+    if (!present) return;
+    const others = settings[family]?.filter((_, index) => `${family}.${index}` !== present.path);
+    await turn.restart({ ...settings, [family]: others });
+  });
+}
+
+/** Shows the control of a module's parameter. If it only applies under another setting, that is chosen first. */
+async function revealParameter(
+  controller: PlaygroundController,
+  catalog: Catalog,
+  module: ScenarioModule,
+  key: string,
+): Promise<void> {
+  const settings = acceptedSettings(controller.state);
+  const parameter = findParameter(catalog, settings, `${module.path}.${key}`);
+  if (!parameter)
+    throw new RangeError(
+      `parameter: "${key}"; expected one of ${Object.keys(module.description.params).join(', ')}`,
+    );
+  // The parameter applies only while its sibling `when.key` has one of the values `when.is`.
+  const { when } = parameter.param;
+  const condition = when && findParameter(catalog, settings, `${module.path}.${when.key}`);
+  if (condition && !when.is.some((value) => value === condition.value))
+    await controller.restart((latest) => withValue(latest, condition.path, when.is[0]), {
+      report: controller.state.report,
+    });
+  const paths = condition ? [condition.path, parameter.path] : [parameter.path];
+  controller.setView({
+    controls: [...new Set([...controlsOf(catalog, controller.state.document), ...paths])],
+  });
+  controller.store.setState({ revealed: parameter.path });
+}
+
+/** Makes "FAMILY.ID" part of the scenario, and shows its picker or the control of one of its parameters. */
+export async function revealModule(
+  controller: PlaygroundController,
+  name: string,
+  key: string | null,
+): Promise<void> {
+  const { catalog } = controller.state;
+  const [familyName, id] = name.split('.');
+  const section = catalog.find(
+    ({ family, parts }) => family === familyName && parts.some((part) => part.id === id),
+  );
+  if (!section) throw new RangeError(`module: "${name}"; expected a module such as "protocol.raft"`);
+  const findInScenario = (): ScenarioModule | undefined =>
+    modulesOf(catalog, acceptedSettings(controller.state)).find(
+      ({ family, choice }) => family === familyName && choice.id === id,
+    );
+
+  // A parameter is looked up in the scenario as it is. A module opens its demo, unless the scenario is already
+  // about it.
+  const isNew = !findInScenario();
+  const isSubject = !isNew && controller.state.document.view.subject === section.family;
+  const hasDemo = findDemo(catalog, section.family, id) !== undefined;
+  if (key === null && hasDemo && !isSubject) return showModule(controller, section.family, id);
+  if (isNew) await showModule(controller, section.family, id);
+
+  const module = findInScenario();
+  if (!module) return;
+  if (key === null) controller.store.setState({ revealed: module.path });
+  else await revealParameter(controller, catalog, module, key);
+}

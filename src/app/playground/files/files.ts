@@ -1,0 +1,58 @@
+/** The Playground's Save and Open commands. */
+import { encodeFile } from '../../../content/documents/savedFile.ts';
+import type { PlaygroundController } from '../store/controller.ts';
+import { showError } from '../../common/store/errors.ts';
+import { showNotice } from '../../common/store/notices.ts';
+import { editors } from '../code/store/editors.ts';
+import { downloadFile } from '../../common/download.ts';
+
+function downloadDocument({ state }: PlaygroundController): void {
+  downloadFile(
+    `${state.document.example ?? 'scenario'}.json`,
+    'application/json',
+    encodeFile(state.document),
+  );
+}
+
+/** A change that is under way and edits in the Code tab are applied first, so that the file contains them. */
+export function saveDocument(controller: PlaygroundController): void {
+  controller.afterEdits(() => saveWithProgram(controller));
+}
+
+function saveWithProgram(controller: PlaygroundController): void {
+  const editor = editors.get(controller);
+  const source = editor?.unrunSource ?? null;
+  if (!editor || source === null) return downloadDocument(controller);
+  editor.runEdits().then((isRunning) => {
+    downloadDocument(controller);
+    if (isRunning) return;
+    showNotice({
+      id: 'unsaved-program',
+      text: 'The saved file does not contain your edits in the Code tab, because they are not running.',
+      action: {
+        label: 'Download the program',
+        run: () => downloadFile('program.js', 'text/javascript', source),
+      },
+    });
+  }, showError);
+}
+
+/** Opens a file, as the value of parameter `path` if given. */
+export async function importFile(controller: PlaygroundController, file: File, path?: string): Promise<void> {
+  const { openFile } = await import('./store/importing.ts');
+  await openFile(controller, file, path);
+}
+
+/** Shows the browser's file picker and imports the chosen file. */
+export function pickFile(controller: PlaygroundController, path?: string): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file', hidden: true });
+  input.addEventListener('cancel', () => input.remove());
+  input.addEventListener('change', () => {
+    const file = input.files?.[0];
+    input.remove();
+    if (file) importFile(controller, file, path).catch(showError);
+  });
+  // Safari sends no events to a detached input.
+  document.body.append(input);
+  input.click();
+}

@@ -1,0 +1,54 @@
+/** Opens links and files, which the editor worker reads. */
+import type { LoadedDocument } from '../../../../content/documents/document.ts';
+import { findExample } from '../../../../content/documents/exampleLink.ts';
+import { splitFragment } from '../../../../content/documents/fragment.ts';
+import { textReference } from '../../../../content/documents/longTexts.ts';
+import { containsProgram } from '../../../../engine/contract/program.ts';
+import { CODE_NOTICE } from '../../../../programs/limits.ts';
+import { pendingNoteStore } from '../../../common/store/handover.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { Turn } from '../../store/turn.ts';
+import { callEditor } from '../../store/editorClient.ts';
+import type { Report } from '../../store/state.ts';
+import { readStoredDocument } from './storedDocuments.ts';
+import { questionPageOf } from '../../../../content/documents/questionPage.ts';
+import type { QuestionOptions } from '../../question/store/openQuestion.ts';
+
+export function openLoaded(
+  turn: Turn,
+  { document, notices, question }: LoadedDocument,
+  title?: string,
+): Promise<void> {
+  const lines = containsProgram(document) ? [CODE_NOTICE, ...notices] : notices;
+  const report: Report = { title, lines };
+  if (question && !question.edited) {
+    // Registers the long texts, which the question's link only refers to.
+    for (const text of question.texts) textReference(text);
+    report.link = { label: 'Open as a question', hash: question.link };
+  }
+  return turn.open(document, { isOwnWork: true, report: title || lines.length > 0 ? report : null });
+}
+
+/** Opens an example, a question, a link of any release, or a document stored in this browser. */
+export function openLink(
+  controller: PlaygroundController,
+  link: string,
+  options?: QuestionOptions,
+): Promise<void> {
+  if (questionPageOf(link))
+    return controller.load(async (turn) => {
+      const { openQuestion } = await import('../../question/store/openQuestion.ts');
+      await openQuestion(controller, turn, link, options);
+    });
+  const storedId = splitFragment(link).query?.get('stored');
+  const example = storedId ? undefined : findExample(link);
+  if (example) return controller.open(example.document);
+  return controller.load(async (turn) => {
+    const loaded = await callEditor(async (editor) =>
+      storedId ? editor.loadJson(await readStoredDocument(storedId)) : editor.loadLink(link),
+    );
+    await openLoaded(turn, loaded);
+    const note = pendingNoteStore.getState();
+    if (note?.hash === link) controller.store.setState({ report: note.report });
+  });
+}

@@ -1,0 +1,128 @@
+/** Opens files in the Playground, and lets the user correct how a data file was read. */
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { AUTOMATIC_COLUMNS, type ImportOptions, kindOfPath } from '../../../../input/kinds.ts';
+import { type ImportReport, summarizeReport } from '../../../../input/report.ts';
+import { isProgramFile } from '../../../../programs/file.ts';
+import type { ImportPreview } from '../../../../worker/playground/previewFile.ts';
+import { openAttempts } from '../../../common/store/dialogs.ts';
+import { filesToAskAbout, offerToSections } from '../../../common/store/handover.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { Turn } from '../../store/turn.ts';
+import { openLoaded } from './editing.ts';
+import { callEditor } from '../../store/editorClient.ts';
+import { showError } from '../../../common/store/errors.ts';
+import { withValue } from '../../store/document/parameters.ts';
+import { defaultPicture } from '../../store/document/presentation.ts';
+import { reviseDocument } from '../../store/document/revise.ts';
+import { acceptedSettings, type ImportRequest, type Report } from '../../store/state.ts';
+
+const describeImport = (title: string, report: ImportReport): Report => ({
+  title,
+  lines: [summarizeReport(report), ...report.warnings],
+});
+
+export const previewDataFile = (file: File, options: ImportOptions): Promise<ImportPreview> =>
+  callEditor((editor) => editor.previewFile(file, options));
+
+/** Whether a table is of no known kind, or would be a dataset although no column is named as its target. */
+async function isUnclearTable(file: File): Promise<boolean> {
+  if (!/\.[ct]sv$/i.test(file.name)) return false;
+  // Opening the file reports any error.
+  const preview = await previewDataFile(file, {}).catch(() => undefined);
+  if (!preview) return false;
+  const { kind, lines, report } = preview;
+  return kind ? report?.isTargetUnnamed === true : lines.length > 2 && /^[^#]{0,200}[,;\t]/.test(lines[0]);
+}
+
+/** The open document with another scenario, and without the example and view settings of the previous one. */
+function withImportedScenario(controller: PlaygroundController, scenario: Scenario): PlaygroundDocument {
+  const { catalog, document } = controller.state;
+  // The user's own runs of the same task stay, so that two graphs or tables can be compared.
+  const pinned = document.pinned.filter(
+    (run) => !run.linked && run.scenario.environment.id === scenario.environment.id,
+  );
+  const view = { main: defaultPicture(catalog, scenario) };
+  return reviseDocument(
+    catalog,
+    { ...document, pinned, example: undefined, display: undefined, view },
+    scenario,
+  );
+}
+
+/** Opens a saved file, or puts a graph, data table, job shop, task list or workflow into a scenario that uses it. */
+export function openDataFile(controller: PlaygroundController, request: ImportRequest): Promise<void> {
+  return controller.edit((turn) => readDataFile(controller, turn, request), { isLoading: true });
+}
+
+async function readDataFile(
+  controller: PlaygroundController,
+  turn: Turn,
+  request: ImportRequest,
+): Promise<void> {
+  const { file, options, path } = request;
+  const settings = acceptedSettings(controller.state);
+  const opened = await callEditor(async (editor) => await editor.openFile(file, settings, path, options));
+  const title = `Opened ${file.name}.`;
+  if ('document' in opened) return openLoaded(turn, opened, title);
+  const document = withImportedScenario(controller, opened.scenario);
+  await turn.open(
+    { ...document, view: opened.view ?? document.view },
+    { report: { ...describeImport(title, opened.report), request } },
+  );
+}
+
+/**
+ * Opens any file, as the value of the parameter `path` if that is given. Shows errors itself, with the offer
+ * to read a data file differently.
+ */
+export async function openFile(controller: PlaygroundController, file: File, path?: string): Promise<void> {
+  // A file whose kind is in doubt goes to the import dialog first.
+  const asked = filesToAskAbout.get(file);
+  const isInDoubt = filesToAskAbout.delete(file);
+  if (isInDoubt) return controller.store.setState({ importRequest: { file, options: {}, ...asked } });
+  if (path === undefined) {
+    // The file may be a program, belong to another section (such as a trace or a lesson), or hold measurements.
+    if (isProgramFile(file.name))
+      return (await import('../../code/store/programFile.ts')).openProgramFile(controller, file);
+    if (await offerToSections([file])) return;
+    const { isMeasurementFile, openMeasurements } = await import('./measurements.ts');
+    if (await isMeasurementFile(controller, file)) return openMeasurements(controller, file);
+    if (await isUnclearTable(file))
+      return openAttempts({ name: file.name, source: [file], isKindUnclear: true });
+  }
+  const kind = kindOfPath(path ?? '') ?? undefined;
+  const request: ImportRequest = { file, path, options: { kind } };
+  try {
+    await openDataFile(controller, request);
+  } catch (error) {
+    const run = (): void => controller.store.setState({ importRequest: request });
+    showError(error, { label: 'Import options', run });
+  }
+}
+
+/** Sets a text parameter, and reports what was understood if it holds data. */
+export function setText(controller: PlaygroundController, path: string, text: string): Promise<void> {
+  return controller.edit((turn) => readText(controller, turn, path, text));
+}
+
+async function readText(
+  controller: PlaygroundController,
+  turn: Turn,
+  path: string,
+  text: string,
+): Promise<void> {
+  const { environment } = acceptedSettings(controller.state);
+  const read = await callEditor(async (editor) => await editor.readPastedText(path, text, environment));
+  // A graph sets the number of agents, and a new table resets the choice of columns. Both restart the run.
+  const agents = read?.report.counts.nodes;
+  if (agents || read?.resetsColumns) {
+    const values = { [path]: text, ...(agents ? { agents } : AUTOMATIC_COLUMNS) };
+    let scenario = acceptedSettings(controller.state);
+    for (const [key, value] of Object.entries(values)) scenario = withValue(scenario, key, value);
+    await turn.restart(scenario);
+  } else {
+    await turn.apply({ set: { [path]: read?.converted ?? text } }, path);
+  }
+  if (read) controller.store.setState({ report: describeImport('Read the pasted text.', read.report) });
+}

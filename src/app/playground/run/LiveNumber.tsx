@@ -1,0 +1,100 @@
+import { type ReactNode } from 'react';
+import { chartMetric, countedNoun } from '../charts/store/curves.ts';
+import { hasAssumedKinds } from './store/customWorkflow.ts';
+import { mainFigureOf } from '../store/document/presentation.ts';
+import type { Span } from '../../session/trailingWindow.ts';
+import { describeSpan } from '../../views/charts/draw/span.ts';
+import { formatQuantity, formatReading, formatTime } from '../../common/format.ts';
+import { useCharts, usePlayground, useRunLabels, useSession } from '../context.ts';
+import type { Snapshot } from '../result/store/snapshot.ts';
+import { useSnapshot } from '../result/useSnapshot.ts';
+
+interface LiveNumberProps {
+  /** 0 is the current run. */
+  run: number;
+}
+
+/** The period that a figure covers, in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
+function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined): string | undefined {
+  const { time, horizon, document } = snapshot;
+  const counter = snapshot.describe(run, document.view.xAxis ?? '');
+  const x = counter ? snapshot.read(run, counter.id).value : time;
+  // `describeSpan` takes chart lines, so the reading is passed as a line of one point.
+  return describeSpan([{ x: [x], times: [time], span }], {
+    horizon,
+    counts: counter && countedNoun(counter),
+  });
+}
+
+/** The same in a few words, which follow the figure's name. Undefined where “lately” or “so far” says enough. */
+function nameRecentPeriod({ document, horizon }: Snapshot, span: Span | undefined): string | undefined {
+  if (!span?.seconds) return span?.restarted ? ' since the change' : undefined;
+  const seconds = formatTime(span.seconds, horizon).replace(' ', '\u00a0');
+  return document.view.xAxis ? undefined : `, last\u00a0${seconds}`;
+}
+
+/** The large number in a run's heading: the latest value of the example's main figure, or else of the first chart. */
+export function LiveNumber({ run }: LiveNumberProps): ReactNode {
+  const { metrics } = useSession().data.recording;
+  const snapshot = useSnapshot();
+  const document = usePlayground('document');
+  const { scenario } = document.pinned[run - 1] ?? document;
+  const mainFigure = mainFigureOf(document);
+  const charts = useCharts();
+  const candidates = mainFigure === undefined ? charts : [mainFigure, ...charts];
+  const metric = candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
+  if (!metric) return null;
+  const figure = snapshot?.read(run, metric.id);
+  // A mean would still show the work from before the crashes.
+  const isDown = snapshot?.read(run, 'world.alive').value === 0;
+  const reading = formatReading(figure && !isDown ? figure.value : NaN, metric.unit);
+  const recent = snapshot && nameRecentPeriod(snapshot, figure?.span);
+  const isSoFar = figure?.span
+    ? !figure.span.seconds
+    : document.view.window === 0 || mainFigure !== undefined;
+  const present = figure?.span ? 'lately' : 'now';
+  // "So far" would read oddly after a time such as "Time to full coverage".
+  const isOneTime = metric.id === mainFigure && metric.unit === 's' && !metric.cumulative && !figure?.span;
+  const method = [
+    metric.label,
+    snapshot && describePeriod(snapshot, run, figure?.span),
+    figure && figure.seeds > 1 && `mean of ${figure.seeds} seeds`,
+  ];
+  return (
+    <p className="playground-number" title={method.filter(Boolean).join(', ')}>
+      <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
+      <span>
+        {!isOneTime && <b>{isSoFar ? 'so\u00a0far' : present} </b>}
+        {document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
+        {recent}
+        {figure?.spansChange && ', since start'}
+        {hasAssumedKinds(scenario) && ', assumed'}
+      </span>
+    </p>
+  );
+}
+
+/** What an example states about each compared run: how it works, and further metrics. */
+export function LiveFigures({ run }: LiveNumberProps): ReactNode {
+  const { metrics } = useSession().data.recording;
+  const snapshot = useSnapshot();
+  const { figures = [], runNotes = {}, labels = {} } = usePlayground('document').display ?? {};
+  const runLabel = useRunLabels()[run];
+  const note = Object.hasOwn(runNotes, runLabel) ? runNotes[runLabel] : undefined;
+  const lines = figures
+    .flatMap((figure) => metrics.filter(({ id }) => id === figure))
+    .map(({ id, label, unit, help }) => {
+      const { value = NaN, isStale } = snapshot?.read(run, id) ?? {};
+      return (
+        <p key={id} title={help}>
+          {labels[id] ?? label} <strong data-stale={isStale}>{formatQuantity(value, unit, 2)}</strong>
+        </p>
+      );
+    });
+  return (
+    <>
+      {note && <p>{note}</p>}
+      {lines}
+    </>
+  );
+}

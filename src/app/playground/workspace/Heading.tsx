@@ -1,0 +1,126 @@
+import { Check, Play, Redo2, Undo2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
+import { useCommand } from '../../common/commands.ts';
+import { capitalize } from '../../common/format.ts';
+import { showError } from '../../common/store/errors.ts';
+import { presentingStore } from '../../common/store/presentation.ts';
+import { Tooltip } from '../../common/Tooltip.tsx';
+import { usePageTitle } from '../../common/usePageTitle.ts';
+import { BrowseExamples } from '../../gallery/BrowseExamples.tsx';
+import { WithTerms } from '../../help/WithTerms.tsx';
+import { useController, usePlayground } from '../context.ts';
+import { SwitchSuggestion } from '../controls/Switches.tsx';
+import { TargetPicture } from '../drawing/TargetPicture.tsx';
+import { changesBeyondControls, scenarioDifferences } from '../store/document/differences.ts';
+import { headingOf } from '../store/document/presentation.ts';
+import { isApplied, tryAction, wordSuggestion } from '../controls/store/tryAction.ts';
+import { ForQuestion } from '../question/ForQuestion.tsx';
+import { TourLink } from './TourLink.tsx';
+
+/** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
+function History(): ReactNode {
+  const controller = useController();
+  const document = usePlayground('document');
+  const isEnabled = { undo: usePlayground('canUndo'), redo: usePlayground('canRedo') };
+  useCommand(isEnabled.undo ? { label: 'Undo', run: () => controller.moveInHistory('undo') } : null);
+  useCommand(isEnabled.redo ? { label: 'Redo', run: () => controller.moveInHistory('redo') } : null);
+  const original = originalOf(document);
+  const isEdited = (['scenario', 'commands', 'pinned'] as const).some(
+    (key) => document[key] !== original?.[key],
+  );
+  const showsButtons = isEnabled.redo || (isEnabled.undo && isEdited);
+  if (!showsButtons) return null;
+  const button = (direction: 'undo' | 'redo', icon: ReactNode): ReactNode => (
+    <button
+      type="button"
+      className="icon-button"
+      aria-label={capitalize(direction)}
+      title={capitalize(direction)}
+      // A disabled button would lose the focus.
+      aria-disabled={!isEnabled[direction]}
+      onClick={() => isEnabled[direction] && controller.moveInHistory(direction)}
+    >
+      {icon}
+    </button>
+  );
+  return (
+    <div className="playground-history">
+      {button('undo', <Undo2 />)}
+      {button('redo', <Redo2 />)}
+    </div>
+  );
+}
+
+/** The example's question and description, under the button that opens the list of examples. */
+export function Heading(): ReactNode {
+  const document = usePlayground('document');
+  const catalog = usePlayground('catalog');
+
+  const isPresenting = useStore(presentingStore);
+  const { title, question = title, description } = headingOf(catalog, document);
+  const original = originalOf(document) ?? document;
+  // An example with switches is there to be changed by them.
+  const differences = document.display?.obstacles
+    ? changesBeyondControls(catalog, original, document.scenario)
+    : scenarioDifferences(catalog, document.scenario, original.scenario);
+  const changes = differences.map(({ text }) => text);
+  // Splits "Question · setting" at its first separator.
+  const [subject, setting] = question.split(/ · (.*)/);
+  usePageTitle(title);
+  return (
+    <div className="playground-heading">
+      {!isPresenting && <TourLink example={document.example} />}
+      {!isPresenting && <BrowseExamples current={document.example} />}
+      {!isPresenting && <History />}
+      <h1>
+        {subject}
+        {setting && (
+          <small>
+            <span className="visually-hidden"> · </span>
+            {setting}
+          </small>
+        )}
+      </h1>
+      <div className="playground-about">
+        <p className="muted">
+          <WithTerms text={description} />{' '}
+          {changes.length > 0 && (
+            <Tooltip term text={changes.join('; ')}>
+              Modified.
+            </Tooltip>
+          )}
+          {!isPresenting && <ForQuestion part="method" />}
+        </p>
+        <TargetPicture />
+      </div>
+    </div>
+  );
+}
+
+/** The change that the example suggests: a button, or a sentence if the user has to make it by hand. */
+export function Suggestion(): ReactNode {
+  const controller = useController();
+  const { suggestion, action } = headingOf(usePlayground('catalog'), usePlayground('document'));
+  const isDone = useStore(controller.store, (state) => action !== undefined && isApplied(state, action));
+  const text = useStore(
+    controller.store,
+    (state) => suggestion && action && wordSuggestion(state, suggestion, action),
+  );
+  const obstacles = usePlayground('document').display?.obstacles;
+  if (obstacles) return <SwitchSuggestion obstacles={obstacles} action={action} />;
+  if (!suggestion) return null;
+  if (!action) return <p className="playground-try muted">Try: {suggestion}</p>;
+  // It stays a button, so that it keeps the focus.
+  return (
+    <button
+      type="button"
+      className="playground-try"
+      aria-disabled={isDone}
+      onClick={isDone ? undefined : () => tryAction(controller, action).catch(showError)}
+    >
+      {isDone ? <Check /> : <Play />} {isDone ? 'Applied' : 'Try'}: {text}
+    </button>
+  );
+}

@@ -1,0 +1,218 @@
+import { TriangleAlert, X } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { editModeStore } from '../editNetwork/store/editMode.ts';
+import { listAssumptions, listCaveats } from './store/caveats.ts';
+import { describeMessagesAt } from './store/events.ts';
+import { formatNumber } from '../../common/format.ts';
+import { Lazy } from '../../common/Lazy.tsx';
+import { Menu } from '../../common/Menu.tsx';
+import { showError } from '../../common/store/errors.ts';
+import { Caveat } from '../../evidence/Caveat.tsx';
+import { useController, usePlayground, useRunLabels, useRunSuffix, useSession } from '../context.ts';
+import { isReplacingRun } from '../store/state.ts';
+import { withAgentNames } from '../../session/agentNames.ts';
+import type { LiveSession } from '../../session/liveSession.ts';
+
+/** A run that joins during playback is only a few frames behind, and a text about that would flicker. */
+const NEARLY_CAUGHT_UP = 0.9;
+
+const loadImportDialog = async () => (await import('../files/ImportDialog.tsx')).ImportDialog;
+
+/** The dismissible report on the latest module choice, link or file, and the import dialog that it can open. */
+export function EditReport(): ReactNode {
+  const { store } = useController();
+  const report = usePlayground('report');
+  const request = usePlayground('importRequest');
+  return (
+    <>
+      {request && <Lazy load={loadImportDialog} props={{ request }} />}
+      <div role="status" aria-label="Report">
+        {report && (
+          <div className="playground-report">
+            <div>
+              <strong>{report.title}</strong>{' '}
+              {report.request && (
+                <button
+                  type="button"
+                  className="link"
+                  onClick={() => store.setState({ importRequest: report.request })}
+                >
+                  Import options…
+                </button>
+              )}{' '}
+              {report.lines.length > 2 ? (
+                <ul>
+                  {report.lines.map((line) => (
+                    <li key={line}>{line}</li>
+                  ))}
+                </ul>
+              ) : (
+                report.lines.join(' ')
+              )}{' '}
+              {report.link && <a href={`#${report.link.hash}`}>{report.link.label}</a>}
+            </div>
+            <button
+              type="button"
+              className="icon-button"
+              aria-label="Dismiss report"
+              onClick={() => store.setState({ report: null })}
+            >
+              <X />
+            </button>
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** What the architectures of the current and the pinned runs declare about their reliability. */
+function Caveats(): ReactNode {
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
+  // The user's measurements are then shown without any simulated curve, so no caveat applies.
+  if (document.view.main === 'scaling' && document.view.measured?.alone) return null;
+  return [
+    ...listCaveats(catalog, document).map((text) => <Caveat key={text} text={text} />),
+    ...listAssumptions(catalog, document).map((text) => <span key={text}>{text}</span>),
+  ];
+}
+
+/** The engine's warnings about the settings at a time. A live change can end one, or cause one. */
+function useWarnings(time: number): readonly string[] {
+  const session = useSession();
+  const { commands } = usePlayground('document');
+  const change = commands.findLast((command) => command.do === 'set' && command.time <= time);
+  const [latest, setLatest] = useState({ session, warnings: session.warnings });
+  useEffect(() => {
+    if (change)
+      session.readWarnings().then((warnings) => warnings && setLatest({ session, warnings }), showError);
+  }, [session, change]);
+  return change && latest.session === session ? latest.warnings : session.warnings;
+}
+
+/** What is being computed, or that playback fast-forwards, will replay or cannot keep up. Otherwise empty. */
+function useProgressText(hasCharts: boolean): string {
+  const { clock, background, store } = useController();
+  const { playing, achievedSpeed, speed, caughtUp } = useStore(clock.status);
+  const { remaining } = useStore(background.store);
+  const isBusy = useStore(store, isReplacingRun);
+  const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
+  const isHolding = usePlayground('isHolding');
+  const viewSpeed = usePlayground('viewSpeed');
+  if (isBusy) return 'Starting…';
+  if (isHolding) return 'Replays in a moment.';
+  if (showsRun && caughtUp !== null && (!playing || caughtUp < NEARLY_CAUGHT_UP))
+    return `Simulating up to this time… ${Math.floor(100 * caughtUp)}%`;
+  if (showsRun && playing && speed > 1 && speed === viewSpeed && achievedSpeed === null)
+    return `Fast-forwarding at ${formatNumber(speed, 2)}×.`;
+  if (showsRun && achievedSpeed !== null)
+    return `Running ${achievedSpeed < 1 ? 'below real time:' : 'at'} ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
+  return showsRun && hasCharts && remaining > 0 ? 'Computing averages…' : '';
+}
+
+/** Whether the run on the screen still lacks a command or a rewind, which are too brief for a progress text. */
+function useIsOutdated(): boolean {
+  const { clock } = useController();
+  const { data, error } = useSession();
+  const { time, playing } = useStore(clock.status);
+  const edits = usePlayground('edits');
+  return edits.length > 0 || (!playing && !error && data.time > time);
+}
+
+/** `suffix` names the run, if it is compared with others. */
+function describeEnd({ verdict, notes, names }: LiveSession['data']['recording'], suffix: string): string {
+  const isViolated = verdict.state === 'violated';
+  const violation = isViolated ? notes.findLast(({ kind }) => kind === 'violation') : undefined;
+  const { text } = violation ?? verdict;
+  // One run's ordinary verdict would be taken for that of the comparison.
+  const isStated = text && (!suffix || isViolated);
+  return isStated ? `The run has ended. ${withAgentNames(text, names)}${suffix}` : 'The run has ended.';
+}
+
+/** Why the run is not playing, or else which messages arrive at the instant that the user has stepped to. */
+function useOutcomeText(): string {
+  const { clock, keyEvents, store } = useController();
+  // The key event at which playback has paused, if any.
+  const callout = useStore(keyEvents.callout);
+  const { data, error } = useSession();
+  const { time, playing, ended } = useStore(clock.status);
+  const reachedDuration = usePlayground('reachedDuration');
+  const isStage = useStore(
+    store,
+    ({ document: { view } }) => (view.main === 'compare' ? view.compared : view.main) === 'stage',
+  );
+  const suffix = useRunSuffix();
+  const isHolding = usePlayground('isHolding');
+  if (isHolding) return '';
+  if (ended && !error) return describeEnd(data.recording, suffix);
+  if (reachedDuration) return 'Paused at the end of the timeline. Press Play to continue.';
+  if (callout) return `Paused: ${withAgentNames(callout.text, data.recording.names)}`;
+  // The stage shows an earlier task, not the messages of this instant.
+  return playing || time === 0 || time !== clock.steppedTo || isStage ? '' : describeMessagesAt(data, time);
+}
+
+/** Takes the room of `RunStatus` until there is a run. */
+export const StartingStatus = (): ReactNode => (
+  <div className="playground-status">
+    <Caveats />
+    <p />
+  </div>
+);
+
+/** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
+export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
+  const { clock, background } = useController();
+  const session = useSession();
+  const { time } = useStore(clock.status);
+  const { runs } = useStore(background.store);
+  const labels = useRunLabels();
+  const progress = useProgressText(hasCharts);
+  const outcome = useOutcomeText();
+  const isOutdated = useIsOutdated();
+
+  const { notes, names } = session.data.recording;
+  const cautions = notes.filter(({ kind }) => kind === 'caution').map(({ text }) => text);
+  // A network that is still being drawn is often disconnected or too small.
+  const isEditing = useStore(editModeStore, ({ finish }) => finish !== null);
+  const settingWarnings = useWarnings(time);
+  const warnings = [...new Set(isEditing ? [] : [...settingWarnings, ...cautions])].map((text) =>
+    withAgentNames(text, names),
+  );
+  const errors = runs.flatMap(({ error }, index) => (error ? [`${labels[index]}: ${error}`] : []));
+  if (session.error) errors.unshift(session.error);
+
+  return (
+    <div className="playground-status">
+      <Caveats />
+      <p>
+        <span role="status" aria-label="Run status" aria-busy={isOutdated}>
+          {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
+          {outcome}
+        </span>{' '}
+        {progress}
+      </p>
+      {warnings.length > 0 && (
+        <Menu
+          className="playground-warning"
+          label={
+            <>
+              <TriangleAlert />
+              <span>
+                {warnings.length > 1 && `${warnings.length} warnings: `}
+                {warnings[0]}
+              </span>
+            </>
+          }
+        >
+          <div className="playground-chart-menu">
+            {warnings.map((text) => (
+              <p key={text}>{text}</p>
+            ))}
+          </div>
+        </Menu>
+      )}
+    </div>
+  );
+}

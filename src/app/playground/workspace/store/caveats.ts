@@ -1,0 +1,34 @@
+/** Which of the architectures' caveats and assumptions bear on what a document shows. */
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { finderOf } from '../../../../engine/contract/description.ts';
+import { profileOf } from '../../../../engine/contract/profile.ts';
+import { settingsOf } from '../../store/document/givenLabels.ts';
+import type { Catalog } from '../../store/document/parameters.ts';
+
+/** A caveat is about how designs rank, so an example that compares two variants of one design has none. */
+export function listCaveats(catalog: Catalog, document: PlaygroundDocument): string[] {
+  const runs = [document, ...document.pinned];
+  // A question about a protocol may borrow the team model's voters, but claims nothing about LLMs.
+  if (document.view.question !== undefined && !document.scenario.architecture) return [];
+  const compared = (document.view.question === undefined ? originalOf(document) : document)?.pinned ?? [];
+  const designs = new Set([...runs, ...compared].map(({ scenario }) => scenario.architecture?.id));
+  if (compared.length > 0 && designs.size === 1) return [];
+  return [
+    ...new Set(
+      runs.flatMap(({ scenario }) => profileOf(finderOf(catalog), scenario, 'architecture').caveat ?? []),
+    ),
+  ];
+}
+
+export function listAssumptions(catalog: Catalog, document: PlaygroundDocument): string[] {
+  const texts = [document, ...document.pinned].flatMap((run) => {
+    const { assumptions } = profileOf(finderOf(catalog), run.scenario, 'architecture');
+    const setting = settingsOf(catalog, run);
+    const used = assumptions?.find(({ when }) =>
+      Object.keys(when).every((key) => setting(`architecture.${key}`) === when[key]),
+    );
+    return used?.text ?? [];
+  });
+  return [...new Set(texts)];
+}
