@@ -65,6 +65,13 @@ export interface DisplaySettings {
   conditionalControls?: readonly string[];
   /** By path, the ends of a main slider. A typed value may go beyond them. */
   sliderRanges?: Readonly<Record<string, readonly [min: number, max: number]>>;
+  /**
+   * By path, the ascending values to which a main slider snaps, in place of a range. Those of the curve's axis are its
+   * points. An example ships its results for every combination. A typed value may lie between or beyond them.
+   */
+  sliderStops?: Readonly<Record<string, readonly number[]>>;
+  /** The limits of the scaling curve's y-axis, by the id of its measure, so that the axis holds still during a drag. */
+  curveRanges?: Readonly<Record<string, readonly [min: number, max: number]>>;
   alternatives?: Alternatives;
   /** Pairs of switches under the sliders. Try then leads through them. */
   obstacles?: readonly Obstacle[];

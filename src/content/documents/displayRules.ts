@@ -18,6 +18,16 @@ import { MAX_PINNED_RUNS } from './document.ts';
 /** Each alternative gets a scaling curve, as a compared run does. */
 const MAX_ALTERNATIVES = 1 + MAX_PINNED_RUNS;
 const MAX_OBSTACLES = 8;
+const MAX_STOPS = 16;
+
+const stops: FieldRule = {
+  accepts: (value) =>
+    Array.isArray(value) &&
+    value.length >= 2 &&
+    value.length <= MAX_STOPS &&
+    value.every((stop, i) => Number.isFinite(stop) && (i === 0 || stop > value[i - 1])),
+  expected: `2 to ${MAX_STOPS} ascending numbers`,
+};
 
 /** A parameter of a module that the scenario has: "learner.waits" or "faults.0.enabled". */
 const pathIn = (scenario: Scenario): FieldRule => ({
@@ -62,6 +72,8 @@ export function displayRules(scenario: Scenario): Record<keyof DisplaySettings, 
     designs: listOf(shortText, 'a list of architecture ids'),
     conditionalControls: listOf(path, 'a list of parameter paths'),
     sliderRanges: recordOf(limits, 'ascending limits by parameter path, such as { "agents": [2, 64] }'),
+    sliderStops: recordOf(stops, `${stops.expected} by parameter path, such as { "agents": [2, 4, 8] }`),
+    curveRanges: recordOf(limits, 'ascending limits by measure, such as { "throughput": [0, 200] }'),
     alternatives: { ...alternatives, expected: `${alternatives.expected}, and ${options.expected}` },
     obstacles: listOf(
       obstacle,

@@ -45,7 +45,12 @@ export const doctorExamples: Example[] = defineExamples([
     answer: { source: 'curve', state: unlessMissing(HELPED, 'Patients are not diagnosed', compareOpinions) },
     suggestion: 'raise Clinicians to 16.',
     action: { set: { agents: 16 } },
-    sliderRanges: { agents: [6, 20], [OPINIONS]: [2, 6], 'environment.perHour': [5, 25] },
+    sliderStops: {
+      agents: [6, 8, 10, 12, 14, 16, 18, 20],
+      [OPINIONS]: [2, 3, 4, 5, 6],
+      'environment.perHour': [6, 9, 12, 15, 18, 21, 24],
+    },
+    curveRanges: { [HELPED]: [0, 100] },
     labels: { agents: 'Clinicians', [HELPED]: 'Patients helped', 'environment.in-time': 'Seen in time' },
     nameRun: (setting) =>
       nameOpinions(Number(setting(OPINIONS))).replace(/^./, (first) => first.toUpperCase()),

@@ -76,7 +76,9 @@ export const [hiddenPicture] = defineExamples([
     action: { set: { 'faults.1.enabled': true } },
     keywords:
       'start page, decentralized SGD, distributed learning, Byzantine, stragglers, draw, whole system',
-    sliderRanges: { agents: [1, 128], 'faults.1.liars': [1, 24] },
+    sliderStops: { agents: [1, 2, 4, 8, 16, 32, 48, 64, 128] },
+    curveRanges: { match: [0, 100] },
+    sliderRanges: { 'faults.1.liars': [1, 24] },
     drawing: 'environment.drawing',
     tally: {
       count: 'environment.have',

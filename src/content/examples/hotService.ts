@@ -60,11 +60,12 @@ export const hotServiceExamples = defineExamples([
       'environment.spikeFactor': 'Traffic multiplier',
       [MISSED]: 'Requests missed',
     },
-    sliderRanges: {
-      agents: [3, 16],
-      'architecture.machineMemory': [8, 32],
-      'environment.spikeFactor': [1, 8],
+    sliderStops: {
+      agents: [3, 4, 6, 8, 10, 12, 14, 16],
+      'architecture.machineMemory': [8, 12, 16, 20, 24, 28, 32],
+      'environment.spikeFactor': [1, 2, 3, 4, 5, 6, 8],
     },
+    curveRanges: { [MISSED]: [0, 100] },
     slidersReplayFrom: 0,
     stillAt: 60,
     keywords:

@@ -43,11 +43,12 @@ export const scalingExamples: Example[] = defineExamples([
       'architecture.lockShare': 'Work under the lock',
       'architecture.coherency': 'Cost of an update',
     },
-    sliderRanges: {
-      agents: [1, 64],
-      'architecture.lockShare': [0, 0.5],
-      'architecture.coherency': [0, 0.02],
+    sliderStops: {
+      agents: [1, 2, 4, 6, 8, 12, 16, 24, 32, 48, 64],
+      'architecture.lockShare': [0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5],
+      'architecture.coherency': [0.001, 0.003, 0.005, 0.01, 0.015, 0.02],
     },
+    curveRanges: { throughput: [0, 250] },
     nameRun(setting) {
       const hasLock = setting('architecture.lockShare') !== 0;
       if (setting('architecture.coherency') === 0) return hasLock ? 'Shared lock' : 'Nothing shared';

@@ -168,6 +168,24 @@ export class PlaygroundController {
     return this.apply({ set }, path);
   }
 
+  /** Shows the results for a value, without changing the runs yet. */
+  drag(path: string, value: number): void {
+    const { dragged } = this.state;
+    if (dragged?.path !== path || dragged.value !== value) this.store.setState({ dragged: { path, value } });
+  }
+
+  /** Applies the dragged value, if there is one and it is new. */
+  async release(): Promise<void> {
+    const { catalog, dragged } = this.state;
+    if (!dragged) return;
+    const { path, value } = dragged;
+    const isNew = findParameter(catalog, currentSettings(this.state), path)?.value !== value;
+    // The edit is queued first, so that the results do not go back to the old value in between.
+    const applied = isNew ? this.setParameter(path, value) : undefined;
+    this.store.setState({ dragged: null });
+    await applied;
+  }
+
   send(command: LiveCommand): Promise<void> {
     return this.apply({ actions: [command] }, command.path);
   }
@@ -375,7 +393,7 @@ export class PlaygroundController {
       lastImport: options.report?.request ?? keptImport,
     });
     if (!isRevision) {
-      this.store.setState({ viewSpeed: 1 });
+      this.store.setState({ viewSpeed: 1, dragged: null });
       clock.setSpeed(view.speed ?? 1);
     }
     this.connect(session);

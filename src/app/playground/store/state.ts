@@ -55,6 +55,8 @@ export interface PlaygroundState {
   edits: readonly PendingEdit[];
   /** The document that the first edit is opening, for display. It replaces `document` only if it is valid. */
   draft: PlaygroundDocument | null;
+  /** The value under the finger, which the results already show, while the runs wait for its release. */
+  dragged: { path: string; value: number } | null;
   /** Number of commands at or before the clock's time. */
   appliedCommands: number;
   /** Simulated seconds on the timeline and the charts. It grows in steps as the run goes on. */
@@ -93,6 +95,7 @@ export const initialState: PlaygroundState = {
   session: null,
   draft: null,
   edits: [],
+  dragged: null,
   appliedCommands: 0,
   horizon: 1,
   reachedDuration: false,
