@@ -16,6 +16,8 @@ export interface RunSpec {
 /** A run kept for comparison. Without a label it is named by what differs from the current run. */
 export interface PinnedRun extends RunSpec {
   label?: string;
+  /** Which of the example's compared runs it is, by the label that it has there. Default: `label`. */
+  design?: string;
   /** In the page, it follows changes to the settings that it shares with the current run. */
   linked?: boolean;
   /** By chart, the metric that measures the same in this run under another id. */
@@ -169,6 +171,8 @@ export interface PlaygroundDocument extends RunSpec {
   example?: string;
   /** Name of the current run among the pinned ones. */
   label?: string;
+  /** Which of the example's compared runs the current one is, as for a pinned run. */
+  design?: string;
 }
 
 /** The result of opening a link or file. It is plain data, so a worker can return it. */

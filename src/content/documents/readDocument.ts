@@ -37,7 +37,7 @@ import { measuredDataRule } from './measuredData.ts';
 export const MAX_STORED_RUNS = Math.max(MAX_PINNED_RUNS, 7);
 const MAX_SEEDS = 1000;
 
-const runKeys = ['label', 'scenario', 'commands'];
+const runKeys = ['label', 'design', 'scenario', 'commands'];
 const documentKeys = ['format', 'version', 'models', 'example', ...runKeys, 'pinned', 'view', 'display'];
 
 const scalingRules: Record<keyof ScalingSettings, FieldRule> = {
@@ -152,9 +152,11 @@ export const readView = (json: JsonObject, notices: string[]): ViewSettings =>
 /** The scenario is only known to be an object until the loader has validated it. */
 function readRun(json: JsonObject, prefix: string): PinnedRun {
   const label = optionalText(json.label, `${prefix}label`);
+  const design = optionalText(json.design, `${prefix}design`);
   requireObject(json.scenario, `${prefix}scenario`);
   return {
     ...(label !== undefined && { label }),
+    ...(design !== undefined && { design }),
     scenario: json.scenario as Scenario,
     commands: readCommands(json.commands, `${prefix}commands`),
   };

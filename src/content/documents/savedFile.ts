@@ -10,9 +10,10 @@ export const MAX_FILE_BYTES = 100e6;
 
 /** The stored fields of a document. Empty ones are undefined, so that JSON omits them. */
 export function documentToJson(document: PlaygroundDocument): Record<string, unknown> {
-  const { example, label, scenario, commands, pinned, view, display } = document;
+  const { example, label, design, scenario, commands, pinned, view, display } = document;
   const runs = pinned.map((run) => ({
     label: run.label,
+    design: run.design,
     linked: run.linked,
     chartAliases: run.chartAliases,
     scenario: run.scenario,
@@ -22,6 +23,7 @@ export function documentToJson(document: PlaygroundDocument): Record<string, unk
     models: MODEL_REVISION,
     example,
     label,
+    design,
     scenario,
     commands: commands.length > 0 ? commands : undefined,
     pinned: runs.length > 0 ? runs : undefined,

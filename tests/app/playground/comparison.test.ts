@@ -29,8 +29,8 @@ describe('run labels', () => {
   it('name what differs', () => {
     expect(runLabels(catalog, withPins(pin('protocol.fanout', 3), pin('agents', 1)))).toEqual([
       'This run',
-      'Pinned: Fanout = 3',
-      'Pinned: 1 agent',
+      'Fanout = 3',
+      '1 agent',
     ]);
   });
 
@@ -41,13 +41,13 @@ describe('run labels', () => {
     });
     expect(runLabels(catalog, { ...withPins(run('q-learning', 0.5)), ...run('sarsa', 0.05) })).toEqual([
       'SARSA, Learning rate α = 0.05',
-      'Pinned: Q-learning, Learning rate α = 0.5',
+      'Q-learning, Learning rate α = 0.5',
     ]);
   });
 
   it('treat a default that is written out as no difference, and name live changes', () => {
     const document = { ...withPins(pin('protocol.fanout', 1)), commands: [set(2, 'network.loss', 0.2)] };
-    expect(runLabels(catalog, document)).toEqual(['Packet loss → 20%', 'Pinned: Packet loss = 0%']);
+    expect(runLabels(catalog, document)).toEqual(['Packet loss → 20%', 'Packet loss = 0%']);
   });
 });
 

@@ -1,19 +1,24 @@
 /** Changes and removes pinned runs, which are kept for comparison with the current one. */
-import type { PinnedRun } from '../../../../content/documents/document.ts';
+import type { PinnedRun, PlaygroundDocument } from '../../../../content/documents/document.ts';
 import type { LiveCommand } from '../../../../engine/contract/session.ts';
 import { canTakeEffect } from '../../../session/genericCommands.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { Turn } from '../../store/turn.ts';
+import { relabel } from '../../store/document/designs.ts';
 import { commandsWithout } from '../../store/document/differences.ts';
 import { appliesTo } from '../../store/document/linkedRuns.ts';
+import type { Catalog } from '../../store/document/parameters.ts';
 import { reviseDocument } from '../../store/document/revise.ts';
 
 export function updatePin(controller: PlaygroundController, index: number, patch: Partial<PinnedRun>): void {
-  void controller.edit((turn) =>
-    turn.setPinned(
-      controller.state.document.pinned.map((run, at) => (at === index ? { ...run, ...patch } : run)),
-    ),
-  );
+  void controller.edit((turn) => {
+    const { document } = controller.state;
+    function update(run: PinnedRun): PinnedRun {
+      const updated = { ...run, ...patch };
+      return { ...updated, ...relabel(document, run, updated.label) };
+    }
+    turn.setPinned(document.pinned.map((run, at) => (at === index ? update(run) : run)));
+  });
 }
 
 export function removePin(controller: PlaygroundController, index: number): void {
@@ -76,23 +81,27 @@ export function editPin(controller: PlaygroundController, index: number): Promis
   return controller.edit((turn) => swapWithPin(controller, turn, index));
 }
 
-function swapWithPin(controller: PlaygroundController, turn: Turn, index: number): Promise<void> {
-  const { catalog, document } = controller.state;
+/** The document in which a pinned run and the current one have changed places. */
+export function swapRuns(catalog: Catalog, document: PlaygroundDocument, index: number): PlaygroundDocument {
   if (index >= document.pinned.length) throw new RangeError('That run has been removed.');
-  const { scenario, commands, label, linked } = document.pinned[index];
+  const run = document.pinned[index];
+  const { scenario, commands, linked } = run;
   const pinned = document.pinned.with(index, {
     scenario: document.scenario,
     commands: document.commands,
-    label: document.label,
+    ...relabel(document, document, document.label),
     linked,
   });
   const revised = reviseDocument(catalog, document, scenario);
   // An example's text covers all of its own variants.
   if (linked) Object.assign(revised, { example: document.example, display: document.display });
+  return { ...revised, ...relabel(document, run, run.label), commands, pinned };
+}
+
+function swapWithPin(controller: PlaygroundController, turn: Turn, index: number): Promise<void> {
+  const { catalog, document } = controller.state;
+  const swapped = swapRuns(catalog, document, index);
   const { playing, time } = controller.clock.status.getState();
-  const isComparable = scenario.environment.id === document.scenario.environment.id;
-  return turn.open(
-    { ...revised, commands, label, pinned },
-    { isRevision: true, play: playing, time: isComparable ? time : 0 },
-  );
+  const isComparable = swapped.scenario.environment.id === document.scenario.environment.id;
+  return turn.open(swapped, { isRevision: true, play: playing, time: isComparable ? time : 0 });
 }

@@ -8,6 +8,7 @@ import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../../../content
 import type { Example, ReadSetting } from '../../../../content/examples/example.ts';
 import { examples } from '../../../../content/examples/index.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { designOf, designsOf, isNamedByExample } from './designs.ts';
 import { scenarioDifferences, summarizeDifferences } from './differences.ts';
 import { type Catalog, findParameter, withLiveValues } from './parameters.ts';
 
@@ -34,49 +35,40 @@ export function labelAfterChange(
   return wordsOf(label).some((word) => lostWords.has(word)) ? undefined : label;
 }
 
-/** The runs of an example as it ships. */
-const exampleRuns = ({ document }: Example): PinnedRun[] => [document, ...document.pinned];
-
 /** The example, if a run is one of those that it compares and the user has not named it. */
-function exampleOfRun(document: PlaygroundDocument, run: PinnedRun): Example | undefined {
-  const example = examples.find(({ id }) => id === document.example);
-  if (!example || example.document.pinned.length === 0) return undefined;
-  // A linked run follows the changes to the current one, as an example's pinned runs do.
-  if (run !== document && !run.linked) return undefined;
-  const isNamedByUser =
-    run.label !== undefined && exampleRuns(example).every(({ label }) => label !== run.label);
-  return isNamedByUser ? undefined : example;
+const exampleOfRun = (document: PlaygroundDocument, run: PinnedRun): Example | undefined =>
+  isNamedByExample(document, run) ? examples.find(({ id }) => id === document.example) : undefined;
+
+/** The paths in which `design` differs from `base`. For `base` itself or no design, those in which any design does. */
+function differingPaths(
+  catalog: Catalog,
+  designs: readonly PinnedRun[],
+  design: PinnedRun | undefined,
+  base = designs[0],
+): string[] {
+  const compared = design && design !== base ? [design] : designs.filter((other) => other !== base);
+  return compared
+    .flatMap(({ scenario }) => [
+      ...scenarioDifferences(catalog, scenario, base.scenario),
+      ...scenarioDifferences(catalog, base.scenario, scenario),
+    ])
+    .map(({ path }) => path);
 }
 
 /**
- * The paths of the settings that an example compares: those in which its pinned run with this run's name differs from
- * its first run. If no pinned run has that name, all of them count.
+ * The paths of the settings that an example compares: those in which this run's design differs from the current run's.
+ * For the current run, all designs count. `run` is the document or one of its pinned runs.
  */
 export function contrastOf(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun): string[] {
-  const original = exampleOfRun(document, run)?.document;
-  if (!original) return [];
-  const named = original.pinned.filter(({ label }) => label === run.label);
-  const compared = named.length > 0 ? named : original.pinned;
-  return compared
-    .flatMap(({ scenario }) => [
-      ...scenarioDifferences(catalog, scenario, original.scenario),
-      ...scenarioDifferences(catalog, original.scenario, scenario),
-    ])
-    .map(({ path }) => path);
+  const design = run === document || run.linked ? designOf(document, run) : undefined;
+  if (!design && !isNamedByExample(document, run)) return [];
+  return differingPaths(catalog, designsOf(document), design, designOf(document, document));
 }
 
 /** Reads a run's settings by path, with the changes that were made during the run. */
 export function settingsOf(catalog: Catalog, { scenario, commands }: RunSpec): ReadSetting {
   const settings = withLiveValues(scenario, commands);
   return (path) => findParameter(catalog, settings, path)?.value;
-}
-
-/** The example's run that a run started as: the one with its name or, if it lost that, one whose name is unused. */
-function findOriginal(example: Example, run: PinnedRun, others: readonly PinnedRun[]): PinnedRun | undefined {
-  const originals = exampleRuns(example);
-  if (run.label !== undefined) return originals.find(({ label }) => label === run.label);
-  const labelsInUse = new Set(others.map(({ label }) => label));
-  return originals.find(({ label }) => !labelsInUse.has(label));
 }
 
 /** The label of `original` if it still describes `run`, and otherwise a summary of what the user has changed. */
@@ -92,7 +84,7 @@ function nameAfterChanges(
   const changes = scenarioDifferences(catalog, settings, original.scenario);
 
   // If the user has changed the very thing that the example compares, such as the protocol, that names the run.
-  const comparedPaths = contrastOf(catalog, document, { ...original, linked: true });
+  const comparedPaths = differingPaths(catalog, designsOf(document), original);
   const isSlider = (path: string): boolean =>
     example.document.view.controls?.includes(path) === true &&
     findParameter(catalog, settings, path)?.param.kind === 'number';
@@ -125,7 +117,7 @@ export function nameExampleRun(
   );
   if (name) return name;
 
-  const original = findOriginal(example, run, others);
+  const original = designOf(document, run);
   return original && nameAfterChanges(catalog, document, example, original, run);
 }
 
@@ -139,8 +131,7 @@ export function reviseLabel(
   run: PinnedRun,
   fallback: string | undefined,
 ): string | undefined {
-  const example = exampleOfRun(document, run);
-  if (!example) return fallback;
+  if (!isNamedByExample(document, run)) return fallback;
   const name = nameExampleRun(catalog, document, run);
-  return exampleRuns(example).find(({ label }) => label === name)?.label;
+  return designsOf(document).find(({ label }) => label === name)?.label;
 }

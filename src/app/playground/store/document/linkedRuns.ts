@@ -10,6 +10,7 @@ import {
   type SingleFamily,
 } from '../../../../engine/contract/scenario.ts';
 import { checkValue } from '../../../../engine/contract/values.ts';
+import { relabel } from './designs.ts';
 import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
 import { contrastOf, labelAfterChange, reviseLabel } from './givenLabels.ts';
 import {
@@ -90,11 +91,11 @@ function withUpdatedLabels(
   if (revised.pinned.length !== before.pinned.length) return [...revised.pinned];
   // The revised runs under their old labels, by which `reviseLabel` recognizes those of an example.
   const pinned = revised.pinned.map((run, index) => ({ ...run, label: before.pinned[index].label }));
-  return revised.pinned.map((run, index) =>
-    run.linked
-      ? { ...run, label: reviseLabel(catalog, { ...revised, pinned }, pinned[index], run.label) }
-      : run,
-  );
+  return revised.pinned.map((run, index) => {
+    if (!run.linked) return run;
+    const label = reviseLabel(catalog, { ...revised, pinned }, pinned[index], run.label);
+    return { ...run, ...relabel(before, before.pinned[index], label) };
+  });
 }
 
 /** The pinned runs after the current run restarts with another scenario, and of its commands only those `kept`. */

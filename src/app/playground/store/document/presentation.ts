@@ -13,6 +13,7 @@ import { exercisesProtocol, profileOf } from '../../../../engine/contract/profil
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import type { Example, TryAction } from '../../../../content/examples/example.ts';
 import { examples } from '../../../../content/examples/index.ts';
+import { locateDesigns } from './designs.ts';
 import { runDifferences } from './differences.ts';
 import { runLabels } from './runLabels.ts';
 import {
@@ -141,7 +142,8 @@ export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument):
   const original = originalOf(document);
   if (!original?.pinned.length) return [0];
   const labels = runLabels(catalog, document);
-  return runLabels(catalog, original).map((label) => labels.indexOf(label));
+  const originalLabels = runLabels(catalog, original);
+  return locateDesigns(document).map((run, design) => (labels[run] === originalLabels[design] ? run : -1));
 }
 
 /** Whether the runs differ in the same numbers as the example's do, so that only their names have changed. */

@@ -9,6 +9,7 @@ import {
 } from '../../../../content/documents/document.ts';
 import type { Command } from '../../../../engine/contract/command.ts';
 import { type Scenario, several, single } from '../../../../engine/contract/scenario.ts';
+import { relabel } from './designs.ts';
 import { counterpart, scenarioDifferences } from './differences.ts';
 import { labelAfterChange, reviseLabel } from './givenLabels.ts';
 import { followRestart } from './linkedRuns.ts';
@@ -139,9 +140,10 @@ export function reviseDocument(
     ? labelAfterChange(catalog, document.label, document.scenario, scenario)
     : undefined;
   const { example, display } = document;
-  const revised = { example, display, label: document.label, scenario, commands, pinned, view };
+  const identity = relabel(document, document, document.label);
+  const revised = { example, display, ...identity, scenario, commands, pinned, view };
   // The revised document is also the run to be labelled. An example's own label comes before `label`.
-  return { ...revised, label: reviseLabel(catalog, revised, revised, label) };
+  return { ...revised, ...relabel(document, document, reviseLabel(catalog, revised, revised, label)) };
 }
 
 /** What changed besides the chosen family, as a sentence; empty if nothing did. */

@@ -40,8 +40,7 @@ function nameCurrentRun(catalog: Catalog, document: PlaygroundDocument): string 
 function namePinnedRun(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun): string {
   const name = nameExampleRun(catalog, document, run) ?? run.label;
   if (name !== undefined) return name;
-  const differences = summarizeDifferences(runDifferences(catalog, run, document));
-  return `Pinned: ${differences || 'same settings'}`;
+  return summarizeDifferences(runDifferences(catalog, run, document)) || 'Kept run';
 }
 
 /** What tells the current run from a pinned run with the same name. It may have got those settings during playback. */

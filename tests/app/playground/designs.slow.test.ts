@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest';
+import { swapRuns } from '../../../src/app/playground/compare/store/pinning.ts';
+import { locateDesigns, relabel } from '../../../src/app/playground/store/document/designs.ts';
+import { scenarioDifferences } from '../../../src/app/playground/store/document/differences.ts';
+import { followCommands } from '../../../src/app/playground/store/document/linkedRuns.ts';
+import { findParameter, withLiveValues } from '../../../src/app/playground/store/document/parameters.ts';
+import { controlsOf, findExampleRuns } from '../../../src/app/playground/store/document/presentation.ts';
+import { runLabels } from '../../../src/app/playground/store/document/runLabels.ts';
+import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import { loadJson, loadLink, loadText } from '../../../src/content/documents/load.ts';
+import { encodeFile } from '../../../src/content/documents/savedFile.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import type { Value } from '../../../src/engine/contract/params.ts';
+import { catalog, findExample, otherValues, tweak } from './tweaks.ts';
+
+const LOCK = 'architecture.lockShare';
+const UPDATES = 'architecture.coherency';
+
+function setLive(document: PlaygroundDocument, path: string, value: Value): PlaygroundDocument {
+  const time = (document.commands.at(-1)?.time ?? 0) + 1;
+  const commands = [...document.commands, { do: 'set', path, value, time } as const];
+  return { ...document, commands, pinned: followCommands(catalog, document, commands) };
+}
+
+function expectSameRuns(actual: PlaygroundDocument, expected: PlaygroundDocument, context?: string): void {
+  const [settings, expectedSettings] = [actual, expected].map((document) =>
+    [document, ...document.pinned].map((run) => withLiveValues(run.scenario, run.commands)),
+  );
+  const differences = settings.flatMap((one, run) =>
+    scenarioDifferences(catalog, one, expectedSettings[run]),
+  );
+  expect(differences, context).toEqual([]);
+  expect(runLabels(catalog, actual), context).toEqual(runLabels(catalog, expected));
+  expect(findExampleRuns(catalog, actual), context).toEqual(findExampleRuns(catalog, expected));
+}
+
+it.each(examples)(
+  '$id has its runs and names again after a control goes to both ends and back',
+  (example) => {
+    const { document } = example;
+    const paths = controlsOf(catalog, document);
+    expect(paths).not.toEqual([]);
+    const starts = [document, ...document.pinned.map((_, index) => swapRuns(catalog, document, index))];
+    for (const start of starts)
+      for (const path of paths) {
+        const { param, value } = findParameter(catalog, start.scenario, path) ?? {};
+        // A design need not have every parameter of the first.
+        if (!param || value === undefined) continue;
+        const stops =
+          document.display?.sliderStops?.[path] ?? otherValues({ ...example, document: start }, path);
+        // On the way, the current run has the same value as each of the others.
+        const rivals = start.pinned.flatMap(
+          ({ scenario }) => findParameter(catalog, scenario, path)?.value ?? [],
+        );
+        for (const change of param.live ? [tweak, setLive] : [tweak]) {
+          let moved = start;
+          for (const next of [...stops, ...rivals, value]) moved = change(moved, path, next);
+          expectSameRuns(moved, start, `${change.name} ${path} of ${start.label}`);
+        }
+      }
+  },
+);
+
+describe('three designs that have become the same', () => {
+  const { document } = findExample('how-far');
+  const merged = tweak(tweak(document, LOCK, 0), UPDATES, 0);
+  const { lockShare, coherency } = document.scenario.architecture ?? { id: '' };
+  const restore = (from: PlaygroundDocument): PlaygroundDocument =>
+    tweak(tweak(from, UPDATES, Number(coherency)), LOCK, Number(lockShare));
+
+  it('do not keep names that are false', () => {
+    expect(runLabels(catalog, merged).join()).not.toMatch(/lock|updates/i);
+    expect(findExampleRuns(catalog, merged)).toEqual([-1, 1, -1]);
+  });
+
+  it.each([
+    ['link', (one: PlaygroundDocument) => loadLink(encodeLink(one))],
+    ['file', (one: PlaygroundDocument) => loadText(encodeFile(one), 'saved.json')],
+  ])('are told apart after changing places and passing through a %s', (_, reopen) => {
+    const { document: opened, notices } = reopen(swapRuns(catalog, merged, 1));
+    expect(notices).toEqual([]);
+    expect(locateDesigns(opened)).toEqual([2, 1, 0]);
+    expectSameRuns(restore(swapRuns(catalog, opened, 1)), document);
+  });
+
+  it('are told apart in a file without ids', () => {
+    const text = JSON.stringify(merged, (key, value: unknown) => (key === 'design' ? undefined : value));
+    expectSameRuns(restore(loadText(text, 'old.json').document), document);
+  });
+
+  it('keep the user’s names, and what defines them', () => {
+    const nameRuns = (one: PlaygroundDocument): PlaygroundDocument => ({
+      ...one,
+      pinned: one.pinned.map((run, index) => ({ ...run, ...relabel(one, run, ['Mine', 'Yours'][index]) })),
+    });
+    expectSameRuns(restore(nameRuns(merged)), nameRuns(document));
+  });
+
+  it('are refused with an id that is not text', () => {
+    expect(() => loadJson({ ...merged, design: 3 })).toThrow('design: 3; expected');
+  });
+});
