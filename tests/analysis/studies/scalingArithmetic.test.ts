@@ -43,7 +43,7 @@ it.each<[number[], Partial<ScalingCurve>, string]>([
   [
     [50, 10, 12, 50],
     { formula: formulaOf([50, 11, 9, 50]) },
-    'bottoms out at 9 near 3 agents, and rises to 50 with 4 agents',
+    'bottoms out at 10 near 2 agents, and rises to 50 with 4 agents',
   ],
   [
     [50, 10, 12, 50],

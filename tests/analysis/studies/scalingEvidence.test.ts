@@ -230,7 +230,10 @@ describe('the headline', () => {
       curveOf([9, 1, 8], { trend: 'dips', turn: { n: 2, value: 1 } }),
       'bottoms out at 1 near 2 agents, and rises to 8 with 3 agents',
     ],
-    [{ ...peaked, formula: formula([1, 2.6, 3], [Number.NaN, 10, 2]) }, 'peaks at 10 near 3 agents'],
+    [
+      { ...peaked, formula: formula([1, 2.6, 3], [Number.NaN, 10, 2]) },
+      'peaks at 9 near 2 agents, and falls to 2 with 3 agents',
+    ],
     [
       { ...peaked, formula: formula([1, 2, 3], [1, 9, 10]) },
       'peaks at 9 near 2 agents, and falls to 2 with 3 agents',

@@ -36,6 +36,12 @@ const noisy = (label: string, at: (n: number) => number) =>
   );
 
 describe('the headline', () => {
+  it('puts a peak between the points only for measurements of a real system', () => {
+    const peaked = curve('', (n) => (10 * n) / (1 + 0.01 * n * (n - 1)), { kind: 'rate' });
+    expect(describeShape(peaked, subject)).toContain('peaks at 51 near 8 agents');
+    expect(describeShape(peaked, { ...subject, isMeasured: true })).toContain('peaks at 53 near 10 agents');
+  });
+
   it.each([
     ['Throughput grows steadily, from 10 to 640 between 1 and 64 agents', (n: number) => 10 * n],
     [
@@ -47,7 +53,7 @@ describe('the headline', () => {
       (n: number) => Math.min(10 * n, 100),
     ],
     [
-      'Throughput peaks at 53 near 10 agents, and falls to 15 with 64 agents',
+      'Throughput peaks at 51 near 8 agents, and falls to 15 with 64 agents',
       (n: number) => (10 * n) / (1 + 0.01 * n * (n - 1)),
     ],
     ['Throughput stays at 7 between 1 and 64 agents', () => 7],

@@ -19,6 +19,8 @@ export interface Subject {
   better: 'more' | 'less';
   /** Nothing says that `better` is better, so no design is called a winner. */
   isNeutral?: boolean;
+  /** The points are measurements of a real system, whose peak is estimated by the fitted law. */
+  isMeasured?: boolean;
   format(value: number): string;
   /** To two digits, as it would be said aloud. Default: `format`. */
   formatRoughly?(value: number): string;
@@ -195,7 +197,7 @@ function describeKnee(curve: ScalingCurve, subject: Subject, knee: TrendOf<'knee
 export function describeShape(curve: ScalingCurve, exact: Subject): string {
   const [first, last] = [curve.points[0], lastPointOf(curve)];
   const isAgainstSize = !exact.parameter;
-  const trend = decideTrend(curve, isAgainstSize);
+  const trend = decideTrend(curve, isAgainstSize, exact.isMeasured);
   const hasTurn = trend.kind === 'turns' || trend.kind === 'rebounds';
   const subject = roughen(exact, hasTurn ? trend.value : first.mean, last.mean);
   const { label, format, formatSize } = subject;

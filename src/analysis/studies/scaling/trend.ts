@@ -2,7 +2,7 @@
 import { meanOf } from '../../statistics/interval.ts';
 import type { LawFit } from '../../statistics/scaling/fit.ts';
 import type { LawId } from '../../statistics/scaling/laws.ts';
-import { type FormulaLine, levelOf, type ScalingCurve } from './curve.ts';
+import { levelOf, type ScalingCurve } from './curve.ts';
 import { valueAt } from './formula.ts';
 import { clearLaw } from './lawEvidence.ts';
 
@@ -39,21 +39,12 @@ const MIN_STEEPENING = 1.5;
 /** These laws have a name in terms of n only. */
 const LAWS_OF_SIZE: readonly LawId[] = ['nlogn', 'quadratic', 'cubic', 'power'];
 
-/** The highest value of a formula, or the lowest with a `sign` of -1. */
-function findExtreme({ x, y }: FormulaLine, sign: number): { n: number; value: number } {
-  return x
-    .map((n, i) => ({ n, value: y[i] }))
-    .filter(({ value }) => Number.isFinite(value))
-    .reduce((a, b) => (sign * b.value > sign * a.value ? b : a));
-}
-
-/** The highest or lowest point: of the formula or law if that lies among the points, or else as measured. */
-function locateTurn(curve: ScalingCurve, measured: { n: number; value: number }): typeof measured {
-  const { points, shape, formula } = curve;
-  const sign = shape.trend === 'peaks' ? 1 : -1;
-  const modelled = formula ? findExtreme(formula, sign) : clearLaw(curve)?.peak;
-  const isInside = modelled && modelled.n > points[0].n && modelled.n < points[points.length - 1].n;
-  return isInside ? { n: modelled.n, value: modelled.value } : measured;
+/** The fitted law's highest or lowest value, if that lies among the points. */
+function findFittedTurn(curve: ScalingCurve): { n: number; value: number } | undefined {
+  const { points } = curve;
+  const turn = clearLaw(curve)?.peak;
+  const isInside = turn && turn.n > points[0].n && turn.n < points[points.length - 1].n;
+  return isInside ? { n: turn.n, value: turn.value } : undefined;
 }
 
 /** Whether the fitted law may be named as the curve's trend. */
@@ -105,14 +96,17 @@ function locateKnee({ formula }: ScalingCurve, measured: number): number {
   return change > 0 ? formula.x[change - 1] : measured;
 }
 
-/** The curve must have at least two points. `isAgainstSize` means that its axis is the number of agents. */
-export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend {
+/**
+ * The curve must have at least two points. `isAgainstSize` means that its axis is the number of agents. A turn is at
+ * one of the points, unless `fitsTurn` lets the fitted law place it.
+ */
+export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean, fitsTurn = false): Trend {
   const { points, shape } = curve;
   const meanUpTo = (end: number): number =>
     meanOf(points.filter(({ n }) => n <= end).map(({ mean }) => mean));
   if (shape.trend === 'flat') return { kind: 'steady', level: meanUpTo(Infinity) };
   if (shape.trend === 'unclear') return { kind: 'unclear' };
-  if (shape.turn) return { kind: 'turns', ...locateTurn(curve, shape.turn) };
+  if (shape.turn) return { kind: 'turns', ...shape.turn, ...(fitsTurn && findFittedTurn(curve)) };
   if (shape.rebound) return { kind: 'rebounds', ...shape.rebound };
   // A detour is within the noise, so only the ends are stated.
   if (shape.detour) return { kind: 'moves' };

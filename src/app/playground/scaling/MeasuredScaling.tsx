@@ -46,6 +46,7 @@ function subjectOfData(data: MeasuredData): Subject {
   return {
     label: capitalize(nameWithoutUnit || data.y),
     better: data.kind === 'rate' || data.kind === 'score' ? 'more' : 'less',
+    isMeasured: true,
     format: (value) => formatQuantity(value, unit),
     formatRoughly: (value) => formatRoughly(value, unit),
     formatSize: (n) =>
