@@ -33,6 +33,10 @@ function findLargest({ state, host, values, isMonolith }: Deployment): { service
   return { service: sizes.indexOf(size), size };
 }
 
+/** A spare or crashed machine has none. */
+const countCopies = ({ state, host }: Deployment, agent: number): number =>
+  host.alive[agent] ? (state.workersPerReplica[state.serviceOf[agent]] ?? 0) : 0;
+
 function drawMachine(deployment: Deployment, agent: number, column: number): PlotPoint[] {
   const { state, values, isMonolith } = deployment;
   const [service, x] = [state.serviceOf[agent], column + 0.5];
@@ -45,8 +49,9 @@ function drawMachine(deployment: Deployment, agent: number, column: number): Plo
   const copySize = state.memoryPerCopy[service];
   const heightPerGigabyte = MEMORY.height / Math.max(values.machineMemory, copySize);
   const [width, height] = [MACHINE_WIDTH / 2, WORKERS.height / Math.ceil(values.workers / 2)];
+  const copies = countCopies(deployment, agent);
   for (let worker = 0; worker < values.workers; worker++) {
-    const hasCopy = worker < state.workersPerReplica[service];
+    const hasCopy = worker < copies;
     const look = hasCopy ? (worker < state.stations[agent].running.length ? WORKING : IDLE) : NO_ROOM;
     const at = [x + ((worker % 2) - 0.5) * width, WORKERS.bottom + Math.floor(worker / 2) * height] as const;
     points.push(drawBlock(look.label || 'Idle worker', look, at, [0.84 * width, 0.84 * height]));
@@ -63,16 +68,22 @@ function drawMachine(deployment: Deployment, agent: number, column: number): Plo
 
 /** How many of the workers can start, and what keeps the others from it. */
 function describeWorkers(deployment: Deployment): { text: string; note?: string; colour: 'blue' | 'wrong' } {
-  const { state, values } = deployment;
-  const copies = [...state.serviceOf].flatMap((service) => state.workersPerReplica[service] ?? []);
-  const total = copies.length * values.workers;
-  const blocked = total - sum(copies);
-  if (blocked <= 0 || blocked < NOTABLE_SHARE * total)
-    return { text: `${total - blocked} of ${total} workers can start`, colour: 'blue' };
+  const { state, host, values } = deployment;
+  const machines = [...state.serviceOf.keys()].filter((agent) => state.serviceOf[agent] !== NO_SERVICE);
+  const total = machines.length * values.workers;
+  const able = sum(machines.map((agent) => countCopies(deployment, agent)));
+  const text = `${able} of ${total} workers can start`;
+  if (able >= total || total - able < NOTABLE_SHARE * total) return { text, colour: 'blue' };
+  const down = machines.filter((agent) => !host.alive[agent]).length;
+  // The note names whichever stops more workers.
+  if (2 * down * values.workers > total - able) {
+    const note = `because ${down === 1 ? 'a machine is' : `${down} machines are`} down`;
+    return { text: `Only ${text}`, note, colour: 'wrong' };
+  }
   const { service, size } = findLargest(deployment);
   const isCause = 2 * size > Math.max(...state.memoryPerCopy);
   return {
-    text: `Only ${total - blocked} of ${total} workers can start`,
+    text: `Only ${text}`,
     note: isCause ? `because ${serviceName(values, service)} fills the memory` : 'because the memory is full',
     colour: 'wrong',
   };
@@ -116,7 +127,7 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
       data: agents.map((agent) => ({
         Machine: agent,
         Runs: state.status[agent] === STARTING ? 'Starting…' : nameOf(agent),
-        Copies: state.workersPerReplica[state.serviceOf[agent]] ?? 0,
+        Copies: countCopies(deployment, agent),
         Waiting: countQueued(state.stations[agent]),
       })),
     },

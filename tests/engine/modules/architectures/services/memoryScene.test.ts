@@ -5,6 +5,22 @@ import { openWorld } from '../../../../../src/engine/open.ts';
 
 const [{ document }] = hotServiceExamples;
 
+function readScene(agents: number, machineMemory: number, crashed: number[] = []) {
+  const set = { agents, 'architecture.machineMemory': machineMemory, 'architecture.autoscale': false };
+  const commands = crashed.map((agent) => ({ do: 'crash', agent, time: 0.1 }) as const);
+  const world = openWorld(patched(document.pinned[0].scenario, set), commands);
+  world.advance(0.2);
+  const scenes = world.layers.flatMap(
+    ({ module, state, host, values }) => module.scenes?.(state, host, values, 0) ?? [],
+  );
+  const [{ points, landmarks }] = scenes
+    .filter((scene) => scene.kind === 'plot')
+    .filter(({ label }) => label === 'Memory');
+  const count = (name: string): number => points.filter((point) => point.name === name).length;
+  const callout = [landmarks?.[0].text, landmarks?.[0].note].join(' ').trim();
+  return { copies: count('A copy of Inventory'), blocked: count('Cannot start'), callout };
+}
+
 // A copy of the monolith needs 6 GB for its services and 0.5 GB for its runtime. A machine has four workers.
 it.each([
   {
@@ -19,18 +35,13 @@ it.each([
   },
   { machineMemory: 32, copies: 4, callout: '4 of 4 workers can start' },
 ])('draws $copies copies of the monolith in $machineMemory GB', ({ machineMemory, copies, callout }) => {
-  const set = { agents: 1, 'architecture.machineMemory': machineMemory };
-  const world = openWorld(patched(document.pinned[0].scenario, set));
-  const scenes = world.layers.flatMap(
-    ({ module, state, host, values }) => module.scenes?.(state, host, values, 0) ?? [],
-  );
-  const [{ points, landmarks }] = scenes
-    .filter((scene) => scene.kind === 'plot')
-    .filter(({ label }) => label === 'Memory');
-  const count = (name: string): number => points.filter((point) => point.name === name).length;
-  expect({ copies: count('A copy of Inventory'), blocked: count('Cannot start') }).toEqual({
-    copies,
-    blocked: 4 - copies,
-  });
-  expect([landmarks?.[0].text, landmarks?.[0].note].join(' ').trim()).toBe(callout);
+  expect(readScene(1, machineMemory)).toEqual({ copies, blocked: 4 - copies, callout });
+});
+
+it.each([
+  [32, [3], 28, '28 of 32 workers can start'],
+  [32, [3, 5], 24, 'Only 24 of 32 workers can start because 2 machines are down'],
+  [16, [3], 14, 'Only 14 of 32 workers can start because Inventory fills the memory'],
+])('with %d GB, counts no worker on the crashed machines %j', (machineMemory, crashed, copies, callout) => {
+  expect(readScene(8, machineMemory, crashed)).toEqual({ copies, blocked: 32 - copies, callout });
 });
