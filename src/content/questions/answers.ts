@@ -5,7 +5,7 @@ import { answerGuess } from '../../analysis/studies/sweep/guessHeadline.ts';
 import { writeHeadline } from '../../analysis/studies/sweep/headline.ts';
 import { type Headline, joinSentences } from '../../analysis/studies/sweep/headlineParts.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import type { Question, Setting } from './question.ts';
+import type { Parameter, Question, Setting } from './question.ts';
 import { isCustom } from './setting.ts';
 
 /** How often the headline's main claim holds when the team model's constants vary over their plausible ranges. */
@@ -85,6 +85,13 @@ function describeCondition(
   const option = parameter?.options.find(({ value }) => value === setting.values[parameter.id]);
   if (!parameter || !option) return undefined;
   return { text: `${parameter.label}: ${inSentence(option.label)}`, caveat: option.caveat };
+}
+
+/** Says which row of a Map by `parameter` the headline is about, unless `headlineScope` does. */
+export function mapScope(question: Question, setting: Setting, parameter: Parameter): string {
+  const row = describeCondition({ ...question, condition: parameter.id }, setting);
+  if (!row) return `This is for your own value of “${parameter.label}”, which has no row.`;
+  return question.condition === parameter.id ? '' : `This is for the row “${row.text}”.`;
 }
 
 /** The setting for which the headline holds, if it must state one: "Deadline: 8 turns." */

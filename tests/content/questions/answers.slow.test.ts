@@ -14,6 +14,7 @@ import {
   answerKey,
   curveHeadline,
   headlineScope,
+  mapScope,
   narrowQuestion,
   questionHeadline,
 } from '../../../src/content/questions/answers.ts';
@@ -175,6 +176,14 @@ it('states the deadline with the headline, and its caveat only for the preset ta
   expect(headlineScope(question, { ...setting, changes: { 'environment.steps': 2 } })).toContain(
     'Deadline: 8 turns.',
   );
+});
+
+it('says which row of a Map the headline is about', () => {
+  const { question, setting } = shipped('save');
+  const [crashes, cost] = question.parameters;
+  expect(mapScope(question, setting, cost)).toBe('This is for the row “Checkpoint cost (turns): 1”.');
+  expect(mapScope(question, setting, crashes)).toBe('This is for the row “Turns between crashes: 50”.');
+  expect(mapScope(question, { ...setting, changes: { [cost.path]: 3 } }, cost)).toContain('has no row');
 });
 
 it('names no single winner among teams that tie', () => {

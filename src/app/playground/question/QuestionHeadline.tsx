@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactNode, use, useState } from 'react';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
-import { headlineScope } from '../../../content/questions/answers.ts';
+import { headlineScope, mapScope } from '../../../content/questions/answers.ts';
 import { designNote } from '../../../content/questions/designNotes.ts';
 import type { Question } from '../../../content/questions/question.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
@@ -107,16 +107,21 @@ function describeMissing({ measuring: { progress, isStopped } }: Results): strin
 
 /** The answer and how the guess fared. The last answer stays, dimmed, while that of a new setting is measured. */
 function Answer({ experiment, results }: { experiment: Experiment; results: Results }): ReactNode {
-  const { question, setting } = experiment;
+  const { question, setting, view, mapRows } = experiment;
   const { headline, comparison, measuring } = results;
-  const { commands, pinned } = usePlayground('document');
+  const { commands, pinned, view: shown } = usePlayground('document');
   const guess = useGuess(experiment);
   const [last, setLast] = useState('');
   if (headline && headline.answer !== last) setLast(headline.answer);
   const isMeasuring = measuring.progress < 1 && !measuring.isStopped;
   const text = headline?.answer ?? ((isMeasuring && last) || describeMissing(results));
   const hasActions = [commands, ...pinned.map((run) => run.commands)].flat().some((one) => one.do !== 'set');
-  const notes = [headlineScope(question, setting), hasActions && 'Measured without your manual actions.'];
+  const showsMap = view === 'map' && shown.main === 'scaling';
+  const notes = [
+    headlineScope(question, setting),
+    showsMap && mapScope(question, setting, question.parameters[mapRows]),
+    hasActions && 'Measured without your manual actions.',
+  ];
   return (
     <div className="question-headline" role="status" aria-label="Answer" aria-busy={isMeasuring}>
       <p
