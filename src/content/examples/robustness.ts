@@ -45,6 +45,37 @@ function describeVotes(...runs: Reading[]): string {
   return `a vote gets ${low.text(RIGHT)} right ${first}, and ${high.text(RIGHT)} ${second}`;
 }
 
+/** The seeds in which a system is overloaded. Some calls fail at any load, so that needs timeouts too. */
+function countOverloads(run: Reading): number {
+  const timeouts = run.bySeed('rate:architecture.timeouts');
+  return run.bySeed(MISSED).filter((missed, seed) => missed >= NOTABLE_FAILURES && timeouts[seed] >= 1)
+    .length;
+}
+
+function describeBudget(run: Reading): string {
+  const budget = formatShare(numberOf(run, 'architecture.retryBudget'), 2);
+  return `with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
+}
+
+function describeRecovery(...runs: Reading[]): string | undefined {
+  const [own, other] = runs.map((run) =>
+    run.during(Math.max(0, run.duration - RECOVERY_SECONDS), run.duration),
+  );
+  if (!own.has(MISSED) || !other.has(MISSED)) return undefined;
+  const seeds = own.bySeed(MISSED).length;
+  const overloads = [own, other].map(countOverloads);
+  // A run either collapses or recovers, so a mean over both kinds describes none of them.
+  if (overloads.some((count) => count > 0 && count < seeds))
+    return `The overload lasts in ${overloads[0]} of ${seeds} runs ${describeBudget(own)}, and in ${overloads[1] || 'none'} ${describeBudget(other)}.`;
+  // The runs differ only in their retries, so these are the cause if just one recovers.
+  const verdicts = ['Both systems recover', 'Retries outlast the spike', 'Neither recovers'];
+  const isBudgetDecisive = overloads[0] > overloads[1] && own.setting('architecture.retryBudget') === 0;
+  const facts = isBudgetDecisive
+    ? 'the system stays overloaded without a retry budget, and recovers with one'
+    : `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} ${describeBudget(other)}`;
+  return conclude(own, MISSED, verdicts[overloads.filter((count) => count > 0).length], facts);
+}
+
 export const robustnessExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
@@ -217,32 +248,7 @@ export const robustnessExamples: Example[] = defineExamples([
     description:
       'Traffic spikes briefly, and calls that time out may be sent again. One system limits these retries to a budget.',
     summary: 'A two-second traffic spike ends, but retries keep the services overloaded.',
-    answer: {
-      seeds: 3,
-      state(...runs) {
-        const [own, other] = runs.map((run) =>
-          run.during(Math.max(0, run.duration - RECOVERY_SECONDS), run.duration),
-        );
-        // Some calls fail at any load, so an overload needs timeouts too.
-        const overloaded = [own, other].filter(
-          (run) => run.value(MISSED) >= NOTABLE_FAILURES && run.value('rate:architecture.timeouts') >= 1,
-        );
-        // The runs differ only in their retries, so these are the cause if just one recovers.
-        const verdict = ['Both systems recover', 'Retries outlast the spike', 'Neither recovers'][
-          overloaded.length
-        ];
-        const budget = formatShare(Number(other.setting('architecture.retryBudget')), 2);
-        if (overloaded.length === 1 && overloaded[0] === own && own.setting('architecture.retryBudget') === 0)
-          return conclude(
-            own,
-            MISSED,
-            verdict,
-            'the system stays overloaded without a retry budget, and recovers with one',
-          );
-        const facts = `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
-        return conclude(own, MISSED, verdict, facts);
-      },
-    },
+    answer: { seeds: 3, state: describeRecovery },
     suggestion: 'lower Retries to 1.',
     action: { set: { 'architecture.retries': 1 }, from: 8 },
     sliderRanges: {
