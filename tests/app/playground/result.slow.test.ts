@@ -62,8 +62,18 @@ describe('the sentence after a crash', () => {
     const commands = [{ time: 150, do: 'crash', agent: 1 } as const];
     const scenario = { ...document.scenario, agents: 23 };
     expect(stateAt({ ...document, scenario, commands }, 156)).toMatch(
-      /^For now, “23 agents” has worsened from /,
+      /^After the crash, “23 agents” is measured again: /,
     );
+  });
+
+  it('does not take the bound of a search that has started again for its result', () => {
+    const crashed = crash('larger-tasks', 81.5, [1]);
+    const { pinned } = findExample('larger-tasks').document;
+    const document = { ...crashed, pinned, scenario: { ...crashed.scenario, agents: 8 } };
+    const sentences = [100, 115, 130, 145, 160, 175, 240].map((time) => stateAt(document, time));
+    expect(sentences.join()).toMatch(/“8 agents” is measured again: at least \d+\ssteps, against 48\ssteps/);
+    expect(sentences.join()).not.toContain('worsened');
+    expect(sentences.at(-1)).toContain('“8 agents” still leads');
   });
 
   it('does not call a stopwatch worse for running on', () => {

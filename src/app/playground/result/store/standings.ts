@@ -38,7 +38,7 @@ export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | u
   const { document } = snapshot;
   const action = findAction(catalog, document);
   const chart = chooseFigure(catalog, snapshot);
-  const { better, unit, cumulative, label = '' } = snapshot.describe(0, chart) ?? {};
+  const { better, unit, cumulative, isSearchBound, label = '' } = snapshot.describe(0, chart) ?? {};
   if (!action || !better) return undefined;
   const sign = better === 'more' ? 1 : -1;
   const text = ({ value }: Figure): string => formatReading(value, unit).replace(' ', '\u00a0');
@@ -57,6 +57,13 @@ export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | u
   const opening = `${snapshot.time < action.time ? 'Before' : 'After'} ${event},`;
   const absent = runs.find(({ now, isDown }) => isDown || Number.isNaN(now.value));
   if (absent) return `${opening} ${absent.name} has ${absent.isDown ? 'no agent left' : 'no result yet'}.`;
+
+  const searching = isSearchBound && runs.find(({ now, before }) => relate(now, before) === 'behind');
+  if (searching) {
+    const { name, now, before } = searching;
+    const progress = now.value > 0 ? `at least ${text(now)}` : 'no result yet';
+    return `${opening} ${name} is measured again: ${progress}, against ${text(before)} before.`;
+  }
 
   const [best, next] = runs.toSorted((a, b) => sign * (b.now.value - a.now.value));
   // A fall matters if it cost the lead, or if a mean since the start hides it. A total or a stopwatch can only rise.

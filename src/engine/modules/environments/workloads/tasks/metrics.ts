@@ -48,6 +48,7 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     unit: 'steps',
     help: 'Steps of the largest task that was finished in time, correctly or not. If one that is no larger is missed later, the count starts again.',
     better: 'more',
+    isSearchBound: true,
     read: ({ largestFinished }) => largestFinished,
   },
   {
