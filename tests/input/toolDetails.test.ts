@@ -113,3 +113,12 @@ describe('a tool’s output', () => {
     });
   });
 });
+
+it('keeps a number at the end of a Go benchmark’s name, where other rows extend that name', () => {
+  const rows = [
+    'BenchmarkPut/bytes-32 10 90 ns/op',
+    'BenchmarkPut/bytes-32-2 10 50 ns/op',
+    'BenchmarkPut/bytes-32-4 10 30 ns/op',
+  ];
+  expect(read(rows.join('\n')).curves).toEqual([': 1,90 2,50 4,30']);
+});
