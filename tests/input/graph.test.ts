@@ -100,3 +100,14 @@ it.each([
 ])('rejects %j', (contents, message) => {
   expect(() => load(contents)).toThrow(message);
 });
+
+it('tells a leading timestamp from a trailing weight or time', () => {
+  const loadRows = (row: (i: number) => number[]) =>
+    load(Array.from({ length: 12 }, (_, i) => row(i).join(' ')).join('\n'));
+  const contacts = loadRows((i) => [600 + 20 * i, i % 4, (i + 1) % 4]);
+  expect(contacts.edges).toBe('0-1 0-3 1-2 2-3');
+  expect(contacts.report.warnings.join()).toContain('timestamp');
+  expect(loadRows((i) => [i % 4, (i + 1) % 4, 600 + 20 * i]).edges).toBe(contacts.edges);
+  expect(loadRows((i) => [i, i + 1, i + 2]).report.endpoints?.used).toEqual(['1', '2']);
+  expect(loadRows((i) => [100 + i, i % 4, i % 3]).report.endpoints?.used).toEqual(['1', '2']);
+});

@@ -118,6 +118,26 @@ function readWithoutHeader(rows: readonly TextRow[], graph: GraphBuilder, report
     );
 }
 
+/** With fewer rows, weights can coincide with names by chance. */
+const MIN_CONTACTS = 8;
+
+/**
+ * Whether the rows are contacts, as "time person person": the first column is sorted, and the second shares its names
+ * with the third rather than the first. A sorted list of "user item rating" differs in that its ratings are few, or
+ * sometimes equal the item, whereas nobody meets themselves.
+ */
+function startsWithTime(rows: readonly TextRow[]): boolean {
+  const isContact = ({ cells }: TextRow, i: number): boolean =>
+    cells.length >= 3 &&
+    cells[1] !== cells[2] &&
+    Number(cells[0]) >= Number(rows[Math.max(0, i - 1)].cells[0]);
+  if (rows.length < MIN_CONTACTS || !rows.every(isContact)) return false;
+  const [times, sources, targets] = [0, 1, 2].map((i) => new Set(rows.map(({ cells }) => cells[i])));
+  const overlapWithSources = (names: ReadonlySet<string>): number =>
+    [...names].filter((name) => sources.has(name)).length / Math.max(names.size, sources.size);
+  return overlapWithSources(targets) >= 0.5 && overlapWithSources(times) < 0.2;
+}
+
 /** Reads the two columns that the user chose. A name implies that the file has a header. */
 function readChosenColumns(
   rows: TextRow[],
@@ -200,6 +220,11 @@ export function readTabularGraph(
   else if (isAdjacencyList(text, rows)) {
     report.format = 'Adjacency list';
     readAdjacencyList(rows, graph);
+  } else if (startsWithTime(rows)) {
+    readChosenColumns(rows, null, ['2', '3'], graph, report);
+    report.warnings.push(
+      'Column 1 was taken for a timestamp and ignored, because it is sorted and columns 2 and 3 share their names. If it holds nodes, choose columns 1 and 2 as the endpoints.',
+    );
   } else {
     // Only where spaces separate the cells can an extra word be the rest of a name.
     checkExtraCells(rows, 2, report, { allowText: delimiter !== ' ' });
