@@ -7,9 +7,11 @@ import { listSome, quote } from '../report.ts';
 import { findGroupColumns, findPooledColumns, isSetting } from './groups.ts';
 import {
   AGENT_COUNT_NAME_SCORE,
+  isCountName,
   isLabelName,
   isReferenceName,
   isSecondaryName,
+  isSeedName,
   isSpreadName,
   kindFromName,
   sizeNameScore,
@@ -42,8 +44,8 @@ const MIN_GROUP_SIZES = 3;
 const numbersOf = (table: MeasurementTable, name: string): number[] =>
   valuesOf(table, name).filter((value) => value !== null);
 const kindOf = (table: MeasurementTable, name: string): MeasuredKind | undefined => {
-  const { kind, unit } = detailOf(table, name);
-  return kind ?? kindFromName(name, unit);
+  const { kind, unit, role } = detailOf(table, name);
+  return role === 'clock' ? 'time' : (kind ?? kindFromName(name, unit));
 };
 
 /** Labels, error bars or a reference line. */
@@ -62,6 +64,7 @@ const SIZE_SCORE = {
   impossible: -2,
   auxiliary: -1,
   measured: 0,
+  tooFewSizes: 0.5,
   fractional: 1,
   whole: 2,
   named: 3,
@@ -73,6 +76,8 @@ const VALUE_SCORE = {
   auxiliary: -1,
   setting: 0,
   unlikely: 1,
+  /** A simulator's result that varies, but is named like a spread or an extreme. */
+  doubtful: 1.5,
   plausible: 2,
   unnamed: 3,
   named: 4,
@@ -81,12 +86,25 @@ const VALUE_SCORE = {
   declared: 6,
 };
 
+/** A setting that was swept is a likelier size than any result, whatever their names. */
+function scoreSettingAsSize(name: string, isWhole: boolean, numbers: readonly number[]): number {
+  if (isSeedName(name)) return SIZE_SCORE.auxiliary;
+  const sizes = new Set(numbers.filter((value) => value > 0));
+  if (sizes.size < MIN_GROUP_SIZES) return SIZE_SCORE.tooFewSizes;
+  if (!isWhole) return SIZE_SCORE.fractional;
+  const nameScore =
+    sizeNameScore(name) === AGENT_COUNT_NAME_SCORE ? AGENT_COUNT_NAME_SCORE : Number(isCountName(name));
+  return nameScore > 0 ? SIZE_SCORE.named + nameScore : SIZE_SCORE.whole;
+}
+
 function scoreAsSize(table: MeasurementTable, name: string): number {
   const numbers = numbersOf(table, name);
   const distinct = new Set(numbers).size;
-  const { unit = '', kind } = detailOf(table, name);
+  const { unit = '', kind, role } = detailOf(table, name);
   if (distinct < 2 || kind) return SIZE_SCORE.impossible;
   const isWhole = numbers.every((value) => Number.isInteger(value) && value >= 0);
+  if (role === 'setting') return scoreSettingAsSize(name, isWhole, numbers);
+  if (role) return role === 'result' ? SIZE_SCORE.measured : SIZE_SCORE.auxiliary;
   const isRunningNumber =
     isWhole && numbers.every((value) => Math.abs(value / numbers[0] - 1) < MIN_SIZE_CHANGE);
   if (isRunningNumber) return SIZE_SCORE.auxiliary;
@@ -108,9 +126,15 @@ function isProportional(pairs: readonly [number, number][]): boolean {
 
 function scoreAsValue(table: MeasurementTable, name: string, x: string): number {
   if (detailOf(table, name).kind) return VALUE_SCORE.declared;
-  if (isAuxiliary(name)) return VALUE_SCORE.auxiliary;
+  const { role } = detailOf(table, name);
+  const isConstant = new Set(numbersOf(table, name)).size < 2;
+  if (role === 'setting') return VALUE_SCORE.setting;
+  if (role === 'clock') return isConstant ? VALUE_SCORE.auxiliary : VALUE_SCORE.plausible;
+  if (isAuxiliary(name))
+    return role === 'result' && !isConstant ? VALUE_SCORE.doubtful : VALUE_SCORE.auxiliary;
   if (scoreAsSize(table, name) >= SIZE_SCORE.named || isSetting(table, name, x)) return VALUE_SCORE.setting;
-  if (isSecondaryName(name) || new Set(numbersOf(table, name)).size < 2) return VALUE_SCORE.unlikely;
+  if (isConstant) return VALUE_SCORE.unlikely;
+  if (isSecondaryName(name)) return role === 'result' ? VALUE_SCORE.doubtful : VALUE_SCORE.unlikely;
   // An exact multiple of the size was probably computed from it.
   if (isProportional(pairsOf(table, x, name)))
     return kindOf(table, name) ? VALUE_SCORE.plausible : VALUE_SCORE.unlikely;
@@ -153,6 +177,17 @@ function chooseSize(
     if (rivals.length > 0) doubt('Other columns are named like sizes too.', rivals);
     return best.name;
   }
+  const { role } = detailOf(table, best.name);
+  if (role) {
+    const settings = others.filter(({ score }) => score > SIZE_SCORE.measured);
+    const varying = others.filter(({ score }) => score > SIZE_SCORE.impossible);
+    const rivals = varying.length > 0 ? varying : others;
+    if (best.score <= SIZE_SCORE.measured)
+      doubt('No numeric setting differs between the runs, so this may be no sweep of sizes.', rivals);
+    else if (settings.length > 0) doubt('Other settings were varied too.', settings);
+    else doubt('It is the only numeric setting that was varied.', rivals);
+    return best.name;
+  }
   // Of two unnamed columns, the first is the size by convention.
   const isConventional =
     candidates.length === 2 && best.name === candidates[0] && best.score >= SIZE_SCORE.fractional;
@@ -171,9 +206,9 @@ function chooseValue(
 ): string {
   const ranked = rank(candidates, (name) => scoreAsValue(table, name, x));
   const [first] = ranked;
-  // Among columns whose names say nothing, the last is the result by convention.
+  // Among columns whose names say nothing, the last is the result by convention. Of known results, the first is the main one.
   const best =
-    first.score === VALUE_SCORE.unnamed
+    first.score === VALUE_SCORE.unnamed && !detailOf(table, first.name).role
       ? (ranked.findLast(({ score }) => score === VALUE_SCORE.unnamed) ?? first)
       : first;
   // Where the format defines the measurement, only a throughput can rival it.

@@ -2,7 +2,7 @@
  * Finds the columns of a table of measurements that separate systems or settings, whose rows must not be pooled as
  * repeats. `x` names the column of sizes, and `y` that of the measured value.
  */
-import { isLabelName, isSpreadName, kindFromName, sizeNameScore } from './names.ts';
+import { isLabelName, isSeedName, isSpreadName, kindFromName, sizeNameScore } from './names.ts';
 import { detailOf, type MeasurementTable, valuesOf } from './table.ts';
 
 type Cells = readonly (number | string | null)[];
@@ -27,7 +27,8 @@ const MIN_COVERAGE = 0.8;
 export function isSetting(table: MeasurementTable, name: string, x: string): boolean {
   const [cells, sizes] = [valuesOf(table, name), valuesOf(table, x)];
   const valueCount = countDistinct(cells);
-  const { categories, kind } = detailOf(table, name);
+  const { categories, kind, role } = detailOf(table, name);
+  if (role) return role === 'setting' && valueCount > 1 && !isSeedName(name);
   const isDeclaredMeasurement = kind !== undefined;
   if (valueCount < 2 || isDeclaredMeasurement || isLabelName(name) || isSpreadName(name)) return false;
 
@@ -79,6 +80,8 @@ export function findPooledColumns(table: MeasurementTable, used: readonly string
   return table.columns.filter((name) => {
     if (name === y || used.includes(name) || isLabelName(name)) return false;
     const values = valuesOf(table, name);
+    const { role } = detailOf(table, name);
+    if (role) return role === 'setting' && !isSeedName(name) && countDistinct(...keys, values) > poolCount;
     const mayBeSetting = detailOf(table, name).categories || !(isOutcome(table, name) || isSpreadName(name));
     return (
       mayBeSetting && 2 * countDistinct(values) <= values.length && countDistinct(...keys, values) > poolCount

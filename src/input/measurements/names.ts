@@ -15,8 +15,9 @@ const CONCURRENCY = 'conc|concurrency|parallelism|np|gomaxprocs|(?:team|group|po
 const AGENTS_NAME = new RegExp(`^(?:${CONCURRENCY}|(?:${COUNT_PREFIX}){0,2}(?:${COUNTED})e?s?(?:count|n)?)$`);
 const GENERIC_SIZE_NAME = /^(?:[npjcx]|size|load|scale|argument)$/;
 
-/** The lookbehinds keep "output" from counting as "tput", and "hops", "loops" and "drops" as "ops". */
-const RATE_NAME = /throughput|thrpt|(?<!ou)tput|goodput|speedup|rate|[rqtf]ps|(?<!h|lo|dr)ops|bandwidth/;
+/** The lookarounds rule out words that merely contain one of these, such as "output", "cooperate", "strategy" and "hops". */
+const RATE_NAME =
+  /throughput|thrpt|(?<!ou)tput|goodput|speedup|(?<!mode|ope)rate(?!g)|[rqtf]ps|(?<!h|lo|dr)ops|bandwidth/;
 const LATENCY_NAME = /latenc|^lat(?:[mun]?s)?$|response|wait|delay|sojourn|^p\d\d|^rtt|^ttft/;
 const TIME_NAME = /time|duration|elapsed|makespan|second|minute|^wall|^real$/;
 const COST_NAME =
@@ -40,7 +41,7 @@ const SECONDARY_WORDS =
 /** The lower-case words of a name, without a unit in brackets at its end. */
 const wordsOf = (name: string): string[] =>
   name
-    .replace(/[[(][^[\]()]{0,40}[\])]$/, '')
+    .replace(/(?<=.)[[(][^[\]()]{0,40}[\])]$/, '')
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase()
     .split(/[^\p{L}\p{N}]/u)
@@ -60,6 +61,9 @@ export function sizeNameScore(name: string): number {
   if (AGENTS_NAME.test(keyOf(name))) return AGENT_COUNT_NAME_SCORE;
   return GENERIC_SIZE_NAME.test(keyOf(name)) || /^param(?:eter)?[_:]/i.test(name) ? 1 : 0;
 }
+
+/** A number of anything, as in "initial-number-sheep". It suggests a size only in a column that is known to be a setting. */
+export const isCountName = (name: string): boolean => hasWord(name, /^(?:n|nb|num|number|count|population)$/);
 
 /** What a name and a unit say about the values, if anything. */
 export function kindFromName(name: string, unit = unitInName(name)): MeasuredKind | undefined {
@@ -86,6 +90,9 @@ export function isLabelName(name: string): boolean {
   if (/^(?:start|end|submit) time$/.test(words.join(' '))) return true;
   return name === '#' || (words.length > 0 && words.every((word) => LABEL_WORDS.test(word)));
 }
+
+/** A setting that only tells repeats apart, such as "trial" or "random-seed". */
+export const isSeedName = (name: string): boolean => isLabelName(name) || hasWord(name, /^seed$/);
 
 /** The uncertainty of another column. */
 export const isSpreadName = (name: string): boolean =>

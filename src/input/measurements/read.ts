@@ -21,11 +21,14 @@ import {
   type Reading,
 } from './table.ts';
 import { readTextTable } from '../tables/textTable.ts';
+import { collapseTimeSeries } from './steps.ts';
+import { behaviorSpace } from './tools/behaviorSpace.ts';
 import { extraP } from './tools/extraP.ts';
 import { goBenchmark } from './tools/goBenchmark.ts';
 import { googleBenchmark } from './tools/googleBenchmark.ts';
 import { hyperfine } from './tools/hyperfine.ts';
 import { jmh } from './tools/jmh.ts';
+import { mesa } from './tools/mesa.ts';
 import { serving } from './tools/serving.ts';
 import { slurm } from './tools/slurm.ts';
 import type { Tool } from './tools/tool.ts';
@@ -36,7 +39,17 @@ export interface Measurements extends Choice {
   warnings: string[];
 }
 
-const tools: readonly Tool[] = [hyperfine, googleBenchmark, goBenchmark, jmh, slurm, extraP, serving];
+const tools: readonly Tool[] = [
+  hyperfine,
+  googleBenchmark,
+  goBenchmark,
+  jmh,
+  slurm,
+  extraP,
+  serving,
+  behaviorSpace,
+  mesa,
+];
 const MAX_SNIFFED_COLUMNS = 8;
 
 /** The table from the first tool that recognizes its own format. */
@@ -58,8 +71,10 @@ function readJsonCells(json: unknown): CellTable {
   // Otherwise the rows are the only list of objects: the document itself, or one of its fields.
   const candidates = isObject(json) ? Object.values(json) : [json];
   const lists = candidates.map(objectsIn).filter((list) => list.length > 0);
-  if (lists.length === 1) return tableOfObjects(lists[0]);
-  throw new RangeError('other JSON; expected a list of measurements, or the output of a benchmark tool');
+  if (lists.length !== 1)
+    throw new RangeError('other JSON; expected a list of measurements, or the output of a benchmark tool');
+  const table = tableOfObjects(lists[0]);
+  return mesa.readTable?.(table) ?? collapseTimeSeries(table);
 }
 
 function readCells(text: string): CellTable {
@@ -71,7 +86,7 @@ function readCells(text: string): CellTable {
   const exported = readWithTool((tool) => tool.readTable?.(table));
   return exported
     ? { ...exported, warnings: [...new Set([...table.warnings, ...exported.warnings])] }
-    : table;
+    : collapseTimeSeries(table);
 }
 
 /** A file of a folder of runs. */
@@ -139,6 +154,7 @@ const toMeasurementTable = (cells: CellTable, columns: readonly Column[]): Measu
   rows: cells.rows.map((_, row) => columns.map(({ values }) => values[row])),
   details: columns.map(({ name, unit, categories }) => ({
     ...(unit && { unit }),
+    ...(cells.roles?.has(name) && { role: cells.roles.get(name) }),
     ...(categories && { categories }),
     ...(name === cells.value?.name && { kind: cells.value.kind }),
   })),
@@ -179,6 +195,13 @@ export function readMeasurements(
     columns.filter(({ isTwin }) => isTwin).map(({ name }) => name),
   );
   const [size, value] = [reading.x, reading.y].map((name) => columns[table.columns.indexOf(name)]);
+  if (given.y === undefined && given.x === undefined && cells.roles?.get(reading.y) === 'setting')
+    throw new RangeError(
+      [
+        'nothing to fit; expected a numeric setting that differs between the runs, and a numeric result.',
+        ...unreadable,
+      ].join(' '),
+    );
   // A tool's format may name its main measurement (`cells.value`), and yet be unsure of its kind.
   const kindAmbiguity = reading.y === cells.value?.name && !given.kind ? cells.value.ambiguity : undefined;
   return {

@@ -7,11 +7,15 @@ export const MAX_MEASUREMENT_BYTES = 5e6;
 
 export type MeasuredKind = 'rate' | 'time' | 'latency' | 'cost' | 'score';
 
+/** In a simulator's sweep: what was set for a run, what the run reported, or the step at which it ended. */
+export type ColumnRole = 'setting' | 'result' | 'clock';
+
 /** What is known about a column beyond its name. */
 export interface ColumnDetail {
   unit?: string;
   /** Set where the file's format defines what the values are. */
   kind?: MeasuredKind;
+  role?: ColumnRole;
   /** Makes it a column of text: each value is an index into this list. */
   categories?: string[];
 }

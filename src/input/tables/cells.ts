@@ -4,7 +4,7 @@
  */
 import type { TextRow } from '../delimited.ts';
 import { countOf, listSome, quote } from '../report.ts';
-import type { Ambiguity, MeasuredKind } from '../measurements/table.ts';
+import type { Ambiguity, ColumnRole, MeasuredKind } from '../measurements/table.ts';
 
 export interface CellTable {
   /** The names of the columns. */
@@ -17,6 +17,8 @@ export interface CellTable {
   delimiter?: string;
   /** By column name. */
   units?: Map<string, string>;
+  /** By column name, where the format or the structure shows them. */
+  roles?: Map<string, ColumnRole>;
   /** The main measurement, where the format defines one. */
   value?: { name: string; kind: MeasuredKind; ambiguity?: Ambiguity };
   /** The columns that may hold the system's size, such as a thread count. The first that varies is used. */
@@ -62,6 +64,25 @@ export const withColumn = (table: CellTable, name: string, cellAt: (row: number)
   names: [name, ...table.names],
   rows: table.rows.map(({ line, cells }, row) => ({ line, cells: [cellAt(row), ...cells] })),
 });
+
+export function withoutColumns(table: CellTable, isDropped: (name: string) => boolean): CellTable {
+  const kept = table.names.flatMap((name, column) => (isDropped(name) ? [] : [column]));
+  const select = (cells: readonly string[]): string[] => kept.map((column) => cells[column] ?? '');
+  const rows = table.rows.map(({ line, cells }) => ({ line, cells: select(cells) }));
+  return { ...table, names: select(table.names), rows };
+}
+
+/** The sets of rows that agree in these columns, in the order of the file. */
+export function groupRows(rows: readonly TextRow[], columns: readonly number[]): TextRow[][] {
+  const groups = new Map<string, TextRow[]>();
+  for (const row of rows) {
+    const key = columns.map((column) => row.cells[column]).join('\n');
+    const group = groups.get(key) ?? [];
+    group.push(row);
+    groups.set(key, group);
+  }
+  return [...groups.values()];
+}
 
 export const MAX_COLUMNS = 200;
 
