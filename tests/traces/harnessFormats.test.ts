@@ -321,3 +321,16 @@ it('merges LangSmith’s posts and patches, in lines or batches and in either or
   ])
     expect(read(log)).toMatchObject({ counts: [1, 0, 100, 10, 2], totals: { models: [{ model: 'm' }] } });
 });
+
+it('counts no tool call for a reply that mini-swe-agent rejected for its several commands', () => {
+  const block = '```bash\nls\n```\n';
+  const messages = [
+    { role: 'user', content: 'Fix it' },
+    { role: 'assistant', content: block + block },
+    { role: 'user', content: 'Give exactly one action.' },
+    { role: 'assistant', content: block },
+    { role: 'user', content: '<returncode>0</returncode>' },
+  ];
+  const [llmCalls, toolCalls] = read(messages).counts;
+  expect({ llmCalls, toolCalls }).toEqual({ llmCalls: 2, toolCalls: 1 });
+});

@@ -10,7 +10,14 @@ import { objectsOf, type Reader } from '../reader.ts';
 import { readMessages } from './chat.ts';
 import { describeSweRun } from './sweAgent.ts';
 
-const COMMAND_BLOCK = /```(?:bash|sh|mswea_bash_command)\s*\n([\s\S]*?)\n```/;
+const COMMAND_BLOCK = /```(?:bash|sh|mswea_bash_command)\s*\n([\s\S]*?)\n```/g;
+
+/** The agent rejects a reply with several blocks. One configured to accept it shows that by a return code. */
+function findCommand(reply: JsonObject, next: JsonObject = {}): string | undefined {
+  const blocks = [...contentText(reply.content).matchAll(COMMAND_BLOCK)];
+  const hasResult = isCommandResult(next) || asObject(next.extra).returncode !== undefined;
+  return blocks.length === 1 || hasResult ? blocks.at(0)?.[1] : undefined;
+}
 
 /** Without native tool calls, a reply holds one command in a code block, and the next user message is its result. */
 function toChatMessages(messages: readonly JsonObject[]): JsonObject[] {
@@ -26,7 +33,7 @@ function toChatMessages(messages: readonly JsonObject[]): JsonObject[] {
     if (message.role === 'user' && hasReplied) return { ...common, role: 'tool', tool_call_id: index - 1 };
     hasReplied ||= message.role === 'assistant' || message.object === 'response';
     if (message.role !== 'assistant') return common;
-    const input = COMMAND_BLOCK.exec(contentText(message.content))?.[1];
+    const input = findCommand(message, turns.at(index + 1));
     const codeBlockCalls = input ? [{ id: index, name: 'bash', input }] : [];
     const nativeCalls = asObjects(message.tool_calls);
     return {
