@@ -2,7 +2,9 @@
 import type { AggregationRule } from './rule.ts';
 
 /** Krum's guarantee holds only if 2f + 2 < m. */
-export const krumAdmits = (models: number, attackers: number): boolean => 2 * attackers + 2 < models;
+const minModels = (attackers: number): number => 2 * attackers + 3;
+
+export const krumAdmits = (models: number, attackers: number): boolean => models >= minModels(attackers);
 
 /** Sum of squared distances of each model to its m - f - 2 nearest others. */
 export function krumScores(models: readonly Float64Array[], attackers: number): Float64Array {
@@ -33,6 +35,7 @@ export const krum: AggregationRule = {
   label: 'Krum',
   help: 'Selects the model closest to its nearest neighbours. Tolerates f attackers if n > 2f + 2.',
   source: 'Blanchard, El Mhamdi, Guerraoui & Stainer, Machine learning with adversaries, NeurIPS 2017.',
+  minModels,
   aggregate(models, attackers, into) {
     into.set(models[krumOrder(models, attackers)[0]]);
   },
@@ -44,6 +47,7 @@ export const multiKrum: AggregationRule = {
   label: 'Multi-Krum',
   help: 'Averages the n − f models with the best Krum scores.',
   source: 'Blanchard, El Mhamdi, Guerraoui & Stainer, Machine learning with adversaries, NeurIPS 2017.',
+  minModels,
   aggregate(models, attackers, into) {
     const chosen = krumOrder(models, attackers).slice(0, Math.max(1, models.length - attackers));
     for (let d = 0; d < into.length; d++)

@@ -5,6 +5,8 @@ export interface AggregationRule {
   /** One sentence that includes how many attackers the rule tolerates. */
   help: string;
   source: string;
+  /** The fewest models among which it tolerates this many attackers. Only for rules that are told their number. */
+  minModels?(attackers: number): number;
   /**
    * Writes the aggregate of equally long `models` into `into`, without modifying them. `attackers` is the
    * number f of arbitrary models that the rule should tolerate.

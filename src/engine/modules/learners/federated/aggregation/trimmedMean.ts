@@ -6,6 +6,7 @@ export const trimmedMean: AggregationRule = {
   label: 'Trimmed mean',
   help: 'Drops the f lowest and f highest values of each coordinate, then averages.',
   source: 'Yin, Chen, Ramchandran & Bartlett, Byzantine-robust distributed learning, ICML 2018.',
+  minModels: (attackers) => 2 * attackers + 1,
   aggregate(models, attackers, into) {
     const m = models.length;
     const trimmed = Math.min(attackers, Math.floor((m - 1) / 2));

@@ -5,6 +5,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { choice, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
+import { tooFewModelsWarnings } from '../aggregation/index.ts';
 import { compressionParams, stragglerParams, trainingParams } from '../shared/params.ts';
 import type { PrivacyValues } from '../shared/privacy.ts';
 import { SERVER } from './state.ts';
@@ -66,11 +67,14 @@ export function firstClient(
   return SERVER;
 }
 
-export function clientWarnings(
-  { privacy, merging, compression, localSteps, stepSeconds, periodSeconds }: ClientValues,
-  scenario?: Scenario,
-): string[] {
+export function clientWarnings(values: ClientValues, scenario?: Scenario): string[] {
+  const { privacy, merging, compression, localSteps, stepSeconds, periodSeconds } = values;
   const warnings: string[] = [];
+  if (scenario) {
+    const clients = values.serverTrains ? scenario.agents : scenario.agents - 1;
+    const setting = values.participation < 1 ? 'the client participation' : 'the number of agents';
+    warnings.push(...tooFewModelsWarnings(values, countSampled(values, clients), setting));
+  }
   if (scenario?.agents === 1) warnings.push('agents: the server has no clients, so it trains alone.');
   if (privacy === 'server' && merging !== 'mean')
     warnings.push(

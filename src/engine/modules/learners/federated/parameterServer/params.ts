@@ -1,4 +1,5 @@
 import { choice, integer, number, type ValuesOf } from '../../../../contract/params.ts';
+import { tooFewModelsWarnings } from '../aggregation/index.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from '../shared/params.ts';
 
 // A parameter server has no rounds of fixed length.
@@ -92,10 +93,11 @@ const UNSTABLE_STEP = 2;
 
 export function serverWarnings(workers: number, values: ServerValues): string[] {
   const { pace, buffer, merging, byStaleness, rate, localSteps } = values;
-  if (pace === 'together') return [];
+  if (pace === 'together') return tooFewModelsWarnings(values, workers, 'the number of agents');
   const warnings: string[] = [];
   if (merging !== 'mean' && buffer < 3)
     warnings.push('Robust aggregation needs several updates at once: set the buffer size to at least 3.');
+  else warnings.push(...tooFewModelsWarnings(values, buffer, 'the buffer size'));
   // The server averages `buffer` updates at a time, and adds up those averages.
   const concurrent = workers / buffer;
   if (byStaleness !== 'inverse' && concurrent > 2 && concurrent * rate * localSteps >= UNSTABLE_STEP)
