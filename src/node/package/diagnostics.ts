@@ -61,8 +61,11 @@ function watchHost(host: Host, module: Module, mistakes: Map<string, string>): v
     };
 }
 
-/** Adds the diagnostics to a module's own warnings. The module keeps its identity, which `contract` relies on. */
-export function addDiagnostics(module: Module): void {
+/**
+ * Adds the diagnostics, and those already `known`, to a module's own warnings. The module keeps its identity, which
+ * `contract` relies on.
+ */
+export function addDiagnostics(module: Module, known: readonly string[] = []): void {
   const original = { ...module };
   if (typeof original.init !== 'function' || !Object.isExtensible(module)) return;
   const unknown = Object.entries(module)
@@ -77,7 +80,7 @@ export function addDiagnostics(module: Module): void {
   };
   module.warnings = (host, ...rest) => [
     ...(original.warnings?.call(module, host, ...rest) ?? []),
-    ...[...unknown, ...(mistakesByHost.get(host)?.values() ?? [])].map(
+    ...[...known, ...unknown, ...(mistakesByHost.get(host)?.values() ?? [])].map(
       (text) => `The module "${module.id}" ${text}`,
     ),
   ];

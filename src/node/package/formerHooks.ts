@@ -7,12 +7,55 @@ type Members = Record<string, unknown>;
 
 const adaptedModules = new WeakMap<Entry, Entry>();
 
+/** The number of parameters of each renamed hook of a mitigation. These hooks are optional, so a helper can pass for one. */
+const REMEDY_HOOK_PARAMETERS: Record<string, number> = {
+  timeout: 6,
+  stepDuration: 8,
+  corrupted: 8,
+  maxAttempts: 1,
+};
+/** A hook's parameters start with the state, the host and the values. */
+const COMMON_PARAMETERS = 3;
+
+/** Whether a function of the module or its class calls this member, rather than the host's member of that name. */
+function callsOwnMember(members: Members, name: string): boolean {
+  const call = new RegExp(String.raw`\b(?!_?h(?:ost)?\.)\w+\.${name}(?:\?\.)?\(`);
+  return [...Object.values(members), members.constructor].some(
+    (member) => typeof member === 'function' && call.test(String(member)),
+  );
+}
+
+/** A mitigation's function is a helper if the module calls it itself and it lacks a hook's parameters. */
+function classifyRemedyMember(members: Members, name: string): { isHook: boolean; isCertain: boolean } {
+  const member = members[name];
+  if (typeof member !== 'function') return { isHook: false, isCertain: true };
+  if (member.length >= REMEDY_HOOK_PARAMETERS[name]) return { isHook: true, isCertain: true };
+  const hasCommonParameters = member.length >= COMMON_PARAMETERS;
+  if (callsOwnMember(members, name)) return { isHook: hasCommonParameters, isCertain: false };
+  // Code outside the module may call it too. Of these names, only "timeout" is a likely one for such a helper.
+  return { isHook: true, isCertain: hasCommonParameters || name !== 'timeout' };
+}
+
+/** A warning for each function that could be either a hook or a helper. It continues 'The module "id"'. */
+export function describeAmbiguousMembers(family: Family, module: Entry): string[] {
+  if (family !== 'remedies') return [];
+  const members = module as Entry & Members;
+  return Object.entries(FORMER_HOOK_NAMES).flatMap(([former, name]) => {
+    if (!(name in REMEDY_HOOK_PARAMETERS) || typeof members[former] === 'function') return [];
+    const { isHook, isCertain } = classifyRemedyMember(members, name);
+    if (isCertain) return [];
+    const reading = isHook ? 'the hook, so the simulation calls it' : 'a helper, because the module calls it';
+    return `has a function ${name}, which is the name of a hook since release 0.7. It was taken for ${reading}. If it is a helper, rename it, for example to ${name}Helper. If it is the hook, declare all of its parameters (${REMEDY_HOOK_PARAMETERS[name]}).`;
+  });
+}
+
 /** Whether a member with a hook's current name is that hook. A module from before 0.7 may have a helper of that name. */
 function isMeantAsHook(family: Family, members: Members, name: string): boolean {
   if (typeof members[name] !== 'function') return false;
   if (name === 'onTimer') return true;
-  const isPlayHook = ['observe', 'step', 'maxActiveFeatures'].includes(name);
-  return isPlayHook ? family === 'environment' && 'actionCount' in members : family === 'remedies';
+  if (name in REMEDY_HOOK_PARAMETERS)
+    return family === 'remedies' && classifyRemedyMember(members, name).isHook;
+  return family === 'environment' && 'actionCount' in members;
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Module } from '../../engine/contract/module.ts';
 import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
 import { familyOf } from './define.ts';
 import { addDiagnostics } from './diagnostics.ts';
-import { withCurrentHookNames } from './formerHooks.ts';
+import { describeAmbiguousMembers, withCurrentHookNames } from './formerHooks.ts';
 
 /** A file with custom modules, as recorded in results tables. */
 export interface RegisteredFile {
@@ -61,7 +61,7 @@ export async function register(module: string | URL): Promise<void> {
       );
     const adapted = withCurrentHookNames(family, entry);
     add(family, adapted);
-    addDiagnostics(adapted as Module);
+    addDiagnostics(adapted as Module, describeAmbiguousMembers(family, entry));
     modules.add(`${family}.${entry.id}`);
   }
   files.set(address, { address, digest: createHash('sha256').update(text).digest('hex').slice(0, 12) });
