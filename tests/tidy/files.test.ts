@@ -5,7 +5,16 @@ import { describe, expect, it } from 'vitest';
 import { filesUnder, read, root } from '../helpers/source.ts';
 
 const topLevel = new Set([
-  ...['.ci', '.gitignore', 'LICENSE', 'README.md', 'index.html', 'package-lock.json', 'package.json'],
+  ...[
+    '.ci',
+    '.gitattributes',
+    '.gitignore',
+    'LICENSE',
+    'README.md',
+    'index.html',
+    'package-lock.json',
+    'package.json',
+  ],
   ...['public', 'src', 'tests', 'tsconfig.json', 'vite.config.ts'],
   // Editors look for the formatter and linter configuration at the top level.
   ...['biome.json', '.oxlintrc.json'],
