@@ -114,6 +114,15 @@ describe('imports', () => {
     expect(wrong.map(describeImport)).toEqual([]);
   });
 
+  it('the Playground’s store imports none of its features', () => {
+    const imports = importsOf('app/playground/store');
+    expect(imports.length).toBeGreaterThan(0);
+    const wrong = imports.filter(
+      ({ to }) => inside(to, ['app/playground']) && !inside(to, ['app/playground/store']),
+    );
+    expect(wrong.map(describeImport)).toEqual([]);
+  });
+
   it('every engine folder except scenario has import rules', () => {
     const folders = sources.flatMap((path) => /^src\/engine\/((?:modules\/)?\w+)\//.exec(path)?.[1] ?? []);
     expect([...new Set(folders)].filter((folder) => !(folder in sublayers))).toEqual(['scenario']);
