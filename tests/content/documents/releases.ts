@@ -18,17 +18,19 @@ export function openRelease(version: string) {
   const readText = (name: string): string => readFileSync(pathTo(name), 'utf8');
   const readJson = (name: string) => JSON.parse(readText(`${name}.json`));
 
-  /** Returns the path of a custom protocol, whose file and export have the same name. */
-  function writeProtocol(name: string, extension = 'mjs'): string {
+  function importModules(name: string, extension = 'mjs') {
     const entry = fileURLToPath(new URL('../../../src/node/package/index.ts', import.meta.url));
     const source = readText(`${name}.txt`).replace("'murmuration'", JSON.stringify(entry));
+    return import(file(`${name}.${extension}`, source));
+  }
+
+  /** A custom protocol, whose file and export have the same name. */
+  async function importProtocol(name: string, extension?: string) {
     // Test files share one catalog.
     onTestFinished(() => void (catalog.protocol as Map<string, unknown>).delete(name));
-    return file(`${name}.${extension}`, source);
+    return (await importModules(name, extension))[name];
   }
-  const importProtocol = async (name: string, extension?: string) =>
-    (await import(writeProtocol(name, extension)))[name];
-  return { file, pathTo, readText, readJson, importProtocol };
+  return { file, pathTo, readText, readJson, importModules, importProtocol };
 }
 
 export async function runJson(command: string, name: string, options = '') {
