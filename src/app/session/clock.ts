@@ -27,6 +27,10 @@ const RELIEF = { rise: 0.3, fall: 0.02, max: 0.045 };
 const UPDATE_INTERVAL = 0.03;
 /** Playback is choppy while frames take this many times as long as at 60 a second, or at a slower display's rate. */
 const CHOPPY_RATIO = 1.15;
+/** Real seconds for which the shortest frame is taken as the display's rate, which a projector or a low battery lowers. */
+const DISPLAY_MEMORY = 1.5;
+/** Further steps are dropped, since a held key may repeat faster than steps are taken. A triple click still counts. */
+const MAX_PENDING_STEPS = 3;
 
 export interface ClockStatus {
   /** Simulated seconds, updated ten times a second. Canvases use `onFrame` instead. */
@@ -89,7 +93,8 @@ export class PlaybackClock {
   private lastFrameAt: number | null = null;
   /** The real seconds and the frames since `status` was updated. */
   private sinceStatus = { seconds: 0, frames: 0 };
-  private shortestFrame = Infinity;
+  /** The shortest recent frame, and the real seconds played since. */
+  private shortestFrame = { seconds: Infinity, age: 0 };
   /** Moving average of simulated seconds per real second. */
   private recentRate = 0;
   /** The seconds that have passed in the present interval of `SPEED_INTERVAL`. */
@@ -98,6 +103,7 @@ export class PlaybackClock {
   private ownStep: ((direction: 1 | -1) => Promise<void>) | null = null;
   /** Settles when the last step has, so that quick key presses are taken one after another. */
   private stepping: Promise<void> = Promise.resolve();
+  private pendingSteps = 0;
 
   /** Adds a run and brings it to the clock's time. Returns a function that removes it. */
   attach(source: RunSource): () => void {
@@ -177,8 +183,17 @@ export class PlaybackClock {
   }
 
   /** Pauses and moves to the next or previous event of any run. Simultaneous events are one step. */
-  step(direction: 1 | -1): Promise<void> {
-    if (this.ownStep) return this.ownStep(direction);
+  async step(direction: 1 | -1): Promise<void> {
+    if (this.pendingSteps >= MAX_PENDING_STEPS) return;
+    this.pendingSteps += 1;
+    try {
+      await (this.ownStep ? this.ownStep(direction) : this.stepToEvent(direction));
+    } finally {
+      this.pendingSteps -= 1;
+    }
+  }
+
+  private stepToEvent(direction: 1 | -1): Promise<void> {
     this.publish({ playing: false, achievedSpeed: null });
     this.stepping = this.stepping.then(async () => {
       const found = await Promise.all(this.sources.map((source) => source.eventTime(this.time, direction)));
@@ -196,7 +211,7 @@ export class PlaybackClock {
     else this.advanceAwaitedRuns();
     this.sinceStatus.seconds += seconds;
     this.sinceStatus.frames += 1;
-    if (seconds > 0) this.shortestFrame = Math.min(this.shortestFrame, seconds);
+    if (seconds > 0) this.measureDisplay(seconds);
     const wasCatchingUp = this.status.getState().caughtUp !== null;
     if (!this.isRunning || wasCatchingUp || this.sinceStatus.seconds >= STATUS_INTERVAL) this.updateStatus();
     this.frames.notify(this.time);
@@ -272,6 +287,13 @@ export class PlaybackClock {
     this.measured = { real: 0, simulated: 0 };
   }
 
+  private measureDisplay(seconds: number): void {
+    const shortest = this.shortestFrame;
+    shortest.age += seconds;
+    if (seconds <= shortest.seconds || shortest.age > DISPLAY_MEMORY)
+      this.shortestFrame = { seconds, age: 0 };
+  }
+
   private updateStatus(change: Partial<ClockStatus> = {}): void {
     const { time, caughtUp } = this;
     const { seconds, frames } = this.sinceStatus;
@@ -282,7 +304,8 @@ export class PlaybackClock {
       caughtUp,
       end: Math.max(time, this.end),
       ended: time >= this.finalTime,
-      isChoppy: this.isRunning && seconds > CHOPPY_RATIO * Math.max(1 / 60, this.shortestFrame) * frames,
+      isChoppy:
+        this.isRunning && seconds > CHOPPY_RATIO * Math.max(1 / 60, this.shortestFrame.seconds) * frames,
     });
   }
 

@@ -224,6 +224,18 @@ describe('the playback clock', () => {
     expect(play(30)).toEqual({ updates: 30, isChoppy: true });
     clock.pause();
     expect(clock.status.getState().isChoppy).toBe(false);
+    // The display stays at the lower rate.
+    clock.play();
+    expect(play(30).isChoppy).toBe(false);
+  });
+
+  it('takes three quick steps, but keeps no longer backlog from a held key', async () => {
+    const [patient, hasty] = [await open(raft), await open(raft)];
+    for (const presses of [3, 50]) {
+      for (let step = 0; step < 3; step++) await patient.clock.step(1);
+      await Promise.all(Array.from({ length: presses }, () => hasty.clock.step(1)));
+      expect(hasty.clock.time).toBe(patient.clock.time);
+    }
   });
 
   it('plays a finished recording', async () => {
