@@ -114,6 +114,11 @@ export class LiveSession implements RunSource {
     return this.isClosed || this.isAtEnd ? Infinity : this.data.time;
   }
 
+  /** True even before a request has met the failure and set `error`. */
+  get hasLostWorker(): boolean {
+    return this.connection.failure !== null;
+  }
+
   /** Sets the target. Calls that overlap share one `followTarget`, which ends at the latest target. */
   seek(time: number, playing = false): Promise<void> {
     if (!playing && time !== this.target.time) this.jumps++;

@@ -5,7 +5,7 @@ import { errorText } from '../../../engine/contract/values.ts';
 import { openSession } from '../../session/client.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { LiveSession, OpenOptions } from '../../session/liveSession.ts';
-import { useController } from '../context.ts';
+import { useController, usePlayground } from '../context.ts';
 
 /** Opens a session, and resolves once it has been simulated up to the clock's time. */
 async function openAtClock(spec: RunSpec, clock: PlaybackClock, options: OpenOptions): Promise<LiveSession> {
@@ -27,6 +27,7 @@ export interface PinnedResult {
 /**
  * Runs a pinned run on the Playground's clock. A new scenario joins at once, so that the clock waits for it.
  * After a change of commands, the old session stays until the new one has caught up.
+ * A run that has failed starts again whenever the current run does.
  */
 export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult {
   const { clock, store } = useController();
@@ -35,6 +36,12 @@ export function usePinnedSession({ scenario, commands }: RunSpec): PinnedResult 
   const [spec, setSpec] = useState({ scenario, commands });
   if (cacheKey(spec) !== cacheKey({ scenario, commands })) setSpec({ scenario, commands });
   const { session, scenarioKey, error } = result;
+  const current = usePlayground('session');
+  const [seenCurrent, setSeenCurrent] = useState(current);
+  if (current !== seenCurrent) {
+    setSeenCurrent(current);
+    if (error !== undefined || session?.hasLostWorker) setSpec({ scenario, commands });
+  }
   const isOutdated = session && scenarioKey !== cacheKey(scenario);
   const isPlaying = useRef(false);
   useEffect(() => {
