@@ -1,8 +1,8 @@
 import { LIMITS, WATCHDOG_TEXT } from '../programs/limits.ts';
-import type { EngineRole } from './engineWorker.ts';
 import workerUrl from './engineWorker.ts?worker&url';
 import type { SandboxAddress, SandboxStatus } from './programs/messages.ts';
 import sandboxUrl from './programs/sandboxScript.ts?worker&url';
+import type { EngineRole } from './services.ts';
 import { startWorker } from './start.ts';
 
 /**

@@ -1,5 +1,6 @@
 /** Expands a study into its cells, one for each design at each point, and validates their scenarios. */
-import { excessOf } from '../../engine/scenario/excess.ts';
+import { excessOf, graphSizeOf } from '../../engine/scenario/excess.ts';
+import { checkStateSize } from '../../engine/stateSize.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { legacyMetric } from '../../engine/scenario/legacyMetrics.ts';
 import { isLegacyParameter } from '../../engine/scenario/upgrade.ts';
@@ -29,8 +30,8 @@ interface MetricSurvey {
   shares: Study['measure'];
 }
 
-/** The resumable form of `plan`. A cell that is too large for `maxAgents` is an error too. */
-export function* planResumable(study: Study, maxAgents = Infinity): Resumable<Plan> {
+/** The resumable form of `plan`. A cell that is too large for `maxAgents` or `maxBytes` is an error too. */
+export function* planResumable(study: Study, maxAgents = Infinity, maxBytes = Infinity): Resumable<Plan> {
   checkStudy(study);
   const cells = new Map<string, Cell>();
   const usedPaths = new Set<string>();
@@ -50,6 +51,7 @@ export function* planResumable(study: Study, maxAgents = Infinity): Resumable<Pl
       const scenario = yield* validatedScenario(study, design, allValues, notices);
       const excess = excessOf(scenario, maxAgents);
       if (excess !== null) throw new RangeError(excess);
+      if (maxBytes < Infinity) yield* checkStateSize(scenario, graphSizeOf(scenario), { bytes: maxBytes });
       surveyMetrics(study, design, scenario, survey, notices);
       cells.set(key, cell);
     }

@@ -32,13 +32,20 @@ export class Thread implements Runner {
   private readonly studies = new Map<number, OpenStudy>();
   private readonly slices = new Slices();
   private readonly maxAgents: number;
+  private readonly maxBytes: number;
 
-  constructor(maxAgents = Infinity) {
+  /** The limits are those of one run. */
+  constructor(maxAgents = Infinity, maxBytes = Infinity) {
     this.maxAgents = maxAgents;
+    this.maxBytes = maxBytes;
   }
 
   async open(id: number, study: Study): Promise<void> {
-    this.studies.set(id, { study, planning: planResumable(study, this.maxAgents), unfinished: null });
+    this.studies.set(id, {
+      study,
+      planning: planResumable(study, this.maxAgents, this.maxBytes),
+      unfinished: null,
+    });
   }
 
   async plan(id: number, milliseconds: number): Promise<Plan | null> {

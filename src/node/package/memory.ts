@@ -1,8 +1,7 @@
 import { freemem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
-import { catalog } from '../../engine/catalog.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import type { Topology } from '../../engine/contract/topology.ts';
+import { graphSizeOf } from '../../engine/scenario/excess.ts';
 import { checkStateSize } from '../../engine/stateSize.ts';
 import { finishWatched } from './sandbox.ts';
 
@@ -18,14 +17,10 @@ function availableBytes(threads: number): number {
 
 /** Throws a RangeError that names the largest size that fits, if a validated scenario needs too much memory. */
 export function checkMemory(scenario: Scenario, threads = 1): void {
-  const { agents, topology } = scenario;
   const available = availableBytes(threads);
-  const isComplete =
-    topology.id === 'complete' || (topology.by === 'probability' && topology.probability === 1);
-  const n = (catalog.topology.get(topology.id) as Topology).size?.(agents, topology) ?? agents;
   const remedy = threads > 1 ? 'Use fewer threads, or raise' : 'To allow more, raise';
   const advice = ` (${(available / 1e9).toFixed(1)} GB is available). ${remedy} NODE_OPTIONS=--max-old-space-size=MEGABYTES on a machine with enough memory`;
   finishWatched(scenario, () =>
-    checkStateSize(scenario, { n, complete: isComplete }, { bytes: STATE_SHARE * available, advice }),
+    checkStateSize(scenario, graphSizeOf(scenario), { bytes: STATE_SHARE * available, advice }),
   );
 }

@@ -10,6 +10,8 @@ import { WorkerConnection, WorkerStoppedError } from './connection.ts';
 const MAX_CACHED_STUDIES = 64;
 /** Workers that have not returned this long after a cancellation are terminated. */
 const CANCEL_TIMEOUT_MS = 2000;
+/** Each worker holds a copy of the engine and the heap of its largest run, so idle ones are released after this long. */
+const IDLE_TIMEOUT_MS = 60_000;
 
 export interface PoolOptions {
   /** Stops when every point has one seed. */
@@ -36,6 +38,8 @@ export class StudyPool {
   private readonly cache = new Map<string, Progress>();
   private readonly start: () => Worker;
   private readonly size: number;
+  private runningStudies = 0;
+  private idleTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(start: () => Worker, size: number) {
     this.start = start;
@@ -56,6 +60,7 @@ export class StudyPool {
       timer = setTimeout(() => this.close(), CANCEL_TIMEOUT_MS);
     };
     signal.addEventListener('abort', closeIfStuck);
+    this.runningStudies += 1;
     try {
       await this.attempt(study, options, count).catch((error: unknown) => {
         // Another study may have caused the workers to stop, so this one gets a second attempt.
@@ -67,6 +72,8 @@ export class StudyPool {
     } finally {
       clearTimeout(timer);
       signal.removeEventListener('abort', closeIfStuck);
+      this.runningStudies -= 1;
+      this.restartIdleTimer();
     }
   }
 
@@ -74,6 +81,12 @@ export class StudyPool {
   connect(count = this.size): void {
     if (this.connections.some(({ isClosed }) => isClosed)) this.close();
     while (this.connections.length < count) this.connections.push(new WorkerConnection(this.start()));
+    this.restartIdleTimer();
+  }
+
+  private restartIdleTimer(): void {
+    clearTimeout(this.idleTimer);
+    if (this.runningStudies === 0) this.idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS);
   }
 
   private async attempt(study: Study, options: RunStudyOptions, count: number): Promise<void> {
