@@ -1,6 +1,10 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
+import { serve } from '../../src/node/server/serve.mjs';
 import { expect, test } from './lab.ts';
-import { type Host, host } from './releases.ts';
+import { forceHeader, type Host, host } from './releases.ts';
+import { skipCompression } from './server.ts';
 
 test.use({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
 
@@ -32,6 +36,76 @@ test('the page works offline after the first visit', async ({ lab, page, context
   await lab.open('overview');
   await expect(page.locator('.miniature')).toHaveCount(6);
   await context.setOffline(false);
+});
+
+interface FaultyServer {
+  address: string;
+  /** Sees each request first, and returns true to keep the file from being served. */
+  intercept: (request: IncomingMessage, response: ServerResponse) => boolean;
+}
+
+const faulty = test.extend<{ server: FaultyServer }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's needs from this pattern
+  server: async ({}, use) => {
+    const { address, close } = await serve({
+      folder: fileURLToPath(new URL('../../dist', import.meta.url)),
+      answer(request, response): boolean {
+        // The HTTP cache would hide a miss in the service worker's.
+        forceHeader(response, 'Cache-Control', 'no-cache');
+        return server.intercept(request, response) || skipCompression(request);
+      },
+    });
+    const server: FaultyServer = { address, intercept: () => false };
+    await use(server);
+    await close();
+  },
+  address: ({ server }, use) => use(server.address),
+});
+
+function dropConnection({ socket }: IncomingMessage): boolean {
+  socket.destroy();
+  return true;
+}
+
+async function expectExampleInNewTab(page: Page, url: string): Promise<void> {
+  const tab = await page.context().newPage();
+  await tab.goto(`${url}#playground?example=raft`, { timeout: 15_000 });
+  await expect(tab.getByRole('timer')).toBeVisible();
+}
+
+faulty('the cache serves a host whose responses vary by origin', async ({ lab, page, server }) => {
+  server.intercept = (_, response) => {
+    forceHeader(response, 'Vary', 'Origin');
+    return false;
+  };
+  await lab.open('lessons');
+  await releaseCached(page);
+  server.intercept = ({ url }, response) => {
+    if (url?.startsWith('/assets/')) response.writeHead(404).end();
+    return response.writableEnded;
+  };
+  await page.getByRole('link', { name: 'Evidence', exact: true }).click();
+  await expect(lab.headline).toContainText('trust the simulation');
+  server.intercept = dropConnection;
+  await expectExampleInNewTab(page, server.address);
+});
+
+faulty('the cached page opens when the server never answers', async ({ lab, page, server }) => {
+  await lab.open('lessons');
+  await releaseCached(page);
+  server.intercept = () => true;
+  await expectExampleInNewTab(page, server.address);
+});
+
+faulty('index.html opens offline where the host redirects it', async ({ lab, page, server }) => {
+  server.intercept = ({ url }, response) => {
+    if (url === '/index.html') response.writeHead(307, { Location: '/' }).end();
+    return response.writableEnded;
+  };
+  await lab.open('lessons');
+  await releaseCached(page);
+  server.intercept = dropConnection;
+  await expectExampleInNewTab(page, `${server.address}index.html`);
 });
 
 for (const keeps of ['nothing', 'anything'] as const) {

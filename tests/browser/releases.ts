@@ -1,4 +1,5 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import type { ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,6 +16,13 @@ export interface Host {
   close(): Promise<void>;
 }
 
+/** Sets a header, and keeps the server from changing it. */
+export function forceHeader(response: ServerResponse, name: string, value: string): void {
+  const setHeader = response.setHeader.bind(response);
+  response.setHeader = (asked, given) => setHeader(asked, asked === name ? value : given);
+  setHeader(name, value);
+}
+
 /** Hosts the built page, and has browsers keep nothing, or keep what they like, as hosts do that say nothing of it. */
 export async function host(keeps: 'nothing' | 'anything'): Promise<Host> {
   const folder = mkdtempSync(join(tmpdir(), 'murmuration-host-'));
@@ -22,14 +30,8 @@ export async function host(keeps: 'nothing' | 'anything'): Promise<Host> {
   const { address, close } = await serve({
     folder,
     answer(request, response) {
-      const { setHeader } = response;
       // Without cache headers, browsers may keep an old file for weeks; max-age has the same effect.
-      const [name, value] =
-        keeps === 'nothing' ? ['Cache-Control', 'no-store'] : ['Cache-Control', 'max-age=604800'];
-      response.setHeader = (asked, given) =>
-        asked === 'Cache-Control'
-          ? setHeader.call(response, name, value)
-          : setHeader.call(response, asked, given);
+      forceHeader(response, 'Cache-Control', keeps === 'nothing' ? 'no-store' : 'max-age=604800');
       return skipCompression(request);
     },
   });
