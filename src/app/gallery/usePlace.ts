@@ -1,5 +1,6 @@
 /** Keeps the reader's place on the Examples page for each entry of the browser's history, so that Back returns to it. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
+import { updateHistory } from '../common/store/route.ts';
 
 export interface Choices {
   query: string;
@@ -27,7 +28,7 @@ export function usePlace(
     const element = list.current;
     const place = places.get(key);
     if (!element) return;
-    history.replaceState({ galleryPlace: key }, '');
+    updateHistory('replaceState', { galleryPlace: key });
     if (place) element.scrollTo(0, place.scrollTop);
     else element.querySelector('a[aria-current]')?.scrollIntoView({ block: 'center' });
     const link = [...element.querySelectorAll('a')].find(({ href }) => href === place?.focused);

@@ -28,6 +28,8 @@ const sourceNames = () => state().sources.map(({ fileName, origin }) => fileName
 const shownNames = () => state().shown.map(({ source }) => source.fileName ?? source.origin);
 
 beforeEach(() => {
+  // Together, the tests would reach the limit on history updates.
+  vi.setSystemTime(Date.now() + 60_000);
   library.setState(library.getInitialState());
   closeDialog();
   navigate('overview');

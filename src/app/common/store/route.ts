@@ -23,6 +23,54 @@ export const lastPlaygroundHash = createStore<string>(() => 'playground');
 /** The fragment that was last read or written. The address changes before `hashchange` is dispatched. */
 let knownHash = '';
 
+/**
+ * Safari throws after 100 history updates in 30 s. After a `burst` of them within that window, the address is rewritten
+ * only once per interval, which leaves 20 updates for navigation.
+ */
+const HISTORY_LIMIT = { windowMs: 30_000, burst: 40, intervalMs: 750 };
+
+/** When the latest updates were made, up to a burst of them, oldest first. */
+let updateTimes: number[] = [];
+/** What `replaceHash` has yet to write. */
+let pending: { target: string; addsEntry: boolean } | null = null;
+let pendingTimer: ReturnType<typeof setTimeout> | undefined;
+
+/** Every update of the browser's history goes through here. Returns false if the browser refuses it. */
+export function updateHistory(method: 'pushState' | 'replaceState', state: unknown, url?: string): boolean {
+  updateTimes = [...updateTimes, Date.now()].slice(-HISTORY_LIMIT.burst);
+  try {
+    history[method](state, '', url);
+    return true;
+  } catch (error) {
+    if (error instanceof DOMException && error.name === 'SecurityError') return false;
+    throw error;
+  }
+}
+
+const isBurstSpent = (): boolean =>
+  updateTimes.length === HISTORY_LIMIT.burst && Date.now() < updateTimes[0] + HISTORY_LIMIT.windowMs;
+
+function writePending(): void {
+  // A link that has been followed but not yet read goes first.
+  if (!pending || location.hash !== knownHash) return;
+  const { target, addsEntry } = pending;
+  const isWritten =
+    target === location.hash ||
+    (addsEntry
+      ? updateHistory('pushState', null, target)
+      : updateHistory('replaceState', history.state, target));
+  if (!isWritten) return writePendingLater();
+  pending = null;
+  knownHash = location.hash;
+}
+
+function writePendingLater(): void {
+  pendingTimer ??= setTimeout(() => {
+    pendingTimer = undefined;
+    writePending();
+  }, HISTORY_LIMIT.intervalMs);
+}
+
 const withoutHashSign = (hash: string): string => hash.replace(/^#/, '');
 
 /** Every fragment that names no other section belongs to Examples. */
@@ -44,7 +92,8 @@ function rememberPlayground(hash: string): void {
 
 function readLocation(): void {
   const hash = trimPunctuation(withoutHashSign(location.hash));
-  if (hash !== withoutHashSign(location.hash)) history.replaceState(null, '', `#${hash}`);
+  if (hash !== withoutHashSign(location.hash)) updateHistory('replaceState', null, `#${hash}`);
+  pending = null;
   knownHash = location.hash;
   rememberPlayground(hash);
   routeStore.setState(({ visit }) => ({ hash, visit: visit + 1 }));
@@ -58,8 +107,9 @@ export function startRouting(): void {
 /** Opens a fragment and adds a history entry, as clicking a link does. */
 export function navigate(hash: string): void {
   const target = `#${withoutHashSign(hash)}`;
-  if (target !== location.hash) history.pushState(null, '', target);
-  readLocation();
+  writePending();
+  if (target === location.hash || updateHistory('pushState', null, target)) readLocation();
+  else location.hash = target;
 }
 
 /** Writes a section's state to the address bar without navigating. With `addsEntry`, Back returns to the old state. */
@@ -68,9 +118,11 @@ export function replaceHash(hash: string, addsEntry = false): void {
   rememberPlayground(fragment);
   // A debounced write can arrive after the user has left the section, or has followed a link not yet read.
   if (sectionOf(fragment) !== sectionOf(location.hash) || location.hash !== knownHash) return;
-  if (addsEntry && location.hash !== `#${fragment}`) history.pushState(null, '', `#${fragment}`);
-  else history.replaceState(null, '', `#${fragment}`);
-  knownHash = location.hash;
+  // The entry that is being left gets its last state.
+  if (addsEntry) writePending();
+  pending = { target: `#${fragment}`, addsEntry: addsEntry || pending?.addsEntry === true };
+  if (!addsEntry && isBurstSpent()) writePendingLater();
+  else writePending();
 }
 
 /** `?wall` hides the header and enlarges the type. */

@@ -2,7 +2,7 @@
  * Gives the list of traces and an opened trace a history entry each, so that Back returns to the list. Imported
  * traces have no address, so the entry's state says which of the two it shows.
  */
-import { replaceHash, sectionOf } from '../../common/store/route.ts';
+import { replaceHash, sectionOf, updateHistory } from '../../common/store/route.ts';
 
 type Screen = 'list' | 'trace';
 
@@ -11,7 +11,9 @@ type TraceEntry = Screen | 'opened';
 
 export const currentEntry = (): TraceEntry | undefined => history.state?.traceEntry;
 
-const setEntry = (traceEntry: TraceEntry): void => history.replaceState({ traceEntry }, '');
+function setEntry(traceEntry: TraceEntry): void {
+  if (traceEntry !== currentEntry()) updateHistory('replaceState', { traceEntry });
+}
 
 /** Records that the user has moved to `screen`, under the fragment `hash`. */
 export function recordInHistory(screen: Screen, hash: string): void {
@@ -20,9 +22,9 @@ export function recordInHistory(screen: Screen, hash: string): void {
   const returnsToList = screen === 'list' && entry === 'opened';
   if (returnsToList) return history.back();
   const leavesList = screen === 'trace' && entry === 'list';
-  if (leavesList) history.pushState(null, '');
+  const hasOwnEntry = leavesList ? updateHistory('pushState', null) : entry === 'opened';
   replaceHash(hash);
-  setEntry(leavesList || entry === 'opened' ? 'opened' : screen);
+  setEntry(hasOwnEntry ? 'opened' : screen);
 }
 
 /** Marks a new or reloaded entry with what it shows. A trace that was opened from the list keeps that mark. */
