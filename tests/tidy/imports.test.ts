@@ -19,6 +19,7 @@ const folders = [
 const features = [
   'common',
   'session',
+  'results',
   'views',
   'help',
   'gallery',

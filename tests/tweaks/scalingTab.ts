@@ -12,7 +12,7 @@ import {
   setUpScaling,
 } from '../../src/app/playground/scaling/store/setup.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
-import { runStudy } from '../../src/node/generate/exampleCurves.ts';
+import { simulateCells } from '../../src/node/generate/computePoint.ts';
 import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
 import { catalog, timesOf } from '../helpers/demos.ts';
 
@@ -31,7 +31,7 @@ function simulate(setup: ScalingSetup, values: readonly number[], firstSeed: num
   const results = scalingStudies(setup, values).map((study, i) => {
     const canFail = setup.variants[i].plan.metrics.some(({ id }) => id === FAILED_RUNS);
     const measure = canFail ? [...new Set([...study.measure, FAILED_RUNS])] : study.measure;
-    return { samples: runStudy({ ...study, measure }, firstSeed), progress: 1 };
+    return { samples: simulateCells({ ...study, measure }, firstSeed), progress: 1 };
   });
   return simulatedCurves(setup, results);
 }

@@ -152,6 +152,8 @@ export interface AxisRequest {
   path: string | null;
   values: readonly number[];
   grid: readonly number[];
+  /** The paths whose values stay as the scenario has them, even if a module would scale them with the agents. */
+  held?: readonly string[];
 }
 
 /** An axis value at which formulas are drawn, with what the modules declare for the scenario there. */
@@ -183,13 +185,14 @@ function traceFormula(
 export function planAxis(
   scenario: Scenario,
   { id, set, search }: ScalingMeasure,
-  { path, values, grid }: AxisRequest,
+  { path, values, grid, held = [] }: AxisRequest,
 ): AxisPlan {
   const isAgainstSize = path === 'agents';
   // Each of these sets parameters from the number of agents, so that some quantity stays fixed as that grows.
   const fixed = declarationsOf(scenario)
     .flatMap((one) => one.fixed ?? [])
-    .filter(({ measures }) => isAgainstSize && (measures?.includes(id) ?? true));
+    .filter(({ measures }) => isAgainstSize && (measures?.includes(id) ?? true))
+    .filter((one) => !held.some((own) => own in one.at(scenario.agents)));
   const fixedAt = (n: number): ByPath =>
     Object.fromEntries(fixed.flatMap((one) => Object.entries(one.at(n))));
   const scenarioAt = (at: number): Scenario =>

@@ -18,7 +18,7 @@ import { MAX_PINNED_RUNS } from './document.ts';
 /** Each alternative gets a scaling curve, as a compared run does. */
 const MAX_ALTERNATIVES = 1 + MAX_PINNED_RUNS;
 const MAX_OBSTACLES = 8;
-const MAX_STOPS = 16;
+const MAX_STOPS = 12;
 
 const stops: FieldRule = {
   accepts: (value) =>

@@ -1,5 +1,6 @@
 /** How an example answers its question in one sentence, and what that sentence can read. */
 import type { Value } from '../../engine/contract/params.ts';
+import type { Finding, Wording } from './finding.ts';
 
 /** One of the compared runs, finished, over all its seeds. A sentence that quotes a missing value is not shown. */
 export interface Reading {
@@ -46,7 +47,13 @@ export interface Reading {
 export type ResultStatement = (...runs: Reading[]) => string | undefined;
 
 export interface Answer {
-  state: ResultStatement;
+  /**
+   * Words the finding of the scaling curve, for Run and Scaling alike: who wins, why, and where that changes. With
+   * `sliderStops` it follows a drag. Undefined leaves the sentence to the general wording.
+   */
+  word?: (finding: Finding) => Wording | undefined;
+  /** In place of `word`: a sentence for the Run tab alone. */
+  state?: ResultStatement;
   /**
    * What `state` reads. Default: "runs".
    * - "runs": the runs on screen, to the end of their timeline, over several seeds.
@@ -58,7 +65,7 @@ export interface Answer {
   source?: 'runs' | 'point' | 'curve' | 'script';
   /** For "runs". Default: `view.seeds`, and at least 6. */
   seeds?: number;
-  /** For "point": the metrics that `state` reads besides the measure's. */
+  /** The metrics that the answer reads besides the curve's measure. Every point of the curve records them. */
   metrics?: readonly string[];
   /** Further runs for `state`, after the compared ones: the first run with these values, by path. */
   baselines?: readonly Readonly<Record<string, Value>>[];

@@ -1,11 +1,14 @@
-import type { Reading } from './answer.ts';
+import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { count, numberOf, relationOf, sortBySetting, unlessMissing } from './resultPhrases.ts';
+import { type DesignResult, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
 
 const HOUR = 3600;
 const HELPED = 'environment.helped';
 const OPINIONS = 'environment.readers';
+const IN_TIME = 'environment.in-time';
+const CORRECT = 'environment.correct';
 
 const triage = { id: 'triage', perHour: 15, refer: 'anyone' };
 
@@ -14,23 +17,25 @@ const NUMBERS = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight',
 const nameOpinions = (opinions: number): string =>
   `${NUMBERS[opinions - 1]} opinion${opinions === 1 ? '' : 's'}`;
 
-/** Whether fewer opinions lead now, and more opinions at the end of the curve, where there are more clinicians. */
-function reversesWithStaff(few: Reading, many: Reading): boolean {
-  const [fewAtEnd, manyAtEnd] = [few, many].map((run) => run.curve?.points.at(-1));
-  if (!fewAtEnd || !manyAtEnd || manyAtEnd.at <= numberOf(few, 'agents')) return false;
-  return (
-    relationOf(HELPED, few, many) === 'ahead' && relationOf(HELPED, manyAtEnd.run, fewAtEnd.run) === 'ahead'
-  );
-}
+const opinionsOf = ({ setting }: DesignResult): number => Number(setting(OPINIONS));
+const wins = (design: DesignResult): string => (opinionsOf(design) === 1 ? 'wins' : 'win');
 
-function compareOpinions(...runs: Reading[]): string | undefined {
-  const [few, many] = sortBySetting(OPINIONS, runs);
-  if (few.setting(OPINIONS) === many.setting(OPINIONS)) return undefined;
-  const [fewer, more] = [few, many].map((run) => numberOf(run, OPINIONS));
-  const staff = count(numberOf(few, 'agents'), 'clinician');
-  const helps = fewer === 1 ? 'helps' : 'help';
-  const facts = `With ${staff}, ${nameOpinions(fewer)} ${helps} ${few.text(HELPED)} of patients, and ${nameOpinions(more)} help ${many.text(HELPED)}.`;
-  return reversesWithStaff(few, many) ? `${facts} More staff reverses that.` : facts;
+function wordOpinions({ designs, winner, isTie, at, change }: Finding): Wording | undefined {
+  const [few, many] = designs.toSorted((a, b) => opinionsOf(a) - opinionsOf(b));
+  if (opinionsOf(few) === opinionsOf(many)) return undefined;
+  const inText = (design: DesignResult): Wording => named(design, nameOpinions(opinionsOf(design)));
+  const elsewhere =
+    change?.winner &&
+    say` With ${change.at < at && 'only '}${count(change.at, 'clinician')}, ${inText(change.winner)} ${wins(change.winner)}.`;
+  if (!winner)
+    return say`${named(few)} and ${inText(many)} ${isTie ? 'help equally' : 'are too close to call'}.${elsewhere}`;
+  const gain = (metric: string): number => many.now.metric(metric) - few.now.metric(metric);
+  const cause =
+    winner === few
+      ? gain(IN_TIME) < -PERCENT_MARGIN && ': extra opinions keep patients waiting'
+      : gain(CORRECT) > PERCENT_MARGIN && ': together they make fewer mistakes';
+  const ending = change && ` From ${change.at} clinicians on, neither leads.`;
+  return say`${named(winner)} ${wins(winner)}${cause}.${elsewhere ?? ending}`;
 }
 
 export const doctorExamples: Example[] = defineExamples([
@@ -42,7 +47,7 @@ export const doctorExamples: Example[] = defineExamples([
     description:
       'A diagnosis helps if it is correct and in time. Extra opinions take time, and are assumed to be independent.',
     summary: 'With 8 clinicians one opinion wins, because five fill the waiting room. With 16, five win.',
-    answer: { source: 'curve', state: unlessMissing(HELPED, 'Patients are not diagnosed', compareOpinions) },
+    answer: { word: wordOpinions, metrics: [IN_TIME, CORRECT] },
     suggestion: 'raise Clinicians to 16.',
     action: { set: { agents: 16 } },
     sliderStops: {
@@ -51,7 +56,7 @@ export const doctorExamples: Example[] = defineExamples([
       'environment.perHour': [6, 9, 12, 15, 18, 21, 24],
     },
     curveRanges: { [HELPED]: [0, 100] },
-    labels: { agents: 'Clinicians', [HELPED]: 'Patients helped', 'environment.in-time': 'Seen in time' },
+    labels: { agents: 'Clinicians', [HELPED]: 'Patients helped', [IN_TIME]: 'Seen in time' },
     nameRun: (setting) =>
       nameOpinions(Number(setting(OPINIONS))).replace(/^./, (first) => first.toUpperCase()),
     slidersReplayFrom: 0,
@@ -67,8 +72,8 @@ export const doctorExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Opinions',
-      charts: [HELPED, 'environment.in-time'],
-      scaling: { measure: HELPED, from: 6, to: 20, steps: 8, spacing: 'linear', axes: 'linear', seeds: 12 },
+      charts: [HELPED, IN_TIME],
+      scaling: { measure: HELPED, axes: 'linear', seeds: 12 },
       controls: ['agents', OPINIONS, 'environment.perHour'],
       pace: 180,
       start: 20 * HOUR,

@@ -2,10 +2,12 @@
 import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
 import type { Answer, Reading } from './answer.ts';
 import type { NamedSwitch, Obstacle } from '../documents/display.ts';
+import { type DesignResult, type Finding, named, say, type Wording } from './finding.ts';
 import { asSentence, listOf } from './resultPhrases.ts';
 
 const LIARS = 'faults.1.enabled';
 const CRASHES = 'faults.3.enabled';
+const ROUNDS = 'learner.rounds';
 
 /** From this size on, an agent cannot send to all the others within a round of one second. */
 export const CROWDED_AGENTS = 17;
@@ -15,6 +17,10 @@ const FEW_SPARE_CLUES = 0.75;
 
 /** The match, in percent, from which the picture counts as found. */
 const RECOGNIZABLE_MATCH = 80;
+/** Below this match, hardly anything of the picture is found. */
+const FAINT_MATCH = 25;
+
+type Settings = Pick<Reading, 'setting' | 'hasOtherSettings'>;
 
 /** A clause, and whether it tells what helps the agents or what holds them back. */
 interface Reason {
@@ -22,12 +28,12 @@ interface Reason {
   helps?: boolean;
 }
 
-const isSwitchedOn = (run: Reading, { path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
+const isSwitchedOn = (run: Settings, { path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
 
-const hasSwitchOn = (run: Reading, obstacles: readonly Obstacle[]): boolean =>
+const hasSwitchOn = (run: Settings, obstacles: readonly Obstacle[]): boolean =>
   obstacles.some((one) => isSwitchedOn(run, one) || isSwitchedOn(run, one.remedy));
 
-function describeObstacles(run: Reading, present: readonly Obstacle[]): Reason | undefined {
+function describeObstacles(run: Settings, present: readonly Obstacle[]): Reason | undefined {
   const unchecked = present.filter(({ remedy }) => !isSwitchedOn(run, remedy));
   if (unchecked.length === 1) return { text: unchecked[0].effect };
   if (unchecked.length > 1)
@@ -39,7 +45,7 @@ function describeObstacles(run: Reading, present: readonly Obstacle[]): Reason |
   };
 }
 
-function explain(run: Reading, obstacles: readonly Obstacle[]): Reason | undefined {
+function explain(run: Settings, obstacles: readonly Obstacle[]): Reason | undefined {
   // The wording holds for the example's own controls.
   if (run.hasOtherSettings) return undefined;
   const agents = Number(run.setting('agents'));
@@ -58,19 +64,50 @@ function explain(run: Reading, obstacles: readonly Obstacle[]): Reason | undefin
   if ((hasLiars || hasCrashes) && (seen * running) / agents / PIXEL_COUNT - 1 < FEW_SPARE_CLUES)
     return { text: `so small a group has few clues to spare for ${hasCrashes ? 'crashes' : 'liars'}` };
   if (links === 'all' && agents >= CROWDED_AGENTS) return { text: 'sending to everyone takes so long' };
-  return reason ?? { text: 'they share their guesses', helps: true };
+  return reason ?? { text: 'the agents pool their clues', helps: true };
 }
 
-/** How sharing scales, in a crowded group that has no switch on. */
-function compareSharing(run: Reading, obstacles: readonly Obstacle[]): string | undefined {
-  const agents = Number(run.setting('agents'));
-  const links = run.setting('topology.links');
-  if (run.hasOtherSettings || hasSwitchOn(run, obstacles) || agents < CROWDED_AGENTS || links === 'none')
-    return undefined;
-  const result = `${run.text('environment.match')} of the picture in ${run.time}`;
-  return links === 'all'
-    ? `Sharing with everyone recovers only ${result}, because sending takes so long.`
-    : `Sharing with neighbours recovers ${result}. In a crowd, sending to everyone takes too long.`;
+const SHARING: Readonly<Record<string, string>> = {
+  neighbours: 'neighbours',
+  all: 'everyone',
+  none: 'nobody',
+};
+
+const nameSharing = (design: DesignResult): Wording =>
+  named(design, SHARING[String(design.setting('topology.links'))]);
+
+/** What another size or another way of sharing would do. */
+function wordAlternative({
+  designs: [neighbours, everyone],
+  current,
+  winner,
+  at,
+}: Finding): Wording | undefined {
+  const finds = ({ mean }: { mean: number }): boolean => mean >= RECOGNIZABLE_MATCH;
+  const enough = !finds(current.now) && current.points.find((point) => point.at > at && finds(point));
+  if (enough) return say` A group of ${enough.at} finds it.`;
+  const better = winner ?? [neighbours, everyone].find((other) => other.beats(current));
+  if (better && better !== current) return say` Sharing with ${nameSharing(better)} does better.`;
+  // Sending is the cause only where it leaves time for fewer rounds.
+  const isSlower = everyone.points.map(
+    (point) =>
+      neighbours.beats(everyone, point.at) &&
+      neighbours.points.some((other) => other.at === point.at && point.metric(ROUNDS) < other.metric(ROUNDS)),
+  );
+  const crowd = everyone.points.at(isSlower.lastIndexOf(false) + 1);
+  return crowd && say` From ${crowd.at} agents on, sending to ${nameSharing(everyone)} takes too long.`;
+}
+
+function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording | undefined {
+  const { current, hasOtherSettings, designs, at } = finding;
+  if (designs.length < 3) return undefined;
+  const { mean } = current.now;
+  const isWhole = mean >= RECOGNIZABLE_MATCH;
+  const part = mean < FAINT_MATCH ? 'misses' : 'finds only part of';
+  const { text, helps = false } = explain({ setting: current.setting, hasOtherSettings }, obstacles) ?? {};
+  const reason = text && `, ${isWhole === helps ? 'because' : 'although'} ${text}`;
+  const subject = at === 1 ? 'One agent' : say`Sharing with ${nameSharing(current)}`;
+  return say`${subject} ${isWhole ? 'finds' : part} the picture${reason}.${wordAlternative(finding)}`;
 }
 
 const isFound = (run: Reading): boolean => run.value('environment.match') >= RECOGNIZABLE_MATCH;
@@ -82,12 +119,8 @@ function describeMatch(run: Reading, obstacles: readonly Obstacle[]): string {
 }
 
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({
-  source: 'point',
-  // It names its time first, because the count of agents beside it is that of the playhead.
-  state(run) {
-    const verdict = isFound(run) ? `Yes, given ${run.time}` : `Not in ${run.time}`;
-    return compareSharing(run, obstacles) ?? `${verdict}: ${describeMatch(run, obstacles)}.`;
-  },
+  word: (finding) => wordSharing(finding, obstacles),
+  metrics: [ROUNDS],
   inThisRun(run) {
     if (!hasSwitchOn(run, obstacles)) return asSentence(describeMatch(run, obstacles));
     // The timeline may end just after a switch has begun a new picture, so its last match says nothing.

@@ -1,11 +1,11 @@
-import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
-import { conclude, relationOf, unlessMissing } from './resultPhrases.ts';
+import { type DesignResult, type Finding, named, say, type Wording } from './finding.ts';
 
 const MISSED = 'environment.missed';
-const LATENCY = 'environment.sojourn';
+const WORKERS = 'architecture.workers';
+const REPLICAS = 'architecture.replicas';
 /** From this percentage of missed requests on, a design does not cope with the traffic. */
-export const OVERLOADED = 20;
+const OVERLOADED = 20;
 
 const machines = {
   workers: 4,
@@ -19,11 +19,32 @@ const machines = {
   targetShare: 0.7,
 };
 
-function judge(split: Reading, whole: Reading): string {
-  if (Math.min(split.value(MISSED), whole.value(MISSED)) >= OVERLOADED) return 'Neither copes';
-  if (relationOf(MISSED, split, whole) === 'behind') return 'Copy only the busy service';
-  const isBetter = [MISSED, LATENCY].every((metric) => whole.value(metric) <= split.value(metric));
-  return isBetter ? 'Here, copying everything is faster' : 'Either will do';
+/** Whether a machine of the monolith runs at least one worker fewer than it could with more memory. */
+const lacksMemory = ({ now, setting }: DesignResult): boolean =>
+  now.metric(WORKERS) > 0 && now.metric(WORKERS) / now.metric(REPLICAS) < Number(setting(WORKERS)) - 0.9;
+
+function wordVerdict({ designs: [split, whole], winner, isTie }: Finding): Wording {
+  const [services, monolith] = [named(split, 'microservices'), named(whole, 'monolith')];
+  if (Math.min(split.now.mean, whole.now.mean) >= OVERLOADED) {
+    const lead = winner === split ? say`${services} miss` : say`the ${monolith} misses`;
+    return say`Neither design copes with this traffic${winner && say`, but ${lead} fewer requests`}.`;
+  }
+  if (!winner)
+    return say`${named(split)} and the ${monolith} ${isTie ? 'cope equally well' : 'are too close to call'}.`;
+  if (winner === whole)
+    return say`The ${monolith} wins${!lacksMemory(whole) && ', now that all its workers fit in memory'}.`;
+  const hasCause = lacksMemory(whole) && split.now.metric(WORKERS) > whole.now.metric(WORKERS);
+  return say`${named(split)} win${hasCause && say`: they copy only the busy service, while the ${monolith} runs out of memory`}.`;
+}
+
+function wordChange({ designs: [split, whole], change }: Finding): Wording | undefined {
+  if (!change) return undefined;
+  if (!change.winner) return say` From ${change.at} machines on, neither leads.`;
+  const lead =
+    change.winner === split
+      ? say`${named(split, 'microservices')} lead`
+      : say`the ${named(whole, 'monolith')} leads`;
+  return say` With ${change.at} machines, ${lead}.`;
 }
 
 export const hotServiceExamples = defineExamples([
@@ -37,16 +58,8 @@ export const hotServiceExamples = defineExamples([
     summary:
       'Microservices copy only the busy service, while a monolith runs out of memory for its workers. With enough memory, the monolith wins.',
     answer: {
-      source: 'point',
-      metrics: [LATENCY],
-      state: unlessMissing(MISSED, 'Requests do not finish', (split, whole) =>
-        conclude(
-          split,
-          MISSED,
-          judge(split, whole),
-          `microservices miss ${split.text(MISSED)} of requests, and the monolith misses ${whole.text(MISSED)}`,
-        ),
-      ),
+      word: (finding) => say`${wordVerdict(finding)}${wordChange(finding)}`,
+      metrics: [WORKERS, REPLICAS],
     },
     suggestion: 'double Memory per machine to 32 GB.',
     action: { set: { 'architecture.machineMemory': 32 } },
@@ -91,7 +104,7 @@ export const hotServiceExamples = defineExamples([
       panel: 'Memory',
       charts: [MISSED],
       controls: ['architecture.machineMemory', 'agents', 'environment.spikeFactor'],
-      scaling: { measure: MISSED, from: 4, to: 16, steps: 7, spacing: 'linear', seeds: 6, axes: 'linear' },
+      scaling: { measure: MISSED, seeds: 12, axes: 'linear' },
       window: 0,
       // Until the new copies have started, both designs miss requests.
       start: 22,

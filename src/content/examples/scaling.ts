@@ -1,28 +1,38 @@
-import { formatNumber } from '../../engine/contract/format.ts';
-import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { count, numberOf } from './resultPhrases.ts';
+import { type DesignResult, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
 
 /** Each server has its own queue and crashes alone. The load balancer compares enough of them to keep all busy. */
 const monolith = { id: 'monolith', routing: 'shortest', choices: 16 };
 
-const THROUGHPUT = 'environment.throughput';
+const WAITING = 'architecture.time-locked';
+const UPDATING = 'architecture.time-updating';
+/** From this percentage of their time on, the servers are said to queue. */
+const QUEUEING = 10;
 
-function describeSharing({ setting }: Reading): string {
-  const hasLock = setting('architecture.lockShare') !== 0;
-  if (setting('architecture.coherency') === 0) return hasLock ? 'a lock' : 'nothing shared';
-  return hasLock ? 'a lock and updates' : 'updates';
+/** The gain of a curve's last quarter, as a share of what the added servers could do alone. */
+function lateGain({ points }: DesignResult): number {
+  const [first, last] = [points[0], points[points.length - 1]];
+  const middle = points.findLast(({ at }) => at <= 0.75 * last.at) ?? first;
+  return (last.mean - middle.mean) / (last.at - middle.at) / (first.mean / first.at);
 }
 
-function compareThroughput(run: Reading, base: Reading): string {
-  const [own, best] = [run, base].map((one) => Math.round(one.value(THROUGHPUT)));
-  if (own + best === 0) return 'The servers answer no requests.';
-  // Outside the curve's experiment, some may have crashed.
-  const servers = run.curve ? count(numberOf(run, 'agents'), 'server') : 'The servers';
-  const facts = `${servers} ${servers === '1 server' ? 'handles' : 'handle'} ${count(best, 'request')} a second with ${describeSharing(base)}`;
-  if (describeSharing(run) === describeSharing(base) && own === best) return `${facts}.`;
-  return `${facts}, ${own < 0.75 * best ? 'but only' : 'and'} ${formatNumber(own)} with ${describeSharing(run)}.`;
+function wordSharing({ designs: [updates, nothing, lock] }: Finding): Wording | undefined {
+  const atEnd = ({ points }: DesignResult, metric: string): number =>
+    points[points.length - 1].metric(metric);
+  // An edit of a compared run can make its name false.
+  if (atEnd(nothing, WAITING) > 0 || atEnd(lock, UPDATING) > 0) return undefined;
+  const growth =
+    lateGain(nothing) > 0.8 ? 'every server adds throughput' : 'the servers reach their highest throughput';
+  const opening = say`With ${named(nothing, 'nothing shared')}, ${growth}.`;
+  const limit =
+    atEnd(lock, WAITING) >= QUEUEING &&
+    say` Queueing for a ${named(lock, 'lock')} ${lateGain(lock) < 0.1 ? 'caps' : 'slows'} it`;
+  const peak = atEnd(updates, UPDATING) > 0 && updates.peak;
+  const fall = peak && ` make it fall beyond ${count(peak.at, 'server')}`;
+  if (!limit) return say`${opening}${fall && say` ${named(updates, 'Updates')}${fall}.`}`;
+  return say`${opening}${limit}${fall && say`, and ${named(updates, 'updates')}${fall}`}.`;
 }
 
 export const scalingExamples: Example[] = defineExamples([
@@ -35,7 +45,7 @@ export const scalingExamples: Example[] = defineExamples([
       'Servers take turns at a shared lock. In one design, its holder must also update every other server.',
     summary:
       'More servers add throughput until they queue for a shared lock, and lose it if the lock holder must update every other server.',
-    answer: { source: 'point', state: compareThroughput },
+    answer: { word: wordSharing, metrics: [WAITING, UPDATING] },
     suggestion: 'raise Servers to 48.',
     action: { set: { agents: 48 } },
     labels: {
@@ -76,7 +86,7 @@ export const scalingExamples: Example[] = defineExamples([
       main: 'compare',
       compared: 'environment',
       panel: 'Workers',
-      scaling: { from: 1, to: 48, steps: 8, breakdown: 'none' },
+      scaling: { breakdown: 'none' },
       charts: ['environment.throughput'],
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
       window: 0,

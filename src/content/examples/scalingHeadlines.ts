@@ -1,11 +1,9 @@
 /**
- * The cards' own headlines on the Scaling tab, by example. Each states a lesson if the measured lines bear it out,
+ * The Scaling headlines of the cards whose answer has no `word`. Each states a lesson if the measured lines bear it out,
  * and figures in words that hold whichever line wins.
  */
 import { formatNumber, formatShare } from '../../engine/contract/format.ts';
 import { isPerfectChecker } from './attempts.ts';
-import { CROWDED_AGENTS } from './hiddenPictureResult.ts';
-import { OVERLOADED } from './hotService.ts';
 import { count, roughly } from './resultPhrases.ts';
 import {
   beats,
@@ -25,25 +23,6 @@ const headline = (scope: Scope | Scope['measure'], state: ScalingHeadline['state
 /** A line's last value without its unit, for a sentence that has the unit in words. */
 const amountOf = ({ last }: Line): string => formatNumber(roughly(last.mean));
 
-/** A match from this percentage on shows the picture. */
-const GOOD_MATCH = 80;
-
-function describeSharing(neighbours: Line, everyone: Line, nobody: Line): string[] {
-  const { last, setting, best } = everyone;
-  const enough = findEnough(neighbours);
-  const withNeighbours =
-    enough && enough.mean >= GOOD_MATCH
-      ? `About ${enough.size} agents get ${enough.text} of the picture by sharing with neighbours.`
-      : `A group of ${last.size} gets ${neighbours.last.text} of the picture by sharing with neighbours, and ${nobody.last.text} alone.`;
-  if (everyone.trend !== 'peaks' && everyone.trend !== 'falls')
-    return [withNeighbours, `Sharing with everyone, a group of ${last.size} gets ${last.text}.`];
-  const hasObstacle = [0, 1, 2, 3].some((fault) => setting(`faults.${fault}.enabled`));
-  const isCrowded = !hasObstacle && last.n >= CROWDED_AGENTS && beats(neighbours, everyone);
-  const where = isCrowded ? 'in a crowd, because sending takes so long' : `with ${last.size} agents`;
-  const falls = last.mean < best[0].mean / 2 ? 'collapses' : 'falls';
-  return [withNeighbours, `Sharing with everyone ${falls} to ${last.text} ${where}.`];
-}
-
 function describeVotes({ best: [enough], first, last, setting }: Line, _stoppingEarly: Line): string[] {
   if (enough.n === last.n)
     return [
@@ -55,14 +34,6 @@ function describeVotes({ best: [enough], first, last, setting }: Line, _stopping
   const cause = errTogether && last.mean < 90 ? ', because copies of one model make the same mistakes' : '';
   return [
     `${verdict} ${enough.text} of tasks. Even ${last.size} solve ${cause && 'only '}${last.text}${cause}.`,
-  ];
-}
-
-function describeLocks(updates: Line, nothing: Line, lock: Line): string[] {
-  return [
-    updates.peak && findEnough(lock) && powerOf(nothing) > 0.9
-      ? `With nothing shared, throughput keeps growing. With a lock it levels off, and with updates too it falls beyond about ${count(updates.peak, 'server')}.`
-      : `With ${lock.last.size} servers, the system handles ${amountOf(nothing)} requests a second if nothing is shared, ${amountOf(lock)} with a lock, and ${amountOf(updates)} with updates too.`,
   ];
 }
 
@@ -91,20 +62,6 @@ function describeQuarantine(quarantine: Line, none: Line): (string | false)[] {
   ];
 }
 
-function describeOpinions(many: Line, one: Line): (string | undefined)[] {
-  if (one.setting('environment.readers') !== 1 || many.setting('environment.readers') === 1) return [];
-  const opinions = many.label.toLowerCase();
-  const lastLead = one.points.find(({ n }) => n === one.leads(many).at(-1));
-  const takeover = findTakeover(many, one);
-  return [
-    lastLead &&
-      `With ${lastLead.size} clinicians one opinion wins, because ${opinions} keep patients waiting.`,
-    takeover
-      ? `From about ${takeover.size} clinicians on, ${opinions} clearly win.`
-      : `With ${many.last.size} clinicians, ${opinions} help ${many.last.text} of patients, and one helps ${one.last.text}.`,
-  ];
-}
-
 function describeMistakes({ setting }: Line): string {
   const correlation = Number(setting('architecture.correlation'));
   if (correlation === 1) return 'if all err together';
@@ -112,8 +69,6 @@ function describeMistakes({ setting }: Line): string {
 }
 
 export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>> = {
-  'hidden-picture': headline('match', describeSharing),
-
   'team-designs': headline('success', (team, single) => [
     beats(team, single) &&
       findEnough(team) &&
@@ -132,15 +87,6 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     `With ${vote.last.size} agents, ${isPerfectChecker(checker) ? 'a perfect' : 'the'} checker solves ${checker.last.text} of tasks, and a vote ${vote.last.text}.`,
   ]),
 
-  'how-far': headline('throughput', describeLocks),
-  'hot-service': headline('environment.missed', (services, monolith) => [
-    services.best[0].n < monolith.best[0].n &&
-    monolith.last.mean < OVERLOADED &&
-    !beats(monolith, services) &&
-    !beats(services, monolith)
-      ? `Copying only the busy service takes fewer machines: microservices need ${services.best[0].size}, and the monolith needs ${monolith.best[0].size}.`
-      : `With ${services.last.size} machines, microservices miss ${services.last.text} of requests, and the monolith misses ${monolith.last.text}.`,
-  ]),
   'larger-tasks': headline('environment.largest', (team) => [
     team.trend === 'rises' && powerOf(team) < 0.8 && team.setting('environment.parallelShare') !== 1
       ? `With ${team.last.size} agents the task can be only ${formatNumber(team.last.mean / team.first.mean, 2)} times as large as with ${count(team.first.n, 'agent')}, because some steps must go in order.`
@@ -241,7 +187,6 @@ export const scalingHeadlines: Readonly<Partial<Record<string, ScalingHeadline>>
     `With ${none.last.size} of the agents removed, healing leaves ${healing.last.text} of the survivors connected in the end, against ${none.last.text} without it.`,
   ]),
 
-  doctors: headline({ measure: 'environment.helped', acceptsNewNames: true }, describeOpinions),
   herding: headline('environment.right', (hearing, independent) => [
     pullsAway(independent, hearing)
       ? `Analysts who hear each other start to copy. A panel of ${hearing.last.size} is right only ${hearing.last.text} of the time, against ${independent.last.text} if they forecast independently.`

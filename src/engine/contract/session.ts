@@ -89,4 +89,6 @@ export interface MetricSeries {
   seconds: number;
   /** True if the run ended by itself, so that extending it adds nothing. */
   finished: boolean;
+  /** The events and steps simulated, if it was computed ahead. It is the same on every machine. */
+  work?: number;
 }

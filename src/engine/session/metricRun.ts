@@ -47,7 +47,13 @@ export class MetricRun {
       yield;
     }
     const series = toSeries(yield* sampler.samplesUntilNow());
-    return { metrics: sampler.metrics, series, seconds: world.now, finished: isFinished() };
+    return {
+      metrics: sampler.metrics,
+      series,
+      seconds: world.now,
+      finished: isFinished(),
+      work: world.handled,
+    };
   }
 
   private *sample(seconds: number): Resumable {

@@ -1,90 +1,156 @@
-/** The studies behind an example's curves at its defaults, and the file that holds their results. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { plan } from '../../analysis/studies/plan.ts';
-import { pointOf } from '../../analysis/studies/point.ts';
-import { runOf } from '../../analysis/studies/progress.ts';
-import type { Study } from '../../analysis/studies/study.ts';
-import { type Sample, toSample } from '../../analysis/studies/sweep/sweep.ts';
+/** The points that ship with an example, for every combination of its stops and switches, and their file. */
+import { once } from 'node:events';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import type { ByPath } from '../../analysis/studies/study.ts';
 import {
-  furtherStudies,
   hasCurve,
   type ScalingService,
+  type ScalingSetup,
   scalingStudies,
   setUpScaling,
+  withFurtherValues,
 } from '../../app/playground/scaling/store/setup.ts';
-import { type ShippedCurves, shippedKey } from '../../app/playground/scaling/store/shippedCurves.ts';
+import { withControls } from '../../app/playground/scaling/store/withControls.ts';
+import { resultKey, splitStudy, type StudyPart } from '../../app/results/measurement.ts';
+import { indexPoints, type PackedPoint, type ShippedCurves } from '../../app/results/shipped.ts';
 import type { Example } from '../../content/examples/example.ts';
-import type { Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioService } from '../../worker/studies/scenarioService.ts';
+import { computePoint } from './computePoint.ts';
 import { catalog, timesOf } from './demos.ts';
-import { rowOf } from '../tools/rowOf.ts';
 
 export const CURVES_FOLDER = 'src/content/examples/curves';
+/** Of a file's points, this many are run again to learn whether the engine has changed. */
+const CHECKED_POINTS = 12;
+const SAVE_INTERVAL_MS = 10_000;
 
 export const fileOf = ({ id }: Example): string => `${CURVES_FOLDER}/${id}.json`;
 
 export const readCurves = (example: Example): ShippedCurves =>
   existsSync(fileOf(example))
     ? JSON.parse(readFileSync(fileOf(example), 'utf8'))
-    : { samples: {}, targets: {} };
+    : { points: [], targets: {} };
+
+/** Every combination of the switches and of the stops that are not the curve's axis. */
+export function listCombinations({ controls, stops, axis }: ScalingSetup): ByPath[] {
+  let combinations: ByPath[] = [{}];
+  for (const path of controls.filter((one) => one !== axis.path)) {
+    const values = path in stops ? stops[path] : [false, true];
+    combinations = combinations.flatMap((others) => values.map((value) => ({ ...others, [path]: value })));
+  }
+  return combinations;
+}
+
+export const listPoints = (setup: ScalingSetup): StudyPart[] =>
+  scalingStudies(withFurtherValues(setup)).flatMap(splitStudy);
 
 /** A target that is among `known` is not searched for again. */
 export async function planCurves(
   { document }: Example,
   known: ShippedCurves['targets'] = {},
-): Promise<{ studies: Study[]; targets: ShippedCurves['targets'] }> {
+): Promise<{ points: StudyPart[]; targets: ShippedCurves['targets'] }> {
   const targets: ShippedCurves['targets'] = {};
   const service: ScalingService = {
     ...scenarioService,
     findTarget(...args) {
-      const key = shippedKey(args);
+      const key = resultKey(args);
       targets[key] = known[key] ?? scenarioService.findTarget(...args);
       return targets[key];
     },
   };
   const duration = document.view.duration ?? timesOf(document).horizon;
   const setup = await setUpScaling(service, catalog, document, duration);
-  return { studies: hasCurve(setup) ? [...scalingStudies(setup), ...furtherStudies(setup)] : [], targets };
+  const settings = hasCurve(setup) ? [{}, ...listCombinations(setup)] : [];
+  const points = settings.flatMap((values) => listPoints(withControls(setup, values)));
+  return { points: [...new Map(points.map((point) => [point.key, point])).values()], targets };
 }
 
-export function runStudy(study: Study, firstSeed: number): Sample[] {
-  const { cells, shares } = plan(study);
-  return cells.map((_, cell) => {
-    const rows = [rowOf(study, runOf(cells, cell, 0, firstSeed))];
-    const isSkipped = study.skipsUnfinished && Number.isNaN(rows[0].measures[study.measure[0]]);
-    while (!isSkipped && rows.length < study.seeds)
-      rows.push(rowOf(study, runOf(cells, cell, rows.length, firstSeed)));
-    return toSample(pointOf(study, rows, shares));
-  });
+/** Runs the first seed of a sample of the stored points again, and returns those whose result has changed. */
+export function findStale(
+  points: readonly StudyPart[],
+  stored: ReadonlyMap<string, PackedPoint>,
+  count = CHECKED_POINTS,
+): StudyPart[] {
+  const firstOutcome = (packed?: PackedPoint): unknown =>
+    typeof packed === 'object' ? packed[0][0] : packed;
+  // A key is a hash, so the order of their hashes is a fixed shuffle.
+  return points
+    .filter(({ key }) => stored.has(key))
+    .map((point) => ({ point, rank: resultKey(point.key) }))
+    .sort((a, b) => (a.rank < b.rank ? -1 : 1))
+    .slice(0, count)
+    .map(({ point }) => point)
+    .filter(
+      ({ key, study }) =>
+        firstOutcome(computePoint({ ...study, seeds: 1 })) !== firstOutcome(stored.get(key)),
+    );
 }
 
-export const computeSamples = (study: Study): Sample[] => runStudy(study, (study.scenario as Scenario).seed);
+/** Started when they are first needed, and kept for the next example. */
+const threads: Worker[] = [];
 
-/** The first seed's result at a study's first value: as the engine gives it now, and as it was stored. */
-export function probe(study: Study, stored: readonly Sample[]): Record<'now' | 'before', unknown> {
-  const vary = Object.fromEntries(Object.entries(study.vary).map(([path, [first]]) => [path, [first]]));
-  const [{ at, outcomes }] = computeSamples({ ...study, vary, seeds: 1 });
-  return { now: outcomes[0], before: stored.find((sample) => sample.at === at)?.outcomes[0] };
+async function computeOnAllCores(
+  points: readonly StudyPart[],
+  onResult: (key: string, result: PackedPoint) => void,
+): Promise<void> {
+  while (threads.length < Math.min(points.length, availableParallelism()))
+    threads.push(new Worker(new URL(/* @vite-ignore */ './pointThread.js', import.meta.url)));
+  const queue = points.values();
+  await Promise.all(
+    threads.map(async (thread) => {
+      thread.ref();
+      for (const { key, study } of queue) {
+        thread.postMessage(study);
+        const [result] = await once(thread, 'message');
+        onResult(key, result);
+      }
+      thread.unref();
+    }),
+  );
 }
 
-function isCurrent(study: Study, stored: readonly Sample[]): boolean {
-  const { now, before } = probe(study, stored);
-  return now === before;
-}
-
-/** With `keepsUnchanged`, a design's curve stays if its first run still gives the same value. */
-export async function updateCurves(example: Example, keepsUnchanged: boolean): Promise<void> {
-  const stored = keepsUnchanged ? readCurves(example).samples : {};
-  const { studies, targets } = await planCurves(example);
-  // The further values come last and cost most to check, so the earlier study of their design stands for them.
-  const isDesignCurrent = new Map<string, boolean>();
-  const curves: ShippedCurves = { samples: {}, targets };
-  for (const study of studies) {
-    const key = shippedKey(study);
-    const [design] = Object.keys(study.designs);
-    if (!isDesignCurrent.has(design))
-      isDesignCurrent.set(design, key in stored && isCurrent(study, stored[key]));
-    curves.samples[key] = key in stored && isDesignCurrent.get(design) ? stored[key] : computeSamples(study);
+function groupEqualResults(
+  points: readonly StudyPart[],
+  results: ReadonlyMap<string, PackedPoint>,
+): ShippedCurves['points'] {
+  const groups = new Map<string, ShippedCurves['points'][number]>();
+  for (const { key } of points) {
+    const result = results.get(key);
+    if (!result) continue;
+    const text = JSON.stringify(result);
+    const [keys = []] = groups.get(text) ?? [];
+    groups.set(text, [[...keys, key], result]);
   }
-  writeFileSync(fileOf(example), `${JSON.stringify(curves)}\n`);
+  return [...groups.values()];
+}
+
+/**
+ * Computes the points that an example's file lacks, and returns their number. It saves as it goes, so an interrupted
+ * run resumes. All stored points are dropped if `recomputesAll`, or if a sample of them is stale.
+ */
+export async function updateCurves(example: Example, recomputesAll = false): Promise<number> {
+  const { points, targets } = await planCurves(example);
+  const results = indexPoints(readCurves(example));
+  if (recomputesAll || findStale(points, results).length > 0) results.clear();
+  const missing = points.filter(({ key }) => !results.has(key));
+  function save(): void {
+    const file = fileOf(example);
+    writeFileSync(
+      `${file}.new`,
+      `${JSON.stringify({ points: groupEqualResults(points, results), targets })}\n`,
+    );
+    renameSync(`${file}.new`, file);
+  }
+  const timer = setInterval(() => {
+    save();
+    console.log(
+      `${example.id}: ${points.filter(({ key }) => results.has(key)).length} of ${points.length} points`,
+    );
+  }, SAVE_INTERVAL_MS);
+  await computeOnAllCores(missing, (key, result) => results.set(key, result)).finally(() =>
+    clearInterval(timer),
+  );
+  save();
+  return missing.length;
 }

@@ -1,4 +1,4 @@
-/** Computes a document's headline as the page does, on this thread and without a time limit. */
+/** Computes a document's headline as the page does, on this thread. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type Runner, stateSettings, stateThisRun } from '../../app/playground/result/store/compute.ts';
 import {
@@ -8,16 +8,25 @@ import {
   withoutViewChoices,
 } from '../../app/playground/result/store/request.ts';
 import { type ScalingService, setUpScaling } from '../../app/playground/scaling/store/setup.ts';
-import { type ShippedCurves, shippedKey } from '../../app/playground/scaling/store/shippedCurves.ts';
+import {
+  joinParts,
+  type Measurement,
+  resultKey,
+  splitStudy,
+  type StudyPart,
+} from '../../app/results/measurement.ts';
+import { indexPoints, type ShippedCurves, unpackPoint } from '../../app/results/shipped.ts';
 import { exampleOf } from '../../app/playground/store/document/presentation.ts';
 import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import { cacheKey, hashText } from '../../content/documents/longTexts.ts';
 import type { Example } from '../../content/examples/example.ts';
 import { examples } from '../../content/examples/index.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
 import { partsOf } from '../../engine/open.ts';
 import { MetricRun } from '../../engine/session/metricRun.ts';
 import { scenarioService } from '../../worker/studies/scenarioService.ts';
-import { computeSamples, readCurves } from './exampleCurves.ts';
+import { computePoint } from './computePoint.ts';
+import { readCurves } from './exampleCurves.ts';
 import { catalog, timesOf } from './demos.ts';
 
 const FILE = 'src/content/examples/headlines.json';
@@ -29,23 +38,29 @@ const durationOf = (document: PlaygroundDocument): number =>
 export function inputsOf({ document, answer }: Example): string {
   const runs = runsOf(document).map(({ scenario, commands }) => [scenario, commands]);
   const { duration, seeds, scaling } = document.view;
-  return shippedKey([runs, duration, seeds, scaling, answer]);
+  return hashText(cacheKey([runs, duration, seeds, scaling, answer]));
 }
 
 /** Like the page, it takes what it can from the example's shipped curves. */
 export function runnerFor(document: PlaygroundDocument): Runner {
   const example = exampleOf(document);
-  const { samples, targets }: ShippedCurves = example ? readCurves(example) : { samples: {}, targets: {} };
+  const shipped: ShippedCurves = example ? readCurves(example) : { points: [], targets: {} };
+  const known = indexPoints(shipped);
+  function measurePart({ key, study }: StudyPart): Measurement {
+    const result = known.get(key) ?? computePoint(study);
+    known.set(key, result);
+    return unpackPoint(study, result);
+  }
   const service: ScalingService = {
     ...scenarioService,
-    findTarget: (...args) => targets[shippedKey(args)] ?? scenarioService.findTarget(...args),
+    findTarget: (...args) => shipped.targets[resultKey(args)] ?? scenarioService.findTarget(...args),
   };
   return {
     catalog,
     service,
     setUp: (settled) => setUpScaling(service, catalog, settled, durationOf(settled)),
-    findSamples: (study) => samples[shippedKey(study)] ?? [],
-    measure: async (study) => (samples[shippedKey(study)] ??= computeSamples(study)),
+    measure: async (studies) =>
+      studies.map(splitStudy).map((parts) => joinParts(parts, parts.map(measurePart))),
     async finish({ scenario, commands }, seconds) {
       const timer = { now: () => 0, isLate: () => false };
       const run = new MetricRun(partsOf(scenario), commands, timer, { horizon: document.view.duration });

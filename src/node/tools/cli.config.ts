@@ -23,6 +23,7 @@ function fileOf(command: string): string {
 /** Builds the library and the command that the mode names. Production mode builds the published executables. */
 export default defineConfig(({ mode }) => {
   const entries = [...(mode === 'production' ? packed : [fileOf(mode)]), ...library];
+  if (mode === 'curves' || mode === 'generate') entries.push('src/node/generate/pointThread.ts');
   return {
     root,
     publicDir: false,

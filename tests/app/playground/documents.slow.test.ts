@@ -340,9 +340,9 @@ describe('background runs', () => {
     await controller.open({ ...document, view: { duration: 2, seeds: 3 } });
     while (results().remaining > 2) await rest();
     await rest();
-    expect(results()).toMatchObject({ remaining: 2, isGivingWay: true });
+    expect(results().remaining).toBe(2);
     release();
     await finishAll();
-    expect(results().isGivingWay).toBe(false);
+    expect(results().remaining).toBe(0);
   });
 });

@@ -51,7 +51,8 @@ it.each(sampled(examples, ({ id }) => id, 10))(
     for (const share of [0.25, 0.5, 1, 0]) await controller.clock.seek(share * (document.view.duration ?? 0));
     controller.setView({ window: 1, charts: ['world.sent'] });
     expect(shown[0].headline?.text).toMatch(/\.$/);
-    for (const one of shown) expect(one).toEqual({ headline: shown[0].headline, isStale: false });
+    for (const one of shown)
+      expect(one).toMatchObject({ headline: { text: shown[0].headline?.text }, isStale: false });
   },
 );
 
@@ -119,15 +120,41 @@ it('follows the live figures after a live change, if the large figure is a total
   expect(await settled()).toEqual({ text: '', seeds: 1, isLive: true });
 });
 
-it('states this run if further seeds do not finish', async () => {
-  const { controller, settled, finish } = await watch('raft');
+it('gives a slow machine the same headline later, and shows its progress', async () => {
+  const { controller, shown, settled, finish } = await watch('raft');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
   onTestFinished(() => void vi.useRealTimers());
-  finish.mockImplementationOnce(
-    (_run, _seconds, signal) => new Promise((_, reject) => signal.addEventListener('abort', reject)),
-  );
+  finish.mockImplementationOnce(async (...args) => {
+    await vi.advanceTimersByTimeAsync(600_000);
+    return controller.background.finish(...args);
+  });
   await controller.setParameter('agents', 3);
-  await vi.waitUntil(() => finish.mock.calls.length > 0, { timeout: 60_000 });
-  await vi.advanceTimersByTimeAsync(7000);
+  expect(await settled()).toEqual(await headlineOf(tweak(findExample('raft').document, 'agents', 3)));
+  expect(shown.map(({ progress }) => progress)).toContain(0.5);
+});
+
+it('states this run if further seeds would be too much work', async () => {
+  const { controller, settled, finish } = await watch('raft');
+  finish.mockImplementationOnce(async (run, seconds, signal, maxWork = 0) => ({
+    ...(await controller.background.finish(run, seconds, signal)),
+    work: maxWork + 1,
+  }));
+  await controller.setParameter('agents', 3);
   expect((await settled())?.text).toMatch(/^By the end of this run, /);
+});
+
+it('follows a drag without waiting, and keeps that headline through the release', async () => {
+  const { controller, shown, settled } = await watch('doctors');
+  controller.drag('agents', 6);
+  await settled();
+  const { session } = controller.state;
+  const original = findExample('doctors').document;
+  const expected = await headlineOf(tweak(original, 'environment.perHour', 6));
+  controller.drag('environment.perHour', 6);
+  expect(shown.at(-1)).toEqual({ headline: expected, isStale: false });
+  expect(controller.state.session).toBe(session);
+  const count = shown.length;
+  await controller.release();
+  expect(controller.state.document.scenario.environment.perHour).toBe(6);
+  expect(shown).toHaveLength(count);
 });

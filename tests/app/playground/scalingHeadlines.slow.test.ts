@@ -37,18 +37,18 @@ async function open(id: string, alter: Alteration = (designs) => designs) {
   const [{ document }] = examples.filter((example) => example.id === id);
   const runner = runnerFor(document);
   const setup = await runner.setUp(document);
-  const designs = alter(scalingStudies(setup).map((study) => runner.findSamples(study)));
+  const designs = alter((await runner.measure(scalingStudies(setup), 'view')).map(({ samples }) => samples));
   const curves = simulatedCurves(
     setup,
     designs.map((samples) => ({ samples, progress: 1 })),
   );
-  return { setup, curves, headline: describeCurves(setup, curves, curves[0]).headline };
+  return { setup, curves, ...describeCurves(setup, curves, curves[0]) };
 }
 
 describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
   it('is its own, in at most 200 characters', async () => {
-    const { setup, curves, headline } = await open(id);
-    expect(headline).toBe(describeExample(setup, curves));
+    const { headline, isOwn } = await open(id);
+    expect(isOwn).toBe(true);
     // Spoken, two numbers in a row run together.
     expect(headline).not.toMatch(/\d%?[.:] \d|\d\/s/);
     expect(headline.length).toBeLessThanOrEqual(200);
@@ -68,41 +68,57 @@ describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
       /The (more|larger)|\bwins?\b|pays,|pays once|collapses|falls|peaks|sooner|fewer|hurts/,
     );
   });
+});
 
-  it('gives way to the shared wording if a point is missing', async () => {
+it.each(cards.filter(({ answer }) => !answer.word))(
+  '$id gives way to the shared wording if a point is missing',
+  async ({ id }) => {
     const { setup, curves, headline } = await open(id, withGap);
     expect(describeExample(setup, curves)).toBeUndefined();
+    expect(headline).toContain('(first run; no more were tried)');
+  },
+);
+
+describe.each(cards.filter(({ answer }) => answer.word))('the finding of $id', ({ id, document }) => {
+  it('has the same words as on Run', async () => {
+    expect((await open(id)).headline).toBe(readHeadlines()[id]?.text);
+  });
+
+  it('names no winner if the present point is missing', async () => {
+    const { headline } = await open(id, ([first, ...others]) => [
+      first.map((one) => (one.at === document.scenario.agents ? { ...one, outcomes: [null] } : one)),
+      ...others,
+    ]);
     expect(headline).toContain('(first run; no more were tried)');
   });
 });
 
-it('says that sharing with everyone collapses, and gives the cause only if neighbours do better', async () => {
-  expect((await open('hidden-picture')).headline).toMatch(/everyone collapses to \d+% .*because/);
+it('blames sending to everyone only if neighbours do better', async () => {
+  expect((await open('hidden-picture')).headline).toContain('sending to everyone takes too long');
   const allCollapse = await open('hidden-picture', (designs) => designs.map(() => designs[1]));
-  expect(allCollapse.headline).toContain('collapses');
-  expect(allCollapse.headline).not.toContain('because');
+  expect(allCollapse.headline).toContain('only part of the picture');
+  expect(allCollapse.headline).not.toMatch(/because|sending/);
 });
 
-it.each([
-  ['votes-level-off', /About (\d+) /],
-  ['doctors', /With (\d+) clinicians/],
-])('%s names the same number as on Run', async (id, pattern) => {
-  const onRun = pattern.exec(readHeadlines()[id]?.text ?? '')?.[1];
+it('votes-level-off names the same number as on Run', async () => {
+  const onRun = /About \d+ /.exec(readHeadlines()['votes-level-off']?.text ?? '')?.[0];
   expect(onRun).toBeDefined();
-  expect(pattern.exec((await open(id)).headline)?.[1]).toBe(onRun);
+  expect((await open('votes-level-off')).headline).toContain(onRun);
 });
 
 it.each(['how-far', 'commons'])('%s names the peak that its chart marks', async (id) => {
   const { setup, curves, headline } = await open(id);
   const peak = findPeak(withLaw(setup, curves[0]), subjectOf(setup));
-  expect(peak?.label).toBe(`Peak near ${/eyond about (\d+ \w+)/.exec(headline)?.[1]}`);
+  expect(peak?.label).toBe(`Peak near ${/eyond (?:about )?(\d+ \w+)/.exec(headline)?.[1]}`);
 });
 
 it('marks the points that the headline quotes, and no others', async () => {
-  const { setup, curves, headline } = await open('hidden-picture');
+  const { setup, curves, headline } = await open('votes-level-off');
   const marked = findQuoted(curves, subjectOf(setup), headline);
-  expect(marked.map(({ label }) => label)).toEqual(headline.match(/\d+%/g));
-  expect(marked.map(({ n }) => n)).toEqual([Number(/About (\d+)/.exec(headline)?.[1]), 128]);
+  expect(marked.map(({ n }) => n)).toEqual([
+    Number(/About (\d+)/.exec(headline)?.[1]),
+    setup.axis.values.at(-1),
+  ]);
 });
 
 it('marks a quoted value once, though several points have it', async () => {

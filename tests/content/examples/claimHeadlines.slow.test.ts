@@ -7,8 +7,8 @@ import { findExample, tweak } from '../../app/playground/tweaks.ts';
 it.each<[string, string, Value, RegExp]>([
   ['changing-picture', 'environment.changeSeconds', 5, /^Only partly/],
   ['changing-picture', 'agents', 1, /^Sharing does not help/],
-  ['hot-service', 'architecture.machineMemory', 32, /^Here, copying everything is faster/],
-  ['hot-service', 'agents', 3, /^Neither copes/],
+  ['hot-service', 'architecture.machineMemory', 32, /^The monolith wins, now that all its workers fit/],
+  ['hot-service', 'agents', 3, /^Neither design copes/],
   [
     'larger-tasks',
     'environment.parallelShare',
@@ -19,7 +19,7 @@ it.each<[string, string, Value, RegExp]>([
   ['commons', 'agents', 6, /a fleet of 6 catches 3\.6\stonnes, whatever the fee\.$/],
   ['commons', 'environment.crowding', 0, /^Yes, up to at least 24 boats/],
   ['commons', 'environment.fee', 0.5, /^Only up to about \d+ boats/],
-  ['doctors', 'agents', 16, /^With 16 clinicians, .* five opinions help \d+%\.$/],
+  ['doctors', 'agents', 16, /^Five opinions win: together they make fewer mistakes/],
   ['recommenders', 'environment.spread', 0.3, /^Not if tastes differ/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);

@@ -1,9 +1,14 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { shippedKey } from '../../../src/app/playground/scaling/store/shippedCurves.ts';
+import { indexPoints } from '../../../src/app/results/shipped.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { sampled } from '../../helpers/sample.ts';
-import { CURVES_FOLDER, planCurves, probe, readCurves } from '../../../src/node/generate/exampleCurves.ts';
+import {
+  CURVES_FOLDER,
+  findStale,
+  planCurves,
+  readCurves,
+} from '../../../src/node/generate/exampleCurves.ts';
 
 const REMEDY = 'If not, run `npm run generate`.';
 
@@ -11,20 +16,28 @@ it('has one file for each example', () => {
   expect(readdirSync(CURVES_FOLDER).sort(), REMEDY).toEqual(examples.map(({ id }) => `${id}.json`).sort());
 });
 
-it.each(examples)('$id ships the studies that the page asks for', async (example) => {
-  const { samples, targets } = readCurves(example);
-  const planned = await planCurves(example, targets);
-  expect(new Set(Object.keys(samples)), REMEDY).toEqual(new Set(planned.studies.map(shippedKey)));
-  expect(planned.targets, REMEDY).toEqual(targets);
+const refresh = (id: string): string => `If not, run \`npm run generate -- ${id}\`.`;
+
+it.each(examples)('$id ships the points that the page asks for', async (example) => {
+  const shipped = readCurves(example);
+  const planned = await planCurves(example, shipped.targets);
+  expect([...indexPoints(shipped).keys()].sort(), refresh(example.id)).toEqual(
+    planned.points.map(({ key }) => key).sort(),
+  );
+  expect(planned.targets, refresh(example.id)).toEqual(shipped.targets);
 });
 
-const withCurves = examples.filter((example) => Object.keys(readCurves(example).samples).length > 0);
+const withCurves = examples.filter((example) => readCurves(example).points.length > 0);
 
 it.each(sampled(withCurves, ({ id }) => id, 6))('$id ships what the engine computes', async (example) => {
-  const { samples, targets } = readCurves(example);
-  const planned = await planCurves(example);
-  expect(planned.targets, REMEDY).toEqual(targets);
-  const [study] = planned.studies;
-  const { now, before } = probe(study, samples[shippedKey(study)] ?? []);
-  expect(before, REMEDY).toBe(now);
+  const shipped = readCurves(example);
+  const { points, targets } = await planCurves(example);
+  expect(targets, refresh(example.id)).toEqual(shipped.targets);
+  const count = example.document.display?.sliderStops ? 12 : 2;
+  expect(findStale(points, indexPoints(shipped), count), refresh(example.id)).toEqual([]);
+});
+
+it('notices points that the engine no longer gives', async () => {
+  const { points } = await planCurves(examples.filter(({ id }) => id === 'doctors')[0]);
+  expect(findStale(points, new Map(points.map(({ key }) => [key, [[-1], []]])), 3)).toHaveLength(3);
 });

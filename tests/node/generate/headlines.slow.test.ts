@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { measurePoints } from '../../../src/app/playground/result/store/curvePoint.ts';
 import { runsOf, settle } from '../../../src/app/playground/result/store/request.ts';
 import { resultsOfSeries } from '../../../src/app/playground/result/store/results.ts';
-import { furtherStudies, scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
+import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
 import { followCommands } from '../../../src/app/playground/store/document/linkedRuns.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import type { Answer } from '../../../src/content/examples/answer.ts';
@@ -13,6 +13,8 @@ import { catalog, findExample, simulate, tweak } from '../../app/playground/twea
 import { experiment } from '../../content/examples/experiment.ts';
 import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 import { sampled } from '../../helpers/sample.ts';
+import { splitStudy } from '../../../src/app/results/measurement.ts';
+import { listPoints } from '../../../src/node/generate/exampleCurves.ts';
 import { headlineOf, inputsOf, runnerFor, thisRunOf } from '../../../src/node/generate/headlines.ts';
 
 const REMEDY = 'If not, run `npm run generate`.';
@@ -30,7 +32,8 @@ describe('the shipped headline', () => {
       const { inputs, seeds, text } = stored.get(example.id) ?? {};
       expect(inputs, REMEDY).toBe(inputsOf(example));
       expect(seeds === 1).toBe(example.answer.source === 'script');
-      expect(text).toMatch(/^.{20,110}\.$/);
+      // A finding also says why, and where the answer changes.
+      expect(text).toMatch(example.answer.word ? /^.{20,140}\.$/ : /^.{20,110}\.$/);
     },
   );
 
@@ -82,27 +85,23 @@ describe('the curve’s experiment', () => {
   const { document } = findExample('small-world-gossip');
   const answer: Answer = { source: 'point', state: () => '' };
 
-  it('gives the curve’s own point, and does not compute one that is known', async () => {
+  it('gives the curve’s own point', async () => {
     const runner = runnerFor(document);
     const [study] = scalingStudies(await runner.setUp(document));
-    const [, { at, outcomes }] = runner.findSamples(study);
-    const there = tweak(document, 'agents', Number(at));
-    const measure = vi.spyOn(runner, 'measure');
-    const reused = await measurePoints(runner, there, runsOf(there), answer);
-    expect(measure).not.toHaveBeenCalled();
-    const fresh = await measurePoints({ ...runner, findSamples: () => [] }, there, runsOf(there), answer);
-    for (const found of [reused, fresh])
-      expect(found?.results[0].read(study.measure[0]).bySeed).toEqual(outcomes);
+    const [{ samples }] = await runner.measure([study], 'curve');
+    const there = tweak(document, 'agents', Number(samples[1].at));
+    const found = await measurePoints(runner, there, runsOf(there), answer);
+    expect(found?.results[0].read(study.measure[0]).bySeed).toEqual(samples[1].outcomes);
   });
 
-  it('supplies the small curve with a point between its regular ones', async () => {
+  it('asks only for points that the curve has too, also between its regular ones', async () => {
     const between = tweak(findExample('incentives').document, 'agents', 3);
-    const runner = { ...runnerFor(between), providePoint: vi.fn() };
+    const runner = runnerFor(between);
+    const measure = vi.spyOn(runner, 'measure');
     await headlineOf(between, runner);
-    const studies = furtherStudies(await runner.setUp(between)).filter(({ vary }) => vary.agents[0] === 3);
-    expect(studies).toHaveLength(2);
-    for (const study of studies)
-      expect(runner.providePoint).toHaveBeenCalledWith(study, expect.objectContaining({ at: 3 }));
+    const asked = measure.mock.calls.flatMap(([studies]) => studies.flatMap(splitStudy));
+    expect(asked.map(({ place }) => place?.at)).toEqual([3, 3]);
+    expect(listPoints(await runner.setUp(between))).toEqual(expect.arrayContaining(asked));
   });
 
   it('is not used where it would override a setting of the user', async () => {

@@ -60,6 +60,31 @@ const differ = (a: Entry, b: Entry, comparisons = 1): boolean => isLead(relateEn
 const areTied = (entries: readonly Entry[]): boolean =>
   entries.every((a, i) => entries.slice(i + 1).every((b) => relateEntries(a, b) === 'tied'));
 
+/** Who wins at one setting. `line` is a curve's position, and "close" means that the runs cannot tell. */
+export type PointVerdict = { kind: 'winner'; line: number } | { kind: 'tie' } | { kind: 'close' };
+
+/**
+ * A visitor looks for a winner along a whole slider, so each verdict allows for about that many comparisons. The number
+ * is fixed, so that a setting has the same verdict on every track and in the headline.
+ */
+const COMPARISONS_PER_SLIDER = 7;
+
+/** The winner leads every other design. Undefined unless there are several, and all have a result at this value. */
+export function judgePoint(
+  curves: readonly ScalingCurve[],
+  at: number,
+  better: Better,
+): PointVerdict | undefined {
+  const entries = curves.flatMap((curve) => entryAt(curve, at));
+  if (curves.length < 2 || entries.length < curves.length) return undefined;
+  const [best, ...others] = entries.toSorted((a, b) =>
+    better === 'more' ? b.mean - a.mean : a.mean - b.mean,
+  );
+  const relations = others.map((other) => relateEntries(best, other, COMPARISONS_PER_SLIDER));
+  if (relations.every(isLead)) return { kind: 'winner', line: entries.indexOf(best) };
+  return { kind: relations.includes('unknown') ? 'close' : 'tie' };
+}
+
 /** The designs' results at each axis value that all of them have. */
 function columnsOf(curves: readonly ScalingCurve[]): { n: number; entries: Entry[] }[] {
   return (curves.at(0)?.points ?? [])

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../workspace/store/announcements.ts';
+import { Phrase } from './Phrase.tsx';
 import { noFeed, useResultCode, useSnapshot } from './useSnapshot.ts';
 import { ForQuestion } from '../question/ForQuestion.tsx';
 
@@ -16,17 +17,17 @@ function usePlayheadSentence(isNeeded: boolean): string {
   return snapshot && code ? code.statePlayhead(catalog, snapshot) : '';
 }
 
-const NOT_COMPUTED = 'This run could not be computed ahead in time. Pause to read its result so far.';
+const NOT_COMPUTED = 'This run could not be computed ahead. Pause to read its result so far.';
 
 /** The headline: the result of finished runs at the user's settings. It is dimmed until that of new settings is known. */
 function GeneralSentence(): ReactNode {
   const controller = useController();
   const code = useResultCode(() => import('./store/headlineFeed.ts'));
   const { subscribe, getSnapshot } = code?.feedOf(controller) ?? noFeed;
-  const { headline, isStale = true } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
+  const { headline, isStale = true, progress } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
   const { example } = usePlayground('document');
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
-  const { seeds = 1, isLive = false, isStop } = headline ?? {};
+  const { seeds = 1, isLive = false, isStop, phrase } = headline ?? {};
   const isMissing = !headline && !isStale;
   const atPlayhead = usePlayheadSentence(isLive || (isMissing && !isPlaying));
   const text = isMissing && isPlaying && example ? NOT_COMPUTED : headline?.text || atPlayhead;
@@ -37,11 +38,13 @@ function GeneralSentence(): ReactNode {
     return () => void shownResults.delete(controller);
   }, [controller, announced]);
   // A sentence that has no figure, or reports a stop, states no mean.
-  const basis = seeds > 1 && /\d/.test(text) && !isStop ? `Average of ${seeds} full runs` : undefined;
+  const basis =
+    seeds > 1 && /\d/.test(text) && !isStop && !phrase ? `Average of ${seeds} full runs` : undefined;
   const method =
     seeds > 1
       ? `From finished runs with these settings, over ${seeds} seeds`
       : 'From the run on screen, computed to the end of its timeline';
+  const updating = progress ? `being updated… ${Math.floor(100 * progress)}%` : 'being updated…';
   // The length sets the font size.
   const style = { '--letters': text.length || 1 } as CSSProperties;
   return (
@@ -49,10 +52,10 @@ function GeneralSentence(): ReactNode {
       className="playground-result"
       style={style}
       data-stale={isStale}
-      data-basis={isStale && text ? 'being updated…' : basis}
+      data-basis={isStale && (text || progress) ? updating : basis}
       title={headline?.text ? method : undefined}
     >
-      {text}
+      {phrase ? <Phrase phrase={phrase} /> : text}
     </p>
   );
 }

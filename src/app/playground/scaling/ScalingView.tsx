@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react';
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
-import { preloadWorkers } from '../../views/sweep/store/workers.ts';
+import { preloadWorkers } from '../../results/workers.ts';
 import { useController, usePlayground } from '../context.ts';
 import { CostScaling } from './CostScaling.tsx';
 import { besideMeasure } from './measured.ts';

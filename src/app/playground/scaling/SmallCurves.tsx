@@ -86,7 +86,7 @@ interface SmallCurvesProps {
 
 /** The Scaling tab's measure, and a cost, along its axis. The runs on screen are points on the lines. */
 function GeneralCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
-  const { scaling, error } = useScaling({ ignoresSwitches: true });
+  const { scaling, error } = useScaling();
   if (!scaling) return error ? fallback : placeholder;
   return hasCurve(scaling) && !scaling.settings.mapBy ? <Curves scaling={scaling} limit={limit} /> : fallback;
 }

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { Measurement } from '../../views/sweep/store/measurements.ts';
+import type { Measurement } from '../../results/measurement.ts';
 import { type Measuring, useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type SimulatedCurve, simulatedCurves } from './store/reading.ts';
-import { scalingStudies } from './store/setup.ts';
+import { plotOf, scalingStudies } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 
 interface Shown {
@@ -12,11 +12,8 @@ interface Shown {
   curves: SimulatedCurve[];
 }
 
-/** Earlier curves can stand in for new ones only if they plot the same measure against the same parameter. */
-const plotOf = ({ measure, axis }: Scaling): string => `${measure.id} ${axis.path}`;
-
 interface Simulation {
-  /** The last final curves until every design has a new point, or in the background a whole new line. */
+  /** The last final curves until every design has a new point. */
   shown: Shown;
   /** False while `shown` is outdated or lacks points. */
   isDrawn: boolean;
@@ -26,13 +23,8 @@ interface Simulation {
 }
 
 /** Simulates the current and each pinned run at every axis value. Earlier curves stay until new ones can replace them. */
-export function useSimulatedCurves(
-  scaling: Scaling,
-  { isEnabled = true, isBackground = false } = {},
-): Simulation {
-  const measuring = useMeasurements(scalingStudies(scaling), isEnabled && scaling.isCurrent, {
-    isBackground,
-  });
+export function useSimulatedCurves(scaling: Scaling): Simulation {
+  const measuring = useMeasurements(scalingStudies(scaling), scaling.isCurrent);
   const { results, progress } = measuring;
   const [finished, setFinished] = useState<{ scaling: Scaling; results: readonly Measurement[] }>();
   if (progress === 1 && finished?.results !== results) setFinished({ scaling, results });
@@ -45,6 +37,6 @@ export function useSimulatedCurves(
   const isDrawn = current.curves.every(
     ({ samples, isFinal }) => isFinal || samples.length === scaling.axis.values.length,
   );
-  const showsPoints = !isBackground && current.curves.every(({ points }) => points.length > 0);
+  const showsPoints = current.curves.every(({ points }) => points.length > 0);
   return { shown: isDrawn || showsPoints ? current : (lastFinal ?? current), isDrawn, lastFinal, measuring };
 }

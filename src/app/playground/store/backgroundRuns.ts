@@ -54,8 +54,6 @@ export interface BackgroundResults {
   runs: readonly RunResults[];
   /** The jobs, of one seed each, that have not reached the horizon. */
   remaining: number;
-  /** True while the headline's runs go first. */
-  isGivingWay?: boolean;
 }
 
 /** Computes the metrics of pinned runs and of further seeds, one job at a time, when the runs on screen can spare it. */
@@ -125,31 +123,40 @@ export class BackgroundRuns {
   }
 
   /** Starts `work` once the picture can spare the time. Further seeds of the charts wait for it. */
-  async prioritize<T>(work: () => Promise<T>): Promise<T> {
+  prioritize<T>(work: () => Promise<T>): Promise<T> {
     const result = this.waitForTurn().then(work);
-    const priority = result.catch(() => undefined);
-    this.priority = priority;
-    this.store.setState({ isGivingWay: true });
-    await priority;
-    if (this.priority === priority) this.store.setState({ isGivingWay: false });
+    this.priority = result.catch(() => undefined);
     return result;
   }
 
-  /** Computes a run up to `seconds`. If a chart needs the same run, the two share its result. */
-  async finish(spec: RunSpec, seconds: number, signal: AbortSignal): Promise<MetricSeries> {
+  /** Computes a run up to `seconds`, or until its work exceeds `maxWork`. A chart that needs the same run shares it. */
+  async finish(
+    spec: RunSpec,
+    seconds: number,
+    signal: AbortSignal,
+    maxWork = Infinity,
+  ): Promise<MetricSeries> {
     signal.throwIfAborted();
     const job = this.jobs.get(keyOf(spec));
-    if (job?.result && job.completedHorizon === seconds) return job.result;
+    if (job?.result?.work !== undefined && job.completedHorizon === seconds) return job.result;
     const isShared = job !== undefined && !job.isPlayed && seconds === this.horizon;
     const simulation =
       (isShared ? job.simulation : undefined) ?? openSeries(spec, { horizon: this.duration });
     // The job finds its simulation finished when its own turn comes.
     if (isShared) job.simulation = simulation;
-    const aborted = new Promise<never>((_, reject) =>
-      signal.addEventListener('abort', () => reject(signal.reason)),
-    );
     try {
-      return await Promise.race([simulation.extend(seconds, () => this.waitForTurn()), aborted]);
+      return await new Promise((resolve, reject) => {
+        signal.addEventListener('abort', () => reject(signal.reason));
+        const goOn = (partial: MetricSeries): Promise<void> => {
+          if ((partial.work ?? 0) > maxWork) resolve(partial);
+          return this.waitForTurn();
+        };
+        simulation.extend(seconds, goOn).then(resolve, (error: unknown) => {
+          // A simulation that has failed once fails for good.
+          if (job?.simulation === simulation) job.simulation = undefined;
+          reject(error);
+        });
+      });
     } finally {
       if (!isShared) simulation.close();
     }

@@ -11,12 +11,12 @@ import type { Candidate } from '../../../content/advisor/recommend.ts';
 import shipped from '../../../content/advisor/samples.json';
 import { advisorStudy, listShippedStudies } from '../../../content/advisor/study.ts';
 import { formatMoney, formatNumber } from '../../common/format.ts';
-import { provideSamples } from '../../views/sweep/store/measurements.ts';
+import { resultStore } from '../../results/workers.ts';
 import { type Measuring, useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type Advice, advise } from './store/advice.ts';
 import { type AdvisorState, losslessStudy } from './store/advisor.ts';
 
-for (const [index, study] of listShippedStudies().entries()) provideSamples(study, shipped[index]);
+for (const [index, study] of listShippedStudies().entries()) resultStore.provide(study, shipped[index]);
 
 export interface ShownAdvice {
   /** While a change is simulated, that of the setting before it. */

@@ -1,9 +1,11 @@
-import { use, useEffect, useEffectEvent, useState } from 'react';
+import { use, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
-import { type Measurement, measure, measurementStore, notMeasured } from './store/measurements.ts';
+import { joinParts, type Measurement, meanProgress, splitStudy } from '../../results/measurement.ts';
+import type { Priority } from '../../results/store.ts';
+import { resultStore } from '../../results/workers.ts';
 import { MeasuredContext } from './measuredSignal.ts';
 
 export interface Measuring {
@@ -14,34 +16,43 @@ export interface Measuring {
   toggle(): void;
 }
 
-/** Runs studies for as long as the component needs them. `isBackground` leaves processor time for playback. */
+/** Reads studies from the store of results, and has them computed for as long as the component needs them. */
 export function useMeasurements(
   studies: readonly Study[],
   enabled = true,
-  { isBackground = false } = {},
+  priority: Priority = 'view',
 ): Measuring {
-  const keys = studies.map(cacheKey);
-  const request = keys.join();
+  const request = cacheKey(studies);
+  // oxlint-disable-next-line react/exhaustive-deps -- the key identifies the studies
+  const parts = useMemo(() => studies.map(splitStudy), [request]);
   const [stoppedRequest, setStoppedRequest] = useState<string | null>(null);
   const isStopped = stoppedRequest === request;
-  const results = useStore(
-    measurementStore,
-    useShallow((known) => keys.map((key) => known.get(key) ?? notMeasured)),
+  const known = useStore(
+    resultStore.changes,
+    useShallow(() => Object.fromEntries(parts.flat().map((part) => [part.key, resultStore.readPart(part)]))),
   );
-  const start = useEffectEvent((signal: AbortSignal) => measure(studies, signal, isBackground));
+  const results = useMemo(
+    () =>
+      parts.map((own) =>
+        joinParts(
+          own,
+          own.map(({ key }) => known[key]),
+        ),
+      ),
+    [parts, known],
+  );
   useEffect(() => {
     if (isStopped || !enabled) return;
     const controller = new AbortController();
-    void start(controller.signal);
+    void resultStore.request(parts.flat(), priority, controller.signal);
     return () => controller.abort();
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the key identifies what the effect starts
-  }, [request, isStopped, enabled]);
-  const progress =
-    results.length === 0 ? 1 : results.reduce((sum, one) => sum + one.progress, 0) / results.length;
+  }, [parts, priority, isStopped, enabled]);
+  const progress = meanProgress(results);
   const onMeasured = use(MeasuredContext);
+  const isShownWhole = enabled && progress === 1 && (priority === 'view' || priority === 'curve');
   useEffect(() => {
-    if (enabled && progress === 1) onMeasured?.();
-  }, [enabled, progress, onMeasured]);
+    if (isShownWhole) onMeasured?.();
+  }, [isShownWhole, onMeasured]);
   return {
     results,
     progress,

@@ -65,7 +65,7 @@ const exampleJobs = examples
         readHeadlines()[example.id],
       ],
       async run() {
-        await updateCurves(example, true);
+        await updateCurves(example);
         const headline = await headlineOf(example.document);
         // Screenshots differ between machines, so they are only retaken for other runs.
         if (readHeadlines()[example.id]?.inputs !== inputsOf(example))

@@ -3,7 +3,7 @@ import type { PlaygroundDocument } from '../../../../content/documents/document.
 import { examples } from '../../../../content/examples/index.ts';
 import { scenarioService } from '../../../../worker/studies/scenarioService.ts';
 import { type ScalingService, setUpScaling } from '../../scaling/store/setup.ts';
-import { shippedKey } from '../../scaling/store/shippedCurves.ts';
+import { resultKey } from '../../../results/measurement.ts';
 import { type Catalog, modulesOf } from '../../store/document/parameters.ts';
 import { initialHorizon } from '../../store/document/presentation.ts';
 import { formatPreview, type Preview } from './previews.ts';
@@ -12,8 +12,8 @@ export async function buildPreview(whole: Catalog, document: PlaygroundDocument)
   const scalingPlans: Preview['scalingPlans'] = {};
   const axisPlans: Preview['axisPlans'] = {};
   const service: ScalingService = {
-    scalingPlan: (...args) => (scalingPlans[shippedKey(args)] = scenarioService.scalingPlan(...args)),
-    axisPlan: (...args) => (axisPlans[shippedKey(args)] = scenarioService.axisPlan(...args)),
+    scalingPlan: (...args) => (scalingPlans[resultKey(args)] = scenarioService.scalingPlan(...args)),
+    axisPlan: (...args) => (axisPlans[resultKey(args)] = scenarioService.axisPlan(...args)),
     // Targets ship with the curves, and no plan depends on them.
     findTarget: () => null,
   };

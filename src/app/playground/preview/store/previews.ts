@@ -5,7 +5,7 @@ import type { Catalog } from '../../store/document/parameters.ts';
 export interface Preview {
   /** Only the modules that the example uses. */
   catalog: Catalog;
-  /** By the `shippedKey` of the request. */
+  /** By the `resultKey` of the request. */
   scalingPlans: Record<string, ScalingPlan | undefined>;
   axisPlans: Record<string, AxisPlan | undefined>;
 }

@@ -12,7 +12,7 @@ import { answerKey, questionHeadline } from '../../../../content/questions/answe
 import type { Design, RunSettings, Setting } from '../../../../content/questions/question.ts';
 import { designsAt } from '../../../../content/questions/setting.ts';
 import { showError } from '../../../common/store/errors.ts';
-import { measureDuration } from '../../../views/sweep/store/workers.ts';
+import { measureDuration } from '../../../results/workers.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { Catalog } from '../../store/document/parameters.ts';
 import type { PendingEdit } from '../../store/state.ts';

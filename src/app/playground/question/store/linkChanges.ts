@@ -4,7 +4,7 @@ import { isTextReference } from '../../../../content/documents/longTexts.ts';
 import { STORED_ELSEWHERE } from '../../../../content/documents/questionLink.ts';
 import type { Patch, Question, Setting } from '../../../../content/questions/question.ts';
 import type { Problem } from '../../../../engine/scenario/parse.ts';
-import { resolveScenario } from '../../../views/sweep/store/workers.ts';
+import { resolveScenario } from '../../../results/workers.ts';
 import { type Catalog, ownerOf } from '../../store/document/parameters.ts';
 import { designScenario } from './experiment.ts';
 import { loadText } from './savedWork.ts';

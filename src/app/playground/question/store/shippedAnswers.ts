@@ -2,7 +2,7 @@ import { answerKey, type ShippedAnswers } from '../../../../content/questions/an
 import type { Question } from '../../../../content/questions/question.ts';
 import { presetSettings } from '../../../../content/questions/setting.ts';
 import { interactiveStudy } from '../../../../content/questions/study.ts';
-import { provideSamples } from '../../../views/sweep/store/measurements.ts';
+import { resultStore } from '../../../results/workers.ts';
 
 /** After this long it is quicker to compute the curve. */
 const FETCH_TIMEOUT_MS = 5000;
@@ -23,7 +23,7 @@ export async function loadAnswers(question: Question): Promise<ShippedAnswers | 
   // The curves lack a design that a link has added.
   for (const setting of question.addedDesign === undefined ? presetSettings(question) : []) {
     const curve = answers?.curves[answerKey(question, setting)];
-    if (curve) provideSamples(interactiveStudy(question, setting), curve.samples);
+    if (curve) resultStore.provide(interactiveStudy(question, setting), curve.samples);
   }
   return answers;
 }

@@ -1,34 +1,48 @@
 /** Computes the finished runs behind a headline. The page and `npm run headlines` supply their own `Runner`. */
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
+import { plainText } from '../../../../content/examples/finding.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
+import type { Measurement } from '../../../results/measurement.ts';
 import { changeTimes } from '../../charts/store/curves.ts';
+import { wordFinding } from '../../scaling/store/finding.ts';
+import { simulatedCurves } from '../../scaling/store/reading.ts';
+import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
 import type { Catalog } from '../../store/document/parameters.ts';
 import { applySettings, exampleOf } from '../../store/document/presentation.ts';
-import { measurePoints, type StudyRunner } from './curvePoint.ts';
+import { answersForSettings, measurePoints, type StudyRunner } from './curvePoint.ts';
 import { type Headline, runsOf } from './request.ts';
 import { type Results, resultsOfSeries } from './results.ts';
 import { describeStop, findAnswer, orderRuns, writeSentence } from './sentence.ts';
 import { findAction } from './standings.ts';
 
 const MIN_SEEDS = 6;
+/** The events and steps of all runs behind one headline. A limit in seconds would make its words depend on the machine. */
+const MAX_WORK = 60_000_000;
 
 export interface Runner extends StudyRunner {
   catalog: Catalog;
-  finish(run: RunSpec, seconds: number): Promise<MetricSeries>;
+  /** It may stop early once the run's work exceeds `maxWork`. */
+  finish(run: RunSpec, seconds: number, maxWork: number): Promise<MetricSeries>;
+  /** Takes the share of the runs that have finished. */
+  report?(progress: number): void;
 }
 
-/** Seed by seed, so that the runs on screen come first. */
+/** Seed by seed, so that the runs on screen come first. Undefined if one needs more than its share of the work. */
 async function finishRuns(
   runner: Runner,
   document: PlaygroundDocument,
   runs: readonly RunSpec[],
   { seeds, seconds }: { seeds: number; seconds: number },
-): Promise<Results[]> {
+): Promise<Results[] | undefined> {
+  const count = seeds * runs.length;
   const finished = runs.map((): MetricSeries[] => []);
   for (let offset = 0; offset < seeds; offset++)
     for (const [run, { scenario, commands }] of runs.entries()) {
       const spec = { scenario: { ...scenario, seed: scenario.seed + offset }, commands };
-      finished[run].push(await runner.finish(spec, seconds));
+      const series = await runner.finish(spec, seconds, MAX_WORK / count);
+      if ((series.work ?? 0) > MAX_WORK / count) return undefined;
+      finished[run].push(series);
+      runner.report?.(finished.flat().length / count);
     }
   const period = { horizon: seconds, window: document.view.window, changes: changeTimes(document) };
   return finished.map((series) => resultsOfSeries(series, period));
@@ -45,8 +59,15 @@ export async function stateThisRun(
   const answer = findAnswer(catalog, document);
   const statement = answer?.inThisRun ?? (answer?.baselines ? undefined : answer?.state);
   const results = await finishRuns(runner, document, runs, { seeds: 1, seconds });
+  if (!results) throw new RangeError('The run is too large to compute ahead.');
   const text = writeSentence({ catalog, document, runs, results, seconds, seeds: 1 }, statement);
   return { text, seeds: 1, ...(!text && findAction(catalog, document) && { isLive: true }) };
+}
+
+/** A card's finding, from the final results of its curves. */
+export function stateFinding(setup: ScalingSetup, results: readonly Measurement[]): Headline | undefined {
+  const phrase = answersForSettings(setup) && wordFinding(setup, simulatedCurves(setup, results));
+  return phrase ? { text: plainText(phrase), phrase, seeds: setup.seeds } : undefined;
 }
 
 /** The result of a settled document over several seeds. Undefined if only the run on screen can be stated. */
@@ -58,6 +79,12 @@ export async function stateSettings(
   const { catalog } = runner;
   const answer = findAnswer(catalog, document);
   if (exampleOf(document)?.answer.source === 'script') return undefined;
+  if (answer?.word) {
+    const setup = withFurtherValues(await runner.setUp(document));
+    if (!answersForSettings(setup)) return undefined;
+    const finding = stateFinding(setup, await runner.measure(scalingStudies(setup), 'curve'));
+    if (finding) return finding;
+  }
   const own = runsOf(document)[Math.max(0, orderRuns(catalog, document)[0])];
   const baselines = (answer?.baselines ?? []).map((set) => ({
     ...own,
@@ -69,8 +96,8 @@ export async function stateSettings(
     answer?.source === 'point' || answer?.source === 'curve'
       ? await measurePoints(runner, document, runs, answer)
       : { ...extent, results: await finishRuns(runner, document, runs, extent) };
-  if (!measured) return undefined;
-  const evidence = { catalog, document, runs, ...measured };
+  if (!measured?.results) return undefined;
+  const evidence = { catalog, document, runs, ...measured, results: measured.results };
   const stop = describeStop(evidence);
   if (stop) return { text: stop, seeds: measured.seeds, isStop: true };
   const text = writeSentence(evidence, answer?.state);

@@ -1,11 +1,12 @@
 /** Measures each run as the scaling curve does, with its experiment and seeds, but at the run's own settings. */
-import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import { findMeasure } from '../../../../analysis/studies/scaling/experiment.ts';
 import { recordedName } from '../../../../analysis/studies/scaling/quantity.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
 import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Answer } from '../../../../content/examples/answer.ts';
+import type { Measurement } from '../../../results/measurement.ts';
+import type { Priority } from '../../../results/store.ts';
 import {
   type PlannedVariant,
   type ScalingService,
@@ -18,13 +19,11 @@ import { findParameter } from '../../store/document/parameters.ts';
 import { combineReadings, missingFigure } from './figure.ts';
 import { type Results, SAFETY_VIOLATED } from './results.ts';
 
-/** Runs studies, and shares their samples with the curves. */
+/** Runs studies through the store that the curves read. */
 export interface StudyRunner {
   service: ScalingService;
   setUp(document: PlaygroundDocument): Promise<ScalingSetup>;
-  measure(study: Study): Promise<readonly Sample[]>;
-  findSamples(study: Study): readonly Sample[];
-  providePoint?(study: Study, sample: Sample): void;
+  measure(studies: readonly Study[], priority: Priority): Promise<Measurement[]>;
 }
 
 /** `at` is the run's own value on the curve's axis, or null if it does not have that parameter. */
@@ -45,7 +44,19 @@ async function planPoint(
   const isSwept = at !== null;
   const request = { path: isSwept ? axis.path : null, values: axis.values.concat(at ?? []), grid };
   const along = await service.axisPlan(run.scenario, {}, measure, request);
-  return { ...run, label: design, design, index: 0, colourIndex: 0, plan, measure, along, at, isSwept };
+  return {
+    ...run,
+    label: design,
+    design,
+    index: 0,
+    colourIndex: 0,
+    plan,
+    measure,
+    along,
+    at,
+    isSwept,
+    follows: [],
+  };
 }
 
 function resultsOfSample({ measure, plan }: PlannedPoint, sample: Sample): Results {
@@ -63,36 +74,42 @@ async function measurePoint(
   runner: StudyRunner,
   setup: ScalingSetup,
   point: PlannedPoint,
-  { source, metrics = [] }: Answer,
+  { source }: Answer,
 ): Promise<Results> {
-  const { at, plan } = point;
+  const { at } = point;
   // The first variant supplies the seed.
   const pair = { ...setup, variants: [setup.variants[0], point] };
   const [, curveStudy] = scalingStudies(pair);
   const [, pointStudy] = scalingStudies(pair, at === null ? undefined : [at]);
-  const curveSamples = source === 'curve' ? await runner.measure(curveStudy) : [];
-
-  const added = metrics.filter(
-    (id) => !pointStudy.measure.includes(id) && plan.metrics.some((one) => one.id === id),
-  );
-  const known = [curveStudy, pointStudy]
-    .flatMap((study) => runner.findSamples(study))
-    .find(
-      (one) => one.at === at && one.outcomes.length === setup.seeds && added.every((id) => id in one.means),
-    );
+  async function measure(study: Study, priority: Priority): Promise<readonly Sample[]> {
+    const [{ samples, error }] = await runner.measure([study], priority);
+    if (error) throw new Error(error);
+    return samples;
+  }
+  let [sample] = await measure(pointStudy, 'point');
   // A curve gives up after one unfinished run, which is too few to report a breakdown.
-  const study = { ...pointStudy, measure: [...pointStudy.measure, ...added], skipsUnfinished: false };
-  const sample = known ?? (await runner.measure(study))[0];
-  if (sample.outcomes[0] !== null)
-    for (const other of [curveStudy, pointStudy]) runner.providePoint?.(other, sample);
-
+  if (sample.outcomes.length < setup.seeds)
+    [sample] = await measure({ ...pointStudy, skipsUnfinished: false }, 'point');
+  const curveSamples = source === 'curve' ? await measure(curveStudy, 'curve') : [];
   const points = curveSamples
     .flatMap((one) => (one.at === null ? [] : { at: one.at, results: resultsOfSample(point, one) }))
     .sort((a, b) => a.at - b.at);
   return { ...resultsOfSample(point, sample), curve: { target: setup.target, points } };
 }
 
-/** Undefined if the experiment cannot be run, or if it would override one of the user's settings. */
+/** Whether the experiment can be run, and overrides none of the user's settings. */
+export function answersForSettings({
+  catalog,
+  document,
+  original = document,
+  measure,
+  problem,
+}: ScalingSetup): boolean {
+  const changes = scenarioDifferences(catalog, document.scenario, original.scenario);
+  return !problem && !changes.some(({ path }) => path in (measure.set ?? {}));
+}
+
+/** Undefined unless the experiment answers for the user's settings. */
 export async function measurePoints(
   runner: StudyRunner,
   document: PlaygroundDocument,
@@ -100,10 +117,8 @@ export async function measurePoints(
   answer: Answer,
 ): Promise<{ results: Results[]; seeds: number; seconds: number } | undefined> {
   const setup = await runner.setUp(document);
-  const { catalog, measure, seeds, problem } = setup;
-  const original = originalOf(document) ?? document;
-  const changes = scenarioDifferences(catalog, document.scenario, original.scenario);
-  if (problem || changes.some(({ path }) => path in (measure.set ?? {}))) return undefined;
+  const { catalog, measure, seeds } = setup;
+  if (!answersForSettings(setup)) return undefined;
   const variants = listVariants(catalog, document);
   const points = await Promise.all(
     runs.map((run, i) => planPoint(runner.service, setup, run, variants.at(i)?.design ?? String(i))),

@@ -2,8 +2,10 @@ import type { PlaygroundDocument } from '../../../../content/documents/document.
 import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import shipped from '../../../../content/examples/headlines.json';
 import { Listeners } from '../../../session/listeners.ts';
+import { afterFirstPicture } from '../../../views/drawing/firstPicture.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { commandsWithout } from '../../store/document/differences.ts';
+import { isSameValue } from '../../store/document/parameters.ts';
 import { chartsOf, exampleOf, mainFigureOf } from '../../store/document/presentation.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 import { hasDefaultSettings, type Headline, settle, withoutViewChoices } from './request.ts';
@@ -16,12 +18,14 @@ export interface ShownHeadline {
   headline?: Headline;
   /** True while the headline belongs to earlier settings. */
   isStale: boolean;
+  /** From 0 to 1, while that of the new settings is being computed. */
+  progress?: number;
 }
 
 const notKnown: ShownHeadline = { isStale: true };
 
-const isChanging = ({ draft, edits }: PlaygroundState): boolean =>
-  draft !== null || edits.some(({ values }) => values);
+const isChanging = ({ draft, edits, dragged }: PlaygroundState): boolean =>
+  dragged !== null || draft !== null || edits.some(({ values }) => values);
 
 /** Whether the panes' large figure is a total, and so still includes the time before a change of the user's. */
 function showsMixedTotal(state: PlaygroundState, settled: PlaygroundDocument): boolean {
@@ -36,7 +40,7 @@ function showsMixedTotal(state: PlaygroundState, settled: PlaygroundDocument): b
 export class HeadlineFeed {
   private readonly controller: PlaygroundController;
   private readonly listeners = new Listeners();
-  /** Headlines over several seeds, by their settled document. */
+  /** By settled document: the headlines from time series, which the store of results does not hold. */
   private readonly remembered = new Map<string, Headline>();
   private shown: ShownHeadline;
   /** The document that `shown` belongs to. Another may be opened while nothing listens. */
@@ -44,6 +48,9 @@ export class HeadlineFeed {
   /** Identifies what is shown or being computed. */
   private key = '';
   private computation: AbortController | undefined;
+  /** A card's headline, read from the store of results at once. Present while the example has such a wording. */
+  private finding: { headline?: Headline; stop?: () => void } | undefined;
+  private listenerCount = 0;
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
@@ -60,9 +67,12 @@ export class HeadlineFeed {
       this.listeners.subscribe(listener),
       this.controller.store.subscribe(() => this.update()),
     ];
+    this.listenerCount += 1;
     this.update();
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe();
+      if (--this.listenerCount > 0) return;
+      this.stopFinding();
       if (this.shown.isStale) this.cancel();
     };
   };
@@ -84,9 +94,28 @@ export class HeadlineFeed {
     );
   }
 
-  private show(headline: Headline | undefined, isStale: boolean): void {
-    this.shown = { headline, isStale };
+  private show(headline: Headline | undefined, isStale: boolean, progress?: number): void {
+    const shown = { headline, isStale, progress };
+    if (isSameValue(shown, this.shown)) return;
+    this.shown = shown;
     this.listeners.notify();
+  }
+
+  private async startFinding(): Promise<void> {
+    const finding: typeof this.finding = {};
+    this.finding = finding;
+    await afterFirstPicture();
+    const code = await import('./pageRunner.ts').catch(() => undefined);
+    if (this.finding !== finding) return;
+    finding.stop = code?.watchFinding(this.controller, (headline) => {
+      finding.headline = headline;
+      this.update();
+    });
+  }
+
+  private stopFinding(): void {
+    this.finding?.stop?.();
+    this.finding = undefined;
   }
 
   private cancel(): void {
@@ -99,13 +128,18 @@ export class HeadlineFeed {
     if (state.opened !== this.opened) {
       this.cancel();
       this.opened = state.opened;
+      this.stopFinding();
       this.shown = notKnown;
+      this.listeners.notify();
     }
-    if (isChanging(state)) {
-      this.cancel();
-      return this.show(this.shown.headline, true);
-    }
+    if (!this.finding && exampleOf(state.document)?.answer.word) void this.startFinding();
     const { document, settled } = this.readDocuments();
+    // After an action such as a crash, the headline is about the run on screen, except during a drag.
+    const found = settled || state.dragged ? this.finding?.headline : undefined;
+    if (found || isChanging(state)) {
+      this.cancel();
+      return this.show(found ?? this.shown.headline, !found);
+    }
     const key = cacheKey([document, settled ?? state.horizon, state.session !== null]);
     if (key === this.key) return;
     this.cancel();
@@ -119,15 +153,24 @@ export class HeadlineFeed {
     const { controller, remembered } = this;
     this.computation = new AbortController();
     const { signal } = this.computation;
+    const report = (progress: number): void => {
+      if (!signal.aborted) this.show(this.shown.headline, true, progress);
+    };
     async function work(): Promise<Headline | undefined> {
       const { findEnvironmentStatement } = await import('./sentence.ts');
       // Further runs are worth their time only where there is a question to answer.
-      if (!exampleOf(document) && !findEnvironmentStatement(document)) return undefined;
-      return (await import('./pageRunner.ts')).computeHeadline(controller, document, settled, signal);
+      if (signal.aborted || (!exampleOf(document) && !findEnvironmentStatement(document))) return undefined;
+      return (await import('./pageRunner.ts')).computeHeadline(
+        controller,
+        { document, settled },
+        { signal, report },
+      );
     }
     const headline = await controller.background.prioritize(work).catch(() => undefined);
     if (signal.aborted) return;
-    if (settled && headline && headline.seeds > 1) remembered.set(cacheKey(settled), headline);
+    const { source = 'runs', word } = exampleOf(document)?.answer ?? {};
+    if (settled && headline && headline.seeds > 1 && source === 'runs' && !word)
+      remembered.set(cacheKey(settled), headline);
     for (const old of [...remembered.keys()].slice(0, -MAX_REMEMBERED)) remembered.delete(old);
     this.show(headline, false);
   }

@@ -1,71 +1,87 @@
-/** Computes a headline in the page's workers, within the time that a user will wait for it. */
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
-import { cacheKey } from '../../../../content/documents/longTexts.ts';
-import type { MetricSeries } from '../../../../engine/contract/session.ts';
-import { measure, measurementStore, providePoint } from '../../../views/sweep/store/measurements.ts';
-import { scalingService } from '../../../views/sweep/store/workers.ts';
-import { prepare } from '../../scaling/useScaling.ts';
+/** Gets a headline from the page's store of results and its workers. */
+import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
+import { meanProgress, resultKey, splitStudy, type StudyPart } from '../../../results/measurement.ts';
+import { resultStore, scalingService } from '../../../results/workers.ts';
+import { prepareSetup } from '../../scaling/store/prepareSetup.ts';
+import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
+import { setupFeedOf } from '../../scaling/store/setupFeed.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { type Runner, stateSettings, stateThisRun } from './compute.ts';
+import { type Runner, stateFinding, stateSettings, stateThisRun } from './compute.ts';
 import type { Headline } from './request.ts';
 
-/** About five seconds of runs, and the start of the workers. */
-const SEEDS_LIMIT_MS = 7000;
-const THIS_RUN_LIMIT_MS = 15_000;
+interface Computation {
+  signal: AbortSignal;
+  report: (progress: number) => void;
+}
 
 function createRunner(
   { state: { catalog, horizon }, background }: PlaygroundController,
-  finished: Map<string, MetricSeries>,
-  signal: AbortSignal,
+  { signal, report }: Computation,
 ): Runner {
+  const requested: StudyPart[] = [];
+  const reportPoints = (): void => report(meanProgress(requested.map((part) => resultStore.readPart(part))));
   return {
     catalog,
+    report,
     service: scalingService,
-    providePoint,
-    setUp: (document) => prepare(catalog, document, horizon),
-    findSamples: (study) => measurementStore.getState().get(cacheKey(study))?.samples ?? [],
-    async measure(study) {
-      // In the background, so that the picture keeps its pace.
-      await measure([study], signal, true);
+    setUp: (document) => prepareSetup(catalog, document, horizon),
+    async measure(studies, priority) {
+      const parts = studies.flatMap(splitStudy);
+      requested.push(...parts);
+      const unsubscribe = resultStore.changes.subscribe(() => reportPoints());
+      await resultStore.request(parts, priority, signal);
+      unsubscribe();
       signal.throwIfAborted();
-      const { samples = [], error } = measurementStore.getState().get(cacheKey(study)) ?? {};
-      if (error) throw new Error(error);
-      return samples;
+      return studies.map((study) => resultStore.read(study));
     },
-    async finish(run, seconds) {
-      const key = cacheKey([run, seconds]);
-      const series = finished.get(key) ?? (await background.finish(run, seconds, signal));
-      finished.set(key, series);
-      return series;
-    },
+    finish: (run, seconds, maxWork) => background.finish(run, seconds, signal, maxWork),
   };
 }
 
-/** Tries several seeds, and then the one on screen. Undefined if that too fails or takes too long. */
+/** Tries several seeds, and then the one on screen. Undefined if that too fails or is too large. */
 export async function computeHeadline(
   controller: PlaygroundController,
-  document: PlaygroundDocument,
-  settled: PlaygroundDocument | undefined,
-  signal: AbortSignal,
+  { document, settled }: { document: PlaygroundDocument; settled?: PlaygroundDocument },
+  computation: Computation,
 ): Promise<Headline | undefined> {
   const { horizon } = controller.state;
-  const finished = new Map<string, MetricSeries>();
-  async function attempt(
-    limit: number,
-    state: (runner: Runner) => Promise<Headline | undefined>,
-  ): Promise<Headline | undefined> {
-    if (signal.aborted) return undefined;
-    const limited = new AbortController();
-    const stop = (): void => limited.abort();
-    const timer = setTimeout(stop, limit);
-    signal.addEventListener('abort', stop);
-    // The run on screen reports its own errors.
-    const headline = await state(createRunner(controller, finished, limited.signal)).catch(stop);
-    clearTimeout(timer);
-    return headline ?? undefined;
-  }
+  const runner = createRunner(controller, computation);
+  // If a worker has stopped, a second attempt starts another. The run on screen reports its own errors.
+  const attempt = (state: () => Promise<Headline | undefined>): Promise<Headline | undefined> =>
+    state()
+      .catch((error: unknown) =>
+        error instanceof RangeError || computation.signal.aborted ? undefined : state(),
+      )
+      .catch(() => undefined);
   const seconds = document.view.duration ?? horizon;
-  const overSeeds =
-    settled && (await attempt(SEEDS_LIMIT_MS, (runner) => stateSettings(runner, settled, seconds)));
-  return overSeeds ?? attempt(THIS_RUN_LIMIT_MS, (runner) => stateThisRun(runner, document, horizon));
+  const overSeeds = settled && (await attempt(() => stateSettings(runner, settled, seconds)));
+  return overSeeds ?? attempt(() => stateThisRun(runner, document, horizon));
+}
+
+const experimentOf = (settings?: ScalingSettings): string =>
+  resultKey({ ...settings, show: undefined, axes: undefined, breakdown: undefined, tile: undefined });
+
+/** Undefined if a point is missing, or if the user has changed the Scaling tab's experiment, which the headline ignores. */
+function readStoredFinding(scaling: ScalingSetup): Headline | undefined {
+  if (experimentOf(scaling.settings) !== experimentOf(scaling.original?.view.scaling)) return undefined;
+  const setup = withFurtherValues(scaling);
+  const results = scalingStudies(setup).map((study) => resultStore.read(study));
+  return meanProgress(results) === 1 ? stateFinding(setup, results) : undefined;
+}
+
+/** Reports a card's headline for the value under the finger, whenever the store has its points. Returns a way to stop. */
+export function watchFinding(
+  controller: PlaygroundController,
+  listener: (headline?: Headline) => void,
+): () => void {
+  const feed = setupFeedOf(controller);
+  function update(): void {
+    const { scaling } = feed.getSnapshot();
+    listener(scaling?.isCurrent ? readStoredFinding(scaling) : undefined);
+  }
+  const subscriptions = [feed.subscribe(update), resultStore.changes.subscribe(update)];
+  update();
+  return () => {
+    for (const unsubscribe of subscriptions) unsubscribe();
+  };
 }

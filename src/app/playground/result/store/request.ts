@@ -1,6 +1,7 @@
 /** Separates a document's settings, which a headline is about, from the actions that belong to one run only. */
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
+import type { Wording } from '../../../../content/examples/finding.ts';
 import type { Command } from '../../../../engine/contract/command.ts';
 import { commandsWithout, runDifferences } from '../../store/document/differences.ts';
 import { type Catalog, withLiveValues } from '../../store/document/parameters.ts';
@@ -11,6 +12,8 @@ import { switchCommands } from '../../store/document/switches.ts';
 export interface Headline {
   /** Empty if there is nothing sound to say. */
   text: string;
+  /** The same, with the designs' names in their colours. */
+  phrase?: Wording;
   /** The number of finished runs of each design behind it. */
   seeds: number;
   /** The figures at the playhead take the place of the text. */
@@ -33,10 +36,23 @@ export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocu
   return { ...document, view: { ...(originalOf(document)?.view ?? { charts, seeds }), duration } };
 }
 
-/**
- * The document as if its runs had started with the values that were set before the second `until`. Undefined after a
- * manual action, which other seeds cannot repeat.
- */
+/** The document as if its runs had started with the values that the user set before the second `until`. */
+export function withStartingValues(document: PlaygroundDocument, until = Infinity): PlaygroundDocument {
+  function settleRun<Run extends RunSpec>(run: Run): Run {
+    const added = ownCommands(document, run);
+    const switched = switchCommands(document.display, run.commands);
+    const settings = added.filter((one) => one.do === 'set' || switched.includes(one));
+    const applied = settings.filter(({ time }) => time < until);
+    return {
+      ...run,
+      scenario: withLiveValues(run.scenario, applied),
+      commands: commandsWithout(run.commands, settings),
+    };
+  }
+  return { ...settleRun(document), pinned: document.pinned.map(settleRun) };
+}
+
+/** The same, but undefined after a manual action, which other seeds cannot repeat. */
 export function settle(document: PlaygroundDocument, until = Infinity): PlaygroundDocument | undefined {
   const example = exampleOf(document);
   const addedTo = (run: RunSpec): Command[] => ownCommands(document, run);
@@ -47,17 +63,7 @@ export function settle(document: PlaygroundDocument, until = Infinity): Playgrou
   const hasLiveChange = (run: RunSpec): boolean => addedTo(run).length > 0;
   if (runsOf(document).some(example?.answer.source === 'script' ? hasLiveChange : hasAction))
     return undefined;
-
-  function settleRun<Run extends RunSpec>(run: Run): Run {
-    const added = addedTo(run);
-    const applied = added.filter(({ time }) => time < until);
-    return {
-      ...run,
-      scenario: withLiveValues(run.scenario, applied),
-      commands: commandsWithout(run.commands, added),
-    };
-  }
-  return { ...settleRun(document), pinned: document.pinned.map(settleRun) };
+  return withStartingValues(document, until);
 }
 
 /** Whether a settled document has the runs of its example, also if a setting was changed and changed back. */

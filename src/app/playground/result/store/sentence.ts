@@ -73,7 +73,7 @@ export function findAnswer(catalog: Catalog, document: PlaygroundDocument): Answ
       statement(...order.map((index) => runs[index]), ...runs.slice(order.length));
   return {
     ...answer,
-    state: reorder(answer.state),
+    state: answer.state && reorder(answer.state),
     inThisRun: answer.inThisRun && reorder(answer.inThisRun),
   };
 }

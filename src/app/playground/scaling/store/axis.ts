@@ -1,5 +1,6 @@
 /** The axes of the Scaling view: which parameter is swept, over which values, and on what scales. */
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import type { DisplaySettings } from '../../../../content/documents/display.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import type { ScalingMeasure } from '../../../../engine/contract/scaling.ts';
@@ -22,6 +23,8 @@ const EXTRAPOLATION = { linear: 1.5, log: 2 };
 
 /** The Run tab's small curve goes at most this many times as far as the Scaling tab's, or else to the current value. */
 const MAX_EXTENSION = 4;
+/** A slider whose ends differ by this factor is swept in equal ratios. */
+const WIDE_RATIO = 30;
 
 export type Axes = NonNullable<ScalingSettings['axes']>;
 
@@ -37,6 +40,8 @@ export interface SweptAxis {
   parameter: ScenarioParameter<NumberParam>;
   range: SweepRange;
   axis: Axis;
+  /** The slider's stops, if the axis consists of them and the present value. */
+  axisStops?: readonly number[];
   /** The value for which a prediction is made. Absent if the parameter does not go that far. */
   beyond?: number;
   /** Where closed forms are drawn. It includes the swept values and `beyond`. */
@@ -95,25 +100,36 @@ export function scalingSettingsOf(document: PlaygroundDocument): ScalingSettings
   return { ...scaling, ...(agents < from && { from: agents }), ...(agents > to && { to: agents }) };
 }
 
-/** The range that the measure declares for this parameter, or else the default one. */
+/** The ends of a main slider, if the document declares them. */
+export function sliderEnds(
+  display: DisplaySettings | undefined,
+  path: string,
+): readonly [number, number] | undefined {
+  const stops = display?.sliderStops?.[path];
+  return stops ? [stops[0], stops[stops.length - 1]] : display?.sliderRanges?.[path];
+}
+
+/** The range of a slider with stops, or that which the measure declares, or that of any slider, or the default. */
 function usualRange(
   plan: ScalingPlan,
   { against }: ScalingMeasure,
   parameter: ScenarioParameter<NumberParam>,
+  display?: DisplaySettings,
 ): SweepRange {
-  if (against?.path === parameter.path) return { steps: STEPS.min, log: false, ...against };
-  return parameter.path === 'agents' ? sizeRange(plan, parameter) : defaultRange(parameter);
+  const { path } = parameter;
+  if (!display?.sliderStops?.[path] && against?.path === path)
+    return { steps: STEPS.min, log: false, ...against };
+  const usual = path === 'agents' ? sizeRange(plan, parameter) : defaultRange(parameter);
+  const ends = sliderEnds(display, path);
+  // Without stops, a slider of agents may reach sizes that would take minutes.
+  if (!ends || (path === 'agents' && !display?.sliderStops?.agents)) return usual;
+  const [from, to] = ends;
+  return { ...usual, from, to, ...(path !== 'agents' && { log: from > 0 && to >= WIDE_RATIO * from }) };
 }
 
 /** The usual range, overridden by the user's settings, within the parameter's limits. */
-function rangeOf(
-  settings: ScalingSettings,
-  plan: ScalingPlan,
-  measure: ScalingMeasure,
-  parameter: ScenarioParameter<NumberParam>,
-): SweepRange {
-  const { path, param } = parameter;
-  const usual = usualRange(plan, measure, parameter);
+function rangeOf(settings: ScalingSettings, usual: SweepRange, param: NumberParam): SweepRange {
+  const { path } = usual;
   const within = (limit: number): number => Math.min(param.max, Math.max(param.min, limit));
   return {
     path,
@@ -124,7 +140,7 @@ function rangeOf(
   };
 }
 
-const ascending = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b);
+export const ascending = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b);
 
 /** A parameter with a `shareLabel` is a count from 1 on, and a share below 1. A range of shares is shown in percent. */
 const isShareAxis = ({ shareLabel }: NumberParam, { to }: SweepRange): boolean =>
@@ -185,23 +201,29 @@ export function sweptAxis(
   plan: ScalingPlan,
   measure: ScalingMeasure,
   parameters: readonly ScenarioParameter<NumberParam>[],
+  display?: DisplaySettings,
 ): SweptAxis {
   // A range that names no parameter is for the number of agents, which is the first of `parameters`.
   const hasRange = settings.from !== undefined || settings.to !== undefined;
   const wanted = settings.against ?? (hasRange ? undefined : measure.against?.path);
   const found = parameters.find(({ path }) => path === wanted) ?? parameters[0];
-  const range = rangeOf(settings, plan, measure, found);
+  const hasOwnValues = hasRange || (settings.steps ?? settings.spacing) !== undefined;
+  const axisStops = hasOwnValues ? undefined : display?.sliderStops?.[found.path];
+  // A stored range has the steps and spacing that it had without a slider.
+  const usual = usualRange(plan, measure, found, hasRange ? undefined : display);
+  const range = rangeOf(settings, usual, found.param);
   const { label, shareLabel = label } = found.param;
   const param = isShareAxis(found.param, range)
     ? { ...found.param, label: shareLabel, percent: true }
     : found.param;
   const parameter = { ...found, param };
   const axis = axisOf(range, param);
+  if (axisStops) axis.values = ascending([...axisStops, Number(found.value)]);
   const gridOf = (to: number): number[] => rangeValues({ ...range, to, steps: GRID_STEPS }, param);
   if (range.path !== 'agents') {
     const beyond = valueToPredict(axis, range, param);
     const grid = ascending([...axis.values, ...gridOf(beyond ?? range.to)]);
-    return { parameter, range, axis, beyond, grid };
+    return { parameter, range, axis, axisStops, beyond, grid };
   }
 
   const toAllowedSize = (n: number): number => nearestSize(plan, param, n);
@@ -213,6 +235,7 @@ export function sweptAxis(
     parameter,
     range,
     axis: { ...axis, values },
+    axisStops,
     beyond: beyond > largest ? beyond : undefined,
     grid: ascending([...values, ...gridOf(beyond).map(toAllowedSize), beyond]),
   };

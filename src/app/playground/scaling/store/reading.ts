@@ -32,7 +32,7 @@ import type { NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
 import { formatNumber, formatQuantity, formatRoughly, singularOf } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
-import type { Measurement } from '../../../views/sweep/store/measurements.ts';
+import type { Measurement } from '../../../results/measurement.ts';
 import type { Landmark } from '../draw/series.ts';
 import { type Explanation, explain } from './explanation.ts';
 import { fitOptionsOf, withWeighedFit } from './fits.ts';

@@ -21,11 +21,20 @@ import type { ScenarioService } from '../../../../worker/studies/scenarioService
 import { formatQuantity } from '../../../common/format.ts';
 import { hasSettledMeans } from '../../charts/store/frame.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
-import { chartsOf, hasStage } from '../../store/document/presentation.ts';
+import { chartsOf, exampleOf, hasStage } from '../../store/document/presentation.ts';
 import type { Catalog } from '../../store/document/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
-import { furtherValues, scalingSettingsOf, type SweptAxis, sweptAxis } from './axis.ts';
 import {
+  ascending,
+  furtherValues,
+  sliderEnds,
+  scalingSettingsOf,
+  type SweptAxis,
+  sweptAxis,
+} from './axis.ts';
+import { switchPaths } from '../../store/document/switches.ts';
+import {
+  listFollowed,
   applicableValues,
   finalValues,
   listVariants,
@@ -58,11 +67,20 @@ export interface PlannedVariant extends Variant {
   along: AxisPlan;
   /** False if the run does not have the swept parameter. */
   isSwept: boolean;
+  /** Those of the setup's `controls` that change this run too. */
+  follows: readonly string[];
 }
 
 /** Everything that determines the studies. */
 export interface ScalingSetup extends SweptAxis {
   catalog: Catalog;
+  document: PlaygroundDocument;
+  /** The document's slider stops, by path. */
+  stops: Readonly<Record<string, readonly number[]>>;
+  /** The paths that `withControls` can set: the axis, the sliders with stops, and the switches. */
+  controls: readonly string[];
+  /** The fixed limits of the y-axis, if the document has any for this measure. */
+  limits?: readonly [min: number, max: number];
   /** The example that the document started as, unchanged. */
   original?: PlaygroundDocument;
   parameters: readonly ScenarioParameter<NumberParam>[];
@@ -80,7 +98,7 @@ export interface ScalingSetup extends SweptAxis {
   sizeless?: string;
   /** Axis values that only the Run tab's curves have, so that they reach as far as the slider. */
   further: readonly number[];
-  /** Those of `further` that are there only because a run on screen has that value. */
+  /** The axis values that are there only because a run on screen has that value. */
   own: readonly number[];
   /** What the Run tab plots in a second curve, where a live chart would be flat. */
   plottedCost?: SweepMetric;
@@ -90,15 +108,23 @@ export interface ScalingSetup extends SweptAxis {
 export const hasCurve = ({ problem, sizeless, axis, settings }: ScalingSetup): boolean =>
   !problem && !(sizeless && axis.path === 'agents' && settings.against === undefined);
 
+/** Earlier curves can stand beside new ones only if they plot the same measure against the same parameter. */
+export const plotOf = ({ measure, axis }: ScalingSetup): string => `${measure.id} ${axis.path}`;
+
 /** The chart whose metric is a candidate for `plottedCost`. */
 export const costChartOf = (catalog: Catalog, document: PlaygroundDocument): string | undefined =>
   hasStage(catalog, document.scenario) || hasSettledMeans(document)
     ? chartsOf(catalog, document).at(1)
     : undefined;
 
-/** Keeps one of the runs that differ only in what the experiment sets, since they would give the same curve. */
-function distinct(variants: readonly PlannedVariant[]): PlannedVariant[] {
-  const keys = variants.map(({ along }) => cacheKey([{ ...along.scenario, seed: 0 }, along.fixed]));
+/**
+ * Keeps one of the runs that differ only in what the experiment sets, since they would give the same curve. Runs that a
+ * slider can part again all stay.
+ */
+function distinct(variants: readonly PlannedVariant[], axisPath: string): PlannedVariant[] {
+  const keys = variants.map(({ along, follows }) =>
+    cacheKey([{ ...along.scenario, seed: 0 }, along.fixed, follows.filter((path) => path !== axisPath)]),
+  );
   const kept = variants.filter((_, i) => keys.indexOf(keys[i]) === i);
   return kept.length === 1 ? [{ ...kept[0], label: 'Simulated' }] : kept;
 }
@@ -142,9 +168,12 @@ function planRuns(
 async function planVariant(
   service: ScalingService,
   run: PlannedRun,
-  setup: Pick<ScalingSetup, 'catalog' | 'measure' | 'axis' | 'beyond' | 'grid' | 'further'>,
+  setup: Pick<
+    ScalingSetup,
+    'catalog' | 'measure' | 'axis' | 'beyond' | 'grid' | 'further' | 'document' | 'controls'
+  >,
 ): Promise<PlannedVariant | undefined> {
-  const { catalog, axis, beyond, grid, further } = setup;
+  const { catalog, axis, beyond, grid, further, document, controls } = setup;
   const measure = findMeasure(run.plan, setup.measure.id);
   if (!measure) return undefined;
   // Only the path matters here, so the value is arbitrary.
@@ -153,9 +182,10 @@ async function planVariant(
     path: isSwept ? axis.path : null,
     values: axis.values.concat(beyond ?? [], further),
     grid,
+    held: [...controls, ...(document.display?.obstacles ?? []).flatMap(({ amount }) => amount?.path ?? [])],
   };
   const along = await service.axisPlan(run.scenario, finalValues(run), measure, request);
-  return { ...run, measure, along, isSwept };
+  return { ...run, measure, along, isSwept, follows: listFollowed(catalog, document, run.index, controls) };
 }
 
 /** Works out what to measure for a document whose runs last `duration` seconds unless it says otherwise. */
@@ -168,23 +198,25 @@ export async function setUpScaling(
   const settings = scalingSettingsOf(document);
   const runs = await planRuns(service, catalog, document);
   const [current] = runs;
-  const { labels } = document.display ?? {};
+  const { display } = document;
+  const { labels, sliderStops: stops = {} } = display ?? {};
   const declared = findMeasure(current.plan, settings.measure ?? '') ?? current.plan.measures[0];
   const measure = { ...declared, label: labels?.[declared.id] ?? declared.label };
   const parameters = sweepableParameters(catalog, document).map((one) => ({
     ...one,
     param: { ...one.param, label: labels?.[one.path] ?? one.param.label },
   }));
-  const swept = sweptAxis(settings, current.plan, measure, parameters);
+  const swept = sweptAxis(settings, current.plan, measure, parameters, display);
   const { path } = swept.axis;
-  const outer = furtherValues(swept, current.plan, document.display?.sliderRanges?.[path]);
+  const outer = furtherValues(swept, current.plan, sliderEnds(display, path));
+  const controls = [...new Set([path, ...Object.keys(stops), ...switchPaths(display)])];
   const regular = [...swept.axis.values, ...outer];
   const own = [...new Set(runs.map((run) => Number(settingsOf(catalog, run)(path))))].filter(
     (at) => at > Math.min(...regular) && at < Math.max(...regular) && !regular.includes(at),
   );
   const further = [...own, ...outer];
   const planned = await Promise.all(
-    runs.map((run) => planVariant(service, run, { ...swept, catalog, measure, further })),
+    runs.map((run) => planVariant(service, run, { ...swept, catalog, measure, further, document, controls })),
   );
   const variants = planned.filter((variant) => variant !== undefined);
   const usualSeeds = path === 'agents' && !settings.mapBy ? SEEDS.agents : SEEDS.other;
@@ -194,12 +226,16 @@ export async function setUpScaling(
   return {
     ...swept,
     further,
-    own,
+    own: [...own, ...swept.axis.values.filter((at) => swept.axisStops?.includes(at) === false)],
+    document,
+    stops,
+    controls,
+    limits: display?.curveRanges?.[measure.id],
     plottedCost: current.plan.metrics.find(({ id }) => id === costChart && id !== measure.metric),
     catalog,
     original: originalOf(document),
     parameters,
-    variants: nameAlongAxis(catalog, document, distinct(variants), swept.axis),
+    variants: nameAlongAxis(catalog, document, distinct(variants, path), swept.axis),
     measure,
     settings,
     seeds: settings.seeds ?? measure.seeds ?? usualSeeds,
@@ -226,6 +262,7 @@ export function scalingStudies(
 ): Study[] {
   const { catalog, variants, settings, seeds, seconds, target, axis, plottedCost } = setup;
   const [{ scenario: current }] = variants;
+  const quoted = exampleOf(setup.document)?.answer.metrics ?? [];
   // Undefined leaves the amount of work as the scenario sets it.
   const isPerAgent =
     settings.work === undefined || axis.path !== 'agents' ? undefined : settings.work === 'per-agent';
@@ -244,7 +281,11 @@ export function scalingStudies(
       values: applicableValues(catalog, variant, row),
       vary: isSwept ? { [axis.path]: values } : {},
       measure,
-      details: [...causeMetrics(plan.breakdowns, measure), ...costs],
+      details: [
+        ...causeMetrics(plan.breakdowns, measure),
+        ...costs,
+        ...quoted.filter((id) => plan.metrics.some((one) => one.id === id)),
+      ],
       scaled: scaleWork(plan, current.agents, isPerAgent),
       bySize: fixed && Object.fromEntries(values.map((n) => [n, fixed.bySize[n]])),
       // A run that waits in vain for its end takes long. A Map counts such runs, but a curve leaves their point out.
@@ -256,6 +297,8 @@ export function scalingStudies(
   });
 }
 
-/** One study for each further value and swept variant, so that moving the slider reuses the others. */
-export const furtherStudies = (setup: ScalingSetup): Study[] =>
-  setup.further.flatMap((at) => scalingStudies(setup, [at]).filter((_, i) => setup.variants[i].isSwept));
+/** The setup of the Run tab's curve, whose axis reaches as far as the slider. */
+export const withFurtherValues = (setup: ScalingSetup): ScalingSetup => ({
+  ...setup,
+  axis: { ...setup.axis, values: ascending([...setup.axis.values, ...setup.further]) },
+});

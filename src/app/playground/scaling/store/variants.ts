@@ -12,7 +12,7 @@ import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
 import { scenarioDifferences, summarizeDifferences } from '../../store/document/differences.ts';
-import { settingsOf } from '../../store/document/givenLabels.ts';
+import { contrastOf, settingsOf } from '../../store/document/givenLabels.ts';
 import {
   type Catalog,
   findParameter,
@@ -25,7 +25,7 @@ import { runLabels } from '../../store/document/runLabels.ts';
 
 export interface Variant extends RunSpec {
   label: string;
-  /** Its id in studies, by which their results are cached. */
+  /** Its id, which no slider changes. */
   design: string;
   /** The run whose colour and dash it has. An alternative keeps its own, whichever one is running. */
   colourIndex: number;
@@ -62,6 +62,24 @@ function listAlternatives(catalog: Catalog, run: RunSpec, { path, options }: Alt
     choice: value === current ? undefined : { [path]: value },
   }));
   return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice)];
+}
+
+/** Those of some settings in which a variant follows the current run. A pinned run keeps what defines it. */
+export function listFollowed(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  index: number,
+  paths: readonly string[],
+): string[] {
+  const current = settingsOf(catalog, document);
+  const present = paths.filter((path) => current(path) !== undefined);
+  const run = index > 0 ? document.pinned.at(index - 1) : undefined;
+  if (!run) return present;
+  if (!run.linked) return [];
+  const contrast = contrastOf(catalog, document, run);
+  return present.filter(
+    (path) => !contrast.includes(path) && settingsOf(catalog, run)(path) === current(path),
+  );
 }
 
 /** What sets a scenario apart from the others, leaving out the swept parameter. Undefined if nothing does. */

@@ -1,9 +1,8 @@
 /** Reads the switches that a document declares: its obstacles and their remedies. */
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import type { DisplaySettings, NamedSwitch, Obstacle } from '../../../../content/documents/display.ts';
 import type { Command } from '../../../../engine/contract/command.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
-import { type Catalog, findParameter, withLiveValues, withValue } from './parameters.ts';
+import { type Catalog, findParameter, withValue } from './parameters.ts';
 
 export const switchesOf = (display?: DisplaySettings): NamedSwitch[] =>
   (display?.obstacles ?? []).flatMap((obstacle) => [obstacle, obstacle.remedy]);
@@ -49,16 +48,6 @@ export function switchCommands(
       describeSwitching(display, command) !== undefined ||
       followsSwitch(display, command, commands[index - 1]),
   );
-}
-
-/** The document with every switch off and no drawing. Its other live changes become starting values. */
-export function withoutSwitches(document: PlaygroundDocument): PlaygroundDocument {
-  const { display } = document;
-  if (!display?.obstacles) return document;
-  let scenario = withLiveValues(document.scenario, document.commands);
-  for (const one of switchesOf(display)) scenario = withValue(scenario, one.path, switchValue(one, false));
-  if (display.drawing) scenario = withValue(scenario, display.drawing, '');
-  return { ...document, scenario, commands: [] };
 }
 
 /** The scenario with this obstacle on, and every other switch off. */

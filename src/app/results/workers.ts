@@ -1,11 +1,12 @@
-import type { RunSpec } from '../../../../content/documents/document.ts';
-import { cacheKey } from '../../../../content/documents/longTexts.ts';
-import type { Scenario } from '../../../../engine/contract/scenario.ts';
-import type { AxisPlan, ScalingPlan } from '../../../../analysis/studies/scaling/experiment.ts';
-import { startEngineWorker } from '../../../../worker/startEngineWorker.ts';
-import { WorkerConnection } from '../../../../worker/studies/connection.ts';
-import { StudyPool } from '../../../../worker/studies/pool.ts';
-import type { ResolvedScenario, ScenarioService } from '../../../../worker/studies/scenarioService.ts';
+import type { RunSpec } from '../../content/documents/document.ts';
+import { cacheKey } from '../../content/documents/longTexts.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
+import type { AxisPlan, ScalingPlan } from '../../analysis/studies/scaling/experiment.ts';
+import { startEngineWorker } from '../../worker/startEngineWorker.ts';
+import { WorkerConnection } from '../../worker/studies/connection.ts';
+import { StudyPool } from '../../worker/studies/pool.ts';
+import type { ResolvedScenario, ScenarioService } from '../../worker/studies/scenarioService.ts';
+import { ResultStore } from './store.ts';
 
 const MAX_WORKERS = 8;
 const MAX_TARGETS = 50;
@@ -13,7 +14,10 @@ const MAX_TARGETS = 50;
 /** Leaves one core to the page where there are more than two. */
 const workerCount = Math.min(MAX_WORKERS, Math.max(2, navigator.hardwareConcurrency - 1));
 
-export const studyPool = new StudyPool(() => startEngineWorker('studies'), workerCount);
+const studyPool = new StudyPool(() => startEngineWorker('studies'), workerCount);
+
+/** The page's one store of results. */
+export const resultStore = new ResultStore(studyPool);
 
 let connection: WorkerConnection<ScenarioService> | undefined;
 

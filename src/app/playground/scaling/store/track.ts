@@ -1,0 +1,69 @@
+/** The results along one slider, with every other control at its present value. */
+import { judgePoint, type PointVerdict } from '../../../../analysis/studies/scaling/standings.ts';
+import type { Study } from '../../../../analysis/studies/study.ts';
+import type { Measurement } from '../../../results/measurement.ts';
+import type { Colour } from '../../../views/drawing/draw/palette.ts';
+import { settingsOf } from '../../store/document/givenLabels.ts';
+import { ascending, isLogX, presentationFor } from './axis.ts';
+import { simulatedCurves, subjectOf } from './reading.ts';
+import { hasCurve, type ScalingSetup, scalingStudies } from './setup.ts';
+import { isMovable, withControls } from './withControls.ts';
+
+export interface Track {
+  /** The stops and the present value, in ascending order. */
+  values: number[];
+  /** A mean is NaN where it is unknown or missing. */
+  lines: { label: string; colour: Colour; means: number[] }[];
+  /** Undefined where a result is unknown or missing, and for a single design. */
+  verdicts: (PointVerdict | undefined)[];
+  limits?: readonly [min: number, max: number];
+  better: 'more' | 'less';
+  /** This is the slider of the curve's axis, and that is logarithmic. */
+  isLog: boolean;
+}
+
+export interface TrackPlan {
+  setup: ScalingSetup;
+  path: string;
+  /** Each value of the slider, with the experiment there and its place on the curve's axis. */
+  places: { value: number; moved: ScalingSetup; at: number }[];
+  /** Place by place, one for each design. */
+  studies: Study[];
+}
+
+/** Undefined for a slider without stops, and where there is no curve. */
+export function planTrack(setup: ScalingSetup, path: string): TrackPlan | undefined {
+  const present = settingsOf(setup.catalog, setup.document)(path);
+  if (!(path in setup.stops) || typeof present !== 'number' || !isMovable(setup) || !hasCurve(setup))
+    return undefined;
+  const places = ascending([...setup.stops[path], present]).map((value) => {
+    const moved = withControls(setup, { [path]: value });
+    return { value, moved, at: Number(moved.parameter.value) };
+  });
+  return { setup, path, places, studies: places.flatMap(({ moved, at }) => scalingStudies(moved, [at])) };
+}
+
+export function readTrack({ setup, path, places }: TrackPlan, results: readonly Measurement[]): Track {
+  const { variants, settings, measure, range, limits } = setup;
+  const { better } = subjectOf(setup);
+  const columns = places.map(({ moved, at }, i) => {
+    const own = results.slice(i * variants.length, (i + 1) * variants.length);
+    const curves = simulatedCurves({ ...moved, axis: { ...moved.axis, values: [at] } }, own);
+    return {
+      curves,
+      verdict: curves.every(({ isFinal }) => isFinal) ? judgePoint(curves, at, better) : undefined,
+    };
+  });
+  return {
+    values: places.map(({ value }) => value),
+    lines: columns[0].curves.map(({ label, colour }, line) => ({
+      label,
+      colour,
+      means: columns.map(({ curves }) => curves[line].points.at(0)?.mean ?? NaN),
+    })),
+    verdicts: columns.map(({ verdict }) => verdict),
+    limits,
+    better,
+    isLog: path === range.path && isLogX(presentationFor(settings, measure, range).axes),
+  };
+}

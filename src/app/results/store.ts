@@ -1,0 +1,205 @@
+/** Holds the results of all studies on the page, and decides which missing ones the workers compute next. */
+import { createStore } from 'zustand/vanilla';
+import type { Point } from '../../analysis/studies/point.ts';
+import type { Study } from '../../analysis/studies/study.ts';
+import { type Sample, toSample, withSample } from '../../analysis/studies/sweep/sweep.ts';
+import { WorkerStoppedError } from '../../worker/studies/connection.ts';
+import type { StudyPool } from '../../worker/studies/pool.ts';
+import {
+  describeStudyError,
+  joinParts,
+  type Measurement,
+  notMeasured,
+  roundSample,
+  splitStudy,
+  type StudyPart,
+} from './measurement.ts';
+import { indexPoints, type PackedPoint, type ShippedCurves, unpackPoint } from './shipped.ts';
+
+/**
+ * The most urgent first: the present setting, a view that shows nothing but results, the curve beside a run, and the
+ * sliders' tracks. Only a view gets all workers, since no run plays beside it.
+ */
+const PRIORITIES = ['point', 'view', 'curve', 'track'] as const;
+export type Priority = (typeof PRIORITIES)[number];
+
+const MAX_ENTRIES = 4000;
+/** A point often takes less time than its messages to the worker, so several are under way at once. */
+const MAX_RUNNING = 6;
+/** Results are announced in groups. Redrawing for each would take processor time from the workers. */
+const ANNOUNCE_INTERVAL_MS = 200;
+
+interface Request {
+  parts: readonly StudyPart[];
+  priority: Priority;
+  end(): void;
+}
+
+interface Job {
+  part: StudyPart;
+  priority: Priority;
+  isFirstSeedOnly: boolean;
+}
+
+function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sample[]): number {
+  const [path, values] = Object.entries(vary).at(0) ?? ['', [0]];
+  // A design that sets the varied parameter itself runs at one point only.
+  const cells = Object.values(designs).reduce((sum, patch) => sum + (path in patch ? 1 : values.length), 0);
+  return Math.min(0.99, samples.reduce((sum, { outcomes }) => sum + outcomes.length, 0) / (cells * seeds));
+}
+
+function withPoint(known: Measurement, { study, place }: StudyPart, point: Point): Measurement {
+  const sample = place ? roundSample(toSample(point)) : toSample(point);
+  // One seed is final if its run had no value and is not repeated.
+  const isFinal = point.seeds === study.seeds || (point.seeds === 1 && study.skipsUnfinished && point.missed);
+  if (place && isFinal) return { samples: [sample], progress: 1 };
+  let { samples, provisional = [] } = known;
+  if (point.seeds === 1 && !isFinal) provisional = withSample(provisional, sample);
+  else samples = withSample(samples, sample);
+  return { samples, provisional, progress: estimateProgress(study, samples.reduce(withSample, provisional)) };
+}
+
+export class ResultStore {
+  /** A zustand store that counts the announcements of new results. */
+  readonly changes = createStore(() => 0);
+  private readonly pool: Pick<StudyPool, 'run'>;
+  /** By the key of their part, the least recently used first. */
+  private readonly entries = new Map<string, Measurement>();
+  private readonly shipped = new Map<ShippedCurves, ReadonlyMap<string, PackedPoint>>();
+  /** The keys of the parts that failed because a worker stopped. The next request tries them again. */
+  private readonly interrupted = new Set<string>();
+  private readonly requests = new Set<Request>();
+  private readonly running = new Map<string, AbortController>();
+  private announcement: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(pool: Pick<StudyPool, 'run'>) {
+    this.pool = pool;
+  }
+
+  /** The same object until the part's result changes. */
+  readPart({ key, study }: StudyPart): Measurement {
+    const known = this.entries.get(key);
+    if (known) return this.remember(key, known);
+    const packed = [...this.shipped.values()].find((points) => points.has(key))?.get(key);
+    return packed ? this.remember(key, unpackPoint(study, packed)) : notMeasured;
+  }
+
+  read(study: Study): Measurement {
+    const parts = splitStudy(study);
+    return joinParts(
+      parts,
+      parts.map((part) => this.readPart(part)),
+    );
+  }
+
+  addShipped(file: ShippedCurves): void {
+    if (!this.shipped.has(file)) this.shipped.set(file, indexPoints(file));
+  }
+
+  /** Supplies the precomputed results of a question's or the advisor's study. */
+  provide(study: Study, samples: readonly Sample[]): void {
+    for (const { key, place } of splitStudy(study)) {
+      const own = place ? samples.filter(({ at }) => at === place.at).map(roundSample) : samples;
+      if (this.entries.get(key)?.samples !== own) this.remember(key, { samples: own, progress: 1 });
+    }
+    this.announce();
+    this.scheduleSoon();
+  }
+
+  /** Computes what is missing. Resolves when all of it is final, or when the request is cancelled. */
+  request(parts: readonly StudyPart[], priority: Priority, signal: AbortSignal): Promise<void> {
+    for (const { key } of parts) if (this.interrupted.delete(key)) this.entries.delete(key);
+    if (signal.aborted || parts.every((part) => this.isFinal(part))) return Promise.resolve();
+    return new Promise((resolve) => {
+      const end = (): void => {
+        signal.removeEventListener('abort', end);
+        this.requests.delete(request);
+        this.scheduleSoon();
+        resolve();
+      };
+      const request = { parts, priority, end };
+      signal.addEventListener('abort', end);
+      this.requests.add(request);
+      this.scheduleSoon();
+    });
+  }
+
+  private isFinal(part: StudyPart): boolean {
+    return this.readPart(part).progress === 1;
+  }
+
+  private remember(key: string, measurement: Measurement): Measurement {
+    this.entries.delete(key);
+    this.entries.set(key, measurement);
+    const [oldest] = this.entries.keys();
+    if (this.entries.size > MAX_ENTRIES) this.entries.delete(oldest);
+    return measurement;
+  }
+
+  private announce(): void {
+    clearTimeout(this.announcement);
+    this.announcement = undefined;
+    this.changes.setState((count) => count + 1);
+  }
+
+  /** A component cancels its request and makes the next in one task. What both need goes on running. */
+  private scheduleSoon(): void {
+    queueMicrotask(() => this.schedule());
+  }
+
+  /** The missing parts of the most urgent requests. Every point of a curve gets one seed before any gets more. */
+  private listJobs(): Job[] {
+    const requests = [...this.requests];
+    const priority = PRIORITIES.find((one) => requests.some((request) => request.priority === one));
+    if (!priority) return [];
+    return requests
+      .flatMap((request) => (request.priority === priority ? request.parts : []))
+      .filter((part) => !this.isFinal(part))
+      .map((part) => {
+        // Whether an unfinished run is repeated must not depend on which worker answers first.
+        const startsAlone = priority === 'view' || priority === 'curve' || part.study.skipsUnfinished;
+        const isFirstSeedOnly = Boolean(part.place && startsAlone) && this.readPart(part).progress === 0;
+        return { part, priority, isFirstSeedOnly };
+      })
+      .sort((a, b) => Number(b.isFirstSeedOnly) - Number(a.isFirstSeedOnly));
+  }
+
+  private schedule(): void {
+    const complete = [...this.requests].filter(({ parts }) => parts.every((part) => this.isFinal(part)));
+    for (const request of complete) request.end();
+    const jobs = this.listJobs();
+    for (const [key, work] of this.running) {
+      const isClosing = this.entries.get(key)?.progress === 1;
+      if (isClosing || jobs.some(({ part }) => part.key === key)) continue;
+      this.running.delete(key);
+      work.abort();
+    }
+    for (const job of jobs)
+      if (this.running.size < MAX_RUNNING && !this.running.has(job.part.key)) void this.compute(job);
+    if (complete.length > 0) this.announce();
+  }
+
+  private async compute({ part, priority, isFirstSeedOnly }: Job): Promise<void> {
+    const work = new AbortController();
+    this.running.set(part.key, work);
+    const record = (revise: (known: Measurement) => Measurement): void => {
+      if (work.signal.aborted || this.isFinal(part)) return;
+      this.remember(part.key, revise(this.readPart(part)));
+      this.announcement ??= setTimeout(() => this.announce(), ANNOUNCE_INTERVAL_MS);
+    };
+    const onPoint = (point: Point): void => record((known) => withPoint(known, part, point));
+    try {
+      await this.pool.run(part.study, onPoint, work.signal, {
+        isFirstSeedOnly,
+        isBackground: priority !== 'view',
+      });
+      if (!isFirstSeedOnly) record(({ samples }) => ({ samples, progress: 1 }));
+    } catch (error) {
+      if (error instanceof WorkerStoppedError) this.interrupted.add(part.key);
+      record(({ samples }) => ({ samples, progress: 1, error: describeStudyError(error) }));
+    }
+    if (work.signal.aborted) return;
+    this.running.delete(part.key);
+    this.schedule();
+  }
+}

@@ -1,0 +1,63 @@
+/** What a card's curves show at the present settings, as data, and the means of putting it into words. */
+import type { Value } from '../../engine/contract/params.ts';
+
+/** One design's finished runs at one value of the curve's axis. */
+export interface DesignPoint {
+  at: number;
+  mean: number;
+  /** The mean of one of the answer's `metrics`, against which a cause is checked. NaN if the design lacks it. */
+  metric(id: string): number;
+}
+
+export interface DesignResult {
+  label: string;
+  /** The run whose colour it has. */
+  colourIndex: number;
+  setting: (path: string) => Value | undefined;
+  /** In ascending order, without those that have no result. */
+  points: readonly DesignPoint[];
+  now: DesignPoint;
+  /** The highest point, if the curve clearly falls after it. */
+  peak?: DesignPoint;
+  /** Whether it is clearly better than another design, by default at the present value of the axis. */
+  beats(other: DesignResult, at?: number): boolean;
+}
+
+export interface Standing {
+  /** A value of the curve's axis, which is usually the number of agents. */
+  at: number;
+  /** The design that beats all others. */
+  winner?: DesignResult;
+  /** The best designs are equal. With neither a winner nor a tie, the runs cannot tell. */
+  isTie: boolean;
+}
+
+export interface Finding extends Standing {
+  /** The example's own run and then its pinned ones, or else its alternatives. */
+  designs: readonly DesignResult[];
+  /** The design of the first run on screen. */
+  current: DesignResult;
+  /** The nearest place at which another design wins, or else the next from which none does any more. */
+  change?: Standing;
+  /** Whether a setting differs from the example's, apart from its own controls and the seed. */
+  hasOtherSettings: boolean;
+}
+
+/** A text in pieces. One that names a design has that design's colour. */
+export type Wording = readonly { text: string; colourIndex?: number }[];
+
+export const named = ({ label, colourIndex }: DesignResult, text = label): Wording => [{ text, colourIndex }];
+
+/** A tag for templates: say`${named(winner)} wins${holds && ', because …'}.` False and undefined add nothing. */
+export function say(
+  texts: TemplateStringsArray,
+  ...values: (Wording | string | number | false | undefined)[]
+): Wording {
+  const piecesOf = (value: (typeof values)[number]): Wording => {
+    if (value === false || value === undefined || value === '') return [];
+    return typeof value === 'object' ? value : [{ text: String(value) }];
+  };
+  return texts.flatMap((text, i) => [...piecesOf(text), ...piecesOf(values.at(i))]);
+}
+
+export const plainText = (wording: Wording): string => wording.map(({ text }) => text).join('');
