@@ -4,6 +4,7 @@ import { mutateText } from '../fuzz/mutate.ts';
 import type { Random } from '../fuzz/random.ts';
 import { reach } from '../../src/node/generate/screenshots/controls.ts';
 import { expect } from './lab.ts';
+import { expectNoStall } from './stalls.ts';
 
 /** One random action. `at` and `by` are from 0 to 1 and choose its target and extent. */
 export interface Step {
@@ -206,6 +207,7 @@ export async function runSteps(
     // The page must stay responsive and show no error boundary.
     await expect(page.locator('h1').first(), done.join('\n')).toBeVisible({ timeout: 20_000 });
     await expect(page.locator('.shell-error'), done.join('\n')).toHaveCount(0);
+    await expectNoStall(page, done.join('\n'));
     if (problems.length > 0) break;
   }
   return done;

@@ -72,6 +72,18 @@ interface RunCanvasOptions {
   paint(canvas: HTMLCanvasElement, ratio: number): () => PictureSummary;
 }
 
+/** Calls back when the window moves to a screen of another density, which resizes nothing. Returns a function that stops. */
+function watchPixelRatio(onChange: () => void): () => void {
+  const watching = new AbortController();
+  function watchPresentRatio(): void {
+    const query = matchMedia(`(resolution: ${devicePixelRatio}dppx)`);
+    for (const listener of [onChange, watchPresentRatio])
+      query.addEventListener('change', listener, { once: true, signal: watching.signal });
+  }
+  watchPresentRatio();
+  return () => watching.abort();
+}
+
 /** Paints a canvas on every frame of the clock and after every render. React sees only the summary, a few times a second. */
 export function useRunCanvas(options: RunCanvasOptions): PictureSummary {
   const { clock } = options;
@@ -96,5 +108,6 @@ export function useRunCanvas(options: RunCanvasOptions): PictureSummary {
     });
   }, [clock, latest, scheduler]);
   useEffect(() => scheduler.request());
+  useEffect(() => watchPixelRatio(scheduler.request), [scheduler]);
   return summary;
 }
