@@ -130,6 +130,19 @@ describe('Mesa', () => {
       });
   });
 
+  it('ignores the index of pandas, also if it was moved or damaged', () => {
+    const moved = SIZES.map((n) => `${10 + n},${n},5,0,${n},${7 * n}`);
+    expect(read(lines('Catch,N,Step,iteration,RunId,', ...moved)).curves).toEqual(CURVE);
+    const damaged = SIZES.map((n, i) => `${i || 'NaN'},${i},0,5,${n},${10 + n}`);
+    expect(read(lines(',RunId,iteration,Step,N,Catch', ...damaged)).curves).toEqual(CURVE);
+  });
+
+  it('refuses a batch without a reporter', () => {
+    expect(() => read(lines('RunId,iteration,Step,N', ...SIZES.map((n) => `${n},0,5,${n}`)))).toThrow(
+      'nothing to fit',
+    );
+  });
+
   it('averages the rows of agents, which are no repeats', () => {
     const rows = SIZES.flatMap((n) => [
       `${n},0,0,${n},0,0`,

@@ -195,7 +195,9 @@ export function readMeasurements(
     columns.filter(({ isTwin }) => isTwin).map(({ name }) => name),
   );
   const [size, value] = [reading.x, reading.y].map((name) => columns[table.columns.indexOf(name)]);
-  if (given.y === undefined && given.x === undefined && cells.roles?.get(reading.y) === 'setting')
+  const role = cells.roles?.get(reading.y);
+  const lacksResult = role === 'setting' || (role === 'clock' && new Set(value.values).size === 1);
+  if (lacksResult && given.y === undefined && given.x === undefined)
     throw new RangeError(
       [
         'nothing to fit; expected a numeric setting that differs between the runs, and a numeric result.',

@@ -99,7 +99,9 @@ function findHeaderRow(rows: readonly TextRow[], first: number): number {
   const width = countFilled(rows[first]);
   // Rows such as "serial,10.0" or "1,timeout" may stand between the header and the first complete row.
   const lastText = rows.slice(0, first).findLastIndex((row) => isFullText(row, width));
-  const isWider = (row: TextRow): boolean => countFilled(row) > countFilled(rows[lastText]);
+  // The header of a column of row numbers is empty.
+  const isWider = (row: TextRow): boolean =>
+    countFilled(row) > countFilled(rows[lastText]) + Number(rows[lastText].cells[0] === '');
   const isLastTextHeader = lastText >= 0 && !rows.slice(lastText + 1, first).some(isWider);
   const at = isLastTextHeader ? lastText : first - 1;
   if (at < 0) return -1;

@@ -95,7 +95,11 @@ export const mesa: Tool = {
         runs.map((run) => selectLastStep(run, clock)),
         reporters,
       );
-    const roles = new Map([...inferRoles(ends), ...(ends.roles ?? [])]);
+    // The index of pandas has no name, so it gets a number wherever it does not come first.
+    ends = withoutColumns(ends, (name) => /^Column \d+$/.test(name));
+    // Columns that were rearranged no longer tell parameters from reporters.
+    const isInOrder = ends.names[0] === 'RunId';
+    const roles = new Map([...(isInOrder ? inferRoles(ends) : []), ...(ends.roles ?? [])]);
     return withoutColumns({ ...ends, roles }, (name) => IDS.includes(name));
   },
 };
