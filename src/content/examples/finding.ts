@@ -37,7 +37,7 @@ export interface Finding extends Standing {
   designs: readonly DesignResult[];
   /** The design of the first run on screen. */
   current: DesignResult;
-  /** The nearest place at which another design wins, or else the next from which none does any more. */
+  /** The next place at which another design wins, or from which none does. Without one, the last earlier reversal. */
   change?: Standing;
   /** Whether a setting differs from the example's, apart from its own controls and the seed. */
   hasOtherSettings: boolean;

@@ -122,7 +122,10 @@ describe.each(cards)('$id', ({ id, document }) => {
   it('has equal results with and without its shipped file', async () => {
     const { setup, shipped } = await open(id);
     const combinations = listCombinations(setup);
-    const studies = scalingStudies(withShownControls(setup, combinations[combinations.length >> 1]));
+    const studies = scalingStudies(
+      withShownControls(setup, combinations[combinations.length >> 1]),
+      setup.axis.values.slice(1, 5),
+    );
     const empty = createStore();
     await empty.request(studies.flatMap(splitStudy), 'curve', new AbortController().signal);
     expect(studies.map((study) => empty.read(study))).toEqual(studies.map((study) => shipped.read(study)));

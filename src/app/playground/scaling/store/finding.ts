@@ -14,14 +14,9 @@ import { describeMissing, type SimulatedCurve, subjectOf } from './reading.ts';
 import type { ScalingSetup } from './setup.ts';
 
 function findChange(standings: readonly Standing[], now: Standing): Standing | undefined {
-  const here = standings.findIndex(({ at }) => at === now.at);
-  const distance = (one: Standing): number => Math.abs(standings.indexOf(one) - here);
-  // Of two that are equally near, the larger size answers what more agents would do.
-  const reversal = standings
-    .filter(({ winner }) => winner && winner !== now.winner)
-    .sort((a, b) => distance(a) - distance(b) || b.at - a.at)
-    .at(0);
-  return reversal ?? (now.winner && standings.at(standings.findLastIndex(({ winner }) => winner) + 1));
+  const reversals = standings.filter(({ winner }) => winner && winner !== now.winner);
+  const endOfLead = now.winner && standings.at(standings.findLastIndex(({ winner }) => winner) + 1);
+  return reversals.find(({ at }) => at > now.at) ?? endOfLead ?? reversals.at(-1);
 }
 
 /** `curves` are in the example's order, and each has a point at the present value of the axis. */
