@@ -37,6 +37,10 @@ function slide({ min, max, scale, integer }: NumberParam, position: number): num
 
 function valueAt({ path, param }: Parameter, { document }: Example, position: number): Value | undefined {
   if (param.kind === 'number') {
+    const stops = document.display?.sliderStops?.[path]?.filter(
+      (stop) => path !== 'agents' || stop <= MAX_AGENTS,
+    );
+    if (stops) return stops[Math.floor(position * stops.length)];
     const [min, max] = document.display?.sliderRanges?.[path] ?? [param.min, param.max];
     const end = path === 'agents' ? Math.max(min, Math.min(max, MAX_AGENTS)) : max;
     return slide({ ...param, min, max: end }, position);

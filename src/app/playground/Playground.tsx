@@ -7,13 +7,15 @@ import { presentingStore } from '../common/store/presentation.ts';
 import { usePreview } from './preview/usePreview.ts';
 import { useSearchableAgents } from './run/useSearchableAgents.ts';
 import { Lazy } from '../common/Lazy.tsx';
-import { ActionsContext, ControllerContext, SessionContext } from './context.ts';
+import { ActionsContext, ControllerContext, CurveFirstContext, SessionContext } from './context.ts';
 import { preloadView } from './workspace/MainView.tsx';
 import { StartingFrame } from './preview/StartingFrame.tsx';
+import { useCurveFirst } from './workspace/useCurveFirst.ts';
 import { Workspace, type WorkspaceOptions } from './workspace/Workspace.tsx';
 import './playground.css';
 import './panels.css';
 import './narrow.css';
+import './curveFirst.css';
 
 const MIN_WIDE_LAYOUT = 900;
 /** The same limits as in narrow.css. */
@@ -56,6 +58,7 @@ export function Playground({
   const isNarrow = layout !== 'wide';
   const isSlide = useStore(presentingStore) && !isNarrow && !isBesideText;
   const hasHeading = options.heading !== undefined && !options.controls && !isSlide && !isStarting;
+  const isCurveFirst = useCurveFirst(controller, box, options.views);
   const preview = usePreview(controller, hasHeading);
   useEffect(
     () => (isInBackground ? undefined : announcePlayground(controller)),
@@ -73,6 +76,7 @@ export function Playground({
     <div
       ref={box}
       className={isNarrow ? 'playground playground-narrow' : 'playground'}
+      data-curve-first={isCurveFirst ? layout : undefined}
       aria-busy={isBusy}
       aria-hidden={preview && true}
       inert={preview && true}
@@ -80,16 +84,20 @@ export function Playground({
       <ControllerContext value={preview ?? controller}>
         <SessionContext value={session}>
           <ActionsContext value={actions}>
-            {session && isSlide && <Lazy load={loadPresented} props={options} />}
-            {(session ?? preview) && !isSlide && (
-              <Workspace
-                {...options}
-                shortcuts={preview ? false : options.shortcuts}
-                isNarrow={isNarrow}
-                isLow={layout === 'low'}
-              />
-            )}
-            {!session && !preview && isBusy && <StartingFrame hasHeading={hasHeading} isNarrow={isNarrow} />}
+            <CurveFirstContext value={isCurveFirst}>
+              {session && isSlide && <Lazy load={loadPresented} props={options} />}
+              {(session ?? preview) && !isSlide && (
+                <Workspace
+                  {...options}
+                  shortcuts={preview ? false : options.shortcuts}
+                  isNarrow={isNarrow}
+                  isLow={layout === 'low'}
+                />
+              )}
+              {!session && !preview && isBusy && (
+                <StartingFrame hasHeading={hasHeading} isNarrow={isNarrow} />
+              )}
+            </CurveFirstContext>
           </ActionsContext>
         </SessionContext>
       </ControllerContext>

@@ -1,5 +1,6 @@
 import { createContext, use, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import type { ViewSettings } from '../../content/documents/document.ts';
 import type { PlaygroundController } from './store/controller.ts';
 import { countAgents } from './store/document/differences.ts';
@@ -24,6 +25,9 @@ export const EditableContext = createContext(false);
 
 /** True where the page around the runs sets their scenario, so that nothing inside them may restart with another. */
 export const FixedScenarioContext = createContext(false);
+
+/** True where the scaling curve leads the page and follows the sliders: the document has stops, and curves are on offer. */
+export const CurveFirstContext = createContext(false);
 
 export interface ChartOverrides {
   /** Leaves out the scaling curves, which would give a lesson's answer away. */
@@ -51,6 +55,14 @@ export function useSession(): LiveSession {
 
 export function usePlayground<K extends keyof PlaygroundState>(key: K): PlaygroundState[K] {
   return useStore(useController().store, (state) => state[key]);
+}
+
+/** The whole state, for a component that need not render at each step of a drag. */
+export function useStateWithoutDrag(): PlaygroundState {
+  return useStore(
+    useController().store,
+    useShallow((state) => ({ ...state, dragged: null })),
+  );
 }
 
 export const useCharts = (): string[] => chartsOf(usePlayground('catalog'), usePlayground('document'));

@@ -103,6 +103,7 @@ export const hotServiceExamples = defineExamples([
       main: 'environment',
       panel: 'Memory',
       charts: [MISSED],
+      events: ['spike'],
       controls: ['architecture.machineMemory', 'agents', 'environment.spikeFactor'],
       scaling: { measure: MISSED, seeds: 12, axes: 'linear' },
       window: 0,

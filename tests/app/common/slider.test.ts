@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { checkValue } from '../../../src/engine/contract/values.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { formatSetting, parseQuantity } from '../../../src/app/common/store/quantity.ts';
-import { createSliderScale, SLIDER_POSITIONS } from '../../../src/app/common/store/sliderScale.ts';
+import {
+  createSliderScale,
+  createStopScale,
+  SLIDER_POSITIONS,
+} from '../../../src/app/common/store/sliderScale.ts';
 
 const numberParams = describeCatalog()
   .flatMap(({ parts }) => parts.flatMap(({ params }) => Object.values(params)))
@@ -68,5 +72,28 @@ describe('the slider of every catalog parameter', () => {
       expect(createSliderScale(param).move(param.min, 5)).toBeGreaterThan(param.min);
       expect(createSliderScale(param).move(param.max, -5)).toBeLessThan(param.max);
     }
+  });
+});
+
+describe('a slider with stops', () => {
+  const stops = [2, 4, 8, 16];
+
+  it.each([4, 5.5, 1, 4000])('reaches every stop and nothing else from %d', (value) => {
+    const scale = createStopScale(stops, value);
+    const reached = Array.from({ length: SLIDER_POSITIONS + 1 }, (_, position) => scale.valueAt(position));
+    expect([...new Set(reached)]).toEqual(stops);
+  });
+
+  it('moves to the next stop by key, and never against the key’s direction', () => {
+    const moves = (value: number) => [-5, 5].map((by) => createStopScale(stops, value).move(value, by));
+    expect(moves(4)).toEqual([2, 8]);
+    expect(moves(5.5)).toEqual([4, 8]);
+    expect(moves(2)).toEqual([2, 4]);
+    expect(moves(40)).toEqual([16, 40]);
+  });
+
+  it('is linear unless its stops would be crowded', () => {
+    expect(createStopScale(stops, 9).positionOf(9)).toBe(SLIDER_POSITIONS / 2);
+    expect(createStopScale([1, 2, 16, 256], 16).positionOf(16)).toBe(SLIDER_POSITIONS / 2);
   });
 });

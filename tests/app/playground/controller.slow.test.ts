@@ -16,6 +16,7 @@ import { chooseModule } from '../../../src/app/playground/controls/store/choosin
 import { editPin } from '../../../src/app/playground/compare/store/pinning.ts';
 import { currentSettings } from '../../../src/app/playground/store/state.ts';
 import { HOLD_MS, replayExamples } from '../../../src/app/playground/playback/store/replay.ts';
+import { listModifications, restoreExample } from '../../../src/app/playground/workspace/store/restore.ts';
 import { keepRun } from '../../../src/app/playground/store/views.ts';
 import { openLink } from '../../../src/app/playground/files/store/editing.ts';
 import {
@@ -91,6 +92,57 @@ it('moves the other end of a range along instead of passing it', async () => {
     electionTimeoutMin: 0.2,
     electionTimeoutMax: 0.2,
   });
+});
+
+describe('a dragged slider', () => {
+  const path = 'protocol.electionTimeoutMax';
+
+  it('acts at once on a live parameter in mid-run', async () => {
+    const controller = await openRaft();
+    await controller.slide(path, 0.8);
+    expect(controller.state).toMatchObject({
+      dragged: null,
+      document: { commands: [{ path, value: 0.8, time: 2 }] },
+    });
+  });
+
+  it.each([
+    { reason: 'is not live', path: 'agents', value: 7, time: 2, display: {} },
+    { reason: 'is moved at the start', path, value: 0.8, time: 0, display: {} },
+    { reason: 'replays the run', path, value: 0.8, time: 2, display: { slidersReplayFrom: 1 } },
+  ])('restarts only on release if it $reason', async ({ path: moved, value, time, display }) => {
+    const controller = await openRaft();
+    await controller.open(
+      { ...blankDocument, scenario: raft, display, view: { controls: [moved] } },
+      { time },
+    );
+    const { session } = controller.state;
+    await controller.slide(moved, value);
+    expect(controller.state.dragged).toEqual({ path: moved, value });
+    expect(controller.state.session).toBe(session);
+    await controller.release();
+    expect(controller.state.document.scenario).toHaveProperty(moved, value);
+  });
+});
+
+it.each<[string, (controller: PlaygroundController) => unknown]>([
+  ['a setting', (controller) => controller.setParameter('agents', 7)],
+  ['a crash', (controller) => controller.send(crash)],
+  ['a kept run', keepRun],
+])('restores an example after %s, as one undo step', async (_, change) => {
+  const controller = await openRaft();
+  async function countChanges(): Promise<number> {
+    await settle(controller);
+    return listModifications(controller.state.catalog, controller.state.document).length;
+  }
+  await controller.open(structuredClone(examples.find(({ id }) => id === 'raft')!.document));
+  expect(await countChanges()).toBe(0);
+  await change(controller);
+  expect(await countChanges()).toBe(1);
+  await restoreExample(controller);
+  expect(await countChanges()).toBe(0);
+  controller.moveInHistory('undo');
+  expect(await countChanges()).toBe(1);
 });
 
 describe('an action that the worker has yet to accept', () => {

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { arrangePanes } from '../../../src/app/playground/compare/draw/arrangement.ts';
 import { growsLinearly, limitForPeak } from '../../../src/app/playground/scaling/draw/axisShape.ts';
-import { fitFrame, MAX_CHARTS, planFrame } from '../../../src/app/playground/charts/store/frame.ts';
+import {
+  fitFrame,
+  isLiveChartMinor,
+  MAX_CHARTS,
+  planFrame,
+} from '../../../src/app/playground/charts/store/frame.ts';
 import type { PlaygroundDocument, ViewSettings } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog } from '../../helpers/demos.ts';
@@ -62,6 +67,21 @@ describe('the charts beside a picture', () => {
   it('are those that a link stored, without a curve that it did not ask for', () => {
     const stored = open('microservices', { scaling: undefined });
     expect(planFrame(catalog, stored, true)).toEqual({ live: Infinity, curves: 0 });
+  });
+
+  it('shrink a settled mean, but no learning curve, event or chosen chart', () => {
+    const crashed: PlaygroundDocument = {
+      ...open('how-far'),
+      commands: [{ do: 'crash', agent: 1, time: 4 }],
+    };
+    expect(isLiveChartMinor(open('how-far'))).toBe(true);
+    for (const document of [
+      open('hidden-picture'),
+      open('hot-service'),
+      crashed,
+      open('how-far', { charts: ['world.sent'] }),
+    ])
+      expect(isLiveChartMinor(document)).toBe(false);
   });
 
   it('have no curve while a lesson withholds it', () => {

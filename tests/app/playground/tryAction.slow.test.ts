@@ -63,6 +63,16 @@ it.each([
   expect(wordSuggestion(state, suggestion, action)).toBe(expected);
 });
 
+it.each([
+  ['double Agents to 32.', 'set Agents to 32'],
+  ['halve Agents to 32.', 'set Agents to 32'],
+  ['use 32 agents to see a queue.', 'use 32 agents to see a queue'],
+])('once its slider has moved, “%s” becomes “%s”', (suggestion, expected) => {
+  const { document } = findExample('how-far');
+  const state = { ...opened, document: { ...document, scenario: { ...document.scenario, agents: 12 } } };
+  expect(wordSuggestion(state, suggestion, { set: { agents: 32 } })).toBe(expected);
+});
+
 it('a crash is applied while all of its agents are down', () => {
   const commands: Command[] = [
     { time: 1, do: 'crash', agent: 1 },

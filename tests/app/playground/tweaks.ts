@@ -1,6 +1,7 @@
 /** Applies a main control's value to an example as the page does, and reads its runs. */
 import {
   createSliderScale,
+  createStopScale,
   narrowRange,
   SLIDER_POSITIONS,
 } from '../../../src/app/common/store/sliderScale.ts';
@@ -37,7 +38,10 @@ export function otherValues({ document }: Example, path: string): Value[] {
   if (param.kind === 'choice')
     return param.options.map((option) => option.value).filter((other) => other !== value);
   if (param.kind !== 'number') throw new Error(`"${path}" is no slider, menu or switch`);
-  const scale = createSliderScale(narrowRange(param, document.display?.sliderRanges?.[path], Number(value)));
+  const stops = document.display?.sliderStops?.[path];
+  const scale = stops
+    ? createStopScale(stops, Number(value))
+    : createSliderScale(narrowRange(param, document.display?.sliderRanges?.[path], Number(value)));
   const values = [0, 0.25, 1].map((share) => scale.valueAt(share * SLIDER_POSITIONS));
   return [...new Set(values)].filter((other) => other !== value);
 }

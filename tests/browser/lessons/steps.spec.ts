@@ -35,7 +35,9 @@ async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<vo
   if (hasSetupPicture) await inspect();
   if (prediction) {
     await expect(
-      page.locator('.viz-chart:visible, .playground-number:visible, .transport:visible'),
+      page.locator(
+        '.viz-chart:visible, .playground-number:visible, .track-plot, .playground-result, .transport:visible',
+      ),
       title,
     ).toHaveCount(0);
     await page.getByRole('button', { name: /^Reveal( without answering)?$/ }).press('Enter');

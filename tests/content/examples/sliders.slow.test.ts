@@ -48,7 +48,7 @@ afterEach(() => originals.clear());
 
 function changesPicture(example: Example, run: RunSpec, path: string): boolean {
   const { document } = example;
-  const { sliderRanges, slidersReplayFrom = Infinity, slidersResumeAt } = document.display ?? {};
+  const { sliderRanges, sliderStops, slidersReplayFrom = Infinity, slidersResumeAt } = document.display ?? {};
   const { view } = document;
   const { scenario, commands } = run;
   const parameter = findParameter(catalog, scenario, path);
@@ -59,7 +59,9 @@ function changesPicture(example: Example, run: RunSpec, path: string): boolean {
   const key = JSON.stringify([scenario, commands, from]);
   const original = originals.get(key) ?? { seen: [], rest: watch(run, view, from) };
   originals.set(key, original);
-  const values = valuesOf(parameter.param, sliderRanges?.[path]).filter((one) => one !== parameter.value);
+  const values = (sliderStops?.[path] ?? valuesOf(parameter.param, sliderRanges?.[path])).filter(
+    (one) => one !== parameter.value,
+  );
   return values.some((value) => {
     const changed: RunSpec = isLive
       ? { scenario, commands: [...commands, { time: late, do: 'set', path, value }] }

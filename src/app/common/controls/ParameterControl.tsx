@@ -4,21 +4,18 @@ import { checkValue } from '../../../engine/contract/values.ts';
 import { formatNumber } from '../format.ts';
 import { ControlLabel } from './ControlLabel.tsx';
 import { DraftInput } from './DraftInput.tsx';
-import { Slider } from './Slider.tsx';
+import { Slider, type SliderOptions } from './Slider.tsx';
 
 /** Text parameters that allow more characters get a multi-line editor. */
 const MAX_SINGLE_LINE_LENGTH = 200;
 /** Laying out a longer text in a text area blocks the page. */
 const MAX_EDITABLE_LENGTH = 100_000;
 
-interface ParameterControlProps<P extends Param = Param> {
+interface ParameterControlProps<P extends Param = Param> extends SliderOptions {
   param: P;
   value: Value;
   /** Small text after the label, such as "restarts". */
   note?: string;
-  commitOnRelease?: boolean;
-  /** Narrows a number's slider. */
-  range?: readonly [min: number, max: number];
   /** For text and tables, a rejected promise keeps the draft and shows the error under the field. */
   onChange(value: Value): void | Promise<void>;
 }
@@ -59,7 +56,7 @@ function TextEditor({ param, value, onChange }: ParameterControlProps<TextParam 
 
 /** The control that suits a module parameter: slider, drop-down, checkbox or text editor. */
 export function ParameterControl(props: ParameterControlProps): ReactNode {
-  const { param, value, note, commitOnRelease, onChange } = props;
+  const { param, value, note, onChange, ...options } = props;
   const id = useId();
   if (param.kind === 'number')
     return (
@@ -69,8 +66,7 @@ export function ParameterControl(props: ParameterControlProps): ReactNode {
         label={value === param.default ? param.label : param.label.replace('(fitted)', '(edited)')}
         value={Number(value)}
         note={note}
-        range={props.range}
-        commitOnRelease={commitOnRelease}
+        {...options}
         onChange={onChange}
       />
     );

@@ -1,6 +1,12 @@
-import { type CSSProperties, type KeyboardEvent, type ReactNode, useId, useState } from 'react';
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { formatSetting, parseQuantity, type Quantity } from '../store/quantity.ts';
-import { createSliderScale, narrowRange, SLIDER_POSITIONS } from '../store/sliderScale.ts';
+import {
+  createSliderScale,
+  createStopScale,
+  narrowRange,
+  SLIDER_POSITIONS,
+  type SliderScale,
+} from '../store/sliderScale.ts';
 import { ControlLabel, type ControlText } from './ControlLabel.tsx';
 import { DraftInput } from './DraftInput.tsx';
 
@@ -13,40 +19,66 @@ const positionsPerKey: Record<string, number> = {
   PageDown: -100,
 };
 
+/** A tap can change the input this long after the finger has left it. */
+const TAP_DELAY_MS = 500;
+
 /** Darkens a range input's track up to a share of its length. */
 export const filledTo = (share: number): CSSProperties =>
   ({ '--filled': `${100 * share}%` }) as CSSProperties;
 
-export interface SliderProps extends Quantity, ControlText {
-  value: number;
+export interface SliderOptions {
   /** Narrows the slider, but not what may be typed. It stretches to include the value. */
   range?: readonly [min: number, max: number];
-  disabled?: boolean;
+  /** The ascending values to which the pointer and the keys snap, in place of a range. Others can be typed. */
+  stops?: readonly number[];
+  /** Draws over a track with stops. An element with `descriptionId` tells screen readers the same. */
+  renderTrack?: (scale: SliderScale, descriptionId: string) => ReactNode;
+  /** Is told of a drag in place of `onChange`. */
+  drag?: { move(value: number): void; release(): void };
   /** Report only the value at which a drag ends, for changes that are expensive. */
   commitOnRelease?: boolean;
+}
+
+export interface SliderProps extends Quantity, ControlText, SliderOptions {
+  value: number;
+  disabled?: boolean;
   onChange(value: number): void;
 }
 
-/** A continuous slider whose value can also be typed, with its unit. */
+/** A slider whose value can also be typed, with its unit. */
 export function Slider(props: SliderProps): ReactNode {
-  const { label, help, note, value, disabled, commitOnRelease, onChange } = props;
+  const { label, help, note, value, disabled, commitOnRelease, stops, renderTrack, drag, onChange } = props;
   const id = useId();
   const [dragged, setDragged] = useState<number | null>(null);
+  const releasedAt = useRef(-Infinity);
   const shown = dragged ?? value;
   // A drag keeps the range that it began with, so that the thumb does not jump.
   const [valueBeforeDrag, setValueBeforeDrag] = useState(value);
   if (dragged === null && !Object.is(valueBeforeDrag, value)) setValueBeforeDrag(value);
-  const scale = createSliderScale(narrowRange(props, props.range, valueBeforeDrag));
+  const scale = stops
+    ? createStopScale(stops, valueBeforeDrag)
+    : createSliderScale(narrowRange(props, props.range, valueBeforeDrag));
   const text = formatSetting(shown, props);
 
   function slideTo(next: number): void {
     if (next === shown) return;
     if (dragged !== null) setDragged(next);
-    if (dragged === null || !commitOnRelease) onChange(next);
+    if (dragged !== null && drag) drag.move(next);
+    else if (dragged === null || !commitOnRelease) onChange(next);
   }
 
-  function release(): void {
-    if (commitOnRelease && shown !== value) onChange(shown);
+  function slideToPosition(position: number, time: number): void {
+    const next = scale.valueAt(position);
+    // A screen reader's swipe moves the input by a small step, which would snap back.
+    const isNudge = stops && next === shown && dragged === null && time > releasedAt.current + TAP_DELAY_MS;
+    slideTo(isNudge ? scale.move(shown, position - scale.positionOf(shown)) : next);
+  }
+
+  function release({ timeStamp }: { timeStamp: number }): void {
+    if (dragged === null) return;
+    releasedAt.current = timeStamp;
+    if (drag) drag.release();
+    else if (commitOnRelease && shown !== value) onChange(shown);
     setDragged(null);
   }
 
@@ -74,6 +106,21 @@ export function Slider(props: SliderProps): ReactNode {
         disabled={disabled}
         onCommit={commitTyped}
       />
+      {stops && (
+        <div className="control-track">
+          {renderTrack?.(scale, `${id}-track`)}
+          <svg className="control-stops" aria-hidden>
+            {stops.map((stop) => (
+              <circle
+                key={stop}
+                cx={`${(100 * scale.positionOf(stop)) / SLIDER_POSITIONS}%`}
+                cy="50%"
+                r={1.25}
+              />
+            ))}
+          </svg>
+        </div>
+      )}
       <input
         id={id}
         type="range"
@@ -84,8 +131,8 @@ export function Slider(props: SliderProps): ReactNode {
         value={scale.positionOf(shown)}
         disabled={disabled}
         aria-valuetext={text}
-        aria-describedby={`${id}-help`}
-        onChange={(event) => slideTo(scale.valueAt(event.target.valueAsNumber))}
+        aria-describedby={renderTrack ? `${id}-track ${id}-help` : `${id}-help`}
+        onChange={(event) => slideToPosition(event.target.valueAsNumber, event.timeStamp)}
         onKeyDown={moveByKey}
         onPointerDown={(event) => event.button === 0 && setDragged(value)}
         onPointerUp={release}

@@ -3,11 +3,14 @@ import { type Quantity, roundNoise } from './quantity.ts';
 export const SLIDER_POSITIONS = 1000;
 /** A range that reaches this far is logarithmic even if it starts at zero. */
 const WIDE_RANGE = 200;
+/** Stops that would be closer than this share of a linear track get a logarithmic one. */
+const MIN_STOP_GAP = 0.01;
 
 export interface SliderScale {
+  isLogarithmic: boolean;
   positionOf(value: number): number;
   valueAt(position: number): number;
-  /** The nearest different value at least `positions` away, or the end of the range. */
+  /** The nearest different value at least `positions` away, or the end of the range. With stops, the next one. */
   move(value: number, positions: number): number;
 }
 
@@ -55,5 +58,27 @@ export function createSliderScale({ min, max, step, integer, scale }: Quantity):
     return direction > 0 ? max : min;
   }
 
-  return { positionOf, valueAt, move };
+  return { isLogarithmic, positionOf, valueAt, move };
+}
+
+/**
+ * Maps slider positions to the nearest of some ascending stops. The track stretches to include `value`. It is linear if
+ * possible, so that a plot above it keeps its shape.
+ */
+export function createStopScale(stops: readonly number[], value: number): SliderScale {
+  const min = Math.min(value, ...stops);
+  const max = Math.max(value, ...stops);
+  const isCrowded = stops.slice(1).some((stop, i) => stop - stops[i] < MIN_STOP_GAP * (max - min));
+  const track = createSliderScale({ min, max, scale: isCrowded ? 'log' : 'linear' });
+  return {
+    ...track,
+    valueAt(position) {
+      const distances = stops.map((stop) => Math.abs(track.positionOf(stop) - position));
+      return stops[distances.indexOf(Math.min(...distances))];
+    },
+    move(from, positions) {
+      const ahead = stops.filter((stop) => (stop - from) * positions > 0);
+      return ahead.at(positions > 0 ? 0 : -1) ?? from;
+    },
+  };
 }

@@ -44,8 +44,15 @@ function ChartMenus(props: { index: number; metric: MetricInfo; isPerAgent: bool
   );
 }
 
+interface ChartListProps {
+  from?: number;
+  limit?: number;
+  /** The height of charts that stand under a leading curve. */
+  size?: 'low' | 'full';
+}
+
 /** The document's charts, or at most `limit` of them after the first `from`. */
-export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit?: number }): ReactNode {
+export function ChartList({ from = 0, limit = Infinity, size }: ChartListProps): ReactNode {
   const session = useOptionalSession();
   const charts = useCharts();
   const goals = use(ChartGoalsContext);
@@ -56,7 +63,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
     if (!hasPicture) reportPictureDrawn();
   }, [hasPicture]);
   const tiles = charts.map((chart, index) => {
-    if (!session) return <div key={index} className="playground-tile" />;
+    if (!session) return <div key={index} className="playground-tile" data-size={size} />;
     const { metrics, channels } = session.data.recording;
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
     const isPerAgent = channel >= 0;
@@ -64,7 +71,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
     if (!metric) return null;
     const menu = <ChartMenus index={index} metric={metric} isPerAgent={isPerAgent} />;
     return (
-      <div key={index} className="playground-tile">
+      <div key={index} className="playground-tile" data-size={size}>
         {!isPerAgent ? (
           <Lazy
             key="metric"

@@ -4,8 +4,8 @@ import { Lazy } from '../../common/Lazy.tsx';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
-import { ChartOverridesContext, useCharts, usePlayground } from '../context.ts';
-import { fitFrame, type FramePlan, planFrame } from './store/frame.ts';
+import { ChartOverridesContext, CurveFirstContext, useCharts, usePlayground } from '../context.ts';
+import { fitFrame, type FramePlan, isLiveChartMinor, planFrame } from './store/frame.ts';
 import type { Views } from '../workspace/useViews.ts';
 
 /** The code of the curves loads late, so that it does not delay the main picture. */
@@ -21,12 +21,16 @@ interface FrameChartsProps extends Pick<Views, 'offered'> {
   prefersCurve?: boolean;
 }
 
-function useFramePlan(offered: Views['offered']): FramePlan {
+/** False where a lesson or an embed withholds the scaling curves. */
+export function useAllowsCurve(offered: Readonly<Views['offered']>): boolean {
   const { hidesCurves } = use(ChartOverridesContext);
   // A challenge draws its goals on the live charts, so curves must not replace them.
   const hasGoals = use(ChartGoalsContext) !== null;
-  const allowsCurve = offered.includes('scaling') && !hidesCurves && !hasGoals;
-  return planFrame(usePlayground('catalog'), usePlayground('document'), allowsCurve);
+  return offered.includes('scaling') && !hidesCurves && !hasGoals;
+}
+
+export function useFramePlan(offered: Views['offered']): FramePlan {
+  return planFrame(usePlayground('catalog'), usePlayground('document'), useAllowsCurve(offered));
 }
 
 /** Whether a scaling curve is the only chart beside the picture. A second one would plot the second chart's metric. */
@@ -35,29 +39,35 @@ export function useHasLoneCurve(offered: Views['offered']): boolean {
   return Math.min(curves, useCharts().length) === 1 && live === 0 && offered.includes('charts');
 }
 
-/** The charts that accompany a picture: those of the playing run, then small versions of the Scaling tab's curves. */
+/** Small versions of the Scaling tab's curves, beside `live` charts of the playing run. */
+export function FrameCurves({ live, curves }: FramePlan): ReactNode {
+  const { example } = usePlayground('document');
+  const placeholder = <div className="playground-tile" aria-busy="true" />;
+  // If the scenario turns out to have no curve, the next live charts take the room.
+  const fallback = <ChartList from={live} limit={curves} />;
+  return (
+    <ErrorBoundary key={example} name="Scaling">
+      <Lazy load={loadCurves} props={{ limit: curves, placeholder, fallback }} placeholder={placeholder} />
+    </ErrorBoundary>
+  );
+}
+
+/** The charts that accompany a picture: those of the playing run, and the scaling curves. */
 export function FrameCharts({
   offered,
   limit = Infinity,
   prefersCurve = false,
 }: FrameChartsProps): ReactNode {
   const document = usePlayground('document');
-  const { live: liveCount, curves: curveCount } = fitFrame(useFramePlan(offered), limit, prefersCurve);
-  const placeholder = <div className="playground-tile" aria-busy="true" />;
-  // If the scenario turns out to have no curve, the next live charts take the room.
-  const fallback = <ChartList from={liveCount} limit={curveCount} />;
+  const plan = fitFrame(useFramePlan(offered), limit, prefersCurve);
+  const curves = plan.curves > 0 && <FrameCurves {...plan} />;
+  const isCurveFirst = use(CurveFirstContext) && plan.curves > 0;
+  const size = isLiveChartMinor(document) ? 'low' : 'full';
   return (
     <>
-      <ChartList limit={liveCount} />
-      {curveCount > 0 && (
-        <ErrorBoundary key={document.example} name="Scaling">
-          <Lazy
-            load={loadCurves}
-            props={{ limit: curveCount, placeholder, fallback }}
-            placeholder={placeholder}
-          />
-        </ErrorBoundary>
-      )}
+      {isCurveFirst && curves}
+      <ChartList limit={plan.live} size={isCurveFirst ? size : undefined} />
+      {!isCurveFirst && curves}
     </>
   );
 }

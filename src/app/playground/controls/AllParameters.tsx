@@ -3,7 +3,7 @@ import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { showError } from '../../common/store/errors.ts';
 import { SeedField } from '../../views/transport/SeedField.tsx';
-import { useController } from '../context.ts';
+import { useController, useStateWithoutDrag } from '../context.ts';
 import {
   type Family,
   isListFamily,
@@ -18,7 +18,7 @@ import { ContrastNote } from './ContrastNote.tsx';
 import { IdleNote } from './IdleNote.tsx';
 import { NamedControl } from './MainControls.tsx';
 import { ModulePicker, RemoveModule, useScrollIfAdded } from './ModuleControls.tsx';
-import { ParameterField } from './ParameterField.tsx';
+import { MainField, ParameterField } from './ParameterField.tsx';
 import './allParameters.css';
 
 const familyOrder: readonly Family[] = [
@@ -43,7 +43,7 @@ interface Group {
 }
 
 function useGroups(): Group[] {
-  const state = useStore(useController().store);
+  const state = useStateWithoutDrag();
   const scenario = currentSettings(state);
   const modules = modulesOf(state.catalog, scenario);
   const families = familyOrder.flatMap((name) => state.catalog.filter(({ family }) => family === name));
@@ -87,6 +87,7 @@ interface ParametersProps {
 
 function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactNode {
   const [isExpanded, setExpanded] = useState(false);
+  const stops = useStore(useController().store, ({ document }) => document.display?.sliderStops);
   // Sharing is what connects a learner to the protocol and the network.
   const first = parameters.filter(({ path }) => featured.includes(path) || path === 'learner.shares');
   const leadingCount = Math.max(first.length, LEADING_PARAMETERS);
@@ -98,7 +99,11 @@ function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactN
     <>
       {shown.map((parameter) => (
         <Fragment key={parameter.path}>
-          <ParameterField {...parameter} joinsSliders />
+          {stops?.[parameter.path] ? (
+            <MainField {...parameter} />
+          ) : (
+            <ParameterField {...parameter} joinsSliders />
+          )}
           <ContrastNote path={parameter.path} />
         </Fragment>
       ))}

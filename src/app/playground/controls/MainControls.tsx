@@ -5,7 +5,7 @@ import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { customWorkflowOf } from '../run/store/customWorkflow.ts';
 import { askForEvaluation } from '../../common/store/dialogs.ts';
-import { useController, useOptionalSession } from '../context.ts';
+import { useController, useOptionalSession, useStateWithoutDrag } from '../context.ts';
 import {
   findParameter,
   isListFamily,
@@ -17,7 +17,7 @@ import {
 import { controlsOf, fewControls, shownFamily, triedPath } from '../store/document/presentation.ts';
 import { currentSettings, type PlaygroundState } from '../store/state.ts';
 import { switchPaths } from '../store/document/switches.ts';
-import { ParameterField } from './ParameterField.tsx';
+import { MainField } from './ParameterField.tsx';
 import { AlternativePicker, ObstacleAmount, ObstacleTable } from './Switches.tsx';
 import { ForQuestion } from '../question/ForQuestion.tsx';
 
@@ -46,7 +46,7 @@ function hasDesignButtons(state: PlaygroundState): boolean {
 /** One parameter by its path, or a module picker by its family's name. */
 export function NamedControl({ path }: { path: string }): ReactNode {
   const session = useOptionalSession();
-  const state = useStore(useController().store);
+  const state = useStateWithoutDrag();
   const scenario = currentSettings(state);
   if (path === 'agents' && scenario.topology.id === 'given')
     return (
@@ -58,12 +58,12 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   const section = state.catalog.find(({ family }) => family === path);
   if (!section) {
     const parameter = findParameter(state.catalog, scenario, path);
-    const { sliderRanges, alternatives, labels } = (state.draft ?? state.document).display ?? {};
+    const { alternatives, labels } = (state.draft ?? state.document).display ?? {};
     if (parameter && alternatives?.path === path)
       return <AlternativePicker {...alternatives} value={parameter.value} />;
     if (!parameter) return null;
     const param = labels?.[path] ? { ...parameter.param, label: labels[path] } : parameter.param;
-    return <ParameterField {...parameter} param={param} range={sliderRanges?.[path]} />;
+    return <MainField {...parameter} param={param} />;
   }
   if (path === 'architecture' && hasDesignButtons(state)) {
     const design = scenario.architecture?.id ?? '';
@@ -101,7 +101,7 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
   // The control that the example's suggested experiment changes, if it is among these.
   const tried = useStore(useController().store, ({ document }) => triedPath(document, fields));
   return (
-    <div className="playground-panel">
+    <div className="playground-panel" data-switches={display?.obstacles !== undefined}>
       {fields.map((path) => (
         <Fragment key={path}>
           <ForQuestion part="control" path={path}>
@@ -151,7 +151,7 @@ export function MainControls({
   isBrief: boolean;
   suggestion: ReactNode;
 }): ReactNode {
-  const state = useStore(useController().store);
+  const state = useStateWithoutDrag();
   const { catalog } = state;
   const document = state.draft ?? state.document;
   const paths = controlsOf(catalog, document);

@@ -3,11 +3,13 @@ import type { Value } from '../../../engine/contract/params.ts';
 import { showError } from '../../common/store/errors.ts';
 import type { Parameter } from '../store/document/parameters.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
+import type { SliderOptions } from '../../common/controls/Slider.tsx';
 import { Lazy } from '../../common/Lazy.tsx';
 import { useController } from '../context.ts';
 import { pickFile } from '../files/files.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { controlsOf } from '../store/document/presentation.ts';
+import { useMainSlider } from './useMainSlider.tsx';
 
 const loadAgentField = async () => (await import('../editNetwork/AgentField.tsx')).AgentField;
 const loadIdleNote = async () => (await import('./IdleNote.tsx')).IdleNote;
@@ -29,8 +31,7 @@ function keepInView(controller: PlaygroundController, path: string): void {
 }
 
 interface ParameterFieldProps extends Parameter {
-  /** Narrows a number's slider. */
-  range?: readonly [min: number, max: number];
+  slider?: SliderOptions;
   /** Changing the parameter also adds it to the main sliders. */
   joinsSliders?: boolean;
 }
@@ -40,7 +41,7 @@ export const ParameterField = memo(function ParameterField({
   path,
   param,
   value,
-  range,
+  slider,
   joinsSliders,
 }: ParameterFieldProps): ReactNode {
   const controller = useController();
@@ -68,7 +69,7 @@ export const ParameterField = memo(function ParameterField({
       <ParameterControl
         param={param}
         value={value}
-        range={range}
+        {...slider}
         note={param.live ? undefined : 'restarts'}
         commitOnRelease={!param.live}
         onChange={change}
@@ -82,3 +83,9 @@ export const ParameterField = memo(function ParameterField({
     </div>
   );
 });
+
+/** One of the few controls that the document has arranged. */
+export function MainField(parameter: Parameter): ReactNode {
+  const { value, ...slider } = useMainSlider(parameter);
+  return <ParameterField {...parameter} value={value} slider={slider} />;
+}

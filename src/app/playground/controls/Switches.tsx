@@ -8,12 +8,12 @@ import type { Value } from '../../../engine/contract/params.ts';
 import { showError } from '../../common/store/errors.ts';
 import { navigate, TOUR_HASH } from '../../common/store/route.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
-import { useController } from '../context.ts';
+import { useController, useStateWithoutDrag } from '../context.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { findParameter } from '../store/document/parameters.ts';
 import { currentSettings } from '../store/state.ts';
 import { isSwitchedOn, nextSwitch, switchValue, withOnly } from '../store/document/switches.ts';
-import { ParameterField } from './ParameterField.tsx';
+import { MainField } from './ParameterField.tsx';
 import './switches.css';
 
 function flip(controller: PlaygroundController, one: NamedSwitch, isOn: boolean): void {
@@ -49,21 +49,12 @@ function Switch({ one, kind }: { one: NamedSwitch; kind: 'obstacle' | 'remedy' }
 
 /** The slider of an obstacle that is on, if it has one. */
 export function ObstacleAmount({ obstacle }: { obstacle: Obstacle }): ReactNode {
-  const state = useStore(useController().store);
+  const state = useStateWithoutDrag();
   const settings = currentSettings(state);
   const { label = '', path = '' } = obstacle.amount ?? {};
   const parameter =
     isSwitchedOn(state.catalog, settings, obstacle) && findParameter(state.catalog, settings, path);
-  const range = state.document.display?.sliderRanges?.[path];
-  return (
-    parameter && (
-      <ParameterField
-        {...parameter}
-        param={{ ...parameter.param, label, help: obstacle.help }}
-        range={range}
-      />
-    )
-  );
+  return parameter && <MainField {...parameter} param={{ ...parameter.param, label, help: obstacle.help }} />;
 }
 
 interface ObstacleTableProps {
@@ -132,7 +123,7 @@ export function SwitchSuggestion({
   action?: TryAction;
 }): ReactNode {
   const controller = useController();
-  const state = useStore(controller.store);
+  const state = useStateWithoutDrag();
   const next = nextSwitch(state.catalog, currentSettings(state), obstacles, action?.set);
   function tryNext(): void {
     if (!next) navigate(TOUR_HASH);

@@ -1,11 +1,11 @@
-import { type ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { chartMetric, countedNoun } from '../charts/store/curves.ts';
 import { hasAssumedKinds } from './store/customWorkflow.ts';
-import { mainFigureOf } from '../store/document/presentation.ts';
+import { exampleOfCharts, mainFigureOf } from '../store/document/presentation.ts';
 import type { Span } from '../../session/trailingWindow.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import { formatQuantity, formatReading, formatTime } from '../../common/format.ts';
-import { useCharts, usePlayground, useRunLabels, useSession } from '../context.ts';
+import { CurveFirstContext, useCharts, usePlayground, useRunLabels, useSession } from '../context.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 
@@ -33,7 +33,7 @@ function nameRecentPeriod({ document, horizon }: Snapshot, span: Span | undefine
   return document.view.xAxis ? undefined : `, last\u00a0${seconds}`;
 }
 
-/** The large number in a run's heading: the latest value of the example's main figure, or else of the first chart. */
+/** The number in a run's heading: the latest value of the example's main figure, or else of the first chart. */
 export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
@@ -60,12 +60,26 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
     snapshot && describePeriod(snapshot, run, figure?.span),
     figure && figure.seeds > 1 && `mean of ${figure.seeds} seeds`,
   ];
+  const title = method.filter(Boolean).join(', ');
+  const label = document.display?.labels?.[metric.id] ?? metric.short ?? metric.label;
+  const value = <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>;
+  if (use(CurveFirstContext)) {
+    const isNamedByChart = exampleOfCharts(document) !== undefined && metric.id === charts[0];
+    return (
+      <p className="playground-own-number" title={title}>
+        <span className={isNamedByChart ? 'visually-hidden' : undefined}>{label} </span>
+        {value} in {figure && figure.seeds > 1 ? `${figure.seeds} runs` : 'this run'}
+        {recent}
+        {hasAssumedKinds(scenario) && ', assumed'}
+      </p>
+    );
+  }
   return (
-    <p className="playground-number" title={method.filter(Boolean).join(', ')}>
-      <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>{' '}
+    <p className="playground-number" title={title}>
+      {value}{' '}
       <span>
         {!isOneTime && <b>{isSoFar ? 'so\u00a0far' : present} </b>}
-        {document.display?.labels?.[metric.id] ?? metric.short ?? metric.label}
+        {label}
         {recent}
         {figure?.spansChange && ', since start'}
         {hasAssumedKinds(scenario) && ', assumed'}

@@ -174,6 +174,16 @@ export class PlaygroundController {
     if (dragged?.path !== path || dragged.value !== value) this.store.setState({ dragged: { path, value } });
   }
 
+  /** A step of a slider's drag. A value that would restart the run waits for `release`, and any other acts at once. */
+  async slide(path: string, value: number): Promise<void> {
+    const { catalog, dragged } = this.state;
+    const { time } = this.clock;
+    const isLive = findParameter(catalog, currentSettings(this.state), path)?.param.live;
+    const actsNow = isLive && time > 0 && !this.isAtEnd && time < this.replayTimeOf(path);
+    if (actsNow && dragged?.path !== path) await this.setParameter(path, value);
+    else this.drag(path, value);
+  }
+
   /** Applies the dragged value, if there is one and it is new. */
   async release(): Promise<void> {
     const { catalog, dragged } = this.state;
@@ -305,14 +315,19 @@ export class PlaygroundController {
     this.accompanyingActions.push(...added.filter((command) => command.do === 'act'));
   }
 
+  /** The time from which a control replays the run. Only an example's main sliders ever do. */
+  private replayTimeOf(control: string): number {
+    const { document, opened } = this.state;
+    const isMain = (originalOf(document) ?? opened).view.controls?.includes(control);
+    return isMain ? (document.display?.slidersReplayFrom ?? Infinity) : Infinity;
+  }
+
   /** Whether a control is a main slider of an example whose event is past, or was when its drag began. */
   private needsReplay(gesture: Gesture, control: string): boolean {
-    const { document, opened } = this.state;
-    const { slidersReplayFrom } = document.display ?? {};
-    if (slidersReplayFrom === undefined || !(originalOf(document) ?? opened).view.controls?.includes(control))
-      return false;
+    const from = this.replayTimeOf(control);
+    if (from === Infinity) return false;
     const isSameDrag = control === this.lastReplay.control && gesture.at < this.lastReplay.at + DRAG_GAP_MS;
-    return isSameDrag || this.timeOf(gesture) >= slidersReplayFrom;
+    return isSameDrag || this.timeOf(gesture) >= from;
   }
 
   /** Where the playhead stood for an edit, unless the run has been replaced since. */

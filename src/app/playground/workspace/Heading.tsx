@@ -1,5 +1,5 @@
 import { Check, Play, Redo2, Undo2 } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { useCommand } from '../../common/commands.ts';
@@ -13,10 +13,10 @@ import { WithTerms } from '../../help/WithTerms.tsx';
 import { useController, usePlayground } from '../context.ts';
 import { SwitchSuggestion } from '../controls/Switches.tsx';
 import { TargetPicture } from '../drawing/TargetPicture.tsx';
-import { changesBeyondControls, scenarioDifferences } from '../store/document/differences.ts';
 import { headingOf } from '../store/document/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from '../controls/store/tryAction.ts';
 import { ForQuestion } from '../question/ForQuestion.tsx';
+import { listModifications, restoreExample } from './store/restore.ts';
 import { TourLink } from './TourLink.tsx';
 
 /** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
@@ -53,6 +53,45 @@ function History(): ReactNode {
   );
 }
 
+/** Says that the example was changed, and restores it. The button then takes that back, and so keeps the focus. */
+function Modified(): ReactNode {
+  const controller = useController();
+  const session = usePlayground('session');
+  const changes = listModifications(usePlayground('catalog'), usePlayground('document'));
+  const [restored, setRestored] = useState<WeakRef<object> | null>(null);
+  const [isRestoring, setRestoring] = useState(false);
+  const isModified = changes.length > 0;
+  async function restore(): Promise<void> {
+    setRestoring(true);
+    await restoreExample(controller).catch(showError);
+    setRestored(controller.state.session && new WeakRef(controller.state.session));
+    setRestoring(false);
+  }
+  useCommand(
+    isModified ? { label: 'Restore the example', keywords: 'defaults', run: () => void restore() } : null,
+  );
+  if (!isModified && !isRestoring && restored?.deref() !== session) return null;
+  return (
+    <span className="playground-modified">
+      {isModified ? (
+        <Tooltip term text={changes.join('; ')}>
+          Modified.
+        </Tooltip>
+      ) : (
+        'Restored.'
+      )}{' '}
+      <button
+        type="button"
+        className="link"
+        aria-label={isModified ? 'Restore the example' : undefined}
+        onClick={isModified ? restore : () => controller.moveInHistory('undo')}
+      >
+        {isModified ? 'Restore' : 'Undo'}
+      </button>
+    </span>
+  );
+}
+
 /** The example's question and description, under the button that opens the list of examples. */
 export function Heading(): ReactNode {
   const document = usePlayground('document');
@@ -60,12 +99,6 @@ export function Heading(): ReactNode {
 
   const isPresenting = useStore(presentingStore);
   const { title, question = title, description } = headingOf(catalog, document);
-  const original = originalOf(document) ?? document;
-  // An example with switches is there to be changed by them.
-  const differences = document.display?.obstacles
-    ? changesBeyondControls(catalog, original, document.scenario)
-    : scenarioDifferences(catalog, document.scenario, original.scenario);
-  const changes = differences.map(({ text }) => text);
   // Splits "Question · setting" at its first separator.
   const [subject, setting] = question.split(/ · (.*)/);
   usePageTitle(title);
@@ -85,12 +118,7 @@ export function Heading(): ReactNode {
       </h1>
       <div className="playground-about">
         <p className="muted">
-          <WithTerms text={description} />{' '}
-          {changes.length > 0 && (
-            <Tooltip term text={changes.join('; ')}>
-              Modified.
-            </Tooltip>
-          )}
+          <WithTerms text={description} /> <Modified />
           {!isPresenting && <ForQuestion part="method" />}
         </p>
         <TargetPicture />

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, use, useState } from 'react';
 import type { ViewName } from '../../../content/documents/document.ts';
 import { useShortcuts } from '../../common/controls/useShortcuts.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
@@ -6,14 +6,15 @@ import { capitalize } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { useSlots } from '../../common/useSlots.ts';
 import { emptyViewMenu, ViewMenuContext } from '../../common/ViewMenuItems.tsx';
-import { useController, useOptionalSession, usePlayground } from '../context.ts';
+import { CurveFirstContext, useController, useOptionalSession, usePlayground } from '../context.ts';
 import {
   type ColumnOptions,
   closeAllParameters,
   ControlColumn,
   useAllParameters,
 } from '../controls/ControlColumn.tsx';
-import { FrameCharts } from '../charts/FrameCharts.tsx';
+import { FrameCharts, useFramePlan } from '../charts/FrameCharts.tsx';
+import { RisingCurve } from '../charts/RisingCurve.tsx';
 import { MainView, SidePanels, StateTile } from './MainView.tsx';
 import { CompareMenu } from '../menus/CompareMenu.tsx';
 import { FaultsMenu, HealButton } from '../menus/FaultsMenu.tsx';
@@ -112,6 +113,8 @@ interface Layout {
   hasPicture: boolean;
   /** A narrow screen has one chart under the picture, unless something else needs that space. */
   hasChartBelow: boolean;
+  /** A leading curve follows that chart, or replaces it if it is a settled mean. */
+  hasRisingCurve: boolean;
   /** The example has a large figure that counts its agents. */
   hasTally: boolean;
   /** The switch between Live and Summary. */
@@ -138,13 +141,17 @@ function useLayout(
   const wantsChart = offered.includes('charts') && (isPicture(picture) || isStage);
   const isSpaceBelowTaken = isSheetOpen || selection !== null || showsRules;
   const hasTally = document.display?.tally !== undefined && main === 'network' && wantsChart;
+  const { live, curves, isSettled } = useFramePlan(offered);
+  const hasRisingCurve = use(CurveFirstContext) && isNarrow && wantsChart && curves > 0;
+  const isChartReplaced = hasRisingCurve && (live === 0 || isSettled === true);
   return {
     hasTally,
+    hasRisingCurve,
     hasSummary: document.display?.pictures !== undefined && tabOf(main) === 'run',
     hasColumn: isNarrow || sidebar !== undefined || hasControls,
     hasResult: (heading ?? document.view.question) !== undefined && tabOf(main) === 'run',
     hasPicture: isPicture(picture),
-    hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken,
+    hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken && !isChartReplaced,
     cardPlace: !isNarrow && hasTally && !enlarged.isOn ? 'side' : 'column',
   };
 }
@@ -191,6 +198,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
       <FrameCharts offered={offered} limit={1} />
     </div>
   );
+  const curve = layout.hasRisingCurve && <RisingCurve key={example} liveCharts={chart ? 1 : 0} />;
   return (
     <ViewMenuContext value={menuSlots}>
       {isNarrow && (
@@ -230,6 +238,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
           </div>
           {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
           {!isLow && chart}
+          {!isLow && curve}
           <div className="playground-foot">
             {session ? <RunStatus hasCharts={offered.includes('charts')} /> : <StartingStatus />}
             {!isNarrow && pictureSwitch}
@@ -242,6 +251,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
         />
       </div>
       {isLow && sidebar === undefined && chart}
+      {isLow && curve}
       {tab !== 'scaling' && (
         <PlaybackBar shortcuts={shortcuts} showsSeed={controls?.includes('seed') ?? false} />
       )}

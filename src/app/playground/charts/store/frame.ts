@@ -43,6 +43,15 @@ function isLiveChartFlat(document: PlaygroundDocument): boolean {
   return hasSettledMeans(document) && window === SINCE_START && skipsWarmUp;
 }
 
+/** Whether the live chart may be low, because it is a settled mean that shows no event. */
+export function isLiveChartMinor(document: PlaygroundDocument): boolean {
+  const { scenario, commands, view } = document;
+  // A slider must not resize the curve in mid-drag.
+  const actions = commands.filter((command) => command.do !== 'set');
+  const events = [...(view.events ?? []), ...(scenario.faults ?? []), ...actions];
+  return events.length === 0 && isLiveChartFlat(document) && exampleOfCharts(document) !== undefined;
+}
+
 /** The charts that a document asks for. `allowsCurve` is false where a lesson or an embed withholds curves. */
 export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
   const hasStage = isStaged(catalog, document);

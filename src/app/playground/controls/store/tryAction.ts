@@ -95,7 +95,7 @@ export function isApplied(state: PlaygroundState, { set = {}, crash }: TryAction
 
 /**
  * The text of an example's Try button. It was written for the example's settings, so after other changes its ", so
- * that …" clause is dropped. If the user has moved the same slider, a verb such as "raise" becomes "set".
+ * that …" clause is dropped. If the user has moved the same slider, the verb of "double … to 32" becomes "set".
  */
 export function wordSuggestion(state: PlaygroundState, suggestion: string, action: TryAction): string {
   const original = originalOf(state.document)?.scenario;
@@ -105,7 +105,7 @@ export function wordSuggestion(state: PlaygroundState, suggestion: string, actio
   const hasMovedSlider = changes.some(isTried) && !isApplied(state, action);
   const effect = action.effect && !hasOtherChanges ? `, so that ${action.effect}` : '';
   const text = suggestion.replace(/\.$/, '') + effect;
-  return hasMovedSlider ? text.replace(/^(raise|lower|cut|shorten) /, 'set ') : text;
+  return hasMovedSlider ? text.replace(/^\w+ (?=.* to \d)/, 'set ') : text;
 }
 
 /** Makes the change that an example suggests, and plays on. */

@@ -1,0 +1,49 @@
+import { use, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { SliderOptions } from '../../common/controls/Slider.tsx';
+import { Lazy } from '../../common/Lazy.tsx';
+import { showError } from '../../common/store/errors.ts';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
+import { ChartGoalsContext } from '../charts/chartGoals.ts';
+import { CurveFirstContext, useController } from '../context.ts';
+import type { Parameter } from '../store/document/parameters.ts';
+
+/** A slider works without its colours, and the curve beside it reports a failure to load. */
+const loadTrack = () =>
+  afterFirstPicture()
+    .then(async () => (await import('./SliderTrack.tsx')).SliderTrack)
+    .catch(() => () => null);
+
+/** What the document declares for a main slider, and its link with the curve. */
+export function useMainSlider({ path, param, value }: Parameter): SliderOptions & Pick<Parameter, 'value'> {
+  const controller = useController();
+  const display = useStore(controller.store, ({ draft, document }) => (draft ?? document).display);
+  const shown = useStore(controller.store, ({ dragged }) => (dragged?.path === path ? dragged.value : value));
+  const isCurveFirst = use(CurveFirstContext);
+  const isChallenge = use(ChartGoalsContext) !== null;
+  useEffect(
+    // A slider that is removed under the finger is never told of its release.
+    () => () => {
+      if (controller.state.dragged?.path === path) controller.release().catch(showError);
+    },
+    [controller, path],
+  );
+  if (param.kind !== 'number') return { value };
+  const stops = display?.sliderStops?.[path];
+  // A challenge's solution may lie between the stops.
+  if (stops && isChallenge) return { value, range: [param.min, Math.max(...stops)] };
+  const declared = { value: shown, stops, range: display?.sliderRanges?.[path] };
+  if (!isCurveFirst) return declared;
+  return {
+    ...declared,
+    drag: {
+      move: (next) => void controller.slide(path, next).catch(showError),
+      release: () => void controller.release().catch(showError),
+    },
+    renderTrack:
+      stops &&
+      ((scale, id) => (
+        <Lazy load={loadTrack} props={{ path, quantity: param, value: Number(shown), scale, id }} />
+      )),
+  };
+}

@@ -1,0 +1,35 @@
+/** The way back from a changed example to the one that ships. */
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import { scenarioDifferences } from '../../store/document/differences.ts';
+import { type Catalog, isSameValue } from '../../store/document/parameters.ts';
+
+/** How a document's runs differ from those of its example, in words. */
+export function listModifications(catalog: Catalog, document: PlaygroundDocument): string[] {
+  const original = originalOf(document);
+  if (!original) return [];
+  const changes = scenarioDifferences(catalog, document.scenario, original.scenario).map(({ text }) => text);
+  if (!isSameValue(document.commands, original.commands)) changes.push('Changes during the run');
+  // The compared runs follow the changes above, which need not be listed twice.
+  if (changes.length > 0) return changes;
+  const hasSameRuns =
+    document.pinned.length === original.pinned.length &&
+    original.pinned.every(
+      ({ scenario, commands }, i) =>
+        isSameValue(document.pinned[i].commands, commands) &&
+        scenarioDifferences(catalog, document.pinned[i].scenario, scenario).length === 0,
+    );
+  return hasSameRuns ? [] : ['Other compared runs'];
+}
+
+/** Opens the example again, as one undo step. The Scaling tab stays open. */
+export function restoreExample(controller: PlaygroundController): Promise<void> {
+  return controller.load(async (turn) => {
+    const { document } = controller.state;
+    const original = originalOf(document);
+    if (!original) return;
+    const { main } = document.view;
+    await turn.open(main === 'scaling' ? { ...original, view: { ...original.view, main } } : original);
+  });
+}

@@ -1,0 +1,99 @@
+import type { Locator, Page } from '@playwright/test';
+import { findings } from '../axe.ts';
+import { expect, test } from './fixture.ts';
+
+const MEMORY = 'Memory per machine';
+const whole = { ratio: 0.99 };
+
+const sliderOf = (page: Page, name: string): Locator =>
+  page.getByRole('region', { name: 'Controls' }).getByRole('slider', { name, exact: true });
+const curveOf = (page: Page): Locator => page.getByRole('figure', { name: / against / });
+
+/** Drags from the middle to a share of the width, and keeps the button down. */
+async function holdAt(target: Locator, share: number): Promise<void> {
+  await target.hover();
+  const { x, y, width, height } = (await target.boundingBox())!;
+  await target.page().mouse.down();
+  await target.page().mouse.move(x + share * width, y + height / 2, { steps: 3 });
+}
+
+test('the headline follows a drag, the run waits for its end, and one click restores the example', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('hot-service');
+  const memory = sliderOf(page, MEMORY);
+  const headline = page.locator('.playground-result');
+  const measure = () => Promise.all([memory.boundingBox(), playground.view.boundingBox()]);
+  const boxes = await measure();
+  await expect(memory).toHaveAccessibleDescription(/^From 8.GB to .*, the winner is Microservices\./);
+  await expect(page.locator('.track-plot:visible')).toHaveCount(3);
+  await expect(headline).toHaveAttribute('data-stale', 'false');
+  const before = await headline.innerText();
+
+  await holdAt(memory, 0.85);
+  await expect(memory).toHaveAttribute('aria-valuetext', /^28.GB$/);
+  await expect(headline).not.toHaveText(before);
+  await expect(playground.view).toHaveCSS('opacity', '0.45');
+  await expect(page.getByText('Modified.')).toBeHidden();
+  await page.mouse.up();
+  await expect(playground.button(/^Try: set Memory/)).toBeVisible();
+  await expect(playground.view).toHaveCSS('opacity', '1');
+  expect(await measure()).toEqual(boxes);
+  await playground.settle();
+  expect(await findings(page)).toEqual([]);
+
+  await playground.click('Restore the example');
+  await expect(headline).toHaveText(before);
+  await expect(page).toHaveURL(/example=hot-service$/);
+  await expect(playground.button('Undo')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(memory).toHaveAttribute('aria-valuetext', /^28.GB$/);
+});
+
+test('a typed value stays exact, and keys, a screen reader and the curve move between stops', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('how-far');
+  const servers = sliderOf(page, 'Servers');
+  await playground.type('Servers', '13');
+  await servers.press('Tab');
+  await expect(servers).toHaveAttribute('aria-valuetext', '13');
+  await servers.press('ArrowRight');
+  await expect(servers).toHaveAttribute('aria-valuetext', '16');
+  await servers.fill(String(Number(await servers.inputValue()) + 1));
+  await expect(servers).toHaveAttribute('aria-valuetext', '24');
+  await playground.settle();
+  await holdAt(curveOf(page), 0.98);
+  await expect(servers).toHaveAttribute('aria-valuetext', '64');
+  await page.mouse.up();
+});
+
+test('the curve stands above a learning curve of 200 px', async ({ playground, page }) => {
+  await playground.open();
+  const curve = (await curveOf(page).boundingBox())!;
+  const learning = (await playground.chart('Match with the picture').locator('.viz-plot').boundingBox())!;
+  expect(curve.y + curve.height).toBeLessThanOrEqual(learning.y);
+  expect(learning.height).toBeGreaterThanOrEqual(200);
+});
+
+test('a phone shows the curve while a slider is dragged', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.openExample('doctors');
+  await expect(curveOf(page)).toBeVisible();
+  await holdAt(sliderOf(page, 'Opinions per patient'), 0.25);
+  await expect(curveOf(page)).toBeInViewport(whole);
+  await page.mouse.up();
+  await expect(curveOf(page)).not.toBeInViewport(whole);
+});
+
+test('a phone shows the curve when a switch is flipped', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.open();
+  await expect(curveOf(page)).toBeVisible();
+  await Promise.all([
+    expect(curveOf(page)).toBeInViewport(whole),
+    page.getByRole('switch', { name: 'Liars' }).click(),
+  ]);
+});
