@@ -22,6 +22,7 @@ import { Swatch } from '../drawing/Legend.tsx';
 import { PlotTooltip } from '../drawing/PlotTooltip.tsx';
 import { usePalette } from '../drawing/usePalette.ts';
 import { pointerPosition, usePlotSize } from '../drawing/usePlotSize.ts';
+import { type Scrub, useScrub } from './useScrub.ts';
 import { useZoomDrag, type Zoom } from './useZoomDrag.ts';
 
 /** The chart's scales, in CSS pixels from the overlay's top left corner. */
@@ -37,6 +38,7 @@ export interface ChartProps extends ChartSpec, FigureProps {
   onSelectLabel?(series: number): void;
   /** Called with the limits of a region that the user has dragged out. */
   onZoom?(zoom: Zoom): void;
+  scrub?: Scrub;
   /** HTML laid over the plot, such as a handle for guessing. */
   overlay?(geometry: ChartGeometry): ReactNode;
   /** Replaces the generated description for screen readers. */
@@ -87,12 +89,14 @@ function toExportableFigure(
   size: Size,
 ): ExportableFigure {
   const { smoothing = 1 } = props;
-  const layout = layOutChart({ ...props, playhead: undefined }, size);
+  const layout = layOutChart({ ...props, playhead: undefined, xPrompt: undefined }, size);
   const axesNote = props.caption ? '' : `${props.y.label} against ${props.x.label}.`;
   const smoothingNote = smoothing > 1 ? ` Moving average of ${smoothing} samples.` : '';
+  const lacksGhostKey = layout.ghosts.length > 0 && layout.hasTitleInMargin;
+  const ghostNote = lacksGhostKey ? ` ${props.ghost?.label} (pale lines).` : '';
   return {
     title: props.subtitle ? `${title}, ${props.subtitle}` : title,
-    caption: axesNote + smoothingNote,
+    caption: axesNote + smoothingNote + ghostNote,
     palette,
     legend: chartLegend(layout, palette, !layout.hasDirectLabels),
     size,
@@ -117,6 +121,7 @@ export function Chart(props: ChartProps): ReactNode {
   const layout = layOutChart(props, size);
   const title = props.title ?? (props.y.log ? `${layout.y.title}, log scale` : layout.y.title);
   const { box, ...zoomDrag } = useZoomDrag(layout, size, props.onZoom);
+  const scrubDrag = useScrub(layout, size, props.scrub);
   const hovered = cursor ? listHoveredPoints(layout, cursor) : [];
   const cursorPosition = cursor && positionOf(layout, cursor);
   const namedSeries = props.series.filter(({ decoration }) => !decoration);
@@ -140,6 +145,7 @@ export function Chart(props: ChartProps): ReactNode {
   };
 
   const onClick = (event: MouseEvent): void => {
+    if (scrubDrag.hasDragged()) return;
     const labelled = findLabelledSeries(layout, pointerPosition(event, size));
     if (labelled !== undefined && props.onSelectLabel) props.onSelectLabel(labelled);
     else select(pointAt(event));
@@ -176,6 +182,7 @@ export function Chart(props: ChartProps): ReactNode {
       <svg
         ref={svg}
         className={onSelect ? 'viz-layer clickable' : 'viz-layer'}
+        data-scrubs={props.scrub && true}
         role="img"
         aria-label={props.description ?? describeChart(layout)}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- arrow keys read out the points
@@ -183,12 +190,18 @@ export function Chart(props: ChartProps): ReactNode {
         onPointerDown={(event) => {
           setCursor(pointAt(event));
           zoomDrag.start(event);
+          scrubDrag.start(event);
         }}
         onPointerMove={(event) => {
-          setCursor(box ? null : pointAt(event));
+          const isScrubbing = scrubDrag.move(event);
+          setCursor(box || isScrubbing ? null : pointAt(event));
           zoomDrag.move(event);
         }}
-        onLostPointerCapture={zoomDrag.finish}
+        onLostPointerCapture={() => {
+          zoomDrag.finish();
+          scrubDrag.finish();
+        }}
+        onPointerCancel={() => setCursor(null)}
         // A finger leaves as soon as it is lifted, so its tooltip stays.
         onPointerLeave={(event) => event.pointerType !== 'touch' && setCursor(null)}
         onBlur={() => setCursor(null)}

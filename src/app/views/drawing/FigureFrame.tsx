@@ -86,11 +86,13 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
           <span className="viz-heading">
             {props.lead && <b>{props.lead}: </b>}
             {heading}{' '}
-            {props.subheading?.split(/(?<=; )/).map((note) => (
-              <small key={note} className="muted">
-                {note}
-              </small>
-            ))}
+            <span className="viz-subheading">
+              {props.subheading?.split(/(?<=; )/).map((note) => (
+                <small key={note} className="muted">
+                  {note}
+                </small>
+              ))}
+            </span>
           </span>
         )}
         {toolbarTarget ? createPortal(toolbar, toolbarTarget) : toolbar}

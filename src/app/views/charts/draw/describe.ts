@@ -13,6 +13,10 @@ const intervalLabel = (spec: ChartSpec): string => spec.intervalLabel ?? '95% co
 /** A stacked bar's value is its own height. */
 const valueOf = ({ y, base }: ChartSeries, index: number): number => y[index] - (base?.[index] ?? 0);
 
+/** The ghosts under names that tell them from the present lines. */
+const labelGhosts = ({ ghost }: ChartSpec, lines = ghost?.lines ?? []): ChartSeries[] =>
+  lines.map((line) => ({ ...line, label: `${line.label} (${ghost?.label})` }));
+
 export function seriesLegendItem(series: ChartSeries, position: number, palette: Palette): LegendItem {
   let mark: LegendItem['mark'] = 'line';
   if (series.mark === 'points') mark = 'symbol';
@@ -56,14 +60,17 @@ function summarizeSeries(layout: ChartLayout, series: ChartSeries): string {
 /** The chart in words, for screen readers. */
 export function describeChart(layout: ChartLayout): string {
   const { x, y, spec } = layout;
-  const sentences = layout.series
+  const sentences = [...layout.series, ...labelGhosts(spec, layout.ghosts)]
     .filter(({ decoration }) => !decoration)
     .map((series) => `${series.label}: ${summarizeSeries(layout, series)}.`);
+  const readouts = layout.series
+    .filter(({ readout }) => readout)
+    .map((dot) => `${dot.label} is now ${dot.readout} at ${formatOnAxis(x, dot.x[0])}.`);
   const markers = (spec.markers ?? [])
     .slice(-5)
     .map((marker) => `${marker.label} at ${formatOnAxis(x, marker.x)}.`);
   const subtitle = spec.subtitle ? ` (${spec.subtitle})` : '';
-  return [`${y.label} against ${x.label}${subtitle}.`, ...sentences, ...markers].join(' ');
+  return [`${y.label} against ${x.label}${subtitle}.`, ...sentences, ...readouts, ...markers].join(' ');
 }
 
 /** One row per point, unsmoothed and in base units. */
@@ -79,7 +86,7 @@ export function chartTable(spec: ChartSpec): DataTable {
   if (hasNames) headers.push('Point');
   if (spec.x.format) headers.push(`${spec.x.label} as labelled`);
   const rows: Cell[][] = [];
-  for (const series of spec.series) {
+  for (const series of [...spec.series, ...labelGhosts(spec)]) {
     const { label, x, y, low, high, intervalX, pointLabels } = series;
     const addRow = (at: number, value: Cell, interval: Cell[], name = ''): void => {
       const row = [label, at, value];

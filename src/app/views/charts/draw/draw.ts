@@ -2,7 +2,7 @@
 import { area, curveLinear, curveStepAfter, line, range } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
-import { clamp, type Point, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import { clamp, padRect, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { formatNumber } from '../../../common/format.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -10,6 +10,8 @@ import { drawAnnotations, drawGuides, drawValueLabels } from './annotations.ts';
 import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { drawEndLabels } from './endLabels.ts';
+import { shadeGap } from './gap.ts';
+import { drawGhostKey, drawGhosts, nameGhosts } from './ghosts.ts';
 import {
   type ChartLayout,
   END_LABEL_GAP,
@@ -20,11 +22,11 @@ import {
   shortTitleOf,
   titleOf,
 } from './layout.ts';
+import { drawReadouts } from './readouts.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
 const BAND_OPACITY = 0.15;
-const SHADE_OPACITY = 0.7;
 /** From the x-axis to the middle of its ticks' labels. */
 const TICK_ROW = TICK_PADDING + 5.5;
 /** From the x-axis to the middle of its title. */
@@ -63,7 +65,7 @@ function drawSetting(surface: Surface, palette: Palette, layout: ChartLayout): [
   const [at, bottom] = [x.scale(setting), plot.y + plot.height];
   const points = series.filter((one) => one.live && one.x[0] === setting && isDefined(layout, one, 0));
   const top = Math.min(bottom, ...points.map((one) => y.scale(one.y[0])));
-  surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) =>
+  surface.path({ stroke: palette.soft, opacity: 0.55 }, (path) =>
     segment(path, at, bottom + 4, at, Math.max(plot.y, top)),
   );
   const label = x.format?.(setting) ?? formatNumber(setting / x.factor);
@@ -71,6 +73,16 @@ function drawSetting(surface: Surface, palette: Palette, layout: ChartLayout): [
   const centre = clamp(at, half, width - half);
   surface.text(label, centre, bottom + TICK_ROW, { ...SETTING_FONT, fill: palette.ink, anchor: 'middle' });
   return [centre - half, centre + half];
+}
+
+/** The row under the ticks: the title at the right, and the ghosts' key in the rest. */
+function drawTitleRow(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  const { x, plot, spec } = layout;
+  const [right, row] = [plot.x + plot.width, plot.y + plot.height + TITLE_ROW];
+  const title = spec.xPrompt ?? titleOf(x);
+  const style = spec.xPrompt ? { fill: palette.ink, bold: true } : { fill: palette.soft };
+  writeWithin(surface, right, title, right, row, { ...style, anchor: 'end' });
+  drawGhostKey(surface, palette, layout, row, right - textWidth(title, style) - END_LABEL_GAP);
 }
 
 /** A chart's x-axis. Ticks give way to the setting, and the title follows them in their row if there is room. */
@@ -83,8 +95,8 @@ function drawChartXAxis(surface: Surface, palette: Palette, layout: ChartLayout)
     (i) => edgeOf(i, 1) < from - SETTING_GAP || edgeOf(i, -1) > to + SETTING_GAP,
   );
   const ticks = { ...x, values: kept.map((i) => x.values[i]), labels: kept.map((i) => x.labels[i]) };
-  if (!layout.hasTitleInMargin) return drawXAxis(surface, palette, plot, ticks, titleOf(x));
   drawXTicks(surface, palette, plot, ticks);
+  if (!layout.hasTitleInMargin) return drawTitleRow(surface, palette, layout);
   const left = Math.max(plot.x + plot.width, to, ...kept.map((i) => edgeOf(i, 1))) + END_LABEL_GAP;
   const titleY = plot.y + plot.height + TICK_ROW;
   writeWithin(surface, width - left, shortTitleOf(x), left, titleY, { fill: palette.soft });
@@ -144,30 +156,6 @@ function drawInterval(
   );
 }
 
-/** The area between the first two series, as far as both reach. Lines with a break get none. */
-function shadeBetweenLines(surface: Surface, palette: Palette, layout: ChartLayout): void {
-  const [first, second] = [0, 1].map((series) => listUnbrokenPoints(layout, layout.series[series]));
-  if (first.length < 2 || second.length < 2) return;
-  const left = Math.max(first[0].x, second[0].x);
-  const right = Math.min(first[first.length - 1].x, second[second.length - 1].x);
-  if (right <= left) return;
-  surface.clip({ ...layout.plot, x: left, width: right - left }, () =>
-    surface.path({ fill: palette.grid, opacity: SHADE_OPACITY }, (path) => {
-      path.moveTo(first[0].x, first[0].y);
-      for (const { x, y } of [...first, ...second.toReversed()]) path.lineTo(x, y);
-    }),
-  );
-}
-
-/** The corners of a line in pixels, or none if it has a break between its ends. */
-function listUnbrokenPoints(layout: ChartLayout, series: ChartSeries): Point[] {
-  const defined = (i: number): boolean => isDefined(layout, series, i);
-  const pixelX = (i: number): number => layout.x.scale(series.x[i]);
-  const indices = decimate(series.y, (i) => Math.floor(pixelX(i)), defined);
-  const drawn = indices.slice(0, indices.findLastIndex(defined) + 1);
-  return drawn.every(defined) ? drawn.map((i) => ({ x: pixelX(i), y: layout.y.scale(series.y[i]) })) : [];
-}
-
 function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, colour: string): void {
   const centres = Array.from(series.x, (at) => layout.x.scale(at));
   surface.path({ fill: colour, opacity: series.faint ? 0.45 : undefined }, (path) => {
@@ -219,11 +207,13 @@ export function drawChart(
 ): void {
   const { plot, series, spec } = layout;
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
-  if (spec.shadesGap) shadeBetweenLines(surface, palette, layout);
+  if (spec.shadesGap) shadeGap(surface, palette, layout, styles);
   drawAxes(surface, palette, layout);
   drawGuides(surface, palette, layout);
   // The clip is a little larger than the plot, so that dots on its edges stay whole.
-  surface.clip({ x: plot.x - 6, y: plot.y - 6, width: plot.width + 12, height: plot.height + 12 }, () => {
+  const clip = padRect(plot, 6);
+  surface.clip(clip, () => drawGhosts(surface, palette, layout));
+  surface.clip(clip, () => {
     // Every band goes under every line, and the first series is on top.
     series.forEach((one, i) => drawInterval(surface, layout, one, styles[i].colour));
     for (let i = series.length - 1; i >= 0; i--) drawSeries(surface, layout, series[i], styles[i]);
@@ -238,9 +228,11 @@ export function drawChart(
   // The names of lines may reach into the margins above and beside the plot.
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x - 5, height: plot.height + 8 };
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
+  drawReadouts(surface, palette, layout, styles, labels);
   if (layout.hasDirectLabels && hasEndLabels) drawEndLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);
+  nameGhosts(palette, layout, labels);
   if (layout.hasDirectLabels && !hasEndLabels) drawDirectLabels(surface, palette, layout, styles);
   const selected = spec.selected && positionOf(layout, spec.selected);
   if (selected)

@@ -21,6 +21,7 @@ import {
   DIRECT_LABEL_FONT,
   END_LABEL_GAP,
   END_LABEL_HEIGHT,
+  ghostLayout,
   positionOf,
   spreadPositions,
 } from './layout.ts';
@@ -42,7 +43,7 @@ const LINE_GAP = 3;
 const AMPLE_CLEARANCE = 20;
 
 /** Points on a line, `SEARCH_STEP` apart, from its end backwards. A curve has few points, so some lie between them. */
-function sampleLine(layout: ChartLayout, series: number): Point[] {
+export function sampleLine(layout: ChartLayout, series: number): Point[] {
   const points: Point[] = [];
   let previous: Point | undefined;
   for (let index = layout.series[series].y.length - 1; index >= 0; index--) {
@@ -141,11 +142,16 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   const places = [...endingAtLine, ...startingAtLine].filter(
     avoids((area) => crossesLine(padRect(area, LINE_GAP)) || isNearOtherLine(area, CLEARANCE)),
   );
-  const unmarked = places.filter(avoidsMarkers);
+  const avoidsGhosts = avoids(createLineTest(ghostLayout(layout)));
+  const unmarked = sort(places.filter(avoidsMarkers), (place) => !avoidsGhosts(place));
   const apart = unmarked.filter(isFarFromOthers);
   const best = layout.series[label.series].hasOptionalLabel
     ? apart.find(avoids((area) => crossesLine(padRect(area, AMPLE_CLEARANCE), label.series)))
-    : (apart.find(avoidsSetting) ?? apart.at(0) ?? unmarked.at(0) ?? places.at(0));
+    : (apart.find(avoidsSetting) ??
+      apart.at(0) ??
+      unmarked.find(avoidsSetting) ??
+      unmarked.at(0) ??
+      places.at(0));
   // A marker's line is hidden where it would run through the name.
   if (best) placer.write(text, best.x, best.y, style, unmarked.length > 0 ? undefined : style.halo);
   return best !== undefined;

@@ -1,11 +1,11 @@
 /** Decides where the parts of a chart go, and maps its data points to positions. */
 import { least, max, range, sum } from 'd3';
 import { formatCompact } from '../../../common/format.ts';
-import { type Point, type Rect, type Size, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import { type Point, type Rect, type Scale, type Size, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { columnsOf, type FittedAxis, fitAxis, isPlottable, layOutTicks, type Ticks } from './axis.ts';
 import { smoothSeries } from './series.ts';
-import type { ChartPoint, ChartSeries, ChartSpec } from './types.ts';
+import type { ChartPoint, ChartSeries, ChartSpec, GhostLine } from './types.ts';
 
 export const X_AXIS_HEIGHT = 37;
 /** The height of an x-axis whose title follows its ticks in their row. */
@@ -44,11 +44,15 @@ const MIN_RIGHT_MARGIN = 13;
 const MIN_Y_LABEL_WIDTH = { alone: 24, stacked: 44 };
 const POINT_INSET = 10;
 export const MAX_BAR_WIDTH = 30;
+/** A line that has moved by no more pixels than this leaves no ghost. */
+const MAX_UNSEEN_MOVE = 3;
 
 export interface ChartLayout {
   spec: ChartSpec;
   /** The series after smoothing. */
   series: ChartSeries[];
+  /** The earlier lines that differ visibly from the present ones. */
+  ghosts: GhostLine[];
   x: FittedAxis & Ticks;
   y: FittedAxis & Ticks;
   plot: Rect;
@@ -162,11 +166,26 @@ function insetXRange(spec: ChartSpec, left: number, right: number): [number, num
   return [hasPoints ? left + POINT_INSET : left, right];
 }
 
+/** Whether a ghost is apart from its successor at an x that both have, or reaches where that does not. */
+function hasMoved(ghost: GhostLine, successor: ChartSeries | undefined, scale: Scale): boolean {
+  if (!successor) return true;
+  const xs = Array.from(successor.x);
+  const pixelOf = scale.copy().clamp(true);
+  return Array.from(ghost.x).some((x, i) => {
+    if (!xs.includes(x)) return !(x > xs[0] && x < xs[xs.length - 1]);
+    return Math.abs(pixelOf(ghost.y[i]) - pixelOf(successor.y[xs.indexOf(x)])) > MAX_UNSEEN_MOVE;
+  });
+}
+
+/** The same chart with its ghosts as its series. */
+export const ghostLayout = (layout: ChartLayout): ChartLayout => ({ ...layout, series: layout.ghosts });
+
 /** Fits the axes to the data, and divides the size among the plot, the ticks, the titles and the names of the series. */
 export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayout {
   const series = spec.series.map((one) => smoothSeries(one, spec.smoothing));
-  const x = fitAxis(spec.x, columnsOf(series, 'x'), 'x');
-  const y = fitYAxis(spec, series);
+  const ghosts = spec.ghost?.lines ?? [];
+  const x = fitAxis(spec.x, columnsOf([...series, ...ghosts], 'x'), 'x');
+  const y = fitYAxis(spec, [...series, ...ghosts]);
 
   // Each of the plot's edges depends on the one before: top, bottom, left, right.
   const top = spec.title ? TOP_MARGIN.withYTitle : TOP_MARGIN.plain;
@@ -183,6 +202,7 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
   return {
     spec,
     series,
+    ghosts: ghosts.filter((ghost) => hasMoved(ghost, series[ghost.successor], yTicks.scale)),
     x: { ...x, ...layOutTicks(x, insetXRange(spec, left, right), 'x') },
     y: { ...y, ...yTicks },
     plot: { x: left, y: top, width: right - left, height: bottom - top },

@@ -51,8 +51,16 @@ export interface ChartSeries {
   live?: boolean;
   /** Written beside the last point. */
   valueLabel?: string;
+  /** For a single dot: its value, written large even where there is little room. */
+  readout?: string;
   /** Names of the points of a scatter plot: in the tooltip, and beside the points where there is room. */
   pointLabels?: readonly string[];
+}
+
+/** A line as it was before a change. */
+export interface GhostLine extends Pick<ChartSeries, 'label' | 'x' | 'y' | 'colour'> {
+  /** The index of the series that it has become, or -1. */
+  successor: number;
 }
 
 /** Indices into `series` and into that series' arrays. */
@@ -77,6 +85,12 @@ export interface ChartSpec {
   references?: readonly { y: number; label: string }[];
   /** Shades the area between the first two series, which are the lines of two compared runs. */
   shadesGap?: boolean;
+  /** Gives that area the colour of the line that leads. Without it, the area is grey. */
+  better?: 'more' | 'less';
+  /** Earlier lines, which fitted axes also cover. Those that have hardly moved are not drawn. */
+  ghost?: { label: string; lines: readonly GhostLine[] };
+  /** On screen, a bold replacement for the title under the x-axis, such as "More servers →". */
+  xPrompt?: string;
   playhead?: number;
   selected?: ChartPoint | null;
   /** Width of a trailing moving average, in samples. */

@@ -1,0 +1,76 @@
+/** Draws and names a chart's ghosts: its lines as they were before a change. */
+import { cross, line, range, sort } from 'd3';
+import { type LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
+import { type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { circle, segment } from '../../drawing/draw/shapes.ts';
+import { padRect, type PathStyle, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { sampleLine } from './endLabels.ts';
+import { type ChartLayout, ghostLayout, isDefined } from './layout.ts';
+import { createLineTest, crossesVertical } from './lineTest.ts';
+import type { GhostLine } from './types.ts';
+
+const RING_RADIUS = 3.5;
+const SWATCH = { width: 16, gap: 6, pitch: 4, maxLines: 3 };
+/** A ghost's name keeps this far from the present lines, or it would be read as theirs. */
+const CLEARANCE = 7;
+
+const styleOf = (palette: Palette, { colour = 'soft' }: GhostLine): PathStyle => ({
+  stroke: resolveColour(palette, colour),
+  width: 2,
+  opacity: 0.35,
+});
+
+/** Pale lines, each with a ring at the setting. */
+export function drawGhosts(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  for (const ghost of layout.ghosts) {
+    const style = styleOf(palette, ghost);
+    const pixelX = (i: number): number => layout.x.scale(ghost.x[i]);
+    const pixelY = (i: number): number => layout.y.scale(ghost.y[i]);
+    const curve = line<number>(pixelX, pixelY).defined((i) => isDefined(layout, ghost, i));
+    surface.path(style, (path) => curve.context(path as CanvasRenderingContext2D)(range(ghost.y.length)));
+    const at = Array.from(ghost.x).indexOf(layout.spec.setting ?? NaN);
+    if (!isDefined(layout, ghost, at)) continue;
+    for (const look of [{ fill: palette.paper }, { ...style, width: 1.5, opacity: 0.6 }])
+      surface.path(look, (path) => circle(path, pixelX(at), pixelY(at), RING_RADIUS));
+  }
+}
+
+/** Says what the ghosts are, in a row that starts at the chart's left edge. Without any, the change had no effect. */
+export function drawGhostKey(
+  surface: Surface,
+  palette: Palette,
+  { spec, ghosts }: ChartLayout,
+  y: number,
+  width: number,
+): void {
+  if (!spec.ghost) return;
+  const shown = ghosts.slice(0, SWATCH.maxLines);
+  for (const [i, ghost] of shown.entries()) {
+    const row = y + SWATCH.pitch * (i - (shown.length - 1) / 2);
+    surface.path(styleOf(palette, ghost), (path) => segment(path, 0, row, SWATCH.width, row));
+  }
+  const left = shown.length > 0 ? SWATCH.width + SWATCH.gap : 0;
+  const text = shown.length > 0 ? spec.ghost.label : 'About the same as before';
+  writeWithin(surface, width - left, text, left, y, { fill: palette.soft });
+}
+
+/** Writes "before" beside each ghost that has room, as near to the setting as possible. */
+export function nameGhosts(palette: Palette, layout: ChartLayout, placer: LabelPlacer): void {
+  const { setting = NaN } = layout.spec;
+  const earlier = ghostLayout(layout);
+  const [crossesLine, crossesGhost] = [createLineTest(layout), createLineTest(earlier)];
+  const isBlocked = (area: Rect): boolean =>
+    crossesLine(padRect(area, CLEARANCE)) ||
+    crossesGhost(area) ||
+    crossesVertical(layout, [setting], padRect(area, RING_RADIUS));
+  const target = layout.x.scale(setting) || layout.width;
+  const styles = (['start', 'end'] as const).map((anchor) => ({ fill: palette.soft, anchor }));
+  for (const series of layout.ghosts.keys()) {
+    const points = sort(sampleLine(earlier, series), ({ x }) => Math.abs(x - target));
+    const places = cross(points, [-11, 11], ({ x, y }, dy) =>
+      styles.map((style) => ({ x, y: y + dy, style })),
+    );
+    const place = places.flat().find(({ x, y, style }) => placer.fits('before', x, y, style, isBlocked));
+    if (place) placer.write('before', place.x, place.y, place.style);
+  }
+}
