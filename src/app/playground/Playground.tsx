@@ -7,7 +7,13 @@ import { presentingStore } from '../common/store/presentation.ts';
 import { usePreview } from './preview/usePreview.ts';
 import { useSearchableAgents } from './run/useSearchableAgents.ts';
 import { Lazy } from '../common/Lazy.tsx';
-import { ActionsContext, ControllerContext, CurveFirstContext, SessionContext } from './context.ts';
+import {
+  ActionsContext,
+  ControllerContext,
+  CurveFirstContext,
+  OfferedControlsContext,
+  SessionContext,
+} from './context.ts';
 import { preloadView } from './workspace/MainView.tsx';
 import { StartingFrame } from './preview/StartingFrame.tsx';
 import { useCurveFirst } from './workspace/useCurveFirst.ts';
@@ -85,18 +91,20 @@ export function Playground({
         <SessionContext value={session}>
           <ActionsContext value={actions}>
             <CurveFirstContext value={isCurveFirst}>
-              {session && isSlide && <Lazy load={loadPresented} props={options} />}
-              {(session ?? preview) && !isSlide && (
-                <Workspace
-                  {...options}
-                  shortcuts={preview ? false : options.shortcuts}
-                  isNarrow={isNarrow}
-                  isLow={layout === 'low'}
-                />
-              )}
-              {!session && !preview && isBusy && (
-                <StartingFrame hasHeading={hasHeading} isNarrow={isNarrow} />
-              )}
+              <OfferedControlsContext value={options.controls}>
+                {session && isSlide && <Lazy load={loadPresented} props={options} />}
+                {(session ?? preview) && !isSlide && (
+                  <Workspace
+                    {...options}
+                    shortcuts={preview ? false : options.shortcuts}
+                    isNarrow={isNarrow}
+                    isLow={layout === 'low'}
+                  />
+                )}
+                {!session && !preview && isBusy && (
+                  <StartingFrame hasHeading={hasHeading} isNarrow={isNarrow} />
+                )}
+              </OfferedControlsContext>
             </CurveFirstContext>
           </ActionsContext>
         </SessionContext>

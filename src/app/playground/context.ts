@@ -20,6 +20,9 @@ export const SessionContext = createContext<LiveSession | null>(null);
 /** False where a lesson or embed does not allow crashes, cuts and dropped messages. */
 export const ActionsContext = createContext(true);
 
+/** The paths of the controls that a lesson or embed offers. Undefined where all are offered. */
+export const OfferedControlsContext = createContext<readonly string[] | undefined>(undefined);
+
 /** True where the whole scenario may be changed, including its network. */
 export const EditableContext = createContext(false);
 

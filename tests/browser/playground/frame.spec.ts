@@ -40,12 +40,17 @@ for (const id of ['raft', 'microservices', 'manufacturing'])
     expect(await measure()).toBeGreaterThan(1.5 * area);
   });
 
-test('after a change, the old curve is dimmed until the new one arrives', async ({ playground, page }) => {
+test('after a change, the old curve stays as a ghost until the new one arrives', async ({
+  playground,
+  page,
+}) => {
   await playground.openExample('push-sum');
   const curve = page.locator('.playground-tile[data-outdated]');
   await expect(curve).toHaveAttribute('data-outdated', 'false');
   await Promise.all([
-    page.waitForFunction(() => document.querySelector('.playground-tile[data-outdated=true] .x-axis')),
+    page.waitForFunction(() =>
+      document.querySelector('.playground-tile[data-outdated=true]')?.textContent.includes('Before'),
+    ),
     playground.type('Packet loss', '1'),
   ]);
   await expect(curve).toHaveAttribute('data-outdated', 'false', { timeout: 30_000 });

@@ -18,7 +18,7 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   await expect(playground.button('Why?')).toBeVisible();
   await expect(page.getByText(/^Sent from Agent/)).toHaveCount(0);
   await playground.click('Try: switch on Liars');
-  await expect(playground.button('Why?')).toHaveCount(0);
+  await expect(playground.button('Why?')).toBeVisible();
   await expect(page.getByRole('slider', { name: 'Number of liars' })).toBeVisible();
   await playground.seek(0.7);
   await expect(tallyOf(page)).toHaveText(/ of 46$/);

@@ -41,10 +41,14 @@ export function describeVerdict({ fits, verdict, rivals }: ScalingFit): string {
   return `Cannot tell these apart: ${names.slice(0, 3).join(', ')}`;
 }
 
-/** What the best law's parameters say, in short phrases with 95% intervals. `formatValue` adds the unit. */
+/**
+ * What the best law's parameters say, in short phrases with 95% intervals. `formatValue` adds the unit. With
+ * `formatSize`, a knee or a peak is given in words, at a whole size.
+ */
 export function describeParameters(
   { fits: [best], verdict, exponent }: ScalingFit,
   formatValue: (value: number) => string = formatNumber,
+  formatSize?: (n: number) => string,
 ): string[] {
   if (verdict === 'none') return [];
   const { law, formula, parameters } = best;
@@ -53,14 +57,14 @@ export function describeParameters(
     case 'constant':
       return [];
     case 'turning':
-      return describeTurn(best, 'least') ?? limit;
+      return describeTurn(best, 'least', formatSize) ?? limit;
     case 'amdahl':
       return [
         `serial share α ${formatBounded(parameters.alpha, (share) => formatQuantity(100 * share, '%', 2))}`,
         ...limit,
       ];
     case 'plateau':
-      return [...limit, `knee at n = ${formatBounded(parameters.knee)}`];
+      return [...limit, `${formatSize ? 'levels off' : 'knee'} ${locate(parameters.knee, formatSize)}`];
     case 'exponential':
       return [`${formatBounded(parameters.b, (b) => formatNumber(Math.exp(b)))} times per agent`];
     case 'log': {
@@ -74,7 +78,7 @@ export function describeParameters(
       return [
         `contention α ${formatBounded(parameters.alpha)}`,
         `coherency β ${formatBounded(parameters.beta)}`,
-        ...(describeTurn(best, peakName) ?? limit),
+        ...(describeTurn(best, peakName, formatSize) ?? limit),
       ];
     }
     case 'power':
@@ -94,8 +98,18 @@ function describeLimit(
   return [`limit ${formatBounded({ value: plateau, ...plateauInterval }, formatValue)}`];
 }
 
-const describeTurn = ({ peak }: LawFit, name: string): string[] | undefined =>
-  peak && [`${name} at n = ${formatBounded({ ...peak, value: peak.n })}`];
+/** "at n = 10.1 (9.4 to 10.8)", or "near 10 servers (9 to 11)". */
+function locate(size: Bounded, formatSize?: (n: number) => string): string {
+  if (!formatSize) return `at n = ${formatBounded(size)}`;
+  const interval = `${formatNumber(Math.floor(size.low))} to ${formatNumber(Math.ceil(size.high))}`;
+  return `near ${formatSize(Math.round(size.value))} (${interval})`;
+}
+
+const describeTurn = (
+  { peak }: LawFit,
+  name: string,
+  formatSize?: (n: number) => string,
+): string[] | undefined => peak && [`${name} ${locate({ ...peak, value: peak.n }, formatSize)}`];
 
 /** `slope` is the measured slope on logarithmic axes. */
 function describeExponent({ law, parameters }: LawFit, slope: Bounded): string[] {

@@ -5,7 +5,7 @@ import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { formatRoughly } from '../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../views/charts/draw/types.ts';
 import type { Colour } from '../../views/drawing/draw/palette.ts';
-import { Chart } from '../../views/charts/Chart.tsx';
+import { Chart, type ChartProps } from '../../views/charts/Chart.tsx';
 import { limitForPeak } from './draw/axisShape.ts';
 import {
   type ColouredCurve,
@@ -40,11 +40,17 @@ export interface ReferenceLine extends FormulaLine {
   note: string;
 }
 
-interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
+interface LawChartProps
+  extends CurveStyle,
+    Pick<ChartProps, 'x' | 'markers' | 'ghost' | 'setting' | 'scrub'> {
   curves: readonly ColouredCurve[];
   /** Means over runs of which many failed. They are left out of speed-up and efficiency charts. */
   failing?: readonly FailingPoints[];
   axes: Axes;
+  /** Fixed ends of the y-axis. */
+  limits?: ChartAxis['domain'];
+  /** The curves' means at the `setting`. */
+  dots?: readonly ChartSeries[];
   reference?: ReferenceLine;
   /** For each curve, measurements of the real system that it simulates. */
   recorded?: readonly (FormulaLine | undefined)[];
@@ -130,10 +136,10 @@ function nameLaws({ curves, subject, notes = {}, hidesLaws }: LawChartProps): st
  */
 export function LawChart(props: LawChartProps): ReactNode {
   const { curves, x, subject, unit, axes, show, markers, selected, caption, actions, onSelect } = props;
-  const { landmarks = [], notes = {} } = props;
+  const { landmarks = [], notes = {}, dots = [], limits, ghost, setting, scrub } = props;
   const isPlainRate = props.kind === 'rate' && show === 'value' && !isLogY(axes);
   const means = curves.map(({ points }) => ({ y: points.map(({ mean }) => mean) }));
-  const limit = isPlainRate ? limitForPeak(means) : undefined;
+  const limit = limits?.[1] ?? (isPlainRate ? limitForPeak(means, ghost?.lines) : undefined);
   const measured = curves.map((curve) => {
     const series = pointSeries(curve, props);
     const { n, mean } = curve.points[curve.points.length - 1];
@@ -146,7 +152,7 @@ export function LawChart(props: LawChartProps): ReactNode {
   const largest = Math.max(...[...measured, ...laws].flatMap((series) => Array.from(series.x)));
   const highest = Math.max(...measured.flatMap(({ y }) => Array.from(y)));
   const comparisons = comparisonSeries(props, { smallest, largest, highest });
-  const all = [...measured, ...comparisons, ...laws, ...landmarks.map(landmarkSeries)];
+  const all = [...measured, ...comparisons, ...laws, ...dots, ...landmarks.map(landmarkSeries)];
   // The selected size is a point of its curve, or else the first landmark.
   const ringed = selected
     ? [selected.curve, all.length - landmarks.length].map((series) => ({
@@ -160,15 +166,18 @@ export function LawChart(props: LawChartProps): ReactNode {
   return (
     <div className="scaling-law-chart">
       <Chart
-        x={x}
+        {...{ x, ghost, setting, scrub }}
         y={{
           ...valueAxis(show, subject.label, unit, subject.formatSize(smallest)),
           log: isLogY(axes),
           include: listPredictions(laws, axes, highest),
           limit,
+          domain: limits,
         }}
         series={all}
         subtitle={props.hidesLaws && subject.better === 'less' ? 'lower is better' : undefined}
+        shadesGap={dots.length > 0 && curves.length === 2 && props.hidesLaws}
+        better={subject.better}
         markers={markers}
         labelWidth={LABEL_WIDTH}
         {...props.stack}

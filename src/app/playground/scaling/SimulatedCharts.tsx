@@ -2,11 +2,13 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { type CurvePoint, isFinished } from '../../../analysis/studies/scaling/curve.ts';
 import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
+import { present } from '../../../analysis/studies/scaling/presentation.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { usePlayground, useSession } from '../context.ts';
 import { interpolate } from './draw/axisShape.ts';
+import { chartGhost, dotSeries, formatMean } from './draw/curveMarks.ts';
 import { findPartLooks } from './draw/partColours.ts';
 import type { ColouredCurve } from './draw/series.ts';
 import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
@@ -15,11 +17,8 @@ import { useChangeSettings } from './ScalingControls.tsx';
 import { type Axes, isLogX, isLogY, presentationFor } from './store/axis.ts';
 import { explainCurve, findPeak, findQuoted, type SimulatedCurve, subjectOf } from './store/reading.ts';
 import { findCost, type PlannedVariant } from './store/setup.ts';
-import type { Scaling } from './useScaling.ts';
-
-/** Whether the cause of the curve's shape and the second chart are shown. If not, a click on "Why?" shows them. */
-export const showsCause = ({ settings }: Scaling): boolean =>
-  settings.breakdown !== 'none' || Boolean(settings.cost);
+import { useAxisScrub } from './useAxisScrub.ts';
+import { type Scaling, useGhost } from './useScaling.ts';
 
 /** Sizes that reach further, such as 89 and 447, make poor ticks on a linear axis. */
 const MAX_SIZE_AS_TICK = 100;
@@ -84,15 +83,17 @@ interface SimulatedChartsProps {
   isBusy: boolean;
   /** One chart with a name for each line, as a card has until the user asks why. */
   isPlain: boolean;
+  /** Leaves out the second chart and the laws' parameters. */
+  isBrief: boolean;
   /** `x` is given if a point was clicked, and not just its curve. */
   onSelect(variant: PlannedVariant, x?: number): void;
 }
 
 /** The chart beside the curves: a cost if one is chosen, else the evidence for the cause, else the measure's parts. */
-function useSecondChart({ scaling, curves, chosen, isPlain }: SimulatedChartsProps): SecondChart {
+function useSecondChart({ scaling, curves, chosen, isPlain, isBrief }: SimulatedChartsProps): SecondChart {
   const { recording } = useSession().data;
   const changeSettings = useChangeSettings();
-  if (isPlain || !showsCause(scaling)) return {};
+  if (isPlain || isBrief) return {};
   const cost = findCost(chosen.variant.plan, scaling.settings);
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, curves);
   const quantity = cost ? measureOfMetric(cost) : evidence;
@@ -112,14 +113,16 @@ function useSecondChart({ scaling, curves, chosen, isPlain }: SimulatedChartsPro
 
 /** The charts of `SimulatedScaling`: the curves with their laws and markers, and a second chart for the cause. */
 export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
-  const { scaling, curves, chosen, ownCurve, currentX, method, isBusy, isPlain, onSelect } = props;
+  const { scaling, curves, chosen, ownCurve, currentX, method, isBusy, isPlain, isBrief, onSelect } = props;
   const isPresenting = useStore(presentingStore);
   const document = usePlayground('document');
   const secondChart = useSecondChart(props);
   const { measure, settings, range } = scaling;
   const { show, axes } = presentationFor(settings, measure, range);
   const subject = subjectOf(scaling);
-  const isBrief = !showsCause(scaling);
+  const scrub = useAxisScrub(scaling.axis);
+  // Without stops, the axis's range follows the present value, which need not be among its points.
+  const hasStops = scaling.axis.path in scaling.stops;
 
   const drawn = curves.filter(hasPoints);
   const failing = curves
@@ -133,7 +136,17 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   // "Simulated" says something only beside real data.
   const isAlone = curves.length === 1 && !ownCurve && recordedCount === 0;
   const styled = isAlone ? drawn.map((curve) => ({ ...curve, label: measure.label })) : drawn;
-  const landmarks = isPlain ? findQuoted(drawn, subject, props.headline) : [];
+  const ghost = chartGhost(useGhost(), drawn, ({ points }) => {
+    const convert = present(show, measure.kind, points[0]);
+    return { x: points.map(({ n }) => n), y: points.map(({ n, mean }) => convert(n, mean)) };
+  });
+  const hasDots = hasStops && show === 'value';
+  const dots = drawn.flatMap((curve) =>
+    curve.points
+      .filter(({ n }) => n === currentX)
+      .map(({ n, mean }) => dotSeries(curve, n, mean, formatMean(mean, measure.unit))),
+  );
+  const landmarks = isPlain && !hasDots ? findQuoted(drawn, subject, props.headline) : [];
   // A law peaks above the line that joins the points, and a plain chart has only that line.
   const joined = { x: chosen.points.map(({ n }) => n), y: chosen.points.map(({ mean }) => mean) };
   const onLine = interpolate(joined, peak?.n ?? NaN, isLogX(axes), isLogY(axes));
@@ -146,7 +159,10 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
 
   return (
     <LawDisplay
-      {...{ failing, axes, show, subject, method, isBusy, recorded }}
+      {...{ failing, axes, show, subject, method, isBusy, recorded, ghost }}
+      {...(hasDots && { dots, setting: currentX })}
+      scrub={hasStops ? scrub : undefined}
+      limits={show === 'value' && !isLogY(axes) && !ownCurve ? scaling.limits : undefined}
       hidesLaws={isPlain}
       {...secondChart}
       curves={ownCurve?.points.length ? [...styled, ownCurve] : styled}

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { remedies } from '../../../content/overview/remedies.ts';
@@ -14,7 +14,7 @@ import { OwnForecast } from './OwnForecast.tsx';
 import { PredictionTest, usePredictionTest } from './PredictionTest.tsx';
 import { runPoint } from './runPoint.ts';
 import { useChangeSettings } from './ScalingControls.tsx';
-import { showsCause, SimulatedCharts } from './SimulatedCharts.tsx';
+import { SimulatedCharts } from './SimulatedCharts.tsx';
 import { describeCurves } from './store/headline.ts';
 import { describeMethod, explainCurve, type SimulatedCurve, subjectOf, withLaw } from './store/reading.ts';
 import { findRemedy } from './store/remedy.ts';
@@ -110,7 +110,8 @@ export function SimulatedScaling(props: {
   const controller = useController();
   const changeSettings = useChangeSettings();
   const isPresenting = useStore(presentingStore);
-  const { scenario } = usePlayground('document');
+  const [isWhyAsked] = useState(controller.state.asksWhy);
+  useEffect(() => controller.store.setState({ asksWhy: false }), [controller]);
   const [chosenRun, chooseRun] = useState<number>();
   const run = chosenRun ?? 0;
   // While new curves are being simulated, `shown` can hold the previous ones with their own settings.
@@ -129,7 +130,7 @@ export function SimulatedScaling(props: {
 
   const answer = lastFinal && readAnswer(lastFinal, run, hasForecast);
   // A card keeps its laws, prediction and second chart until the user asks for more.
-  const isAsked = chosenRun !== undefined || settings.cost !== original?.view.scaling?.cost;
+  const isAsked = isWhyAsked || chosenRun !== undefined || settings.cost !== original?.view.scaling?.cost;
   const isPlain = !startsExplained && !isAsked && !measured && Boolean(answer ? answer.isOwn : original);
 
   const unfitted = curveOfRun(shown.curves, run);
@@ -140,13 +141,15 @@ export function SimulatedScaling(props: {
     curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, { predicts: false }),
   );
   const isOutdated = measuring.progress < 1;
-  const explains = showsCause(scaling) && !isPlain;
+  const isBrief = settings.breakdown === 'none' && !settings.cost && !isWhyAsked;
+  const explains = !isBrief && !isPlain;
   const method = describeMethod(scaling, shown.curves);
-  const currentX = axis.path === 'agents' ? scenario.agents : Number(scaling.parameter.value);
+  const currentX =
+    axis.path === 'agents' ? scaling.variants[0].scenario.agents : Number(scaling.parameter.value);
 
   function askWhy(): void {
     chooseRun(run);
-    if (!showsCause(scaling)) changeSettings({ breakdown: undefined });
+    if (isBrief) changeSettings({ breakdown: undefined });
   }
 
   /** A click on a curve chooses its run. A click on one of its points also runs it with that x. */
@@ -179,7 +182,7 @@ export function SimulatedScaling(props: {
       )}
       {measured && ownCurve && !measured.measures && <TooFewPoints curve={ownCurve} data={measured} />}
       <SimulatedCharts
-        {...{ scaling, curves, chosen, ownCurve, currentX, method, isPlain }}
+        {...{ scaling, curves, chosen, ownCurve, currentX, method, isPlain, isBrief }}
         headline={isOutdated ? undefined : answer?.headline}
         isBusy={!isDrawn}
         onSelect={select}

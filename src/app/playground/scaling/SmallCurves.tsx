@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
-import { useController } from '../context.ts';
+import type { ChartPoint } from '../../views/charts/draw/types.ts';
+import { useController, usePlayground } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { isStaged } from '../charts/store/frame.ts';
-import { isSwitchedOn, switchesOf } from '../store/document/switches.ts';
-import { currentSettings } from '../store/state.ts';
-import { isAgainstSteps, isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
+import { isAgainstCost, isAgainstSteps, isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
 import { runPoint } from './runPoint.ts';
-import { describeMissing } from './store/reading.ts';
+import { describeMissing, type SimulatedCurve } from './store/reading.ts';
 import { hasCurve } from './store/setup.ts';
-import { type Scaling, useScaling } from './useScaling.ts';
+import { useAxisScrub } from './useAxisScrub.ts';
+import { type Scaling, useGhost, useScaling } from './useScaling.ts';
 import { useSmallCurves } from './useSmallCurves.ts';
 import { ForQuestion } from '../question/ForQuestion.tsx';
+import './smallCurves.css';
 
 /** One chart of the measure and, if `limit` allows, one of a cost. Each has a line and a dot per run. */
 function CurveCharts({
@@ -24,48 +24,65 @@ function CurveCharts({
   limit: number;
 }): ReactNode {
   const controller = useController();
-  const state = useStore(controller.store);
-  const { catalog, document } = state;
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
   const hasStage = isStaged(catalog, document);
   const { setup, curves: all, isStale, isMeasuring } = measured;
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
   const snapshot = useSnapshot(isBeyond || isAgainstSteps(setup));
+  const scrub = useAxisScrub(setup.axis);
+  const isBending = useStore(
+    controller.store,
+    ({ dragged }) => dragged !== null && dragged.path !== setup.axis.path,
+  );
   // A run that is not on the stage has no line beside it.
-  const curves = document.view.main === 'stage' ? all.filter(({ variant }) => variant.index === 0) : all;
+  const isShown = ({ variant }: SimulatedCurve): boolean =>
+    document.view.main !== 'stage' || variant.index === 0;
+  const curves = all.filter(isShown);
+  const earlier = useGhost();
+  const ghost = earlier && { ...earlier, curves: earlier.curves.filter(isShown) };
   if (!isStale && curves.length > 0 && curves.every(({ isFinal, points }) => isFinal && points.length < 2)) {
     const reason = describeMissing(setup, curves[0], curves.length > 1);
     if (reason) return <p className="playground-tile muted">There is no scaling curve. {reason}</p>;
   }
-  const charts = smallCurveCharts({ state, setup, curves, hasStage, snapshot }).slice(0, limit);
+  const charts = smallCurveCharts({ document, setup, curves, ghost, hasStage, snapshot }).slice(0, limit);
   const settingMeaning = isBeyond
     ? 'this run alone'
     : `the present ${isAgainstSteps(setup) ? 'step' : 'setting'}`;
-  // These curves leave the switches off, and the Scaling tab would explain others.
-  const isSwitched = switchesOf(document.display).some((one) =>
-    isSwitchedOn(catalog, currentSettings(state), one),
-  );
+
+  function askWhy(): void {
+    controller.store.setState({ asksWhy: true });
+    controller.setView({ main: 'scaling' });
+  }
+
+  function select({ series, index }: ChartPoint): void {
+    // A textbook's line follows the curves, and has no runs.
+    const curve = curves.at(series);
+    if (curve) runPoint(controller, curve.variant, { [setup.axis.path]: curve.points[index].n });
+  }
 
   return charts.map((chart, position) => (
-    <div key={chart.y.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
+    <div
+      key={chart.y.label}
+      className="playground-tile small-curve"
+      data-bending={isBending}
+      aria-busy={isMeasuring}
+      data-outdated={isStale}
+    >
       <Chart
         {...chart}
-        lead={`${setup.axis.path === 'agents' && chart.x.label.endsWith('s') ? 'More' : 'By'} ${inSentence(chart.x.label.split(' (')[0])}`}
         name={`${chart.y.label} against ${chart.x.label}`}
-        subtitle={isMeasuring ? 'measuring…' : chart.subtitle}
+        subtitle={isMeasuring ? 'Measuring…' : chart.subtitle}
         caption={`Lines: means of ${setup.seeds} complete simulated runs. Points: ${settingMeaning}.`}
         actions={
-          !isSwitched &&
           position === 0 && (
-            <button type="button" className="link" onClick={() => controller.setView({ main: 'scaling' })}>
+            <button type="button" className="link" onClick={askWhy}>
               Why?
             </button>
           )
         }
-        onSelect={({ series, index }) => {
-          // A textbook's line follows the curves, and has no runs.
-          const curve = curves.at(series);
-          if (curve) runPoint(controller, curve.variant, { [setup.axis.path]: curve.points[index].n });
-        }}
+        scrub={isAgainstCost(setup) ? undefined : scrub}
+        onSelect={scrub && select}
       />
     </div>
   ));

@@ -57,6 +57,8 @@ export interface PlaygroundState {
   draft: PlaygroundDocument | null;
   /** The value under the finger, which the results already show, while the runs wait for its release. */
   dragged: { path: string; value: number } | null;
+  /** True from a click on “Why?” beside the run until the Scaling tab has opened with the cause. */
+  asksWhy: boolean;
   /** Number of commands at or before the clock's time. */
   appliedCommands: number;
   /** Simulated seconds on the timeline and the charts. It grows in steps as the run goes on. */
@@ -96,6 +98,7 @@ export const initialState: PlaygroundState = {
   draft: null,
   edits: [],
   dragged: null,
+  asksWhy: false,
   appliedCommands: 0,
   horizon: 1,
   reachedDuration: false,

@@ -1,5 +1,5 @@
 /** Rules by which the axes of a scaling curve keep its shape. */
-import { greatestIndex, max, scaleLinear, scaleLog } from 'd3';
+import { greatestIndex, max, pairs, scaleLinear, scaleLog } from 'd3';
 
 interface Line {
   x: readonly number[];
@@ -22,12 +22,18 @@ export function growsLinearly({ x, y }: Line): boolean {
   return shareAtMiddle(y) < (shareAtMiddle(x) + shareAtMiddle(x.map(Math.log))) / 2;
 }
 
-/** Where a linear y-axis ends, if other lines would flatten the peak of the first. They then leave at the top. */
-export function limitForPeak(lines: readonly Pick<Line, 'y'>[]): number | undefined {
+/**
+ * Where a linear y-axis ends, if other lines would flatten the peak of the first. They then leave at the top.
+ * The axis does not shrink below that of the `earlier` lines.
+ */
+export function limitForPeak(
+  lines: readonly Pick<Line, 'y'>[],
+  earlier: readonly { y: ArrayLike<number> }[] = [],
+): number | undefined {
   const y = lines.at(0)?.y ?? [];
   const top = greatestIndex(y) ?? 0;
   const hasPeak = top > 0 && y[y.length - 1] < PAST_PEAK_SHARE * y[top];
-  const limit = MAX_PEAK_RATIO * y[top];
+  const limit = MAX_PEAK_RATIO * Math.max(y[top], ...Array.from(earlier.at(0)?.y ?? []));
   return hasPeak && (max(lines, (line) => max(line.y)) ?? 0) > limit ? limit : undefined;
 }
 
@@ -37,4 +43,12 @@ export function interpolate({ x, y }: Line, at: number, logX: boolean, logY = fa
   if (x.length === 1) return y[0];
   const value = (logX ? scaleLog : scaleLinear)(x, logY ? y.map(Math.log) : y)(at);
   return logY ? Math.exp(value) : value;
+}
+
+/** Evenly spaced ticks among a slider's stops, and both ends. */
+export function ticksAmong(stops: readonly number[], isLog: boolean): number[] {
+  const places = isLog ? stops.map(Math.log2) : stops;
+  const widest = max(pairs(places, (a, b) => b - a)) ?? 1;
+  const isEven = (place: number): boolean => Number.isInteger(Number((place / widest).toFixed(6)));
+  return stops.filter((_, i) => i === 0 || i === stops.length - 1 || isEven(places[i]));
 }

@@ -3,21 +3,22 @@
  * swept parameter, and one dot per run for its present setting. The "stage" is the animated picture of a team.
  */
 import { range as d3Range, extent, max } from 'd3';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
 import { type FormulaLine, isFinished } from '../../../../analysis/studies/scaling/curve.ts';
-import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
+import { formatTick, inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
-import { formatQuantity } from '../../../common/format.ts';
+import { capitalize, formatQuantity } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
 import { ownCommands, runsOf } from '../../result/store/request.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
-import { findParameter, withLiveValues } from '../../store/document/parameters.ts';
-import { currentSettings, type PlaygroundState } from '../../store/state.ts';
+import { settingsOf } from '../../store/document/givenLabels.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
 import { type SimulatedCurve, subjectOf } from '../store/reading.ts';
 import { costAxisOf, type ScalingSetup } from '../store/setup.ts';
-import { growsLinearly, interpolate, limitForPeak } from './axisShape.ts';
+import { growsLinearly, interpolate, limitForPeak, ticksAmong } from './axisShape.ts';
+import { chartGhost, dotSeries, type EarlierCurves, formatMean } from './curveMarks.ts';
 
 /** The axis of a percentage starts at 0 unless it can start at this or more. */
 const MIN_RAISED_FLOOR = 50;
@@ -34,9 +35,10 @@ const MAX_ODD_TICK = 16;
 const STEPS = 'learner.rounds';
 
 interface ChartInputs {
-  state: PlaygroundState;
+  document: PlaygroundDocument;
   setup: ScalingSetup;
   curves: readonly SimulatedCurve[];
+  ghost?: EarlierCurves;
   hasStage: boolean;
   /** The live figures, for a run beyond the curve and for a learner's present step. */
   snapshot: Snapshot | undefined;
@@ -56,6 +58,7 @@ interface Plotted extends Quantity {
   references: { y: number; label: string }[];
   /** What the line would be under the textbook's assumption. */
   textbook?: FormulaLine;
+  better?: 'more' | 'less';
   isLowerBetter: boolean;
 }
 
@@ -76,19 +79,30 @@ export const isBeyondCurve = ({ axis, measure }: ScalingSetup, agents: number): 
 /** Whether the axis is a limit on a learner's steps. A run without a limit is at the step that it has reached. */
 export const isAgainstSteps = ({ axis }: ScalingSetup): boolean => axis.path === STEPS;
 
+/** Whether the x-axis shows a cost in place of the swept parameter. */
+export const isAgainstCost = ({ variants, settings }: ScalingSetup): boolean =>
+  settings.against !== undefined && settings.against === costAxisOf(variants[0])?.id;
+
+/** The curves that choose between linear and logarithmic axes. The earlier ones do, so that the choice stays. */
+const shapingCurves = ({ ghost, curves }: ChartInputs): readonly SimulatedCurve[] => ghost?.curves ?? curves;
+
 /** The chart of the measure, and then that of a cost if the setup plots one. */
 export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
-  const { settings, measure, range, axis, variants, plottedCost } = inputs.setup;
+  const { settings, measure, range, axis, variants, plottedCost, limits } = inputs.setup;
   const { axes } = presentationFor(settings, measure, range);
   const prefersLog = isLogX(axes) && axis.values[0] > 0;
   const price = costAxisOf(variants[0]);
-  const cost = price && settings.against === price.id ? costQuantity(inputs, price) : undefined;
+  const cost = price && isAgainstCost(inputs.setup) ? costQuantity(inputs, price) : undefined;
   const plotted = [measureQuantity(inputs, isLogY(axes))];
   if (plottedCost) plotted.push(costQuantity(inputs, plottedCost));
   return plotted.map((y) => {
-    const lines = inputs.curves.map((curve) => ({ x: curve.points.map(({ n }) => n), y: y.ofCurve(curve) }));
+    const lines = shapingCurves(inputs).map((curve) => ({
+      x: curve.points.map(({ n }) => n),
+      y: y.ofCurve(curve),
+    }));
     // A share levels off at 100%, and so is never mistaken for exponential growth.
-    const wouldBend = !settings.axes && !y.axis.log && y.axis.unit !== '%' && lines.some(growsLinearly);
+    const wouldBend =
+      !settings.axes && !limits && !y.axis.log && y.axis.unit !== '%' && lines.some(growsLinearly);
     const isLog = prefersLog && !wouldBend;
     const swept = sweptQuantity(inputs, isLog);
     return buildChart(inputs, { swept, x: cost ?? swept, isLog }, y);
@@ -100,28 +114,25 @@ function readLive({ snapshot }: ChartInputs, run: number, metric: string): numbe
   return figure && !figure.isStale ? figure.value : NaN;
 }
 
-function sweptChartAxis({ axis, own }: ScalingSetup, isLog: boolean): ChartAxis {
+function sweptChartAxis({ axis, own, stops }: ScalingSetup, isLog: boolean): ChartAxis {
   const { label } = axis;
   const values = axis.values.filter((at) => !own.includes(at));
   if (axis.path !== 'agents') return { label, include: values, format: (at) => formatTick(axis, at) };
+  if (axis.path in stops) return { label, ticks: ticksAmong(stops[axis.path], isLog), include: axis.values };
   // Sizes that are evenly spaced on a logarithmic axis, such as 131 and 214, make poor ticks, as do all on a linear one.
   const sizesAreTicks = values.every((n) => n <= MAX_ODD_TICK || (isLog && Number.isInteger(Math.log2(n))));
   return sizesAreTicks ? { label, ticks: values } : { label, include: values };
 }
 
 function sweptQuantity(inputs: ChartInputs, isLog: boolean): Quantity {
-  const { state, setup } = inputs;
-  const { axis, parameter } = setup;
+  const { setup } = inputs;
+  const { axis, parameter, catalog, variants } = setup;
   return {
     axis: sweptChartAxis(setup, isLog),
     ofCurve: ({ points }) => points.map(({ n }) => n),
     ofRun(run) {
-      const pinned = state.document.pinned.at(run - 1);
-      const scenario =
-        run > 0 ? pinned && withLiveValues(pinned.scenario, pinned.commands) : currentSettings(state);
-      if (!scenario) return NaN;
-      if (axis.path === 'agents') return scenario.agents;
-      const value = Number(findParameter(state.catalog, scenario, axis.path)?.value);
+      const variant = variants.find(({ index }) => index === run);
+      const value = variant ? Number(settingsOf(catalog, variant)(axis.path)) : NaN;
       if (value === 0 && isAgainstSteps(setup)) return readLive(inputs, run, STEPS);
       // A 0 with a label of its own, such as "unlimited", has no place on an axis of positive values.
       return value === 0 && parameter.param.zeroLabel && axis.values[0] > 0 ? NaN : value;
@@ -152,7 +163,7 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
   const { setup, curves, hasStage } = inputs;
   // `subtractFrom` makes the measure the complement of its metric, such as 100 minus a success rate.
   const { label, unit, kind, metric, subtractFrom } = setup.measure;
-  const { better } = subjectOf(setup);
+  const { better, isNeutral } = subjectOf(setup);
   const ofCurve = ({ points }: SimulatedCurve): number[] => points.map(({ mean }) => mean);
   function ofRun(run: number): number {
     const value = metric ? readLive(inputs, run, metric) : NaN;
@@ -162,18 +173,29 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
   // Between several lines, it would not be clear whose it is. It leaves no room for the plateau's label.
   const textbook = hasStage && curves.length === 1 ? curves[0].variant.along.textbook : undefined;
   const references = textbook ? [] : listPlateau(inputs);
-  const common = { ofCurve, ofRun, references, isLowerBetter: better === 'less' && kind !== 'time' };
-  const [lowest = 0, highest = 0] = extent(curves.flatMap(ofCurve));
+  const common = {
+    ofCurve,
+    ofRun,
+    references,
+    better: isNeutral ? undefined : better,
+    isLowerBetter: better === 'less' && kind !== 'time',
+  };
+  if (setup.limits && !prefersLog)
+    return { ...common, axis: { label, unit, domain: setup.limits }, textbook };
+
+  const earlier = inputs.ghost?.curves ?? [];
+  const values = [...curves, ...earlier].flatMap(ofCurve);
+  const [lowest = 0, highest = 0] = extent(values);
   const isSuccessRate = unit === '%' && kind === 'score' && better === 'more';
   if (!isSuccessRate) {
     const log = prefersLog && lowest > 0 && highest > LOG_RATIO * lowest;
-    const limit =
-      !log && kind === 'rate' ? limitForPeak(curves.map((curve) => ({ y: ofCurve(curve) }))) : undefined;
+    const toLine = (curve: SimulatedCurve): { y: number[] } => ({ y: ofCurve(curve) });
+    const limit = !log && kind === 'rate' ? limitForPeak(curves.map(toLine), earlier.map(toLine)) : undefined;
     return { ...common, axis: { label, unit, log, limit } };
   }
 
   const shown = [lowest, highest, ...references.map(({ y }) => y), ...(textbook?.y ?? [])];
-  const limits = fitPercentages(curves.length > 0 ? shown : []);
+  const limits = fitPercentages(values.length > 0 ? shown : []);
   return { ...common, axis: { label, unit, log: false, ...limits }, textbook };
 }
 
@@ -191,7 +213,7 @@ function fitPercentages(values: readonly number[]): { domain: [number, number]; 
 }
 
 /** Whether the user has acted on a run, as by a crash, which the curves leave out. Switches count as settings. */
-function hasManualActions({ state: { document } }: ChartInputs): boolean {
+function hasManualActions({ document }: ChartInputs): boolean {
   return runsOf(document)
     .flatMap((run) => ownCommands(document, run))
     .some((command) => command.do !== 'set' && !(command.do === 'act' && document.display?.obstacles));
@@ -201,41 +223,37 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
   const { setup, curves, hasStage } = inputs;
   const { swept, x, isLog } = horizontal;
   const cutOff = x !== swept && hasStage ? largestShownCost(curves, x) : Infinity;
-  const lines = curves.map((curve): ChartSeries => {
+  function plot(curve: SimulatedCurve): Pick<ChartSeries, 'x' | 'y'> {
     const xs = x.ofCurve(curve);
     // Written with `!` so that a NaN stays and leaves a gap.
     const isShown = (_: number, i: number): boolean => !(xs[i] > cutOff);
-    return {
+    return { x: xs.filter(isShown), y: y.ofCurve(curve).filter(isShown) };
+  }
+  // The first few points of a line would show a shape that it does not have.
+  const lines = curves.map(
+    (curve): ChartSeries => ({
       label: curve.label,
       colour: curve.colour,
-      x: xs.filter(isShown),
-      y: y.ofCurve(curve).filter(isShown),
-    };
-  });
-  const isLive = (run: number): boolean => isBeyondCurve(setup, swept.ofRun(run));
-  const marked = curves.filter(({ variant }) => isLive(variant.index) || !hasManualActions(inputs));
-  // Only a learner's present step moves along the line. A setting has no dot until it has been measured.
-  const isKnown = ({ variant: { index }, points }: SimulatedCurve): boolean =>
-    isLive(index) || isAgainstSteps(setup) || points.some(({ n }) => n === swept.ofRun(index));
-  const dots = marked
-    .filter(isKnown)
-    .map((curve): ChartSeries => {
-      const run = curve.variant.index;
-      const position = isLive(run) ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y);
-      return { label: curve.label, colour: curve.colour, decoration: true, live: true, ...position };
-    })
+      ...(curve.isWhole ? plot(curve) : { x: [], y: [] }),
+    }),
+  );
+  const dots = curves
+    .flatMap((curve) => presentDot(setup, curve, horizontal, y) ?? [])
     .filter((dot) => Number.isFinite(dot.y[0]));
   const setting = swept.ofRun(0);
   const textbook =
     x === swept && y.textbook ? [{ ...y.textbook, colour: 'muted', dashed: true } as const] : [];
   return {
     x: { ...x.axis, log: isLog },
-    y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
+    y: { ...y.axis, include: dots.map((dot) => dot.y[0]) },
+    xPrompt: x === swept ? promptOf(setup, isLog) : undefined,
     subtitle: subtitleOf(inputs, y),
     series: [...lines, ...textbook, ...dots],
-    setting: x === swept && marked.length > 0 ? setting : undefined,
+    setting: x === swept ? setting : undefined,
     references: y.references,
     shadesGap: lines.length === 2,
+    better: y.better,
+    ghost: chartGhost(inputs.ghost, curves, plot),
     intervalInLegend: false,
     labels: lines.length + textbook.length > 1 ? 'ends' : 'none',
   };
@@ -248,36 +266,47 @@ function largestShownCost(curves: readonly SimulatedCurve[], cost: Quantity): nu
   return max([...firstLine, ...shortestEnds]) ?? Infinity;
 }
 
-type Dot = Pick<ChartSeries, 'x' | 'y' | 'valueLabel'>;
-
-function liveDot(run: number, x: Quantity, y: Plotted): Dot {
-  const value = y.ofRun(run);
-  const text = formatQuantity(Number(value.toPrecision(3)), y.axis.unit);
-  return { x: [x.ofRun(run)], y: [value], valueLabel: run === 0 ? text : undefined };
+/** The dot of a run at its present setting, once that has been measured. */
+function presentDot(
+  setup: ScalingSetup,
+  curve: SimulatedCurve,
+  { swept, x, isLog }: Horizontal,
+  y: Quantity,
+): ChartSeries | undefined {
+  const run = curve.variant.index;
+  const setting = swept.ofRun(run);
+  if (isBeyondCurve(setup, setting)) {
+    const value = y.ofRun(run);
+    return dotSeries(curve, x.ofRun(run), value, formatQuantity(Number(value.toPrecision(3)), y.axis.unit));
+  }
+  const [settings, means] = [swept.ofCurve(curve), y.ofCurve(curve)];
+  // A learner's present step moves along the line, between the measured values.
+  if (isAgainstSteps(setup))
+    return curve.isWhole
+      ? dotSeries(curve, setting, interpolate({ x: settings, y: means }, setting, isLog, y.axis.log))
+      : undefined;
+  const at = settings.indexOf(setting);
+  return at < 0
+    ? undefined
+    : dotSeries(curve, x.ofCurve(curve)[at], means[at], formatMean(means[at], y.axis.unit));
 }
 
-/** The point of a run's line at its present setting. Its y is NaN if the line does not reach that far. */
-function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Quantity): Dot {
-  const setting = swept.ofRun(curve.variant.index);
-  const sweptValues = swept.ofCurve(curve);
-  const valueOf = (quantity: Quantity): number =>
-    interpolate({ x: sweptValues, y: quantity.ofCurve(curve) }, setting, isLog, quantity.axis.log);
-  // A written value would compete with the live figure, which is that of one run at one moment.
-  return { x: [x === swept ? setting : valueOf(x)], y: [valueOf(y)] };
+function promptOf({ axis: { path, label } }: ScalingSetup, isLog: boolean): string {
+  const isCount = path === 'agents' && label.endsWith('s');
+  return `${isCount ? `More ${inSentence(label)}` : label}${isLog ? ' (log)' : ''} →`;
 }
 
 function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
-  const { state, setup, curves } = inputs;
+  const { document, setup, curves } = inputs;
   const remarks: string[] = [];
-  const isBeyond = isBeyondCurve(setup, state.document.scenario.agents);
+  const isBeyond = isBeyondCurve(setup, document.scenario.agents);
   // This explains why a point can differ from the live figure.
-  if (setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
-  if (state.document.display?.obstacles) remarks.push('no obstacles');
-  else if (hasManualActions(inputs)) remarks.push('without your actions');
+  if (setup.seeds > 1) remarks.push(`mean of ${setup.seeds} simulated runs`);
+  if (hasManualActions(inputs)) remarks.push('without your actions');
   if (curves.some(({ failing }) => failing.length > 0)) remarks.push('no line where many fail');
   else if (!curves.every(({ samples }) => samples.every(isFinished)))
     remarks.push('no line where unfinished');
   if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
-  return remarks.join('; ');
+  return capitalize(remarks.join('; '));
 }

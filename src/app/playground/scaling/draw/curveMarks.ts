@@ -1,0 +1,46 @@
+/** What the curves of the Run tab and the Scaling tab share: the means on their dots, and their ghosts. */
+import { formatReading } from '../../../common/format.ts';
+import type { ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
+import type { SimulatedCurve } from '../store/reading.ts';
+
+export interface EarlierCurves {
+  label: string;
+  curves: readonly SimulatedCurve[];
+}
+
+/** A rate or a count leaves its unit to the axis. Other units are short, or change with the value's size. */
+export const formatMean = (value: number, unit = ''): string =>
+  formatReading(value, /^1?\/|^[a-z ]{4,}/i.test(unit) ? '' : unit);
+
+/** The dot of a curve at the present setting. */
+export const dotSeries = (
+  { label, colour }: SimulatedCurve,
+  x: number,
+  y: number,
+  readout?: string,
+): ChartSeries => ({
+  label,
+  colour,
+  x: [x],
+  y: [y],
+  readout,
+  decoration: true,
+  live: true,
+});
+
+/** The ghosts of a chart whose first series are `curves`. `plot` gives a curve's coordinates in that chart. */
+export function chartGhost(
+  earlier: EarlierCurves | undefined,
+  curves: readonly SimulatedCurve[],
+  plot: (curve: SimulatedCurve) => Pick<ChartSeries, 'x' | 'y'>,
+): ChartSpec['ghost'] {
+  const lines = (earlier?.curves ?? [])
+    .filter(({ points }) => points.length > 0)
+    .map((curve) => ({
+      ...plot(curve),
+      label: curve.label,
+      colour: curve.colour,
+      successor: curves.findIndex(({ variant }) => variant.design === curve.variant.design),
+    }));
+  return earlier && lines.length > 0 ? { label: earlier.label, lines } : undefined;
+}

@@ -1,0 +1,17 @@
+import { use } from 'react';
+import { showError } from '../../common/store/errors.ts';
+import type { Scrub } from '../../views/charts/useScrub.ts';
+import { OfferedControlsContext, useController } from '../context.ts';
+import type { ScalingSetup } from './store/setup.ts';
+
+/** Lets a curve set the parameter of its axis. Undefined in a lesson or embed that does not offer that control. */
+export function useAxisScrub({ path, values }: ScalingSetup['axis']): Scrub | undefined {
+  const controller = useController();
+  const offered = use(OfferedControlsContext);
+  if (offered && !offered.includes(path)) return undefined;
+  return {
+    values,
+    onDrag: (value) => controller.drag(path, value),
+    onRelease: () => void controller.release().catch(showError),
+  };
+}

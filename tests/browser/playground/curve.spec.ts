@@ -1,0 +1,112 @@
+import { readFile } from 'node:fs/promises';
+import type { Locator, Page } from '@playwright/test';
+import { expect, test } from './fixture.ts';
+
+const curveOf = (page: Page): Locator => page.locator('.small-curve[aria-busy=false] figure');
+
+/** The middle of a chart's height, at a share of its width. */
+async function pointIn(chart: Locator, share: number): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = await chart
+    .locator('.viz-layer')
+    .evaluate((svg): DOMRect => svg.getBoundingClientRect().toJSON());
+  return { x: x + share * width, y: y + height / 2 };
+}
+
+/** Leaves the button down. */
+async function dragToEnd(chart: Locator): Promise<void> {
+  const { mouse } = chart.page();
+  const [from, to] = [await pointIn(chart, 0.4), await pointIn(chart, 0.99)];
+  await mouse.move(from.x, from.y);
+  await mouse.down();
+  await mouse.move(to.x, to.y, { steps: 4 });
+}
+
+async function exportAs(chart: Locator, format: string): Promise<string> {
+  const page = chart.page();
+  await chart.hover();
+  await chart.getByRole('button', { name: /^Export/ }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: format }).click(),
+  ]);
+  return readFile(await download.path(), 'utf8');
+}
+
+test('dragging along the curve moves its means at once, and is one step to undo', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('how-far');
+  const curve = curveOf(page);
+  await dragToEnd(curve);
+  await expect(curve).toContainText(/↑ 6\d\d/);
+  await page.mouse.up();
+  await playground.settle();
+  await expect(playground.field('Servers')).toHaveValue('64');
+  await expect(curve).not.toContainText(/before/i);
+  await playground.click('Undo');
+  await expect(playground.field('Servers')).toHaveValue('16');
+});
+
+test('a finger sets the value by moving sideways, and not by scrolling', async ({ playground, page }) => {
+  await playground.openExample('doctors');
+  const curve = curveOf(page);
+  const from = await pointIn(curve, 0.6);
+  const session = await page.context().newCDPSession(page);
+  async function swipe(dx: number, dy: number): Promise<void> {
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
+    for (const share of [0.3, 0.6, 1]) {
+      const touchPoints = [{ x: from.x + share * dx, y: from.y + share * dy }];
+      await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints });
+    }
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await playground.settle();
+  }
+  await expect(curve.locator('.viz-layer')).toHaveCSS('touch-action', /pan-y/);
+  await swipe(25, 120);
+  await expect(playground.field('Clinicians')).toHaveValue('8');
+  await swipe(-250, 10);
+  await expect(playground.field('Clinicians')).toHaveValue('6');
+  await session.detach();
+});
+
+test('an embed without the axis’s control ignores a drag', async ({ playground, page, lab }) => {
+  await page.goto(`${lab.address}?embed&controls=environment.perHour#playground?example=doctors`);
+  await dragToEnd(curveOf(page));
+  await page.mouse.up();
+  await playground.settle();
+  await expect(curveOf(page).locator('.viz-layer')).toHaveAccessibleName(/One opinion is now \d+% at 8\./);
+});
+
+for (const tab of ['Run', 'Scaling'])
+  test(`in ${tab}, the axes hold still and the ghost is exported`, async ({ playground, page }) => {
+    const before = 'Before: work under the lock 10%';
+    await playground.openExample('how-far');
+    await playground.show(tab);
+    const curve = tab === 'Run' ? curveOf(page) : page.locator('.scaling-law-chart figure');
+    await expect(curve).toContainText('Shared lock');
+    const axes = curve.locator('.x-axis, .y-axis');
+    const ticks = await axes.allTextContents();
+    await playground.type('Work under the lock', '40');
+    await expect(curve).toContainText(before);
+    await expect(axes).toHaveText(ticks);
+    await expect(curve.locator('.viz-layer')).toHaveAccessibleName(/Shared lock is now 25 at 16/);
+    expect(await exportAs(curve, 'SVG image')).toContain(before);
+    expect(await exportAs(curve, 'Data as CSV')).toContain(`Shared lock (${before}),16,9`);
+  });
+
+test('the start page’s three dots follow a switch', async ({ playground, page }) => {
+  await playground.open();
+  const plot = curveOf(page).locator('.viz-layer');
+  await expect(plot).toHaveAccessibleName(/Neighbours is now 9\d% at 48.*Everyone is now.*Nobody is now/);
+  await playground.click('Try: switch on Liars');
+  await expect(plot).toHaveAccessibleName(/Before: .*Neighbours is now [3-6]\d% at 48/);
+});
+
+test('Why? gives the cause in one click', async ({ playground, page }) => {
+  await playground.openExample('how-far');
+  await playground.button('Why?').click();
+  await expect(page.locator('.scaling-why')).toContainText(/Why\? .*lock/);
+  await expect(playground.button('Why?')).toHaveCount(0);
+  await expect(playground.view).not.toContainText('at n =');
+});
