@@ -1,6 +1,6 @@
 /** How an example answers its question in one sentence, and what that sentence can read. */
 import type { Value } from '../../engine/contract/params.ts';
-import type { Finding, Wording } from './finding.ts';
+import type { Evidence, Finding, Wording } from './finding.ts';
 
 /** One of the compared runs, finished, over all its seeds. A sentence that quotes a missing value is not shown. */
 export interface Reading {
@@ -52,6 +52,8 @@ export interface Answer {
    * `sliderStops` it follows a drag. Undefined leaves the sentence to the general wording.
    */
   word?: (finding: Finding) => Wording | undefined;
+  /** Answers “Why?”, in place of the cause that the modules declare for one curve's shape. */
+  why?: (finding: Finding) => Evidence | undefined;
   /** In place of `word`: a sentence for the Run tab alone. */
   state?: ResultStatement;
   /**

@@ -1,7 +1,7 @@
 import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { type DesignResult, type Finding, named, say, type Wording } from './finding.ts';
+import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { count } from './resultPhrases.ts';
 
 const HOUR = 3600;
@@ -38,6 +38,20 @@ function wordOpinions({ designs, winner, isTie, at, change }: Finding): Wording 
   return say`${named(winner)} ${wins(winner)}${cause}.${elsewhere ?? ending}`;
 }
 
+function explainOpinions({ designs, at }: Finding): Evidence {
+  const [few, many] = designs
+    .toSorted((a, b) => opinionsOf(a) - opinionsOf(b))
+    .map((design) => ({
+      name: named(design, nameOpinions(opinionsOf(design))),
+      seen: Math.round(design.now.metric(IN_TIME)),
+      correct: Math.round(design.now.metric(CORRECT)),
+    }));
+  return {
+    phrase: say`Extra opinions can catch mistakes, but take time from other patients. With ${count(at, 'clinician')} and ${many.name}, ${many.seen}% are seen in time and ${many.correct}% of diagnoses are correct. With ${few.name}, it is ${few.seen}% and ${few.correct}%.`,
+    metric: IN_TIME,
+  };
+}
+
 export const doctorExamples: Example[] = defineExamples([
   {
     id: 'doctors',
@@ -47,7 +61,7 @@ export const doctorExamples: Example[] = defineExamples([
     description:
       'A diagnosis helps if it is correct and in time. Extra opinions take time, and are assumed to be independent.',
     summary: 'With 8 clinicians one opinion wins, because five fill the waiting room. With 16, five win.',
-    answer: { word: wordOpinions, metrics: [IN_TIME, CORRECT] },
+    answer: { word: wordOpinions, why: explainOpinions, metrics: [IN_TIME, CORRECT] },
     suggestion: 'raise Clinicians to 16.',
     action: { set: { agents: 16 } },
     sliderStops: {

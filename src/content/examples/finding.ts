@@ -46,6 +46,13 @@ export interface Finding extends Standing {
 /** A text in pieces. One that names a design has that design's colour. */
 export type Wording = readonly { text: string; colourIndex?: number }[];
 
+/** The cause of a finding, with its figures. */
+export interface Evidence {
+  phrase: Wording;
+  /** One of the answer's `metrics`, which is plotted beside the curve. */
+  metric: string;
+}
+
 export const named = ({ label, colourIndex }: DesignResult, text = label): Wording => [{ text, colourIndex }];
 
 /** A tag for templates: say`${named(winner)} wins${holds && ', because …'}.` False and undefined add nothing. */

@@ -2,8 +2,8 @@
 import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
 import type { Answer, Reading } from './answer.ts';
 import type { NamedSwitch, Obstacle } from '../documents/display.ts';
-import { type DesignResult, type Finding, named, say, type Wording } from './finding.ts';
-import { asSentence, listOf } from './resultPhrases.ts';
+import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { asSentence, count, listOf } from './resultPhrases.ts';
 
 const LIARS = 'faults.1.enabled';
 const CRASHES = 'faults.3.enabled';
@@ -110,6 +110,22 @@ function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording 
   return say`${subject} ${isWhole ? 'finds' : part} the picture${reason}.${wordAlternative(finding)}`;
 }
 
+function explainSharing(
+  { designs: [neighbours, everyone], current: { setting }, at }: Finding,
+  obstacles: readonly Obstacle[],
+): Evidence {
+  const { text } = explain({ setting, hasOtherSettings: false }, obstacles) ?? {};
+  const harm = obstacles.some(({ effect }) => effect === text) && ` But ${text}.`;
+  const [near, all] = [neighbours, everyone].map(({ now }) => Math.round(now.metric(ROUNDS)));
+  const delay =
+    all < near &&
+    say` Sending takes time: ${at} agents complete ${count(near, 'round')} with their ${nameSharing(neighbours)}, and only ${all} with ${nameSharing(everyone)}.`;
+  return {
+    phrase: say`An agent sees ${Number(setting('environment.clues'))} of the ${PIXEL_COUNT} pixels, and can learn the rest only from others, round by round.${harm}${delay}`,
+    metric: ROUNDS,
+  };
+}
+
 const isFound = (run: Reading): boolean => run.value('environment.match') >= RECOGNIZABLE_MATCH;
 
 function describeMatch(run: Reading, obstacles: readonly Obstacle[]): string {
@@ -120,6 +136,7 @@ function describeMatch(run: Reading, obstacles: readonly Obstacle[]): string {
 
 export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({
   word: (finding) => wordSharing(finding, obstacles),
+  why: (finding) => explainSharing(finding, obstacles),
   metrics: [ROUNDS],
   inThisRun(run) {
     if (!hasSwitchOn(run, obstacles)) return asSentence(describeMatch(run, obstacles));

@@ -1,5 +1,5 @@
 import { defineExamples } from './define.ts';
-import { type DesignResult, type Finding, named, say, type Wording } from './finding.ts';
+import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 
 const MISSED = 'environment.missed';
 const WORKERS = 'architecture.workers';
@@ -47,6 +47,15 @@ function wordChange({ designs: [split, whole], change }: Finding): Wording | und
   return say` With ${change.at} machines, ${lead}.`;
 }
 
+function explainWorkers({ designs: [split, whole], at }: Finding): Evidence {
+  const [ofSplit, ofWhole] = [split, whole].map(({ now }) => Math.round(now.metric(WORKERS)));
+  const monolith = named(whole, 'monolith');
+  const phrase = lacksMemory(whole)
+    ? say`A worker of the ${monolith} needs memory for every service, so fewer fit on a machine. On ${at} machines it ends up with ${ofWhole} workers, and ${named(split, 'microservices')} with ${ofSplit}.`
+    : say`The ${monolith} has enough memory, and each of its ${ofWhole} workers can run the busy service. ${named(split)} must leave some of their ${ofSplit} to the quiet ones.`;
+  return { phrase, metric: WORKERS };
+}
+
 export const hotServiceExamples = defineExamples([
   {
     id: 'hot-service',
@@ -59,6 +68,7 @@ export const hotServiceExamples = defineExamples([
       'Microservices copy only the busy service, while a monolith runs out of memory for its workers. With enough memory, the monolith wins.',
     answer: {
       word: (finding) => say`${wordVerdict(finding)}${wordChange(finding)}`,
+      why: explainWorkers,
       metrics: [WORKERS, REPLICAS],
     },
     suggestion: 'double Memory per machine to 32 GB.',

@@ -80,6 +80,8 @@ interface SimulatedChartsProps {
   method: string;
   /** The sentence above the chart, unless it is about earlier curves. */
   headline?: string;
+  /** The metric that shows the example's own cause. */
+  causeMetric?: string;
   isBusy: boolean;
   /** One chart with a name for each line, as a card has until the user asks why. */
   isPlain: boolean;
@@ -90,13 +92,22 @@ interface SimulatedChartsProps {
 }
 
 /** The chart beside the curves: a cost if one is chosen, else the evidence for the cause, else the measure's parts. */
-function useSecondChart({ scaling, curves, chosen, isPlain, isBrief }: SimulatedChartsProps): SecondChart {
+function useSecondChart({
+  scaling,
+  curves,
+  chosen,
+  isPlain,
+  isBrief,
+  causeMetric,
+}: SimulatedChartsProps): SecondChart {
   const { recording } = useSession().data;
   const changeSettings = useChangeSettings();
   if (isPlain || isBrief) return {};
-  const cost = findCost(chosen.variant.plan, scaling.settings);
+  const cost = findCost(chosen.variant.plan, { cost: scaling.settings.cost ?? causeMetric });
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, curves);
-  const quantity = cost ? measureOfMetric(cost) : evidence;
+  const quantity = cost
+    ? measureOfMetric({ ...cost, label: scaling.document.display?.labels?.[cost.id] ?? cost.label })
+    : evidence;
   if (quantity) return { beside: { quantity, designs: curves.filter(hasPoints) } };
   if (!breakdown) return {};
   return {

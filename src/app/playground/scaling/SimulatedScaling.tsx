@@ -1,12 +1,14 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { MeasuredData } from '../../../content/documents/document.ts';
+import type { Evidence } from '../../../content/examples/finding.ts';
 import { remedies } from '../../../content/overview/remedies.ts';
 import { scaledValues } from '../../../analysis/studies/scaling/scaledParameter.ts';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController, usePlayground } from '../context.ts';
+import { Phrase } from '../result/Phrase.tsx';
 import { defaultPicture } from '../store/document/presentation.ts';
 import { agreesWithForecast, measuredCurve } from './measured.ts';
 import { TooFewPoints } from './MeasuredScaling.tsx';
@@ -15,6 +17,7 @@ import { PredictionTest, usePredictionTest } from './PredictionTest.tsx';
 import { runPoint } from './runPoint.ts';
 import { useChangeSettings } from './ScalingControls.tsx';
 import { SimulatedCharts } from './SimulatedCharts.tsx';
+import { explainFinding } from './store/finding.ts';
 import { describeCurves } from './store/headline.ts';
 import { describeMethod, explainCurve, type SimulatedCurve, subjectOf, withLaw } from './store/reading.ts';
 import { findRemedy } from './store/remedy.ts';
@@ -34,10 +37,19 @@ interface WhyProps {
   shape?: string;
   /** The headline is in the example's own words. */
   isOwn?: boolean;
+  /** The example's own explanation. */
+  evidence?: Evidence;
 }
 
 /** Explains the chosen curve: its shape, the cause that its runs support, and what helps. */
-function Why({ scaling, curves, chosen, shape, isOwn }: WhyProps): ReactNode {
+function Why({ scaling, curves, chosen, shape, isOwn, evidence }: WhyProps): ReactNode {
+  if (evidence)
+    return (
+      <p className="scaling-why">
+        <strong>Why? </strong>
+        <Phrase phrase={evidence.phrase} />
+      </p>
+    );
   const { cause, found } = explainCurve(scaling, chosen, curves);
   const remedy = found && findRemedy(scaling, chosen.variant, found);
   if (!cause && !shape) return null;
@@ -64,7 +76,7 @@ function readAnswer(
   { scaling, curves }: Pick<WhyProps, 'scaling' | 'curves'>,
   run: number,
   isBesideForecast: boolean,
-): WhyProps & { headline: string } {
+): WhyProps & ReturnType<typeof describeCurves> {
   const chosen = withLaw(scaling, curveOfRun(curves, run), { predicts: false });
   const named = curves.length > 1 || isBesideForecast;
   return { scaling, curves, chosen, ...describeCurves(scaling, curves, chosen, named) };
@@ -143,9 +155,10 @@ export function SimulatedScaling(props: {
   const isOutdated = measuring.progress < 1;
   const isBrief = settings.breakdown === 'none' && !settings.cost && !isWhyAsked;
   const explains = !isBrief && !isPlain;
+  const evidence = explains && answer ? explainFinding(answer.scaling, answer.curves) : undefined;
   const method = describeMethod(scaling, shown.curves);
   const currentX =
-    axis.path === 'agents' ? scaling.variants[0].scenario.agents : Number(scaling.parameter.value);
+    axis.path === 'agents' ? scaling.document.scenario.agents : Number(scaling.parameter.value);
 
   function askWhy(): void {
     chooseRun(run);
@@ -177,13 +190,14 @@ export function SimulatedScaling(props: {
           role="status"
           aria-busy={isOutdated}
         >
-          {answer?.headline ?? 'Measuring…'}
+          {answer?.phrase ? <Phrase phrase={answer.phrase} /> : (answer?.headline ?? 'Measuring…')}
         </p>
       )}
       {measured && ownCurve && !measured.measures && <TooFewPoints curve={ownCurve} data={measured} />}
       <SimulatedCharts
         {...{ scaling, curves, chosen, ownCurve, currentX, method, isPlain, isBrief }}
         headline={isOutdated ? undefined : answer?.headline}
+        causeMetric={evidence?.metric}
         isBusy={!isDrawn}
         onSelect={select}
       />
@@ -193,14 +207,19 @@ export function SimulatedScaling(props: {
             Why?
           </button>
         )}
-        {explains && answer && !isOutdated && <Why {...answer} />}
+        {explains && answer && !isOutdated && <Why {...answer} evidence={evidence} />}
         {chosen.prediction && (
           <PredictionTest prediction={chosen.prediction} subject={subjectOf(scaling)} test={test} />
         )}
         <WatchRunButton scaling={scaling} variant={chosen.variant} value={currentX} />
       </div>
       <SweepStatus measuring={measuring}>
-        {method} {curves.length > 1 && !isPresenting && !isPlain && 'Click a design’s name to explain it.'}
+        {method}{' '}
+        {curves.length > 1 &&
+          !isPresenting &&
+          !isPlain &&
+          !evidence &&
+          'Click a design’s name to explain it.'}
       </SweepStatus>
     </>
   );

@@ -34,10 +34,13 @@ const MAX_ODD_TICK = 16;
 /** The path of a learner's step limit, and the id of the metric that counts its steps. */
 const STEPS = 'learner.rounds';
 
+/** A curve that may still lack some of its points. */
+type GrowingCurve = SimulatedCurve & { isWhole: boolean };
+
 interface ChartInputs {
   document: PlaygroundDocument;
   setup: ScalingSetup;
-  curves: readonly SimulatedCurve[];
+  curves: readonly GrowingCurve[];
   ghost?: EarlierCurves;
   hasStage: boolean;
   /** The live figures, for a run beyond the curve and for a learner's present step. */
@@ -269,7 +272,7 @@ function largestShownCost(curves: readonly SimulatedCurve[], cost: Quantity): nu
 /** The dot of a run at its present setting, once that has been measured. */
 function presentDot(
   setup: ScalingSetup,
-  curve: SimulatedCurve,
+  curve: GrowingCurve,
   { swept, x, isLog }: Horizontal,
   y: Quantity,
 ): ChartSeries | undefined {

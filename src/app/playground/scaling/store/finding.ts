@@ -2,6 +2,7 @@
 import { judgePoint } from '../../../../analysis/studies/scaling/standings.ts';
 import {
   type DesignResult,
+  type Evidence,
   type Finding,
   say,
   type Standing,
@@ -83,9 +84,23 @@ export function wordFinding(setup: ScalingSetup, curves: readonly SimulatedCurve
     const samples = lacking.samples.filter(({ at }) => at === present);
     return say`${describeMissing(setup, { ...lacking, samples }, curves.length > 1)}`;
   }
-  const ordered =
-    document.pinned.length > 0
-      ? orderRuns(catalog, document).map((run) => curves[run])
-      : curves.toSorted((a, b) => a.variant.colourIndex - b.variant.colourIndex);
-  return word(readFinding(setup, ordered));
+  return word(readFinding(setup, orderCurves(setup, curves)));
+}
+
+function orderCurves(
+  { catalog, document }: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+): SimulatedCurve[] {
+  return document.pinned.length > 0
+    ? orderRuns(catalog, document).map((run) => curves[run])
+    : curves.toSorted((a, b) => a.variant.colourIndex - b.variant.colourIndex);
+}
+
+/** The card's own answer to “Why?”. It holds for the card's controls, since other settings can bring other causes. */
+export function explainFinding(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Evidence | undefined {
+  const why = findAnswer(setup.catalog, setup.document)?.why;
+  const hasMeans = curves.every(({ points }) => points.some(({ n }) => n === setup.parameter.value));
+  if (!why || !hasMeans || !wordFinding(setup, curves)) return undefined;
+  const finding = readFinding(setup, orderCurves(setup, curves));
+  return finding.hasOtherSettings ? undefined : why(finding);
 }
