@@ -188,7 +188,7 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
       reference={isPlain && recordedCount !== 1 ? undefined : referenceOf(chosen)}
       markers={listMarkers(scaling, chosen, isPlain ? [] : curves)}
       // A ring at the present setting would be taken for the peak, so the peak gets it.
-      selected={{ curve: drawn.indexOf(chosen), n: peak?.n ?? currentX }}
+      selected={hasDots ? undefined : { curve: drawn.indexOf(chosen), n: peak?.n ?? currentX }}
       onSelect={select}
     />
   );

@@ -122,7 +122,7 @@ export function SimulatedScaling(props: {
   const controller = useController();
   const changeSettings = useChangeSettings();
   const isPresenting = useStore(presentingStore);
-  const [isWhyAsked] = useState(controller.state.asksWhy);
+  const [isWhyAsked, setWhyAsked] = useState(controller.state.asksWhy);
   useEffect(() => controller.store.setState({ asksWhy: false }), [controller]);
   const [chosenRun, chooseRun] = useState<number>();
   const run = chosenRun ?? 0;
@@ -147,7 +147,9 @@ export function SimulatedScaling(props: {
 
   const unfitted = curveOfRun(shown.curves, run);
   const test = usePredictionTest(scaling, unfitted.variant);
-  const predicts = !hasForecast && !isPlain;
+  // A prediction lengthens the axis, so one that holds still gets it only for a curve that the user has chosen.
+  const holdsStill = isWhyAsked && axis.path in scaling.stops && chosenRun === undefined;
+  const predicts = !hasForecast && !isPlain && !holdsStill;
   const chosen = { ...withLaw(scaling, unfitted, { predicts }), tested: test.result };
   const curves = shown.curves.map((curve) =>
     curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, { predicts: false }),
@@ -156,12 +158,13 @@ export function SimulatedScaling(props: {
   const isBrief = settings.breakdown === 'none' && !settings.cost && !isWhyAsked;
   const explains = !isBrief && !isPlain;
   const evidence = explains && answer ? explainFinding(answer.scaling, answer.curves) : undefined;
+  const why = explains && answer && !isOutdated && <Why {...answer} evidence={evidence} />;
   const method = describeMethod(scaling, shown.curves);
   const currentX =
     axis.path === 'agents' ? scaling.document.scenario.agents : Number(scaling.parameter.value);
 
   function askWhy(): void {
-    chooseRun(run);
+    setWhyAsked(true);
     if (isBrief) changeSettings({ breakdown: undefined });
   }
 
@@ -194,6 +197,7 @@ export function SimulatedScaling(props: {
         </p>
       )}
       {measured && ownCurve && !measured.measures && <TooFewPoints curve={ownCurve} data={measured} />}
+      {isWhyAsked && why}
       <SimulatedCharts
         {...{ scaling, curves, chosen, ownCurve, currentX, method, isPlain, isBrief }}
         headline={isOutdated ? undefined : answer?.headline}
@@ -207,7 +211,7 @@ export function SimulatedScaling(props: {
             Why?
           </button>
         )}
-        {explains && answer && !isOutdated && <Why {...answer} evidence={evidence} />}
+        {!isWhyAsked && why}
         {chosen.prediction && (
           <PredictionTest prediction={chosen.prediction} subject={subjectOf(scaling)} test={test} />
         )}

@@ -11,7 +11,7 @@ import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { drawEndLabels } from './endLabels.ts';
 import { shadeGap } from './gap.ts';
-import { drawGhostKey, drawGhosts, nameGhosts } from './ghosts.ts';
+import { drawGhostKey, drawGhosts, ghostKeyWidth, nameGhosts } from './ghosts.ts';
 import {
   type ChartLayout,
   END_LABEL_GAP,
@@ -79,8 +79,10 @@ function drawSetting(surface: Surface, palette: Palette, layout: ChartLayout): [
 function drawTitleRow(surface: Surface, palette: Palette, layout: ChartLayout): void {
   const { x, plot, spec } = layout;
   const [right, row] = [plot.x + plot.width, plot.y + plot.height + TITLE_ROW];
-  const title = spec.xPrompt ?? titleOf(x);
   const style = spec.xPrompt ? { fill: palette.ink, bold: true } : { fill: palette.soft };
+  const full = spec.xPrompt ?? titleOf(x);
+  const isCrowded = spec.ghost && ghostKeyWidth(layout) + textWidth(full, style) > right;
+  const title = isCrowded ? shortTitleOf(x) : full;
   writeWithin(surface, right, title, right, row, { ...style, anchor: 'end' });
   drawGhostKey(surface, palette, layout, row, right - textWidth(title, style) - END_LABEL_GAP);
 }

@@ -3,7 +3,8 @@ import { cross, line, range, sort } from 'd3';
 import { type LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
-import { padRect, type PathStyle, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { overlaps, padRect, type PathStyle, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
 import { sampleLine } from './endLabels.ts';
 import { type ChartLayout, ghostLayout, isDefined } from './layout.ts';
 import { createLineTest, crossesVertical } from './lineTest.ts';
@@ -13,6 +14,8 @@ const RING_RADIUS = 3.5;
 const SWATCH = { width: 16, gap: 6, pitch: 4, maxLines: 3 };
 /** A ghost's name keeps this far from the present lines, or it would be read as theirs. */
 const CLEARANCE = 7;
+/** It keeps this far from other labels in its row, or “50” and “before” would be read together. */
+const WORD_GAP = 36;
 
 const styleOf = (palette: Palette, { colour = 'soft' }: GhostLine): PathStyle => ({
   stroke: resolveColour(palette, colour),
@@ -34,6 +37,9 @@ export function drawGhosts(surface: Surface, palette: Palette, layout: ChartLayo
       surface.path(look, (path) => circle(path, pixelX(at), pixelY(at), RING_RADIUS));
   }
 }
+
+export const ghostKeyWidth = ({ spec }: ChartLayout): number =>
+  spec.ghost ? SWATCH.width + SWATCH.gap + textWidth(spec.ghost.label) : 0;
 
 /** Says what the ghosts are, in a row that starts at the chart's left edge. Without any, the change had no effect. */
 export function drawGhostKey(
@@ -59,7 +65,13 @@ export function nameGhosts(palette: Palette, layout: ChartLayout, placer: LabelP
   const { setting = NaN } = layout.spec;
   const earlier = ghostLayout(layout);
   const [crossesLine, crossesGhost] = [createLineTest(layout), createLineTest(earlier)];
+  const neighbours = placer.taken.map((box) => ({
+    ...box,
+    x: box.x - WORD_GAP,
+    width: box.width + 2 * WORD_GAP,
+  }));
   const isBlocked = (area: Rect): boolean =>
+    neighbours.some((box) => overlaps(area, box)) ||
     crossesLine(padRect(area, CLEARANCE)) ||
     crossesGhost(area) ||
     crossesVertical(layout, [setting], padRect(area, RING_RADIUS));

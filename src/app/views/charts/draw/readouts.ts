@@ -13,7 +13,7 @@ const DOT_RADIUS = 5.5;
 /** Vertical offsets from the dot, in font sizes. */
 const OFFSETS = [0, -0.4, 0.4, -0.75, 0.75, -1.1, 1.1, -1.5, 1.5, -2, 2];
 /** Horizontal distances from the dot. A steep line needs the larger. */
-const DISTANCES = [9, -9, 16, -16];
+const DISTANCES = [9, -9, 16, -16, 24, -24];
 /** What a flaw of a place costs, in pixels of further distance from the dot. */
 const COST = { line: 60, ghost: 12, pastDot: 35, left: 2 };
 
