@@ -1,0 +1,152 @@
+/** What a visitor does, through the calls that the page's controls make. */
+import { least } from 'd3';
+import {
+  createSliderScale,
+  narrowRange,
+  SLIDER_POSITIONS,
+} from '../../../../src/app/common/store/sliderScale.ts';
+import { performAction } from '../../../../src/app/lessons/store/action.ts';
+import { removePin, sendToRun } from '../../../../src/app/playground/compare/store/pinning.ts';
+import { tryAction } from '../../../../src/app/playground/controls/store/tryAction.ts';
+import { findParameter } from '../../../../src/app/playground/store/document/parameters.ts';
+import { controlsOf, exampleOf } from '../../../../src/app/playground/store/document/presentation.ts';
+import { currentSettings } from '../../../../src/app/playground/store/state.ts';
+import { keepRun, showAlone, showSideBySide } from '../../../../src/app/playground/store/views.ts';
+import type { Random } from '../../../fuzz/random.ts';
+import { FRAME_RATES } from '../machine.ts';
+import type { VirtualBrowser } from '../virtualBrowser.ts';
+import type { Page } from './page.ts';
+
+const KEY_REPEAT_MS = 33;
+/** A slider stays within this many positions of the document's own value, since its far end can make runs costly. */
+const MAX_TRAVEL = 120;
+
+export interface Visit {
+  page: Page;
+  browser: VirtualBrowser;
+  random: Random;
+}
+
+/** Moves one of the main sliders, by `drawMove` positions in each interval. */
+async function moveSlider(
+  { page, browser, random }: Visit,
+  intervalMs: number,
+  drawMove: () => number,
+): Promise<void> {
+  const { controller } = page;
+  const { catalog, document, opened } = controller.state;
+  const sliders = controlsOf(catalog, document).flatMap((path) => {
+    const { param, value } = findParameter(catalog, currentSettings(controller.state), path) ?? {};
+    return param?.kind === 'number' ? { path, param, start: Number(value) } : [];
+  });
+  if (sliders.length === 0) return;
+  const { path, param, start } = random.pick(sliders);
+  const scale = createSliderScale(narrowRange(param, document.display?.sliderRanges?.[path], start));
+  const home = scale.positionOf(Number(findParameter(catalog, opened.scenario, path)?.value ?? start));
+  const duration = random.pick([100, 100, 100, 300, 300, 1500]);
+  const stops = document.display?.sliderStops?.[path];
+  // A slider beside a curve may only preview its values until it is released. Others apply each one.
+  const method = random.pick(['slide', 'setParameter'] as const);
+  let position = scale.positionOf(start);
+  let value = start;
+  for (let elapsed = 0; elapsed < duration; elapsed += intervalMs) {
+    position = Math.max(
+      0,
+      home - MAX_TRAVEL,
+      Math.min(SLIDER_POSITIONS, home + MAX_TRAVEL, position + drawMove()),
+    );
+    const next =
+      least(stops ?? [], (stop) => Math.abs(scale.positionOf(stop) - position)) ?? scale.valueAt(position);
+    if (next !== value) page.attempt(controller[method](path, next));
+    value = next;
+    await browser.loop.wait(intervalMs);
+  }
+  page.attempt(controller.release());
+  page.log.push(`  ${method} ${path} from ${start} to ${value} in ${duration} ms`);
+}
+
+const drag = (visit: Visit): Promise<void> =>
+  moveSlider(visit, 1000 / visit.browser.hertz, () => visit.random.below(81) - 40);
+
+const reset = ({ page }: Visit): void => page.attempt(page.controller.reset());
+
+export const actions = {
+  drag,
+  reset,
+  holdArrowKey(visit) {
+    const move = visit.random.pick([-10, 10]);
+    return moveSlider(visit, KEY_REPEAT_MS, () => move);
+  },
+  async holdStepKey({ page, browser, random }) {
+    const direction = random.pick([1, -1] as const);
+    for (let repeats = 1 + random.below(15); repeats > 0; repeats--) {
+      void page.controller.clock.step(direction);
+      await browser.loop.wait(KEY_REPEAT_MS);
+    }
+    if (random.chance(0.7)) page.controller.clock.play();
+  },
+  try({ page }) {
+    const { controller, tourStep } = page;
+    const suggested = exampleOf(controller.state.document)?.action;
+    if (tourStep?.playground && tourStep.action)
+      page.attempt(performAction(controller, tourStep.playground, tourStep.action));
+    else if (suggested) page.attempt(tryAction(controller, suggested));
+  },
+  crash({ page, random }) {
+    const { session, pinnedSessions, document } = page.controller.state;
+    const run = random.below(1 + document.pinned.length);
+    const shown = run === 0 ? session : pinnedSessions[run - 1];
+    if (shown)
+      page.attempt(sendToRun(page.controller, run, { do: 'crash', agent: random.below(shown.data.n) }));
+  },
+  undo: ({ page }) => page.controller.moveInHistory('undo'),
+  redo: ({ page }) => page.controller.moveInHistory('redo'),
+  playOrPause: ({ page }) => page.controller.clock.toggle(),
+  changeSpeed: ({ page, random }) => page.controller.clock.setSpeed(random.pick([0.25, 1, 4])),
+  async seek({ page: { controller }, browser, random }) {
+    let share = random.uniform();
+    for (let moves = random.pick([1, 10]); moves > 0; moves--) {
+      share = Math.max(0, Math.min(1, share + (random.uniform() - 0.5) / 10));
+      void controller.clock.seek(share * controller.state.horizon);
+      await browser.loop.wait(1000 / browser.hertz);
+    }
+  },
+  selectAgent: ({ page }) => page.controller.select({ kind: 'agent', agent: 0 }),
+  keepRun: ({ page }) => keepRun(page.controller),
+  removeRun: ({ page }) => removePin(page.controller, 0),
+  toggleSideBySide({ page: { controller } }) {
+    if (controller.state.document.view.main === 'compare') showAlone(controller);
+    else showSideBySide(controller);
+  },
+  async visitScalingTab(visit) {
+    const { page, browser, random } = visit;
+    const { main } = page.controller.state.document.view;
+    page.controller.setView({ main: 'scaling' });
+    await browser.loop.wait(random.below(300));
+    if (random.chance(0.5)) await drag(visit);
+    await browser.loop.wait(random.below(300));
+    page.controller.setView({ main });
+  },
+  async hidePage({ browser, random }) {
+    browser.isHidden = true;
+    await browser.loop.wait(random.pick([500, 4000, 70_000]));
+    browser.isHidden = false;
+  },
+  changeDisplay({ page, browser, random }) {
+    browser.hertz = random.pick(FRAME_RATES);
+    page.log.push(`  ${browser.hertz} Hz`);
+  },
+  /** The runs on screen show their worker's error, and the visitor resets them. Other workers must recover unaided. */
+  async loseWorker(visit) {
+    const { page, browser, random } = visit;
+    const worker = random.pick(browser.workers);
+    page.log.push(`  ${worker.role}`);
+    worker.fail();
+    await browser.loop.wait(random.below(1000));
+    if (worker.role === 'session') reset(visit);
+  },
+  changeTourStep({ page, random }) {
+    const index = page.tourSteps.findIndex((step) => step === page.tourStep) + random.pick([1, 1, -1]);
+    if (index in page.tourSteps) page.openTourStep(index);
+  },
+} satisfies Record<string, (visit: Visit) => Promise<void> | void>;

@@ -1,0 +1,104 @@
+/** Starts a page in a virtual browser, and checks what must hold once input stops. */
+import { afterAll, beforeAll, expect, vi } from 'vitest';
+import { Random } from '../../fuzz/random.ts';
+import { loadPage } from './loadPage.ts';
+import { type Machine, quickMachine } from './machine.ts';
+import type { actions, Visit } from './page/actions.ts';
+import { VirtualBrowser } from './virtualBrowser.ts';
+import { VirtualWorker } from './virtualWorker.ts';
+
+/** Virtual milliseconds after which the page counts as stuck, even on the slowest machine. */
+const PATIENCE_MS = 300_000;
+/** Virtual milliseconds in which a change reaches the components, and a compared run joins. */
+const REACTION_MS = 300;
+
+export type ActionName = keyof typeof actions;
+
+export function startVisit(
+  machine: Machine,
+  random: Random,
+): Visit & { act: (name: ActionName) => Promise<void> } {
+  // Delays have their own generator, so that a change in the number of messages leaves the actions as they were.
+  const browser = new VirtualBrowser(machine, new Random(random.below(2 ** 30)));
+  const code = loadPage(browser);
+  const visit = { browser, random, page: new code.Page() };
+  visit.page.log.push(JSON.stringify(machine));
+  async function act(name: ActionName): Promise<void> {
+    visit.page.log.push(
+      `${Math.round(browser.loop.now)} ms, playhead at ${visit.page.controller.clock.time.toFixed(3)} s: ${name}`,
+    );
+    await code.actions[name](visit);
+  }
+  return { ...visit, act };
+}
+
+export const explain = ({ page }: Visit, claim: string): string =>
+  `Expected that ${claim}, after:\n${page.log.join('\n')}\n`;
+
+export async function expectEventually(visit: Visit, claim: string, isMet: () => boolean): Promise<void> {
+  expect(await visit.browser.loop.waitUntil(isMet, PATIENCE_MS), explain(visit, claim)).toBe(true);
+}
+
+export const expectOpening = (visit: Visit): Promise<void> =>
+  expectEventually(visit, 'the document opens', () => visit.page.controller.state.session !== null);
+
+export async function expectPlayback(visit: Visit): Promise<void> {
+  const { controller } = visit.page;
+  const { clock } = controller;
+  await expectEventually(visit, 'every edit is applied', () => controller.state.edits.length === 0);
+  // Undo can return to the Scaling tab, where time stands still.
+  if (controller.state.document.view.main === 'scaling') controller.setView({ main: 'compare' });
+  await visit.browser.loop.wait(REACTION_MS);
+  await expectEventually(visit, 'every run on screen has a worker', () => {
+    const { session, pinnedSessions, document } = controller.state;
+    const compared =
+      document.view.main === 'compare' ? document.pinned.map((_, index) => pinnedSessions[index]) : [];
+    return [session, ...compared].every((run) => run && !run.hasLostWorker && clock.sources.includes(run));
+  });
+  const before = clock.time;
+  await expectEventually(visit, 'time advances, or the paused runs reach the playhead', () => {
+    const { playing, caughtUp } = clock.status.getState();
+    if (caughtUp !== null) return false;
+    return playing
+      ? clock.time !== before
+      : clock.sources.every(({ readyUntil }) => readyUntil === clock.time || readyUntil === Infinity);
+  });
+}
+
+async function expectFinalResults(visit: Visit): Promise<void> {
+  const { results } = visit.page;
+  await visit.browser.loop.wait(REACTION_MS);
+  await expectEventually(visit, 'the headline becomes final', () => results.headline.isFinal);
+  await expectEventually(
+    visit,
+    'the curve becomes final',
+    () => results.headline.isFinal && results.curve.isFinal,
+  );
+}
+
+export async function expectResultsOfFreshPage(visit: Visit): Promise<void> {
+  const { controller, results } = visit.page;
+  await expectFinalResults(visit);
+  await expectPlayback(visit);
+  // The settings depend on the playhead, so both pages are read at rest.
+  controller.store.setState({ isHolding: false });
+  controller.clock.pause();
+  await expectFinalResults(visit);
+  const { document, horizon } = controller.state;
+  const fresh = startVisit(quickMachine, visit.random);
+  fresh.page.log.unshift(...visit.page.log, 'open the document afresh');
+  fresh.page.open(structuredClone(document), { play: false, time: controller.clock.time });
+  await expectOpening(fresh);
+  // A single run is computed to the end of the timeline, which playback may have extended.
+  fresh.page.controller.store.setState({ horizon });
+  await expectFinalResults(fresh);
+  expect(results, explain(visit, 'a fresh page has the same results')).toEqual(fresh.page.results);
+}
+
+/** Call this once in each test file. */
+export function stubWorkerGlobals(): void {
+  beforeAll(() => {
+    for (const [name, value] of Object.entries(VirtualWorker.globals)) vi.stubGlobal(name, value);
+  });
+  afterAll(() => void vi.unstubAllGlobals());
+}

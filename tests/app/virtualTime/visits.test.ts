@@ -1,0 +1,101 @@
+/**
+ * Random visits to the Playground under a seeded virtual clock. `MURMURATION_SEEDS=1-500` runs a range of seeds, and
+ * `MURMURATION_SEEDS=17` repeats one.
+ */
+import { expect, it, onTestFinished } from 'vitest';
+import { Random } from '../../fuzz/random.ts';
+import { trialCount } from '../../helpers/sample.ts';
+import { drawMachine } from './machine.ts';
+import {
+  type ActionName,
+  expectOpening,
+  expectPlayback,
+  expectResultsOfFreshPage,
+  explain,
+  startVisit,
+  stubWorkerGlobals,
+} from './visit.ts';
+
+/** Examples whose runs are cheap, or whose points are shipped. */
+const EXAMPLES = [
+  'talk',
+  'two-phase-commit',
+  'paxos-duel',
+  'raft-figure-8',
+  'quorums',
+  'erasure-coding',
+  'swim',
+  'doctors',
+];
+const ACTIONS_PER_VISIT = 8;
+/** Every so many seeds, a visit takes the tour. */
+const TOUR_INTERVAL = 9;
+
+const commonActions: ActionName[] = [
+  'drag',
+  'drag',
+  'drag',
+  'holdArrowKey',
+  'holdStepKey',
+  'try',
+  'crash',
+  'seek',
+  'reset',
+  'playOrPause',
+  'changeSpeed',
+  'selectAgent',
+  'hidePage',
+  'changeDisplay',
+  'loseWorker',
+];
+const exampleActions: ActionName[] = [
+  ...commonActions,
+  'undo',
+  'undo',
+  'redo',
+  'keepRun',
+  'removeRun',
+  'toggleSideBySide',
+  'visitScalingTab',
+];
+const tourActions: ActionName[] = [
+  ...commonActions,
+  'try',
+  'try',
+  'changeTourStep',
+  'changeTourStep',
+  'changeTourStep',
+];
+
+function listSeeds(): number[] {
+  const range = process.env.MURMURATION_SEEDS ?? `1-${trialCount(2, 27)}`;
+  const [first, last = first] = range.split('-').map(Number);
+  if (!/^\d+(-\d+)?$/.test(range) || last < first)
+    throw new RangeError(`MURMURATION_SEEDS: "${range}"; expected a seed or a range, such as 1-500`);
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+}
+
+stubWorkerGlobals();
+
+it.each(listSeeds())('plays on and reaches the results of a fresh page: seed %i', async (seed) => {
+  const random = new Random(seed);
+  const visit = startVisit(drawMachine(random), random);
+  const { page, browser } = visit;
+  const { uncaught, noteUncaught } = page;
+  process.on('unhandledRejection', noteUncaught);
+  onTestFinished(() => void process.off('unhandledRejection', noteUncaught));
+
+  const isTour = seed % TOUR_INTERVAL === 0;
+  if (isTour) page.openTourStep(random.below(page.tourSteps.length));
+  else page.openExample(EXAMPLES[seed % EXAMPLES.length]);
+  await expectOpening(visit);
+  for (let count = 0; count < ACTIONS_PER_VISIT; count++) {
+    // A later action could end a stall, so some are checked at once. Others follow before the page has caught up.
+    if (random.chance(0.4)) await expectPlayback(visit);
+    await browser.loop.wait(random.pick([20, 100, 500]));
+    await visit.act(random.pick(isTour ? tourActions : exampleActions));
+  }
+  await expectPlayback(visit);
+  if (page.showsResults) await expectResultsOfFreshPage(visit);
+  expect(uncaught, explain(visit, 'no error is uncaught')).toEqual([]);
+});
