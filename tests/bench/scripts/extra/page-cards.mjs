@@ -1,6 +1,7 @@
 /**
  * The frame rate and opening time of the start page and every card. MURMURATION_BASELINE names the `dist` folder
  * of another build, whose openings alternate with ours. MURMURATION_EXAMPLES chooses some, by ids with commas between.
+ * MURMURATION_OPENINGS sets how often each is opened.
  */
 import { median } from 'd3';
 import { serve } from '../../../../src/node/server/serve.mjs';
@@ -9,7 +10,7 @@ import { openTimed } from '../../browser/movingPicture.mjs';
 
 /** @typedef {import('../../browser/harness.mjs').Bench} Bench */
 
-const OPENINGS = 3;
+const OPENINGS = Number(process.env.MURMURATION_OPENINGS ?? 3);
 const WARM_UP_MS = 1500;
 const LISTED = 5;
 
@@ -26,25 +27,39 @@ async function listCards(bench) {
   return [...new Set(ids)];
 }
 
+/** @param {import('playwright').Page} page */
+async function measureRate(page) {
+  await page.waitForTimeout(WARM_UP_MS);
+  return framesPerSecond(page, '.playground-view canvas');
+}
+
+/** @param {number[]} openings @param {number} rate */
+const describeTrials = (openings, rate) =>
+  `${openings.map((seconds) => seconds.toFixed(2)).join(', ')} s, ${rate.toFixed(0)} frames/s`;
+
 /** The baseline's time is NaN without a baseline. @param {string} id @param {Bench} bench @param {Bench} [baseline] */
 async function measureCard(id, bench, baseline) {
   const hash = `playground?example=${id}`;
   const [ours, theirs] = /** @type {number[][]} */ ([[], []]);
-  let rate = NaN;
+  let [rate, baselineRate] = [NaN, NaN];
   for (let opening = 0; opening < OPENINGS; opening++) {
     if (baseline) {
       const { page, seconds } = await openTimed(baseline, hash);
       theirs.push(seconds);
+      if (opening === 0) baselineRate = await measureRate(page);
       await page.close();
     }
     const { page, seconds } = await openTimed(bench, hash);
     ours.push(seconds);
-    if (opening === 0) {
-      await page.waitForTimeout(WARM_UP_MS);
-      rate = await framesPerSecond(page, '.playground-view canvas');
-    }
+    if (opening === 0) rate = await measureRate(page);
     await page.close();
   }
+  if (baseline)
+    printRow(
+      `Page: openings of ${id}`,
+      `${describeTrials(ours, rate)}; baseline ${describeTrials(theirs, baselineRate)}`,
+      '',
+    );
   const seconds = median(ours) ?? NaN;
   return { id, rate, seconds, ratio: seconds / (median(theirs) ?? NaN) };
 }
@@ -60,9 +75,10 @@ await withBrowser(async (bench) => {
   const folder = process.env.MURMURATION_BASELINE;
   const server = folder ? await serve({ folder }) : undefined;
   const baseline = server && { ...bench, address: server.address };
-  const shared = baseline ? await listCards(baseline) : [];
+  const chosen = process.env.MURMURATION_EXAMPLES?.split(',');
+  const shared = baseline ? (chosen ?? (await listCards(baseline))) : [];
   const cards = [];
-  for (const id of process.env.MURMURATION_EXAMPLES?.split(',') ?? (await listCards(bench)))
+  for (const id of chosen ?? (await listCards(bench)))
     cards.push(await measureCard(id, bench, shared.includes(id) ? baseline : undefined));
   await server?.close();
   const rates = summarize(cards, ({ rate }) => rate, 0, -1);
