@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { swapRuns } from '../../../src/app/playground/compare/store/pinning.ts';
+import { orderRuns } from '../../../src/app/playground/result/store/sentence.ts';
 import { locateDesigns, relabel } from '../../../src/app/playground/store/document/designs.ts';
 import { scenarioDifferences } from '../../../src/app/playground/store/document/differences.ts';
 import { followCommands } from '../../../src/app/playground/store/document/linkedRuns.ts';
@@ -50,8 +51,8 @@ it.each(examples)(
         const stops =
           document.display?.sliderStops?.[path] ?? otherValues({ ...example, document: start }, path);
         // On the way, the current run has the same value as each of the others.
-        const rivals = start.pinned.flatMap(
-          ({ scenario }) => findParameter(catalog, scenario, path)?.value ?? [],
+        const rivals = start.pinned.map(
+          ({ scenario }) => findParameter(catalog, scenario, path)?.value ?? value,
         );
         for (const change of param.live ? [tweak, setLive] : [tweak]) {
           let moved = start;
@@ -81,6 +82,7 @@ describe('three designs that have become the same', () => {
     const { document: opened, notices } = reopen(swapRuns(catalog, merged, 1));
     expect(notices).toEqual([]);
     expect(locateDesigns(opened)).toEqual([2, 1, 0]);
+    expect(orderRuns(catalog, opened)).toEqual([2, 1, 0]);
     expectSameRuns(restore(swapRuns(catalog, opened, 1)), document);
   });
 

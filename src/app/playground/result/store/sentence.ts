@@ -12,6 +12,7 @@ import { comparisonStatements, environmentStatements } from '../../../../content
 import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { changeTimes, countedNoun } from '../../charts/store/curves.ts';
 import { hasAssumedKinds } from '../../run/store/customWorkflow.ts';
+import { locateDesigns } from '../../store/document/designs.ts';
 import { changesBeyondControls } from '../../store/document/differences.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../../store/document/parameters.ts';
@@ -53,11 +54,10 @@ export function orderRuns(catalog: Catalog, document: PlaygroundDocument): numbe
   const order = findExampleRuns(catalog, document);
   const settings = runsOf(document).map((run) => settingsOf(catalog, run));
   // A run that the example itself has renamed is still one of its own.
-  const renamed = [...settings.keys()].filter(
-    (run) =>
-      !order.includes(run) && exampleOf(document)?.nameRun?.(settings[run], settings.toSpliced(run, 1)),
-  );
-  return order.map((run) => (run >= 0 ? run : (renamed.shift() ?? -1)));
+  const isRenamed = (run: number): boolean =>
+    run >= 0 && Boolean(exampleOf(document)?.nameRun?.(settings[run], settings.toSpliced(run, 1)));
+  const positions = locateDesigns(document);
+  return order.map((run, design) => (run < 0 && isRenamed(positions[design]) ? positions[design] : run));
 }
 
 /** The example's answer for the document's order of runs, as long as they are still those that it names. */
