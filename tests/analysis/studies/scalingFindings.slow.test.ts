@@ -13,6 +13,7 @@ import { matchFormula } from '../../../src/analysis/studies/scaling/formula.ts';
 import { predictByFormula, predictLevel } from '../../../src/analysis/studies/scaling/prediction.ts';
 import { deriveSample } from '../../../src/analysis/studies/scaling/quantity.ts';
 import { formatRoughly } from '../../../src/app/common/format.ts';
+import { describeLaw } from '../../../src/app/playground/scaling/draw/series.ts';
 import { explain } from '../../../src/app/playground/scaling/store/explanation.ts';
 
 const sizes = [1, 2, 4, 8, 16, 32, 64];
@@ -40,6 +41,9 @@ describe('the headline', () => {
     const peaked = curve('', (n) => (10 * n) / (1 + 0.01 * n * (n - 1)), { kind: 'rate' });
     expect(describeShape(peaked, subject)).toContain('peaks at 51 near 8 agents');
     expect(describeShape(peaked, { ...subject, isMeasured: true })).toContain('peaks at 53 near 10 agents');
+    const drawn = { ...peaked, colour: 'muted' } as const;
+    expect(describeLaw(drawn, subject).join()).not.toContain('peak');
+    expect(describeLaw(drawn, { ...subject, isMeasured: true }).join()).toContain('peak near 10 agents');
   });
 
   it.each([

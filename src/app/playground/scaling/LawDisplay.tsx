@@ -40,7 +40,11 @@ export function LawDisplay({ beside, parts, method, isBusy, ...chart }: LawDispl
       {curves.some(({ fit }) => fit) && (
         <ViewMenuItems>
           <MenuGroup label="Fitted laws" keywords="Amdahl, USL, exponent, parameters">
-            <LawTable curves={curves} format={subject.format} />
+            <LawTable
+              curves={curves}
+              format={subject.format}
+              formatSize={subject.parameter ? undefined : subject.formatSize}
+            />
           </MenuGroup>
         </ViewMenuItems>
       )}

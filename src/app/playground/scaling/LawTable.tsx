@@ -14,10 +14,12 @@ interface LawTableProps {
   curves: readonly ScalingCurve[];
   /** Writes a value with its unit. */
   format(value: number): string;
+  /** Given if the axis is a count, such as that of agents. */
+  formatSize?: (n: number) => string;
 }
 
 /** The best few laws of each curve with all their parameters. */
-export function LawTable({ curves, format }: LawTableProps): ReactNode {
+export function LawTable({ curves, format, formatSize }: LawTableProps): ReactNode {
   return (
     <div className="scaling-laws">
       {curves.map(
@@ -26,7 +28,10 @@ export function LawTable({ curves, format }: LawTableProps): ReactNode {
             <table key={curve.label}>
               <caption>
                 <strong>{curve.label}.</strong>{' '}
-                {[describeFit(curve, curve.fit), ...describeParameters(curve.fit, format)].join('; ')}.
+                {[describeFit(curve, curve.fit), ...describeParameters(curve.fit, format, formatSize)].join(
+                  '; ',
+                )}
+                .
               </caption>
               <thead>
                 <tr>

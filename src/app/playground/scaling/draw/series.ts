@@ -68,7 +68,10 @@ const geometricSteps = (from: number, to: number): number[] =>
   range(LINE_POINTS).map((i) => from * (to / from) ** (i / (LINE_POINTS - 1)));
 
 /** The name of a curve's formula or law, followed by its details. Empty if it has neither. */
-export function describeLaw(curve: ColouredCurve, { format, formatSize, parameter }: Subject): string[] {
+export function describeLaw(
+  curve: ColouredCurve,
+  { format, formatSize, parameter, isMeasured }: Subject,
+): string[] {
   const { fit, formula, explainsNoLaw } = curve;
   if (formula) {
     // The label is written for use within a sentence, so a leading "the" is dropped and the next word capitalized.
@@ -78,7 +81,9 @@ export function describeLaw(curve: ColouredCurve, { format, formatSize, paramete
   const law = clearLaw(curve);
   if (!fit || !law) return fit && explainsNoLaw ? [describeFit(curve, fit)] : [];
   if (parameter) return [PARAMETER_LAWS[law.law] ?? law.label];
-  return [describeVerdict(fit), ...describeParameters(fit, format, formatSize)];
+  // A simulated curve's peak is marked at its highest point, which the law's would contradict.
+  const stated = isMeasured ? fit : { ...fit, fits: [{ ...law, peak: undefined }] };
+  return [describeVerdict(fit), ...describeParameters(stated, format, formatSize)];
 }
 
 /** A curve's points with their intervals. They are joined directly if there is no law to draw. */
