@@ -28,7 +28,7 @@ test('the Overview follows its slider, fits a slide, and opens a system at that 
 
   await page.getByRole('link', { name: 'all need the same resource' }).press('Enter');
   await expect(lab.headline).toHaveText('Servers that share one lock');
-  await expect(page.getByRole('img', { name: /^Network of 48/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /of 48 waiting for the lock/ })).toBeVisible();
   await page.goBack();
   await expect(page.locator(systemsWith(48))).toHaveCount(6);
 });
@@ -50,6 +50,8 @@ test('the Overview shows what helps, and opens a remedy beside its system', asyn
 
   await page.getByRole('link', { name: 'all need the same resource' }).press('Enter');
   await expect(page.getByRole('slider', { name: 'Popular item’s share' })).toBeVisible();
+  await expect(page.locator('.playground-result')).toContainText('“Split lock” wins', { timeout: 40_000 });
+  await expect(page.getByRole('img', { name: /against Servers.*One lock is now .+ at 48/ })).toBeVisible();
   await page.goBack();
   await expect(helps).toBeChecked();
 });

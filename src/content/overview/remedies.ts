@@ -1,5 +1,6 @@
 /** What helps against each of the Overview's four limits, and at what price. */
 import type { Choice } from '../../engine/contract/scenario.ts';
+import type { DisplaySettings } from '../documents/display.ts';
 import type { ViewSettings } from '../documents/document.ts';
 import { handoffReview } from '../examples/teamSettings.ts';
 
@@ -21,7 +22,13 @@ export interface OverviewRemedy {
   runLabels: { before: string; after: string };
   /** What changes in the Playground's view. The control after Agents can make the remedy fail. */
   view: ViewSettings;
+  /** Replaces these fields of the system's. */
+  display: DisplaySettings;
 }
+
+const SHARE_STOPS = [0, 0.05, 0.1, 0.25, 0.5, 1];
+const DETECTION_STOPS = [0, 0.2, 0.4, 0.6, 0.8, 1];
+const FALSE_ALARM_STOPS = [0, 0.05, 0.1, 0.2, 0.3, 0.5];
 
 export type RemedyId = 'resource' | 'talk' | 'mistakes' | 'handoffs';
 
@@ -38,10 +45,17 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
         'Each request holds the lock of its item for a while. Make one item popular, and all wait for its lock again.',
       compared: 'environment',
       panel: 'Workers',
-      controls: ['agents', 'architecture.hotShare', 'architecture.locks', 'architecture.lockShare'],
+      controls: ['agents', 'architecture.hotShare', 'architecture.lockShare'],
       window: 1,
       pace: 0.2,
       duration: 12,
+    },
+    display: {
+      sliderStops: {
+        'architecture.hotShare': SHARE_STOPS,
+        'architecture.lockShare': [0.02, 0.05, 0.1, 0.2, 0.3, 0.5],
+      },
+      curveRanges: { throughput: [0, 500] },
     },
   },
   talk: {
@@ -60,11 +74,19 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
         'Agents tell everyone of each write, or pass batches to a few peers. Batches help only while an entry costs far less than a message.',
       compared: 'environment',
       panel: 'Workers',
-      charts: ['environment.throughput', 'architecture.staleness'],
-      controls: ['agents', 'architecture.entryShare', 'architecture.peers', 'architecture.coherency'],
+      charts: ['architecture.staleness'],
+      controls: ['agents', 'architecture.entryShare', 'architecture.coherency'],
       window: 1,
       pace: 0.2,
       duration: 12,
+    },
+    display: {
+      mainFigure: 'environment.throughput',
+      sliderStops: {
+        'architecture.entryShare': SHARE_STOPS,
+        'architecture.coherency': [0.001, 0.003, 0.005, 0.01, 0.015, 0.02],
+      },
+      curveRanges: { throughput: [0, 500] },
     },
   },
   mistakes: {
@@ -82,11 +104,16 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
         'The answers go to a vote, or to a checker with assumed rates. A checker that catches few mistakes adds little but cost.',
       compared: 'stage',
       charts: ['environment.success', 'environment.cost'],
-      controls: ['agents', 'architecture.testCatches', 'architecture.testAlarms', 'architecture.checkCost'],
+      controls: ['agents', 'architecture.testCatches', 'architecture.testAlarms'],
       start: 300,
       pace: 15,
       duration: 1500,
-      scaling: { tile: false },
+    },
+    display: {
+      sliderStops: {
+        'architecture.testCatches': DETECTION_STOPS,
+        'architecture.testAlarms': FALSE_ALARM_STOPS,
+      },
     },
   },
   handoffs: {
@@ -105,11 +132,15 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
         'Each agent rewrites the content. With review, the next one may send it back once. The review’s rates are assumed.',
       compared: 'environment',
       panel: 'Items',
-      charts: ['architecture.intact', 'environment.tokens'],
+      charts: ['environment.tokens'],
       controls: ['agents', 'architecture.catches', 'architecture.falseAlarms', 'architecture.handoffModel'],
       start: 1500,
       pace: 40,
       seeds: 6,
+    },
+    display: {
+      mainFigure: 'architecture.intact',
+      sliderStops: { 'architecture.catches': DETECTION_STOPS, 'architecture.falseAlarms': FALSE_ALARM_STOPS },
     },
   },
 };

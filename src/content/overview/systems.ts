@@ -1,11 +1,14 @@
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
+import type { DisplaySettings } from '../documents/display.ts';
 import type { PlaygroundDocument, ViewSettings } from '../documents/document.ts';
-import { relayScenario, teamNetwork } from '../examples/teamSettings.ts';
+import { handoffReview, relayScenario, teamNetwork } from '../examples/teamSettings.ts';
 import { type OverviewRemedy, remedies } from './remedies.ts';
 
 export const MAX_AGENTS = 48;
 export const DEFAULT_AGENTS = 16;
+/** The points of a system's curve in the Playground. */
+const AGENT_STOPS = [1, 2, 4, 8, 12, 16, 24, 32, MAX_AGENTS];
 
 export const trends = [
   { id: 'improves', heading: 'A system keeps improving when…' },
@@ -47,6 +50,8 @@ export interface OverviewSystem {
   picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'relay' | 'bundles';
   /** The picture plays from `start` at `pace`, and so does the Playground. */
   view: ViewSettings & { start: number; pace: number };
+  /** The Playground's words and axes, and the stops of its sliders other than Agents. */
+  display: DisplaySettings;
   /** Replaces `start` for the picture, which needs a shorter warm-up than the Playground's chart. */
   pictureStart?: number;
   /** Seconds of playback after which the picture starts again. */
@@ -58,8 +63,8 @@ export interface OverviewSystem {
 function servers(
   title: string,
   shared: Omit<Choice, 'id'>,
-  { pictureStart, pace }: { pictureStart: number; pace: number },
-): Pick<OverviewSystem, 'scenario' | 'measure' | 'view' | 'pictureStart' | 'replaySeconds'> {
+  { pictureStart, pace, axisLimit }: { pictureStart: number; pace: number; axisLimit: number },
+): Pick<OverviewSystem, 'scenario' | 'measure' | 'view' | 'display' | 'pictureStart' | 'replaySeconds'> {
   return {
     scenario: {
       title,
@@ -69,12 +74,28 @@ function servers(
     measure: { metric: 'environment.throughput', label: 'Requests per second', unit: '', seconds: 60 },
     view: {
       subject: 'architecture',
+      description: 'Servers answer requests. They may have to take turns at a lock, or update one another.',
+      main: 'environment',
+      panel: 'Workers',
       colour: 'lock',
       charts: ['environment.throughput'],
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
       start: 3,
       pace,
       duration: 6,
+    },
+    display: {
+      labels: {
+        agents: 'Servers',
+        'architecture.lockShare': 'Work under the lock',
+        'architecture.coherency': 'Cost of an update',
+      },
+      sliderStops: {
+        'architecture.lockShare': [0, 0.05, 0.1, 0.2, 0.3, 0.5],
+        'architecture.coherency': [0, 0.003, 0.005, 0.01, 0.015, 0.02],
+      },
+      curveRanges: { throughput: [0, axisLimit] },
+      slidersReplayFrom: 0,
     },
     pictureStart,
     replaySeconds: 120,
@@ -89,7 +110,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     cause: 'the work divides',
     describe: () => 'Servers that share nothing never wait for each other.',
     picture: 'lanes',
-    ...servers('Servers that share nothing', {}, { pictureStart: 0.03, pace: 0.05 }),
+    ...servers('Servers that share nothing', {}, { pictureStart: 0.03, pace: 0.05, axisLimit: 500 }),
   },
   {
     id: 'discoveries',
@@ -112,7 +133,6 @@ export const overviewSystems: readonly OverviewSystem[] = [
       seconds: 1000,
     },
     view: {
-      subject: 'learner',
       colour: 'choice',
       charts: ['environment.optimal'],
       controls: ['agents', 'learner.mixing', 'network.loss'],
@@ -120,6 +140,9 @@ export const overviewSystems: readonly OverviewSystem[] = [
       start: 5.4,
       pace: 0.8,
       duration: 100,
+    },
+    display: {
+      sliderStops: { 'learner.mixing': [0, 0.2, 0.4, 0.6, 0.8, 1], 'network.loss': [0, 0.2, 0.4, 0.6, 0.8] },
     },
     replaySeconds: 15,
   },
@@ -130,7 +153,11 @@ export const overviewSystems: readonly OverviewSystem[] = [
     cause: 'all need the same resource',
     describe: ({ plateau }) => `Beyond ${plateau} servers, each new one only waits for the lock.`,
     picture: 'lock',
-    ...servers('Servers that share one lock', { lockShare: 0.1 }, { pictureStart: 0.6, pace: 0.025 }),
+    ...servers(
+      'Servers that share one lock',
+      { lockShare: 0.1 },
+      { pictureStart: 0.6, pace: 0.025, axisLimit: 200 },
+    ),
   },
   {
     id: 'mistakes',
@@ -161,6 +188,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
       pace: 1.5,
       duration: 200,
     },
+    display: { curveRanges: { success: [0, 100] } },
     replaySeconds: 120,
   },
   {
@@ -170,7 +198,11 @@ export const overviewSystems: readonly OverviewSystem[] = [
     cause: 'everyone talks to everyone',
     describe: ({ peak }) => `Beyond ${peak} servers, updating all the others crowds out work.`,
     picture: 'updates',
-    ...servers('Servers that update one another', { coherency: 0.01 }, { pictureStart: 0.6, pace: 0.025 }),
+    ...servers(
+      'Servers that update one another',
+      { coherency: 0.01 },
+      { pictureStart: 0.6, pace: 0.025, axisLimit: 200 },
+    ),
   },
   {
     id: 'handoffs',
@@ -188,6 +220,12 @@ export const overviewSystems: readonly OverviewSystem[] = [
       // At the default size, it opens on typical pictures: 5 of 10 items arrive, and 7 with reviews.
       seed: 32,
       ...relayScenario,
+      // These rates matter only with the remedy, which then differs in nothing that its sliders set.
+      architecture: {
+        ...relayScenario.architecture,
+        catches: handoffReview.catches,
+        falseAlarms: handoffReview.falseAlarms,
+      },
     },
     measure: {
       metric: 'architecture.intact',
@@ -207,7 +245,10 @@ export const overviewSystems: readonly OverviewSystem[] = [
       start: 620,
       pace: 10,
       duration: 6000,
+      // Each run has 200 tasks.
+      scaling: { seeds: 3 },
     },
+    display: { curveRanges: { intact: [0, 100] } },
     replaySeconds: 120,
   },
 ];
@@ -222,7 +263,8 @@ export const documentAt = (system: OverviewSystem, agents: number): PlaygroundDo
   scenario: scenarioAt(system, agents),
   commands: [],
   pinned: [],
-  view: system.view,
+  view: { ...system.view, scaling: { tile: true, ...system.view.scaling } },
+  display: { ...system.display, sliderStops: { agents: AGENT_STOPS, ...system.display.sliderStops } },
 });
 
 function applyRemedy(system: OverviewSystem, remedy: OverviewRemedy): OverviewSystem {
@@ -233,6 +275,7 @@ function applyRemedy(system: OverviewSystem, remedy: OverviewRemedy): OverviewSy
     id: `${system.id}-remedied`,
     caveat: remedy.assumption,
     scenario: { ...scenario, title: remedy.question, architecture },
+    display: { ...system.display, ...remedy.display },
     picture: remedy.picture ?? system.picture,
     pictureStart: remedy.pictureStart ?? system.pictureStart,
   };
@@ -251,9 +294,10 @@ export function comparisonAt(system: OverviewSystem, agents: number): Playground
   const remedied = remediedSystems.get(system);
   if (!remedied || !system.remedy) return documentAt(system, agents);
   const { before, after } = system.remedy.runLabels;
+  const document = documentAt(remedied, agents);
   return {
-    ...documentAt(remedied, agents),
-    view: { ...system.view, ...system.remedy.view, main: 'compare' },
+    ...document,
+    view: { ...document.view, ...system.remedy.view, main: 'compare' },
     label: after,
     pinned: [{ label: before, linked: true, scenario: scenarioAt(system, agents), commands: [] }],
   };

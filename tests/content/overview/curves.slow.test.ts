@@ -65,7 +65,7 @@ describe.each(overviewSystems)('$cause', (system) => {
   it('opens in the Playground at the chosen size, without notices', () => {
     const { document, notices } = loadLink(encodeLink(documentAt(system, 23)));
     expect(document.scenario).toMatchObject({ ...system.scenario, agents: 23 });
-    expect(document.view).toEqual(system.view);
+    expect(document.view).toMatchObject(system.view);
     expect(notices).toEqual([]);
   });
 });

@@ -1,16 +1,17 @@
 /** Computes the finished runs behind a headline. The page and `npm run headlines` supply their own `Runner`. */
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
-import { plainText } from '../../../../content/examples/finding.ts';
+import { plainText, say } from '../../../../content/examples/finding.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import type { Measurement } from '../../../results/measurement.ts';
 import { changeTimes } from '../../charts/store/curves.ts';
 import { wordFinding } from '../../scaling/store/finding.ts';
+import { describeCurves } from '../../scaling/store/headline.ts';
 import { simulatedCurves } from '../../scaling/store/reading.ts';
-import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
+import { hasCurve, type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
 import type { Catalog } from '../../store/document/parameters.ts';
 import { applySettings, exampleOf } from '../../store/document/presentation.ts';
 import { answersForSettings, measurePoints, type StudyRunner } from './curvePoint.ts';
-import { type Headline, runsOf } from './request.ts';
+import { type Headline, runsOf, statesCurve } from './request.ts';
 import { type Results, resultsOfSeries } from './results.ts';
 import { describeStop, findAnswer, orderRuns, writeSentence } from './sentence.ts';
 import { findAction } from './standings.ts';
@@ -64,9 +65,13 @@ export async function stateThisRun(
   return { text, seeds: 1, ...(!text && findAction(catalog, document) && { isLive: true }) };
 }
 
-/** A card's finding, from the final results of its curves. */
+/** A card's finding, or another document's general sentence, from the final results of its curves. */
 export function stateFinding(setup: ScalingSetup, results: readonly Measurement[]): Headline | undefined {
-  const phrase = answersForSettings(setup) && wordFinding(setup, simulatedCurves(setup, results));
+  if (!answersForSettings(setup) || !hasCurve(setup)) return undefined;
+  const curves = simulatedCurves(setup, results);
+  const phrase = statesCurve(setup.document)
+    ? say`${describeCurves(setup, curves, curves[0]).headline}`
+    : wordFinding(setup, curves);
   return phrase ? { text: plainText(phrase), phrase, seeds: setup.seeds } : undefined;
 }
 
@@ -79,7 +84,7 @@ export async function stateSettings(
   const { catalog } = runner;
   const answer = findAnswer(catalog, document);
   if (exampleOf(document)?.answer.source === 'script') return undefined;
-  if (answer?.word) {
+  if (answer?.word || statesCurve(document)) {
     const setup = withFurtherValues(await runner.setUp(document));
     if (!answersForSettings(setup)) return undefined;
     const finding = stateFinding(setup, await runner.measure(scalingStudies(setup), 'curve'));

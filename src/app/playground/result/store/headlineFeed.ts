@@ -8,7 +8,7 @@ import { commandsWithout } from '../../store/document/differences.ts';
 import { isSameValue } from '../../store/document/parameters.ts';
 import { chartsOf, exampleOf, mainFigureOf } from '../../store/document/presentation.ts';
 import type { PlaygroundState } from '../../store/state.ts';
-import { hasDefaultSettings, type Headline, settle, withoutViewChoices } from './request.ts';
+import { hasDefaultSettings, type Headline, settle, statesCurve, withoutViewChoices } from './request.ts';
 
 const MAX_REMEMBERED = 100;
 const shippedHeadlines: Readonly<Partial<Record<string, Headline>>> = shipped;
@@ -23,6 +23,9 @@ export interface ShownHeadline {
 }
 
 const notKnown: ShownHeadline = { isStale: true };
+
+const readsCurves = (document: PlaygroundDocument): boolean =>
+  exampleOf(document)?.answer.word !== undefined || statesCurve(document);
 
 const isChanging = ({ draft, edits, dragged }: PlaygroundState): boolean =>
   dragged !== null || draft !== null || edits.some(({ values }) => values);
@@ -132,7 +135,7 @@ export class HeadlineFeed {
       this.shown = notKnown;
       this.listeners.notify();
     }
-    if (!this.finding && exampleOf(state.document)?.answer.word) void this.startFinding();
+    if (!this.finding && readsCurves(state.document)) void this.startFinding();
     const { document, settled } = this.readDocuments();
     // After an action such as a crash, the headline is about the run on screen, except during a drag.
     const found = settled || state.dragged ? this.finding?.headline : undefined;
@@ -159,7 +162,9 @@ export class HeadlineFeed {
     async function work(): Promise<Headline | undefined> {
       const { findEnvironmentStatement } = await import('./sentence.ts');
       // Further runs are worth their time only where there is a question to answer.
-      if (signal.aborted || (!exampleOf(document) && !findEnvironmentStatement(document))) return undefined;
+      const hasQuestion =
+        statesCurve(document) || (exampleOf(document) ?? findEnvironmentStatement(document));
+      if (signal.aborted || !hasQuestion) return undefined;
       return (await import('./pageRunner.ts')).computeHeadline(
         controller,
         { document, settled },
@@ -168,8 +173,8 @@ export class HeadlineFeed {
     }
     const headline = await controller.background.prioritize(work).catch(() => undefined);
     if (signal.aborted) return;
-    const { source = 'runs', word } = exampleOf(document)?.answer ?? {};
-    if (settled && headline && headline.seeds > 1 && source === 'runs' && !word)
+    const { source = 'runs' } = exampleOf(document)?.answer ?? {};
+    if (settled && headline && headline.seeds > 1 && source === 'runs' && !readsCurves(document))
       remembered.set(cacheKey(settled), headline);
     for (const old of [...remembered.keys()].slice(0, -MAX_REMEMBERED)) remembered.delete(old);
     this.show(headline, false);

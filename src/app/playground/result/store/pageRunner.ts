@@ -63,7 +63,8 @@ const experimentOf = (settings?: ScalingSettings): string =>
 
 /** Undefined if a point is missing, or if the user has changed the Scaling tab's experiment, which the headline ignores. */
 function readStoredFinding(scaling: ScalingSetup): Headline | undefined {
-  if (experimentOf(scaling.settings) !== experimentOf(scaling.original?.view.scaling)) return undefined;
+  const { settings, original } = scaling;
+  if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
   const setup = withFurtherValues(scaling);
   const results = scalingStudies(setup).map((study) => resultStore.read(study));
   return meanProgress(results) === 1 ? stateFinding(setup, results) : undefined;

@@ -30,10 +30,15 @@ export function ownCommands(document: PlaygroundDocument, { commands }: RunSpec 
   return commandsWithout(commands, original ? runsOf(original).flatMap((run) => run.commands) : []);
 }
 
+/** Whether the headline describes the scaling curve, since that leads the page and no example has words for it. */
+export const statesCurve = (document: PlaygroundDocument): boolean =>
+  document.display?.sliderStops !== undefined && !exampleOf(document);
+
 /** Leaves out how the user looks at the runs, which must not change the headline. */
 export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocument {
-  const { duration, charts, seeds } = document.view;
-  return { ...document, view: { ...(originalOf(document)?.view ?? { charts, seeds }), duration } };
+  const { duration, charts, seeds, scaling } = document.view;
+  const own = { charts, seeds, ...(statesCurve(document) && { scaling }) };
+  return { ...document, view: { ...(originalOf(document)?.view ?? own), duration } };
 }
 
 /** The document as if its runs had started with the values that the user set before the second `until`. */
