@@ -50,9 +50,14 @@ function wordChange({ designs: [split, whole], change }: Finding): Wording | und
 function explainWorkers({ designs: [split, whole], at }: Finding): Evidence {
   const [ofSplit, ofWhole] = [split, whole].map(({ now }) => Math.round(now.metric(WORKERS)));
   const monolith = named(whole, 'monolith');
-  const phrase = lacksMemory(whole)
-    ? say`A worker of the ${monolith} needs memory for every service, so fewer fit on a machine. On ${at} machines it ends up with ${ofWhole} workers, and ${named(split, 'microservices')} with ${ofSplit}.`
-    : say`The ${monolith} has enough memory, and each of its ${ofWhole} workers can run the busy service. ${named(split)} must leave some of their ${ofSplit} to the quiet ones.`;
+  const services = named(split, 'microservices');
+  const fewestMissed = Math.min(split.now.mean, whole.now.mean);
+  const workers = say`On ${at} machines, the ${monolith} ends up with ${ofWhole} workers, and ${services} with ${ofSplit}.`;
+  const lag = fewestMissed >= 1 && fewestMissed < OVERLOADED && ' Both miss requests while new copies start.';
+  const phrase =
+    lacksMemory(whole) && split.beats(whole)
+      ? say`A worker of the ${monolith} needs memory for every service, so fewer fit on a machine. ${workers}`
+      : say`${workers} All of the monolith’s can run the busy service, while microservices keep some for the quiet ones.${lag}`;
   return { phrase, metric: WORKERS };
 }
 

@@ -4,6 +4,7 @@ import { runStudy } from '../../../src/analysis/studies/runStudy.ts';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
 import { Thread } from '../../../src/analysis/studies/thread.ts';
 import { stateFinding } from '../../../src/app/playground/result/store/compute.ts';
+import { explainFinding } from '../../../src/app/playground/scaling/store/finding.ts';
 import { describeGhost, followGhost } from '../../../src/app/playground/scaling/store/ghost.ts';
 import { simulatedCurves } from '../../../src/app/playground/scaling/store/reading.ts';
 import { type ScalingSetup, scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
@@ -11,6 +12,7 @@ import { planTrack, readTrack } from '../../../src/app/playground/scaling/store/
 import { withShownControls } from '../../../src/app/playground/scaling/store/withControls.ts';
 import { splitStudy } from '../../../src/app/results/measurement.ts';
 import { ResultStore } from '../../../src/app/results/store.ts';
+import { plainText } from '../../../src/content/examples/finding.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { listCombinations, listPoints, readCurves } from '../../../src/node/generate/exampleCurves.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
@@ -228,4 +230,17 @@ it('sweeps a parameter over the range of its slider', async () => {
   const view = { ...document.view, scaling: { against: 'environment.spread' } };
   const { range } = await runnerFor(document).setUp({ ...document, view });
   expect([range.from, range.to]).toEqual(document.display?.sliderRanges?.['environment.spread']);
+});
+
+it.each<[string, ByPath, RegExp]>([
+  ['hot-service', {}, /needs memory for every service.* monolith ends up with 16 workers/],
+  ['hot-service', { 'architecture.machineMemory': 32 }, /^On 8 machines.* keep some for the quiet ones/],
+  ['doctors', {}, /five opinions, 5\d% are seen in time and 9\d% .* one opinion, it is 9\d% and 7\d%/],
+  ['hidden-picture', {}, /30 rounds with their neighbours, and only \d with everyone/],
+  ['hidden-picture', { agents: 8 }, /round by round\.$/],
+])('“Why?” on %s with %o gives the cause that applies', async (id, values, cause) => {
+  const { setup, resultsOf } = await open(id);
+  const moved = withShownControls(setup, values);
+  const evidence = explainFinding(moved, simulatedCurves(moved, resultsOf(moved)));
+  expect(plainText(evidence?.phrase ?? [])).toMatch(cause);
 });
