@@ -139,7 +139,9 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   const failing = curves
     .filter((curve) => curve.failing.length > 0)
     .map((curve) => ({ label: curve.label, points: curve.failing }));
-  const peak = (isBrief || isPlain) && show === 'value' ? findPeak(chosen, subject) : undefined;
+  const earlier = useGhost();
+  // Among ghosts, it would not be clear whose peak is named.
+  const peak = (isBrief || isPlain) && !earlier && show === 'value' ? findPeak(chosen, subject) : undefined;
   const recorded = drawn.map(({ label, variant: { along } }) =>
     isPlain && along.recorded ? { ...along.recorded, label: `${label}, real answers` } : along.recorded,
   );
@@ -147,9 +149,14 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   // "Simulated" says something only beside real data.
   const isAlone = curves.length === 1 && !ownCurve && recordedCount === 0;
   const styled = isAlone ? drawn.map((curve) => ({ ...curve, label: measure.label })) : drawn;
-  const ghost = chartGhost(useGhost(), drawn, ({ points }) => {
-    const convert = present(show, measure.kind, points[0]);
-    return { x: points.map(({ n }) => n), y: points.map(({ n, mean }) => convert(n, mean)) };
+  const ghost = chartGhost(earlier, drawn, (curve) => {
+    // The earlier curves reach as far as the slider, which can be further than this axis.
+    const { values } = scaling.axis;
+    const points = curve.points.filter(({ n }) => n >= values[0] && n <= values[values.length - 1]);
+    return {
+      x: points.map(({ n }) => n),
+      y: points.map(({ n, mean }) => present(show, measure.kind, points[0])(n, mean)),
+    };
   });
   const hasDots = hasStops && show === 'value';
   const dots = drawn.flatMap((curve) =>
@@ -188,7 +195,7 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
       reference={isPlain && recordedCount !== 1 ? undefined : referenceOf(chosen)}
       markers={listMarkers(scaling, chosen, isPlain ? [] : curves)}
       // A ring at the present setting would be taken for the peak, so the peak gets it.
-      selected={hasDots ? undefined : { curve: drawn.indexOf(chosen), n: peak?.n ?? currentX }}
+      selected={hasDots && !peak ? undefined : { curve: drawn.indexOf(chosen), n: peak?.n ?? currentX }}
       onSelect={select}
     />
   );

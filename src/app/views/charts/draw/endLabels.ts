@@ -166,10 +166,14 @@ function writeWithLeader(layout: ChartLayout, label: EndLabel, { placer, crosses
   const [text, endX, { endY }] = [label.rows.join(' '), label.x - END_LABEL_GAP, label];
   const style = { ...label.style, anchor: 'end' } as const;
   const rows = sort(range(plot.y, plot.y + plot.height, CLEARANCE), (y) => Math.abs(y - endY));
-  const places = cross(rows, [endX + textWidth(text, style) - SEARCH_STEP, endX + SEARCH_STEP], (y, x) => ({
-    x,
-    y,
-  }));
+  const places = cross(
+    rows,
+    [endX + textWidth(text, style) - SEARCH_STEP, endX + SEARCH_STEP, endX + LINE_GAP],
+    (y, x) => ({
+      x,
+      y,
+    }),
+  );
   const clear = places.find(({ x, y }) =>
     placer.fits(text, x, y, style, (area) => crossesLine(padRect(area, LINE_GAP))),
   );
