@@ -45,25 +45,30 @@ function describeObstacles(run: Settings, present: readonly Obstacle[]): Reason 
   };
 }
 
-function explain(run: Settings, obstacles: readonly Obstacle[]): Reason | undefined {
+/** `losesRounds` says that the run completes fewer rounds than with neighbours, as check bytes can cause in a small group. */
+function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = false): Reason | undefined {
   // The wording holds for the example's own controls.
   if (run.hasOtherSettings) return undefined;
   const agents = Number(run.setting('agents'));
   const links = run.setting('topology.links');
-  if (agents === 1 || links === 'none') return { text: 'alone, an agent has too few clues' };
+  if (agents === 1 || links === 'none') return { text: 'an agent on its own has too few clues' };
   const seen = agents * Number(run.setting('environment.clues'));
-  if (seen < PIXEL_COUNT) return { text: `${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels` };
   const [hasLiars, hasCrashes] = [LIARS, CRASHES].map((path) => run.setting(path) === true);
   // Crashes break no path where everyone is linked, and zero liars tell no lie.
   const isHarmless = ({ path, amount }: Obstacle): boolean =>
     (path === CRASHES && links === 'all') || (amount !== undefined && run.setting(amount.path) === 0);
   const present = obstacles.filter((one) => isSwitchedOn(run, one) && !isHarmless(one));
   const reason = describeObstacles(run, present);
+  // Lies spoil even the few pixels that a small group sees.
+  const isDeceived = present.some(({ path, remedy }) => path === LIARS && !isSwitchedOn(run, remedy));
+  if (seen < PIXEL_COUNT && !isDeceived)
+    return { text: `${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels` };
   if (reason && !reason.helps) return reason;
   const running = hasCrashes ? Math.ceil(agents / 2) : agents;
   if ((hasLiars || hasCrashes) && (seen * running) / agents / PIXEL_COUNT - 1 < FEW_SPARE_CLUES)
     return { text: `so small a group has few clues to spare for ${hasCrashes ? 'crashes' : 'liars'}` };
-  if (links === 'all' && agents >= CROWDED_AGENTS) return { text: 'sending to everyone takes so long' };
+  if (links === 'all' && (losesRounds || agents >= CROWDED_AGENTS))
+    return { text: 'sending so many messages takes too long' };
   return reason ?? { text: 'the agents pool their clues', helps: true };
 }
 
@@ -104,7 +109,9 @@ function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording 
   const { mean } = current.now;
   const isWhole = mean >= RECOGNIZABLE_MATCH;
   const part = mean < FAINT_MATCH ? 'misses' : 'finds only part of';
-  const { text, helps = false } = explain({ setting: current.setting, hasOtherSettings }, obstacles) ?? {};
+  const losesRounds = designs[0].beats(current) && current.now.metric(ROUNDS) < designs[0].now.metric(ROUNDS);
+  const { text, helps = false } =
+    explain({ setting: current.setting, hasOtherSettings }, obstacles, losesRounds) ?? {};
   const reason = text && `, ${isWhole === helps ? 'because' : 'although'} ${text}`;
   const subject = at === 1 ? 'One agent' : say`Sharing with ${nameSharing(current)}`;
   return say`${subject} ${isWhole ? 'finds' : part} the picture${reason}.${wordAlternative(finding)}`;

@@ -39,7 +39,7 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   await expect.poll(() => countOf(page)).toBeGreaterThan(40);
 
   await playground.click('Nobody');
-  await expect(page.getByText('alone, an agent has too few clues').first()).toBeVisible();
+  await expect(page.getByText('on its own has too few clues').first()).toBeVisible();
   await expect.poll(() => loadLink(page.url()).document.scenario.topology.links).toBe('none');
   await page.reload();
   await expect(playground.button('Nobody')).toHaveAttribute('aria-pressed', 'true');
