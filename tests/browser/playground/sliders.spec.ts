@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
+import { measurePlots } from './measures.ts';
 
 const MEMORY = 'Memory per machine';
 const whole = { ratio: 0.99 };
@@ -75,7 +76,9 @@ test('the curve stands above a learning curve of 200 px', async ({ playground, p
   const curve = (await curveOf(page).boundingBox())!;
   const learning = (await playground.chart('Match with the picture').locator('.viz-plot').boundingBox())!;
   expect(curve.y + curve.height).toBeLessThanOrEqual(learning.y);
-  expect(learning.height).toBeGreaterThanOrEqual(200);
+  await expect(page.locator('.viz-chart .x-axis')).toHaveCount(2);
+  const [first, second] = await page.evaluate(measurePlots);
+  expect(Math.min(first.height, second.height)).toBeGreaterThanOrEqual(200);
 });
 
 test('a phone shows the curve while a slider is dragged', async ({ playground, page }) => {
