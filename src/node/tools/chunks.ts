@@ -56,7 +56,13 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
     name: 'documents',
     test: anyOf(
       sources('content', 'examples/index', 'documents/exampleLink'),
-      sources('app/playground', 'context', 'charts/chartGoals', 'charts/store/curves', 'playback/useReplay'),
+      sources(
+        'app/playground',
+        'context',
+        'charts/chartGoals',
+        'charts/store/chartMetric',
+        'playback/useReplay',
+      ),
       sources('app/playground', 'controls/store/tryAction', 'run/store/customWorkflow'),
       sources('app/playground', 'files/store/editing', 'compare/store/pinning'),
       sources('app/playground/store', 'state', 'editorClient', 'programCatalog'),

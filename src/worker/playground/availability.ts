@@ -3,15 +3,11 @@
  * others.
  */
 import { exercisesProtocol, type FindModule, profileOf } from '../../engine/contract/profile.ts';
-import type { Scenario, SeveralFamily, SingleFamily } from '../../engine/contract/scenario.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
 import { unmetPrerequisite } from '../../engine/scenario/prerequisites.ts';
-
-export type Family = SingleFamily | SeveralFamily;
+import { type Family, isListFamily } from './family.ts';
 
 const MAX_FAULTS_AND_MITIGATIONS = 10;
-
-export const isListFamily = (family: string): family is SeveralFamily =>
-  family === 'faults' || family === 'remedies';
 
 /** Why a picker disables a module, or null if it can be chosen. An empty `id` stands for "None". */
 export function unavailableReason(

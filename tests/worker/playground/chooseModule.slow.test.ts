@@ -17,7 +17,8 @@ import {
   metricOfChart,
 } from '../../../src/app/playground/store/document/presentation.ts';
 import { describeAdjustments, reviseDocument } from '../../../src/app/playground/store/document/revise.ts';
-import { type Family, unavailableReason } from '../../../src/worker/playground/availability.ts';
+import type { Family } from '../../../src/worker/playground/family.ts';
+import { unavailableReason } from '../../../src/worker/playground/availability.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
 

@@ -1,7 +1,7 @@
 import { Plus, Settings2 } from 'lucide-react';
 import { type ReactNode, use, useEffect } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
-import { chartMetric } from './store/curves.ts';
+import { chartMetric } from './store/chartMetric.ts';
 import { agentChartId } from '../store/document/presentation.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';

@@ -2,15 +2,8 @@ import { type ReactNode, use, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
-import {
-  areComparable,
-  chartedTime,
-  chartMetric,
-  countedNoun,
-  curveUntil,
-  recentTimes,
-  timeAxis,
-} from './store/curves.ts';
+import { chartMetric, countedNoun } from './store/chartMetric.ts';
+import { areComparable, chartedTime, curveUntil, recentTimes, timeAxis } from './store/curves.ts';
 import { isStaged } from './store/frame.ts';
 import { isSameValue } from '../store/document/parameters.ts';
 import { describePrevious } from '../store/document/runLabels.ts';

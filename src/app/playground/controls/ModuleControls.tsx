@@ -11,12 +11,12 @@ import { whyProtocolIsFutile } from '../../../worker/playground/noEffect.ts';
 import { chooseModule, combineModule, isBlank, removeModule, showModule } from './store/choosing.ts';
 import { showError } from '../../common/store/errors.ts';
 import { groupModules, listingOf, separateReplacing } from './store/moduleMenu.ts';
+import { unavailableReason } from '../../../worker/playground/availability.ts';
 import {
   type Catalog,
   type Family,
   isListFamily,
   type ScenarioModule,
-  unavailableReason,
 } from '../store/document/parameters.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';

@@ -1,7 +1,7 @@
 /** The menus that add a chart, choose its metric, and set the window, smoothing, seeds and scales of the charts. */
 import type { ReactNode } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
-import { chartMetric, countedNoun } from '../charts/store/curves.ts';
+import { chartMetric, countedNoun } from '../charts/store/chartMetric.ts';
 import { modulesOf, ownerOf } from '../store/document/parameters.ts';
 import { agentChartId, RATE_PREFIX } from '../store/document/presentation.ts';
 import { defaultWindow } from '../../session/trailingWindow.ts';

@@ -2,7 +2,7 @@ import { type ReactNode, use, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { showError } from '../../common/store/errors.ts';
 import { capitalize, formatNumber } from '../../common/format.ts';
-import { countedNoun } from '../charts/store/curves.ts';
+import { countedNoun } from '../charts/store/chartMetric.ts';
 import { timelineNotes } from '../store/document/markers.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import { Lazy } from '../../common/Lazy.tsx';

@@ -1,5 +1,5 @@
 import { type ReactNode, use } from 'react';
-import { chartMetric, countedNoun } from '../charts/store/curves.ts';
+import { chartMetric, countedNoun } from '../charts/store/chartMetric.ts';
 import { hasAssumedKinds } from './store/customWorkflow.ts';
 import { exampleOfCharts, mainFigureOf } from '../store/document/presentation.ts';
 import type { Span } from '../../session/trailingWindow.ts';

@@ -13,6 +13,7 @@ import {
 } from '../../../session/trailingWindow.ts';
 import type { ChartAxis } from '../../../views/charts/draw/types.ts';
 import { metricOfChart, RATE_PREFIX } from '../../store/document/presentation.ts';
+import { chartMetric, quantityOf } from './chartMetric.ts';
 
 /** Rates are averaged over about this many windows per time axis. */
 const RATE_WINDOWS = 20;
@@ -57,22 +58,6 @@ export const changeTimes = (document: Pick<PlaygroundDocument, 'commands' | 'pin
     .map(({ time }) => time)
     .sort((a, b) => a - b);
 
-/** The metric that a chart shows, with the label and unit of its rate where the id asks for one. */
-export function chartMetric(metrics: readonly MetricInfo[], chart: string): MetricInfo | undefined {
-  const metric = metrics.find(({ id }) => id === metricOfChart(chart));
-  if (!metric || !chart.startsWith(RATE_PREFIX)) return metric;
-  return {
-    ...metric,
-    id: chart,
-    label: `${metric.label} per second`,
-    quantity: `${quantityOf(metric)} per second`,
-    unit: metric.unit && `${metric.unit}/s`,
-  };
-}
-
-/** What a counter on the x-axis counts, in the singular. A round in which each learner acts once is a step. */
-export const countedNoun = ({ axis, axisNoun }: MetricInfo): string | undefined => axisNoun ?? axis;
-
 /** Charts cover a quarter, half or all of the timeline, so that early data fill them. */
 export const chartedTime = (time: number, horizon: number): number =>
   [horizon / 4, horizon / 2].find((limit) => time <= limit) ?? horizon;
@@ -88,8 +73,6 @@ export function timeAxis(time: number, horizon: number, zoom?: readonly [number,
   if (zoom) return { label: 'Time', unit: 's', domain: zoom };
   return { label: 'Time', unit: 's', domain: [0, chartedTime(time, horizon)], magnitude: horizon };
 }
-
-const quantityOf = ({ label, quantity = label }: MetricInfo): string => quantity;
 
 /** Whether two metrics measure one quantity for different groups, as "Trust (honest)" and "Trust (untrustworthy)" do. */
 export const areComparable = (a: MetricInfo, b: MetricInfo): boolean =>

@@ -6,7 +6,8 @@ import { sum } from 'd3';
 import type { Hue } from '../../../../engine/contract/frame.ts';
 import type { Breakdown } from '../../../../engine/contract/scaling.ts';
 import { readSeed, shareInterval } from '../../result/store/figure.ts';
-import { chartMetric, type CurveOptions, curveOf } from '../../charts/store/curves.ts';
+import { chartMetric } from '../../charts/store/chartMetric.ts';
+import { type CurveOptions, curveOf } from '../../charts/store/curves.ts';
 import { defaultWindow, type SampledRun } from '../../../session/trailingWindow.ts';
 import { describeSpan } from '../../../views/charts/draw/span.ts';
 

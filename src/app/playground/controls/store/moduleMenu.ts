@@ -11,13 +11,8 @@ import { DEFAULT_ENVIRONMENT, type Demo } from '../../../../engine/contract/demo
 import { type Listing, type ModuleTopic, moduleTopics } from '../../../../engine/contract/listing.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { fitsSystem } from '../../../../worker/playground/fit.ts';
-import {
-  type Catalog,
-  type Family,
-  isListFamily,
-  sortedModules,
-  unavailableReason,
-} from '../../store/document/parameters.ts';
+import { unavailableReason } from '../../../../worker/playground/availability.ts';
+import { type Catalog, type Family, isListFamily, sortedModules } from '../../store/document/parameters.ts';
 import { findDemo, subjectOf } from '../../store/document/presentation.ts';
 
 export interface MenuGroup {

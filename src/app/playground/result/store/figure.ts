@@ -9,7 +9,8 @@ import {
   type TrailingWindow,
   trailingWindow,
 } from '../../../session/trailingWindow.ts';
-import { chartMetric, MIN_SEED_SHARE, rateOf } from '../../charts/store/curves.ts';
+import { chartMetric } from '../../charts/store/chartMetric.ts';
+import { MIN_SEED_SHARE, rateOf } from '../../charts/store/curves.ts';
 import { metricOfChart, RATE_PREFIX } from '../../store/document/presentation.ts';
 
 /** The noise of one run's mean is estimated from this many consecutive parts of its window. */

@@ -3,7 +3,8 @@ import { bisectRight } from 'd3';
 import type { Reading } from '../../../../content/examples/answer.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { seriesOf } from '../../../session/series.ts';
-import { chartMetric, curveOf } from '../../charts/store/curves.ts';
+import { chartMetric } from '../../charts/store/chartMetric.ts';
+import { curveOf } from '../../charts/store/curves.ts';
 import { metricOfChart, RATE_PREFIX } from '../../store/document/presentation.ts';
 import { combineReadings, type Figure, missingFigure, readSeed } from './figure.ts';
 

@@ -10,7 +10,8 @@ import type { Answer, Reading, ResultStatement } from '../../../../content/examp
 import { relationOf } from '../../../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../../../content/examples/results.ts';
 import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
-import { changeTimes, countedNoun } from '../../charts/store/curves.ts';
+import { countedNoun } from '../../charts/store/chartMetric.ts';
+import { changeTimes } from '../../charts/store/curves.ts';
 import { hasAssumedKinds } from '../../run/store/customWorkflow.ts';
 import { locateDesigns } from '../../store/document/designs.ts';
 import { changesBeyondControls } from '../../store/document/differences.ts';

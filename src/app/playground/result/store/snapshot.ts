@@ -7,7 +7,8 @@ import type { PlaygroundDocument } from '../../../../content/documents/document.
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { defaultWindow } from '../../../session/trailingWindow.ts';
-import { changeTimes, chartMetric } from '../../charts/store/curves.ts';
+import { chartMetric } from '../../charts/store/chartMetric.ts';
+import { changeTimes } from '../../charts/store/curves.ts';
 import { chartOfRun } from '../../store/document/presentation.ts';
 import { type Figure, measureFigure, missingFigure, type SeedSource } from './figure.ts';
 

@@ -12,9 +12,9 @@ import {
 import { integer, type Param, type Value } from '../../../../engine/contract/params.ts';
 import { type FindModule, profileOf } from '../../../../engine/contract/profile.ts';
 import type { Choice, Scenario, SingleFamily } from '../../../../engine/contract/scenario.ts';
-import { type Family, isListFamily } from '../../../../worker/playground/availability.ts';
+import { type Family, isListFamily } from '../../../../worker/playground/family.ts';
 
-export { type Family, isListFamily, unavailableReason } from '../../../../worker/playground/availability.ts';
+export { type Family, isListFamily } from '../../../../worker/playground/family.ts';
 
 export type Catalog = readonly FamilyDescription[];
 
