@@ -115,3 +115,15 @@ it.each([
   const withArea = shades.filter(({ d }) => new Set(d.slice(1).split('L')).size > SIZES.length);
   expect(withArea.map(({ fill }) => fill)).toEqual([colour]);
 });
+
+it.each([200, 260, 320, 500])('a line that leaves the top on its way to %d is named beside it', (end) => {
+  const means = [
+    [0, end / 2, end],
+    [1, 2, 3],
+  ];
+  const { x } = layOut(means);
+  const name = draw(means, {}, 0).texts.find(({ text }) => text === 'Design 0');
+  const exit = x.scale(4 + (8 * 100) / end);
+  // The name's x is its right end.
+  expect(name?.x).toBeLessThan(exit + 100);
+});

@@ -124,7 +124,10 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   const endingAtLine = listPointsAlong(layout, label.series);
   // Under a rising line, there is room only for a name that starts at the line.
   // Beside a steep line, such as one that leaves the chart, there is room only at its right.
-  const rightOfLine = sampleLine(layout, label.series).map(({ x, y }) => ({ x: x + SEARCH_STEP, y }));
+  const rightOfLine = cross([1, 2], sampleLine(layout, label.series), (steps, { x, y }) => ({
+    x: x + steps * SEARCH_STEP,
+    y,
+  }));
   const width = textWidth(text, style);
   const startingAtLine = [...endingAtLine, ...rightOfLine].map(({ x, y }) => ({ x: x + width, y }));
 
