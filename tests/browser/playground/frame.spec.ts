@@ -51,7 +51,7 @@ test('after a change, the old curve stays as a ghost until the new one arrives',
     page.waitForFunction(() =>
       document.querySelector('.playground-tile[data-outdated=true]')?.textContent.includes('Before'),
     ),
-    playground.type('Packet loss', '1'),
+    playground.type('Degree', '4'),
   ]);
   await expect(curve).toHaveAttribute('data-outdated', 'false', { timeout: 30_000 });
 });

@@ -92,11 +92,9 @@ function toExportableFigure(
   const layout = layOutChart({ ...props, playhead: undefined, xPrompt: undefined }, size);
   const axesNote = props.caption ? '' : `${props.y.label} against ${props.x.label}.`;
   const smoothingNote = smoothing > 1 ? ` Moving average of ${smoothing} samples.` : '';
-  const lacksGhostKey = layout.ghosts.length > 0 && layout.hasTitleInMargin;
-  const ghostNote = lacksGhostKey ? ` ${props.ghost?.label} (pale lines).` : '';
   return {
     title: props.subtitle ? `${title}, ${props.subtitle}` : title,
-    caption: axesNote + smoothingNote + ghostNote,
+    caption: axesNote + smoothingNote,
     palette,
     legend: chartLegend(layout, palette, !layout.hasDirectLabels),
     size,

@@ -10,7 +10,9 @@ import type { ChartPoint, ChartSeries, ChartSpec, GhostLine } from './types.ts';
 export const X_AXIS_HEIGHT = 37;
 /** The height of an x-axis whose title follows its ticks in their row. */
 const TICK_ROW_HEIGHT = 23;
-/** Between the plot and such a title: half a tick's label, and a space. */
+/** A lower chart gives up the row for its `xPrompt`, unless a ghost's key needs it. */
+const MIN_PROMPT_HEIGHT = 130;
+/** Between the plot and a title in the ticks' row: half a tick's label, and a space. */
 const X_TITLE_GAP = 24;
 export const DIRECT_LABEL_FONT = { size: 13, bold: true };
 /** Room between the plot and a direct label, for the leader line. */
@@ -145,7 +147,9 @@ function planRightMargin(spec: ChartSpec, xTitle: string, { width, height }: Siz
 
   // Names that stand inside the plot need all of its width.
   const hasNamesInPlot = isAtEnds && !hasNames;
-  const hasXTitle = spec.labels === 'ends' && !hasNamesInPlot && titleFits;
+  const needsTitleRow =
+    spec.ghost !== undefined || (spec.xPrompt !== undefined && height >= MIN_PROMPT_HEIGHT);
+  const hasXTitle = spec.labels === 'ends' && !needsTitleRow && !hasNamesInPlot && titleFits;
   // Text in a scaled SVG can be a few pixels wider than the canvas measures it.
   const marginWidth = Math.max(hasNames ? namesWidth + 5 : 0, hasXTitle ? titleWidth + 2 : 0);
   return { names, hasNames, hasXTitle, width: marginWidth };
