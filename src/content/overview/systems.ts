@@ -245,8 +245,6 @@ export const overviewSystems: readonly OverviewSystem[] = [
       start: 620,
       pace: 10,
       duration: 6000,
-      // Each run has 200 tasks.
-      scaling: { seeds: 3 },
     },
     display: { curveRanges: { intact: [0, 100] } },
     replaySeconds: 120,
