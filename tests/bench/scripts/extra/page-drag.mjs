@@ -82,6 +82,9 @@ async function timeAnswer(page, type, act) {
 async function waitUntilPlaying(page) {
   await page.locator(`${CURVE}[aria-busy="false"]`).first().waitFor();
   await page.locator('[data-ahead]').waitFor({ state: 'detached' });
+  // A changed example stops at the end of its timeline.
+  const play = page.getByRole('button', { name: /^(Play|Replay)$/ });
+  if (await play.isVisible()) await play.click();
   await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
 }
 
