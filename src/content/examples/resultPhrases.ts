@@ -112,7 +112,10 @@ export function nearHighest<Point extends { value: number }>(
   isPercent: boolean,
 ): Point[] {
   const highest = Math.max(...points.map(({ value }) => value));
-  return points.filter(({ value }) => highest - value <= defaultMargin(highest, highest, isPercent));
+  // Stored points are rounded, which must not push a gap of exactly the margin beyond it.
+  return points.filter(
+    ({ value }) => Number((highest - value).toPrecision(4)) <= defaultMargin(highest, highest, isPercent),
+  );
 }
 
 /** The values of the curve's axis whose result is near its highest, and the axis's last value. */

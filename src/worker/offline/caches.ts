@@ -45,7 +45,7 @@ export const fetchCacheFirst = async (request: Request): Promise<Response> =>
   (await matchCached(request)) ?? fetch(request);
 
 /** How long the server has to deliver a file that is also in the cache. */
-const NETWORK_TIMEOUT_MS = 1500;
+const NETWORK_TIMEOUT_MS = 1000;
 /** For this long after a timeout, a page's files come straight from the cache, so that their waits do not add up. */
 const BACKOFF_MS = 10_000;
 

@@ -41,7 +41,7 @@ it('tells the commands of a switch from manual actions', () => {
 });
 
 it.each<[Record<string, Value>, string]>([
-  [{ agents: 1, ...liars }, 'Alone'],
+  [{ agents: 1, ...liars }, 'on its own'],
   [{ agents: 4 }, 'only 28 of the 49'],
   [liars, 'spreads lies'],
   [reconnected, 'link up across the gaps'],

@@ -1,19 +1,14 @@
-/** The README's animation: the start page learns its picture, is deceived by liars, and recovers. */
+/** The README's animation: a slider bends the curve of `hot-service`, and the winner changes. */
 import { writeFile } from 'node:fs/promises';
-import { defaultExample } from '../../../content/examples/index.ts';
 import { Driver } from './driver.ts';
 import { captureWebp, type Shot, waitUntilIdle } from './capture.ts';
 
 const CLIP = { x: 0, y: 48, width: 1280, height: 672, scale: 0.625 };
-const QUALITY = 45;
-const FRAME_MS = 300;
-/** Not a whole number of rounds, so that the messages move from frame to frame. */
-const FRAME_SECONDS = 2.1;
-const SCENES = [
-  { frames: 14 },
-  { frames: 10, switchesOn: 'Liars' },
-  { frames: 14, switchesOn: 'Drop outliers' },
-];
+const QUALITY = 70;
+const FRAME_MS = 700;
+const SLIDER = 'Memory per machine';
+/** The stops by which the slider moves before each frame: to its top, to its bottom, and back. */
+const MOVES = [0, 0, 1, 1, 1, 1, 0, 0, -1, -1, -1, -1, -1, -1, 0, 1];
 
 const littleEndian = (size: number, ...values: number[]): Buffer =>
   Buffer.from(values.flatMap((value) => Array.from({ length: size }, (_, i) => (value >> (8 * i)) & 255)));
@@ -51,18 +46,15 @@ export const animationShot: Shot = {
   group: 'manual',
   async take(page, address) {
     const playground = new Driver(page, address);
-    const { duration = 1 } = defaultExample.document.view;
     const stills: Buffer[] = [];
-    await playground.open();
-    for (const { frames, switchesOn } of SCENES) {
-      if (switchesOn) await page.getByRole('switch', { name: switchesOn }).check();
-      await page.mouse.move(0, 0);
-      for (let frame = 0; frame < frames; frame++) {
-        await playground.seek(Number((((stills.length + 1) * FRAME_SECONDS) / duration).toFixed(3)));
-        await page.evaluate(() => document.querySelector<HTMLElement>(':focus')?.blur());
-        await waitUntilIdle(page);
-        stills.push(await captureWebp(page, CLIP, QUALITY));
-      }
+    await playground.openExample('hot-service');
+    const slider = page.getByRole('slider', { name: SLIDER });
+    for (const move of MOVES) {
+      if (move !== 0) await slider.press(move > 0 ? 'ArrowRight' : 'ArrowLeft');
+      await slider.blur();
+      await playground.settle();
+      await waitUntilIdle(page);
+      stills.push(await captureWebp(page, CLIP, QUALITY));
     }
     await writeFile(
       new URL('../../../../public/docs/images/animation.webp', import.meta.url),

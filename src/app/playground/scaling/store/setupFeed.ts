@@ -7,6 +7,7 @@ import { resultStore } from '../../../results/workers.ts';
 import { Listeners } from '../../../session/listeners.ts';
 import { runsOf, withStartingValues } from '../../result/store/request.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
+import { scenarioDifferences } from '../../store/document/differences.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
 import { initialHorizon } from '../../store/document/presentation.ts';
 import type { PlaygroundState } from '../../store/state.ts';
@@ -40,10 +41,10 @@ const measuredDocument = ({ document, appliedCommands }: PlaygroundState): Playg
 const pendingValues = ({ edits, dragged }: PlaygroundState): ByPath =>
   Object.assign({}, ...edits.map(({ values }) => values), dragged && { [dragged.path]: dragged.value });
 
-/** Everything that decides which points are simulated. */
+/** Everything besides the runs that decides which points are simulated. */
 const experimentKey = (catalog: ScalingSetup['catalog'], document: PlaygroundDocument): string =>
   cacheKey([
-    runsOf(document).map(({ scenario }) => scenario),
+    document.pinned.length,
     scalingSettingsOf(document),
     document.view.duration,
     costChartOf(catalog, document),
@@ -59,7 +60,13 @@ function carryOver(planned: ScalingSetup, document: PlaygroundDocument): Scaling
     return value === undefined ? [] : [[path, value] as const];
   });
   const moved = withShownControls(planned, Object.fromEntries(values));
-  return experimentKey(catalog, moved.document) === experimentKey(catalog, document) ? moved : undefined;
+  const isSame =
+    experimentKey(catalog, moved.document) === experimentKey(catalog, document) &&
+    runsOf(document).every(
+      ({ scenario }, i) =>
+        scenarioDifferences(catalog, scenario, runsOf(moved.document)[i].scenario).length === 0,
+    );
+  return isSame ? moved : undefined;
 }
 
 const isFinished = (setup: ScalingSetup): boolean =>

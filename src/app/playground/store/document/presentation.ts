@@ -23,6 +23,7 @@ import {
   isSameValue,
   modulesOf,
   type Parameter,
+  ownerOf,
   parametersOf,
   type ScenarioModule,
   withValue,
@@ -189,6 +190,14 @@ const describeFamily = (
 ): ScenarioModule['description'] | undefined =>
   modulesOf(catalog, scenario).find(({ path }) => path === family)?.description;
 
+/** A file of an earlier release may lack the parameter that Try sets, and then gets no Try. */
+function withUsableAction(catalog: Catalog, scenario: Scenario, example: Example): Heading {
+  const isUsable = Object.keys(example.action?.set ?? {}).every(
+    (path) => !ownerOf(path) || findParameter(catalog, scenario, path),
+  );
+  return isUsable ? example : { ...example, suggestion: undefined, action: undefined };
+}
+
 /** The example's own heading while its compared runs are intact, or else one made from the scenario's modules. */
 export function headingOf(catalog: Catalog, document: PlaygroundDocument): Heading {
   const { scenario, view } = document;
@@ -198,13 +207,14 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
       description: 'Measured data, with the scaling law that fits it best.',
     };
   const example = exampleOf(document);
-  if (example && !findExampleRuns(catalog, document).includes(-1)) return example;
-  if (example && keepsContrast(catalog, document, example.document)) return example;
-  if (example && hasEqualRuns(catalog, [document, ...document.pinned]))
-    return { ...example, description: 'Two of the compared runs now have the same settings.' };
+  const heading = example && withUsableAction(catalog, scenario, example);
+  if (heading && !findExampleRuns(catalog, document).includes(-1)) return heading;
+  if (heading && keepsContrast(catalog, document, example.document)) return heading;
+  if (heading && hasEqualRuns(catalog, [document, ...document.pinned]))
+    return { ...heading, description: 'Two of the compared runs now have the same settings.' };
   const description = describeFamily(catalog, scenario, shownFamily(document))?.summary ?? '';
   // An example's description says how its runs differ, which an edit can make false.
-  if (example) return { ...example, description };
+  if (heading) return { ...heading, description };
   if (scenario.title === undefined) return { title: titleFromModules(catalog, document), description };
   return { title: scenario.title, description: view.description ?? description };
 }

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { headingOf } from '../../../src/app/playground/store/document/presentation.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { catalog, findExample } from './tweaks.ts';
+
+it('offers every example’s Try', () => {
+  for (const { id, document, action } of examples)
+    expect(headingOf(catalog, document).action, id).toBe(action);
+});
+
+it('offers no Try for a parameter that an earlier file lacks', () => {
+  const { document, question } = findExample('manufacturing');
+  const earlier = { ...document, scenario: { ...document.scenario, faults: [] } };
+  expect(headingOf(catalog, earlier)).toMatchObject({ question, suggestion: undefined, action: undefined });
+});
