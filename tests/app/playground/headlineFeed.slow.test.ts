@@ -135,9 +135,9 @@ it('gives a slow machine the same headline later, and shows its progress', async
 
 it('states this run if further seeds would be too much work', async () => {
   const { controller, settled, finish } = await watch('raft');
-  finish.mockImplementationOnce(async (run, seconds, signal, maxWork = 0) => ({
+  finish.mockImplementationOnce(async (run, seconds, signal) => ({
     ...(await controller.background.finish(run, seconds, signal)),
-    work: maxWork + 1,
+    work: 1e9,
   }));
   await controller.setParameter('agents', 3);
   expect((await settled())?.text).toMatch(/^By the end of this run, /);

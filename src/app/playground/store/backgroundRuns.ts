@@ -129,12 +129,12 @@ export class BackgroundRuns {
     return result;
   }
 
-  /** Computes a run up to `seconds`, or until its work exceeds `maxWork`. A chart that needs the same run shares it. */
+  /** Computes a run up to `seconds`, or until `goesOn` is false. A chart that needs the same run shares it. */
   async finish(
     spec: RunSpec,
     seconds: number,
     signal: AbortSignal,
-    maxWork = Infinity,
+    goesOn?: (partial: MetricSeries) => boolean,
   ): Promise<MetricSeries> {
     signal.throwIfAborted();
     const job = this.jobs.get(keyOf(spec));
@@ -147,11 +147,11 @@ export class BackgroundRuns {
     try {
       return await new Promise((resolve, reject) => {
         signal.addEventListener('abort', () => reject(signal.reason));
-        const goOn = (partial: MetricSeries): Promise<void> => {
-          if ((partial.work ?? 0) > maxWork) resolve(partial);
+        const onSlice = (partial: MetricSeries): Promise<void> => {
+          if (goesOn?.(partial) === false) resolve(partial);
           return this.waitForTurn();
         };
-        simulation.extend(seconds, goOn).then(resolve, (error: unknown) => {
+        simulation.extend(seconds, onSlice).then(resolve, (error: unknown) => {
           // A simulation that has failed once fails for good.
           if (job?.simulation === simulation) job.simulation = undefined;
           reject(error);

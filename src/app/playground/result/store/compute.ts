@@ -18,13 +18,13 @@ import { findAction } from './standings.ts';
 
 const MIN_SEEDS = 6;
 /** The events and steps of all runs behind one headline. A limit in seconds would make its words depend on the machine. */
-const MAX_WORK = 60_000_000;
+const MAX_WORK = 150_000_000;
 
 export interface Runner extends StudyRunner {
   catalog: Catalog;
-  /** It may stop early once the run's work exceeds `maxWork`. */
-  finish(run: RunSpec, seconds: number, maxWork: number): Promise<MetricSeries>;
-  /** Takes the share of the runs that have finished. */
+  /** It may stop early, at a partial result for which `goesOn` is false. */
+  finish(run: RunSpec, seconds: number, goesOn: (partial: MetricSeries) => boolean): Promise<MetricSeries>;
+  /** Takes the share of the simulated time that is done. */
   report?(progress: number): void;
 }
 
@@ -37,13 +37,16 @@ async function finishRuns(
 ): Promise<Results[] | undefined> {
   const count = seeds * runs.length;
   const finished = runs.map((): MetricSeries[] => []);
+  function goesOn({ work = 0, seconds: reached }: MetricSeries): boolean {
+    runner.report?.((finished.flat().length + reached / seconds) / count);
+    return work <= MAX_WORK / count;
+  }
   for (let offset = 0; offset < seeds; offset++)
     for (const [run, { scenario, commands }] of runs.entries()) {
       const spec = { scenario: { ...scenario, seed: scenario.seed + offset }, commands };
-      const series = await runner.finish(spec, seconds, MAX_WORK / count);
-      if ((series.work ?? 0) > MAX_WORK / count) return undefined;
+      const series = await runner.finish(spec, seconds, goesOn);
+      if (!goesOn(series)) return undefined;
       finished[run].push(series);
-      runner.report?.(finished.flat().length / count);
     }
   const period = { horizon: seconds, window: document.view.window, changes: changeTimes(document) };
   return finished.map((series) => resultsOfSeries(series, period));

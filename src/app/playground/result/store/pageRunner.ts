@@ -34,7 +34,7 @@ function createRunner(
       signal.throwIfAborted();
       return studies.map((study) => resultStore.read(study));
     },
-    finish: (run, seconds, maxWork) => background.finish(run, seconds, signal, maxWork),
+    finish: (run, seconds, goesOn) => background.finish(run, seconds, signal, goesOn),
   };
 }
 
