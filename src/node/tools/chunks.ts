@@ -64,7 +64,7 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = [
         'playback/useReplay',
       ),
       sources('app/playground', 'controls/store/tryAction', 'run/store/customWorkflow'),
-      sources('app/playground', 'files/store/editing', 'compare/store/pinning'),
+      sources('app/playground', 'files/store/editing', 'charts/ChartList', 'drawing/TargetPicture'),
       sources('app/playground/store', 'state', 'editorClient', 'programCatalog'),
       sources('app/playground/store/document', 'differences', 'markers', 'presentation', 'revise'),
     ),

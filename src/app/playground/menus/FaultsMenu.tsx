@@ -9,8 +9,8 @@ import { showError } from '../../common/store/errors.ts';
 import { canTakeEffect, partitionFrom } from '../../session/genericCommands.ts';
 import { ActionsContext, EditableContext, useController, useOptionalSession } from '../context.ts';
 import { editModeStore } from '../editNetwork/store/editMode.ts';
-import { ReachNote } from '../run/ReachNote.tsx';
 
+const loadReachNote = async () => (await import('../run/ReachNote.tsx')).ReachNote;
 const loadModuleList = async () => (await import('./ModuleList.tsx')).ModuleList;
 const loadSchedule = async () => (await import('../schedule/ScheduleDialog.tsx')).ScheduleDialog;
 
@@ -54,6 +54,7 @@ export function FaultsMenu({ canAddModules }: { canAddModules: boolean }): React
   const canAct = use(ActionsContext);
   const canSchedule = use(EditableContext) && canAct;
   const canPartition = canAct && data && data.n > 1 && canTakeEffect(data.recording, { do: 'partition' });
+  const isComparing = useStore(controller.store, ({ document }) => document.pinned.length > 0);
   const [isScheduling, setScheduling] = useState(false);
   if (!canPartition && !canAddModules) return null;
   function partition(agents: number): void {
@@ -73,8 +74,11 @@ export function FaultsMenu({ canAddModules }: { canAddModules: boolean }): React
             onSelect={() => partition(data.n)}
           />
         )}
-        {canPartition && (
-          <ReachNote run={0} command={{ do: 'partition' }} className="playground-menu-note muted" />
+        {canPartition && isComparing && (
+          <Lazy
+            load={loadReachNote}
+            props={{ run: 0, command: { do: 'partition' }, className: 'playground-menu-note muted' }}
+          />
         )}
         {heal && <MenuItem label="Heal the network" help={HEAL_HELP} onSelect={heal} />}
         {canSchedule && (

@@ -1,23 +1,25 @@
 import { Check, Play, Redo2, Undo2 } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { useCommand } from '../../common/commands.ts';
 import { capitalize } from '../../common/format.ts';
 import { showError } from '../../common/store/errors.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
-import { Tooltip } from '../../common/Tooltip.tsx';
+import { Lazy } from '../../common/Lazy.tsx';
 import { usePageTitle } from '../../common/usePageTitle.ts';
 import { BrowseExamples } from '../../gallery/BrowseExamples.tsx';
 import { WithTerms } from '../../help/WithTerms.tsx';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { useController, usePlayground } from '../context.ts';
 import { SwitchSuggestion } from '../controls/Switches.tsx';
 import { TargetPicture } from '../drawing/TargetPicture.tsx';
 import { headingOf } from '../store/document/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from '../controls/store/tryAction.ts';
 import { ForQuestion } from '../question/ForQuestion.tsx';
-import { listModifications, restoreExample } from './store/restore.ts';
 import { TourLink } from './TourLink.tsx';
+
+const loadModified = () => afterFirstPicture().then(async () => (await import('./Modified.tsx')).Modified);
 
 /** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
 function History(): ReactNode {
@@ -53,45 +55,6 @@ function History(): ReactNode {
   );
 }
 
-/** Says that the example was changed, and restores it. The button then takes that back, and so keeps the focus. */
-function Modified(): ReactNode {
-  const controller = useController();
-  const session = usePlayground('session');
-  const changes = listModifications(usePlayground('catalog'), usePlayground('document'));
-  const [restored, setRestored] = useState<WeakRef<object> | null>(null);
-  const [isRestoring, setRestoring] = useState(false);
-  const isModified = changes.length > 0;
-  async function restore(): Promise<void> {
-    setRestoring(true);
-    await restoreExample(controller).catch(showError);
-    setRestored(controller.state.session && new WeakRef(controller.state.session));
-    setRestoring(false);
-  }
-  useCommand(
-    isModified ? { label: 'Restore the example', keywords: 'defaults', run: () => void restore() } : null,
-  );
-  if (!isModified && !isRestoring && restored?.deref() !== session) return null;
-  return (
-    <span className="playground-modified">
-      {isModified ? (
-        <Tooltip term text={changes.join('; ')}>
-          Modified.
-        </Tooltip>
-      ) : (
-        'Restored.'
-      )}{' '}
-      <button
-        type="button"
-        className="link"
-        aria-label={isModified ? 'Restore the example' : undefined}
-        onClick={isModified ? restore : () => controller.moveInHistory('undo')}
-      >
-        {isModified ? 'Restore' : 'Undo'}
-      </button>
-    </span>
-  );
-}
-
 /** The example's question and description, under the button that opens the list of examples. */
 export function Heading(): ReactNode {
   const document = usePlayground('document');
@@ -118,7 +81,7 @@ export function Heading(): ReactNode {
       </h1>
       <div className="playground-about">
         <p className="muted">
-          <WithTerms text={description} /> <Modified />
+          <WithTerms text={description} /> <Lazy load={loadModified} props={{}} />
           {!isPresenting && <ForQuestion part="method" />}
         </p>
         <TargetPicture />
