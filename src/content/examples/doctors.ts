@@ -88,7 +88,7 @@ export const doctorExamples: Example[] = defineExamples([
       panel: 'Opinions',
       charts: [HELPED, IN_TIME],
       scaling: { measure: HELPED, axes: 'linear', seeds: 12 },
-      controls: ['agents', OPINIONS, 'environment.perHour'],
+      controls: ['agents', 'environment.perHour', OPINIONS],
       pace: 180,
       start: 20 * HOUR,
       duration: 24 * HOUR,

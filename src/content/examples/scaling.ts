@@ -55,7 +55,7 @@ export const scalingExamples: Example[] = defineExamples([
     },
     sliderStops: {
       agents: [1, 2, 4, 6, 8, 12, 16, 24, 32, 48, 64],
-      'architecture.lockShare': [0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5],
+      'architecture.lockShare': [0.02, 0.05, 0.1, 0.15, 0.2, 0.3, 0.4, 0.5],
       'architecture.coherency': [0.001, 0.003, 0.005, 0.01, 0.015, 0.02],
     },
     curveRanges: { throughput: [0, 250] },
