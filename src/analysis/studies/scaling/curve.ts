@@ -39,6 +39,8 @@ export interface ScalingCurve {
   tieMargin?: number;
   /** Whether each run may give just 0% or 100%, which needs an interval for proportions. */
   mayBeBinary?: boolean;
+  /** Every lead over another design allows for at least this many comparisons. Default: 1. */
+  comparisons?: number;
   fit?: ScalingFit | null;
   /** A declared formula that the points agree with. The curve then has no fit. */
   formula?: MatchedFormula;

@@ -7,7 +7,7 @@ import type { ScalingCurve } from './curve.ts';
 type Better = 'more' | 'less';
 
 /** One design's result at one axis value. */
-interface Entry extends Pick<ScalingCurve, 'tieMargin' | 'mayBeBinary'> {
+interface Entry extends Pick<ScalingCurve, 'tieMargin' | 'mayBeBinary' | 'comparisons'> {
   label: string;
   mean: number;
   /** By seed. */
@@ -36,15 +36,17 @@ const MIN_GAP = 0.03;
 /** The run's own value, or else the last one, is preferred if its gap is this fraction of the widest. */
 const WIDE_ENOUGH = { current: 0.5, last: 0.8 };
 
-function entryAt({ label, points, measurements, tieMargin, mayBeBinary }: ScalingCurve, at: number): Entry[] {
+function entryAt(curve: ScalingCurve, at: number): Entry[] {
+  const { label, points, measurements, tieMargin, mayBeBinary, comparisons } = curve;
   const values = measurements.filter(([n]) => n === at).map(([, value]) => value);
   return points
     .filter(({ n }) => n === at)
-    .map((point) => ({ label, mean: point.mean, values, tieMargin, mayBeBinary }));
+    .map((point) => ({ label, mean: point.mean, values, tieMargin, mayBeBinary, comparisons }));
 }
 
-/** A lead that was sought at several axis values, `comparisons`, needs a wider interval (Bonferroni's correction). */
-function relateEntries(a: Entry, b: Entry, comparisons = 1): Relation {
+/** A lead that was sought at several axis values, `places`, needs a wider interval (Bonferroni's correction). */
+function relateEntries(a: Entry, b: Entry, places = 1): Relation {
+  const comparisons = Math.max(places, a.comparisons ?? 1);
   const freedom = Math.min(a.values.length, b.values.length) - 1;
   if (freedom < 1) return 'unknown';
   const { mean, half } = difference(a.values, b.values, a.mayBeBinary);
@@ -63,12 +65,6 @@ const areTied = (entries: readonly Entry[]): boolean =>
 /** Who wins at one setting. `line` is a curve's position, and "close" means that the runs cannot tell. */
 export type PointVerdict = { kind: 'winner'; line: number } | { kind: 'tie' } | { kind: 'close' };
 
-/**
- * A visitor looks for a winner along a whole slider, so each verdict allows for about that many comparisons. The number
- * is fixed, so that a setting has the same verdict on every track and in the headline.
- */
-const COMPARISONS_PER_SLIDER = 7;
-
 /** The winner leads every other design. Undefined unless there are several, and all have a result at this value. */
 export function judgePoint(
   curves: readonly ScalingCurve[],
@@ -80,7 +76,7 @@ export function judgePoint(
   const [best, ...others] = entries.toSorted((a, b) =>
     better === 'more' ? b.mean - a.mean : a.mean - b.mean,
   );
-  const relations = others.map((other) => relateEntries(best, other, COMPARISONS_PER_SLIDER));
+  const relations = others.map((other) => relateEntries(best, other));
   if (relations.every(isLead)) return { kind: 'winner', line: entries.indexOf(best) };
   return { kind: relations.includes('unknown') ? 'close' : 'tie' };
 }

@@ -38,6 +38,12 @@ import { type Explanation, explain } from './explanation.ts';
 import { fitOptionsOf, withWeighedFit } from './fits.ts';
 import type { PlannedVariant, ScalingSetup } from './setup.ts';
 
+/**
+ * Where tracks show a winner at every stop, each verdict allows for about one slider's comparisons. The number is fixed,
+ * so that a setting has the same verdict on every track and in every sentence.
+ */
+const COMPARISONS_PER_SLIDER = 7;
+
 export interface SimulatedCurve extends ScalingCurve {
   colour: Colour;
   variant: PlannedVariant;
@@ -120,6 +126,7 @@ export function simulatedCurves(setup: ScalingSetup, results: readonly Measureme
       threshold: plan.thresholds[setup.axis.path]?.at,
       tieMargin: tieMarginOf(measure),
       mayBeBinary: measure.unit === '%',
+      comparisons: setup.document.display?.sliderStops ? COMPARISONS_PER_SLIDER : 1,
       colour: runColour(variant.colourIndex),
       variant,
       samples,
