@@ -3,7 +3,7 @@ import { difference, estimate, meanOf } from '../../src/analysis/statistics/inte
 import { fitIfPossible, type LawFit } from '../../src/analysis/statistics/scaling/fit.ts';
 import type { LawId } from '../../src/analysis/statistics/scaling/laws.ts';
 import type { CurvePoint } from '../../src/analysis/studies/scaling/curve.ts';
-import { compareDesigns } from '../../src/analysis/studies/scaling/standings.ts';
+import { rankCurves } from '../../src/analysis/studies/scaling/standings.ts';
 import { decideTrend, type Trend } from '../../src/analysis/studies/scaling/trend.ts';
 import { fitOptionsOf } from '../../src/app/playground/scaling/store/fits.ts';
 import {
@@ -125,7 +125,7 @@ export function checkCause({ setup, curves }: ScalingTab, curve: SimulatedCurve)
 
 export function checkWinner({ setup, curves }: ScalingTab): string[] {
   const ranked = curves.filter(({ points }) => points.length > 0);
-  const standings = compareDesigns(ranked, subjectOf(setup).better, Number(setup.parameter.value));
+  const standings = rankCurves(ranked, subjectOf(setup).better, Number(setup.parameter.value));
   if (!standings || standings.ranks[0].length > 1) return [];
   const [winner, second] = standings.ranks
     .flat()

@@ -15,7 +15,7 @@ const DIGITS = 6;
 export const POINT_DESIGN = 'point';
 
 /** The results of a study, or of one of its parts, so far. */
-export interface Measurement {
+export interface StoredResult {
   samples: readonly Sample[];
   /** One-seed results of an unfinished study: enough to draw a curve, but not to compare designs. */
   provisional?: readonly Sample[];
@@ -24,7 +24,7 @@ export interface Measurement {
   error?: string;
 }
 
-export const notMeasured: Measurement = { samples: [], progress: 0 };
+export const notMeasured: StoredResult = { samples: [], progress: 0 };
 
 export interface StudyPart {
   key: string;
@@ -74,10 +74,10 @@ export function splitStudy(study: Study): StudyPart[] {
   return path ? vary[path].map((at) => partAt({ [path]: at }, Number(at))) : [partAt({}, null)];
 }
 
-export const meanProgress = (results: readonly Measurement[]): number =>
+export const meanProgress = (results: readonly StoredResult[]): number =>
   results.length === 0 ? 1 : results.reduce((sum, { progress }) => sum + progress, 0) / results.length;
 
-export function joinParts(parts: readonly StudyPart[], results: readonly Measurement[]): Measurement {
+export function joinParts(parts: readonly StudyPart[], results: readonly StoredResult[]): StoredResult {
   if (parts.length === 1 && !parts[0].place) return results[0];
   const collect = (kind: 'samples' | 'provisional'): Sample[] =>
     parts.flatMap(({ place }, i) => (results[i][kind] ?? []).map((sample) => ({ ...sample, ...place })));

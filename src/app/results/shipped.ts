@@ -1,7 +1,7 @@
 /** The file of an example's points, which `npm run curves` computes in advance. It is only a cache. */
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import { type Measurement, POINT_DESIGN } from './measurement.ts';
+import { type StoredResult, POINT_DESIGN } from './measurement.ts';
 
 /** The means are in the order of the study's further metrics. A text says why the point cannot be run. */
 export type PackedPoint =
@@ -23,7 +23,7 @@ export function packPoint({ measure }: Study, { outcomes, means, violated }: Sam
   return violated ? [outcomes, listed, violated] : [outcomes, listed];
 }
 
-export function unpackPoint({ measure }: Study, packed: PackedPoint): Measurement {
+export function unpackPoint({ measure }: Study, packed: PackedPoint): StoredResult {
   if (typeof packed === 'string') return { samples: [], progress: 1, error: packed };
   const [outcomes, listed, violated] = packed;
   const means = Object.fromEntries(

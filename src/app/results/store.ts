@@ -8,7 +8,7 @@ import type { StudyPool } from '../../worker/studies/pool.ts';
 import {
   describeStudyError,
   joinParts,
-  type Measurement,
+  type StoredResult,
   notMeasured,
   roundSample,
   splitStudy,
@@ -48,7 +48,7 @@ function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sam
   return Math.min(0.99, samples.reduce((sum, { outcomes }) => sum + outcomes.length, 0) / (cells * seeds));
 }
 
-function withPoint(known: Measurement, { study, place }: StudyPart, point: Point): Measurement {
+function withPoint(known: StoredResult, { study, place }: StudyPart, point: Point): StoredResult {
   const sample = place ? roundSample(toSample(point)) : toSample(point);
   // One seed is final if its run had no value and is not repeated.
   const isFinal = point.seeds === study.seeds || (point.seeds === 1 && study.skipsUnfinished && point.missed);
@@ -64,7 +64,7 @@ export class ResultStore {
   readonly changes = createStore(() => 0);
   private readonly pool: Pick<StudyPool, 'run'>;
   /** By the key of their part, the least recently used first. */
-  private readonly entries = new Map<string, Measurement>();
+  private readonly entries = new Map<string, StoredResult>();
   private readonly shipped = new Map<ShippedCurves, ReadonlyMap<string, PackedPoint>>();
   /** The keys of the parts that failed because a worker stopped. The next request tries them again. */
   private readonly interrupted = new Set<string>();
@@ -77,14 +77,14 @@ export class ResultStore {
   }
 
   /** The same object until the part's result changes. */
-  readPart({ key, study }: StudyPart): Measurement {
+  readPart({ key, study }: StudyPart): StoredResult {
     const known = this.entries.get(key);
     if (known) return this.remember(key, known);
     const packed = [...this.shipped.values()].find((points) => points.has(key))?.get(key);
     return packed ? this.remember(key, unpackPoint(study, packed)) : notMeasured;
   }
 
-  read(study: Study): Measurement {
+  read(study: Study): StoredResult {
     const parts = splitStudy(study);
     return joinParts(
       parts,
@@ -128,7 +128,7 @@ export class ResultStore {
     return this.readPart(part).progress === 1;
   }
 
-  private remember(key: string, measurement: Measurement): Measurement {
+  private remember(key: string, measurement: StoredResult): StoredResult {
     this.entries.delete(key);
     this.entries.set(key, measurement);
     const [oldest] = this.entries.keys();
@@ -182,7 +182,7 @@ export class ResultStore {
   private async compute({ part, priority, isFirstSeedOnly }: Job): Promise<void> {
     const work = new AbortController();
     this.running.set(part.key, work);
-    const record = (revise: (known: Measurement) => Measurement): void => {
+    const record = (revise: (known: StoredResult) => StoredResult): void => {
       if (work.signal.aborted || this.isFinal(part)) return;
       this.remember(part.key, revise(this.readPart(part)));
       this.announcement ??= setTimeout(() => this.announce(), ANNOUNCE_INTERVAL_MS);

@@ -1,8 +1,12 @@
 /** Computes a document's headline as the page does, on this thread. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { type Runner, stateSettings, stateThisRun } from '../../app/playground/result/store/compute.ts';
 import {
-  type Headline,
+  type HeadlineRunner,
+  stateSettings,
+  stateThisRun,
+} from '../../app/playground/result/store/compute.ts';
+import {
+  type RunHeadline,
   runsOf,
   settle,
   withoutViewChoices,
@@ -10,7 +14,7 @@ import {
 import { type ScalingService, setUpScaling } from '../../app/playground/scaling/store/setup.ts';
 import {
   joinParts,
-  type Measurement,
+  type StoredResult,
   resultKey,
   splitStudy,
   type StudyPart,
@@ -42,11 +46,11 @@ export function inputsOf({ document, answer }: Example): string {
 }
 
 /** Like the page, it takes what it can from the example's shipped curves. */
-export function runnerFor(document: PlaygroundDocument): Runner {
+export function runnerFor(document: PlaygroundDocument): HeadlineRunner {
   const example = exampleOf(document);
   const shipped: ShippedCurves = example ? readCurves(example) : { points: [], targets: {} };
   const known = indexPoints(shipped);
-  function measurePart({ key, study }: StudyPart): Measurement {
+  function measurePart({ key, study }: StudyPart): StoredResult {
     const result = known.get(key) ?? computePoint(study);
     known.set(key, result);
     return unpackPoint(study, result);
@@ -69,18 +73,20 @@ export function runnerFor(document: PlaygroundDocument): Runner {
   };
 }
 
-export const thisRunOf = (document: PlaygroundDocument, seconds = durationOf(document)): Promise<Headline> =>
-  stateThisRun(runnerFor(document), withoutViewChoices(document), seconds);
+export const thisRunOf = (
+  document: PlaygroundDocument,
+  seconds = durationOf(document),
+): Promise<RunHeadline> => stateThisRun(runnerFor(document), withoutViewChoices(document), seconds);
 
 export async function headlineOf(
   document: PlaygroundDocument,
   runner = runnerFor(document),
-): Promise<Headline> {
+): Promise<RunHeadline> {
   const settled = settle(withoutViewChoices(document));
   return (settled && (await stateSettings(runner, settled, durationOf(document)))) ?? thisRunOf(document);
 }
 
-type ShippedHeadlines = Record<string, (Headline & { inputs: string }) | undefined>;
+type ShippedHeadlines = Record<string, (RunHeadline & { inputs: string }) | undefined>;
 
 export const readHeadlines = (): ShippedHeadlines => JSON.parse(readFileSync(FILE, 'utf8'));
 
@@ -90,6 +96,6 @@ export function writeHeadlines(headlines: ShippedHeadlines): void {
   writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(kept), null, 2)}\n`);
 }
 
-export function writeHeadline(example: Example, headline: Headline): void {
+export function writeHeadline(example: Example, headline: RunHeadline): void {
   writeHeadlines({ ...readHeadlines(), [example.id]: { ...headline, inputs: inputsOf(example) } });
 }

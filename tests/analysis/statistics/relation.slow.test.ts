@@ -6,7 +6,7 @@ import {
   relateSeeds,
 } from '../../../src/analysis/statistics/relation.ts';
 import { createCurve, type ScalingCurve } from '../../../src/analysis/studies/scaling/curve.ts';
-import { compareDesigns as rankCurves } from '../../../src/analysis/studies/scaling/standings.ts';
+import { rankCurves } from '../../../src/analysis/studies/scaling/standings.ts';
 import {
   compareDesigns,
   mayBeBinary,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ScalingCurve } from '../../../src/analysis/studies/scaling/curve.ts';
-import { compareDesigns, doCross } from '../../../src/analysis/studies/scaling/standings.ts';
+import { rankCurves, doCross } from '../../../src/analysis/studies/scaling/standings.ts';
 import { curveOf } from './scalingHelpers.ts';
 
 /** Five seeds with mean 0 and standard error 1, so that a gap equals its t statistic. */
@@ -27,11 +27,11 @@ it.each([
   { gaps: [0, 3.7, 3.7, 0, 0], leads: false },
   { gaps: [0, 3.8, 3.8, 0, 0], leads: true },
 ])('k leads among m sizes must each be significant at k/m of five percent: $gaps', ({ gaps, leads }) => {
-  expect(compareDesigns(designsWith(gaps), 'more')?.ranks).toHaveLength(leads ? 2 : 1);
+  expect(rankCurves(designsWith(gaps), 'more')?.ranks).toHaveLength(leads ? 2 : 1);
 });
 
 it('a lead at the run’s own size needs no correction', () => {
-  expect(compareDesigns(designsWith([0, 0, 2.9, 0, 0]), 'more', 3)?.ranks).toHaveLength(2);
+  expect(rankCurves(designsWith([0, 0, 2.9, 0, 0]), 'more', 3)?.ranks).toHaveLength(2);
 });
 
 it.each([

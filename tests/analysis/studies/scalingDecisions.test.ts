@@ -5,7 +5,7 @@ import { createCurve, type ScalingCurve } from '../../../src/analysis/studies/sc
 import { findDoubt } from '../../../src/analysis/studies/scaling/lawEvidence.ts';
 import { deriveSample } from '../../../src/analysis/studies/scaling/quantity.ts';
 import { findShortfalls, soundSamples } from '../../../src/analysis/studies/scaling/shortfalls.ts';
-import { behaveAlike, compareDesigns } from '../../../src/analysis/studies/scaling/standings.ts';
+import { behaveAlike, rankCurves } from '../../../src/analysis/studies/scaling/standings.ts';
 import { decideTrend } from '../../../src/analysis/studies/scaling/trend.ts';
 import { withWeighedFit } from '../../../src/app/playground/scaling/store/fits.ts';
 import type { ScalingMeasure } from '../../../src/engine/contract/scaling.ts';
@@ -110,8 +110,8 @@ describe('the standings', () => {
   const mean = curveOf([84, 60, 38, 55, 38], 3, 'Mean');
 
   it('are taken at the run’s own value if the designs differ there, and otherwise where they differ most', () => {
-    expect(compareDesigns([median, mean], 'more', 16)).toMatchObject({ n: 16 });
-    expect(compareDesigns([median, mean], 'more', 2)).toMatchObject({
+    expect(rankCurves([median, mean], 'more', 16)).toMatchObject({ n: 16 });
+    expect(rankCurves([median, mean], 'more', 2)).toMatchObject({
       n: 8,
       ranks: [[{ label: 'Median' }], [{ label: 'Mean' }]],
       closeFrom: 32,
@@ -120,7 +120,7 @@ describe('the standings', () => {
 
   it('name no winner within the noise', () => {
     const other = curveOf([81, 82, 81, 82, 38], 3, 'Mean');
-    expect(compareDesigns([median, other], 'more')).toMatchObject({
+    expect(rankCurves([median, other], 'more')).toMatchObject({
       ranks: [{ length: 2 }],
     });
     expect([behaveAlike(median, other), behaveAlike(median, mean)]).toEqual([true, false]);

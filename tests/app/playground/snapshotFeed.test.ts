@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { feedOf } from '../../../src/app/playground/result/store/snapshotFeed.ts';
+import { snapshotFeedOf } from '../../../src/app/playground/result/store/snapshotFeed.ts';
 import { blankDocument } from '../../../src/app/playground/store/document/presentation.ts';
 import type { PlaygroundState } from '../../../src/app/playground/store/state.ts';
 import { partial } from '../../helpers/partial.ts';
@@ -24,7 +24,7 @@ function listen() {
   fake.playTo(50);
   const now = vi.spyOn(performance, 'now').mockReturnValue(1000);
   onTestFinished(() => now.mockRestore());
-  const feed = feedOf(fake.controller);
+  const feed = snapshotFeedOf(fake.controller);
   const listener = vi.fn<() => void>();
   return {
     ...fake,
@@ -99,7 +99,7 @@ it.each([
 
 it('takes snapshots until its last listener leaves', () => {
   const { controller, feed, listener, playTo, stop } = listen();
-  const stopOther = feedOf(controller).subscribe(() => {});
+  const stopOther = snapshotFeedOf(controller).subscribe(() => {});
   stop();
   playTo(40);
   expect(feed.getSnapshot()?.time).toBe(40);

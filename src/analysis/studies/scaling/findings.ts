@@ -10,7 +10,7 @@ import type { CurvePoint, ScalingCurve } from './curve.ts';
 import { findDoubt, MIN_LAW_SIZES } from './lawEvidence.ts';
 import { isPredicted } from './prediction.ts';
 import type { Shortfalls } from './shortfalls.ts';
-import { compareDesigns, type Standings } from './standings.ts';
+import { rankCurves, type Standings } from './standings.ts';
 import { decideTrend, type Trend } from './trend.ts';
 
 /** What is plotted, and against what. */
@@ -262,7 +262,7 @@ function describeWinner({ n, ranks, shared, lead }: Standings, exact: Subject, i
 
 /** Who wins, by how much, and where that changes. `current` is the run's own axis value. */
 export function describeDesigns(curves: readonly ScalingCurve[], subject: Subject, current?: number): string {
-  const standings = compareDesigns(curves, subject.better, current);
+  const standings = rankCurves(curves, subject.better, current);
   if (!standings) return '';
   const { ranks, shared, closeFrom, endsTied, reversal } = standings;
   const describeClose = (from: number, names: string): string =>

@@ -163,7 +163,7 @@ function findStretch(rankings: readonly Ranking[], chosen: Ranking): Standings['
 }
 
 /** Undefined unless several designs have a result at the same axis value. `current` is the run's own value. */
-export function compareDesigns(
+export function rankCurves(
   curves: readonly ScalingCurve[],
   better: Better,
   current?: number,

@@ -23,7 +23,7 @@ const NOT_COMPUTED = 'This run could not be computed ahead. Pause to read its re
 function GeneralSentence(): ReactNode {
   const controller = useController();
   const code = useResultCode(() => import('./store/headlineFeed.ts'));
-  const { subscribe, getSnapshot } = code?.feedOf(controller) ?? noFeed;
+  const { subscribe, getSnapshot } = code?.headlineFeedOf(controller) ?? noFeed;
   const { headline, isStale = true, progress } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
   const { example } = usePlayground('document');
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);

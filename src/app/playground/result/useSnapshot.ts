@@ -19,6 +19,6 @@ export function useResultCode<Module>(load: () => Promise<Module>): Module | und
 export function useSnapshot(isNeeded = true): Snapshot | undefined {
   const controller = useController();
   const module = useResultCode(() => import('./store/snapshotFeed.ts'));
-  const { subscribe, getSnapshot } = module && isNeeded ? module.feedOf(controller) : noFeed;
+  const { subscribe, getSnapshot } = module && isNeeded ? module.snapshotFeedOf(controller) : noFeed;
   return useSyncExternalStore(subscribe, getSnapshot);
 }

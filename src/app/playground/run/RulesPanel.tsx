@@ -6,7 +6,7 @@ import { RuleList } from '../../views/inspector/RuleList.tsx';
 import { selectedAgent } from '../../views/network/draw/selection.ts';
 import { Select } from '../../common/controls/Select.tsx';
 import { useController, usePlayground, useRunLabels, useSession } from '../context.ts';
-import { subjectOf } from '../store/document/presentation.ts';
+import { mainFamilyOf } from '../store/document/presentation.ts';
 import { usePinnedSession } from '../compare/usePinnedSession.ts';
 
 interface RunRulesProps {
@@ -20,7 +20,7 @@ function RunRules({ run, session, isBrief }: RunRulesProps): ReactNode {
   const agent = selectedAgent(usePlayground('selection'), session.data.n);
   // Several modules may list rules. Those of the scenario's main module are preferred.
   const algorithms = session.data.recording.rules ?? [];
-  const listed = algorithms.find(({ path }) => path === subjectOf(run.scenario)) ?? algorithms.at(0);
+  const listed = algorithms.find(({ path }) => path === mainFamilyOf(run.scenario)) ?? algorithms.at(0);
   if (!listed) return <p className="muted">This run’s algorithm lists no rules.</p>;
   return <RuleList {...{ session, clock, agent, isBrief }} subject={listed.path} title="Rules" />;
 }

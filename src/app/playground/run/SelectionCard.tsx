@@ -17,7 +17,7 @@ import { ReachNote } from './ReachNote.tsx';
 import { isStaged } from '../charts/store/frame.ts';
 import { modulesOf, ownerOf, withValue } from '../store/document/parameters.ts';
 import { sendToRun } from '../compare/store/pinning.ts';
-import { subjectOf } from '../store/document/presentation.ts';
+import { mainFamilyOf } from '../store/document/presentation.ts';
 import type { PlaygroundState } from '../store/state.ts';
 
 /** The state, last rule and actions of the selected agent, link or message. */
@@ -38,7 +38,7 @@ export function SelectionCard({
   const { scenario } = document.pinned[run - 1] ?? document;
   // Where an example counts agents, the card first shows why this one counts or not.
   const tally = document.display?.tally;
-  const subjectPath = tally ? ownerOf(tally.count) : subjectOf(scenario);
+  const subjectPath = tally ? ownerOf(tally.count) : mainFamilyOf(scenario);
   const subject = modulesOf(catalog, scenario).find(({ path }) => path === subjectPath);
   const send = (command: LiveCommand): Promise<void> => sendToRun(controller, run, command).catch(showError);
   const restartWith = (path: string, value: Value): Promise<void> =>

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Measurement } from '../../results/measurement.ts';
+import type { StoredResult } from '../../results/measurement.ts';
 import { type Measuring, useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type SimulatedCurve, simulatedCurves } from './store/reading.ts';
 import { plotOf, scalingStudies } from './store/setup.ts';
@@ -8,7 +8,7 @@ import type { Scaling } from './useScaling.ts';
 interface Shown {
   /** What the curves were measured for, which may be an earlier scenario. */
   scaling: Scaling;
-  results: readonly Measurement[];
+  results: readonly StoredResult[];
   curves: SimulatedCurve[];
 }
 
@@ -26,7 +26,7 @@ interface Simulation {
 export function useSimulatedCurves(scaling: Scaling): Simulation {
   const measuring = useMeasurements(scalingStudies(scaling), scaling.isCurrent);
   const { results, progress } = measuring;
-  const [finished, setFinished] = useState<{ scaling: Scaling; results: readonly Measurement[] }>();
+  const [finished, setFinished] = useState<{ scaling: Scaling; results: readonly StoredResult[] }>();
   if (progress === 1 && finished?.results !== results) setFinished({ scaling, results });
   const current = { scaling, results, curves: simulatedCurves(scaling, results) };
   if (progress === 1) return { shown: current, isDrawn: scaling.isCurrent, lastFinal: current, measuring };

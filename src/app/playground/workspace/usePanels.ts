@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useController, useOptionalSession, usePlayground } from '../context.ts';
-import { findDemo, subjectOf } from '../store/document/presentation.ts';
+import { findDemo, mainFamilyOf } from '../store/document/presentation.ts';
 
 /** The small view of what agents store has no room for a row per agent beyond this. */
 const MAX_STATE_TILE_AGENTS = 9;
@@ -47,7 +47,7 @@ export function usePanels(hasRoom: boolean): Panels {
   // The opened document is an example, the demo of a module, or neither. The first two say which panels start open.
   const demoFamily = opened.view.subject;
   const demo = demoFamily && findDemo(catalog, demoFamily, opened.scenario[demoFamily]?.id);
-  const subject = subjectOf(usePlayground('document').scenario);
+  const subject = mainFamilyOf(usePlayground('document').scenario);
   const rules = useDocumentSwitch(hasRoom && (demo ? demo.opensRules === true : panels.includes('rules')));
   const enlarged = useDocumentSwitch(false);
   const scenes = data?.scenesAt(data.end).filter(({ main }) => main) ?? [];

@@ -3,14 +3,14 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
-import { joinParts, type Measurement, meanProgress, splitStudy } from '../../results/measurement.ts';
+import { joinParts, type StoredResult, meanProgress, splitStudy } from '../../results/measurement.ts';
 import type { Priority } from '../../results/store.ts';
 import { resultStore } from '../../results/workers.ts';
 import { MeasuredContext } from './measuredSignal.ts';
 
 export interface Measuring {
   /** In the order of the studies. */
-  results: readonly Measurement[];
+  results: readonly StoredResult[];
   progress: number;
   isStopped: boolean;
   toggle(): void;

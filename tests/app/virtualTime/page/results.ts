@@ -1,7 +1,7 @@
 /** Reads the headline and the curve as the page's components do. No other file of this test knows how they are computed. */
 import { createElement, type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { useController } from '../../../../src/app/playground/context.ts';
-import { feedOf } from '../../../../src/app/playground/result/store/headlineFeed.ts';
+import { headlineFeedOf } from '../../../../src/app/playground/result/store/headlineFeed.ts';
 import { hasCurve } from '../../../../src/app/playground/scaling/store/setup.ts';
 import { type Scaling, useScaling } from '../../../../src/app/playground/scaling/useScaling.ts';
 import { useSimulatedCurves } from '../../../../src/app/playground/scaling/useSimulatedCurves.ts';
@@ -25,7 +25,7 @@ function Report({ onRead, ...reading }: ReaderProps & Reading): ReactNode {
 }
 
 export function HeadlineReader({ onRead }: ReaderProps): ReactNode {
-  const { subscribe, getSnapshot } = feedOf(useController());
+  const { subscribe, getSnapshot } = headlineFeedOf(useController());
   const { headline, isStale } = useSyncExternalStore(subscribe, getSnapshot);
   return createElement(Report, { onRead, isFinal: !isStale, value: headline });
 }

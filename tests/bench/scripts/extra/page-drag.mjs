@@ -11,7 +11,7 @@ import { openTimed } from '../../browser/movingPicture.mjs';
 
 /** By page and slider, values between its stops. @type {Record<string, Record<string, string[]>>} */
 const TYPED = {
-  'how-far': { Servers: ['20', '40'], 'Work under the lock': ['15', '25'], 'Cost of an update': ['0.7'] },
+  'how-far': { Servers: ['20', '40'], 'Work under the lock': ['12', '25'], 'Cost of an update': ['0.7'] },
   'hot-service': { Machines: ['7', '11'], 'Memory per machine': ['22'], 'Traffic multiplier': ['3.5', '7'] },
   doctors: { Clinicians: ['9', '15'], 'Patients per hour': ['10', '17', '20'] },
   'hidden-picture': { Agents: ['12', '24', '40', '56', '96'] },

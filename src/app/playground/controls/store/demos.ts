@@ -40,7 +40,7 @@ import {
   exampleOf,
   findDemo,
   hasChart,
-  subjectOf,
+  mainFamilyOf,
 } from '../../store/document/presentation.ts';
 import { reviseDocument } from '../../store/document/revise.ts';
 import { acceptedSettings, type PlaygroundState } from '../../store/state.ts';
@@ -102,7 +102,7 @@ function fitScaling(catalog: Catalog, scenario: Scenario, scaling: ScalingSettin
 function fitView(catalog: Catalog, scenario: Scenario, view: DemoView): ViewSettings {
   const charts = view.charts.filter((chart) => hasChart(catalog, scenario, chart));
   const controls = view.controls.filter((path) => findParameter(catalog, scenario, path));
-  const subject = subjectOf(scenario);
+  const subject = mainFamilyOf(scenario);
   // Sliders from the main module's own demo fill the places of those that have gone.
   const spare = findDemo(catalog, subject, scenario[subject]?.id)?.view.controls ?? [];
   const replacements = spare.filter((path) => ownerOf(path) === subject);

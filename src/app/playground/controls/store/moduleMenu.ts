@@ -13,7 +13,7 @@ import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { fitsSystem } from '../../../../worker/playground/fit.ts';
 import { unavailableReason } from '../../../../worker/playground/availability.ts';
 import { type Catalog, type Family, isListFamily, sortedModules } from '../../store/document/parameters.ts';
-import { findDemo, subjectOf } from '../../store/document/presentation.ts';
+import { findDemo, mainFamilyOf } from '../../store/document/presentation.ts';
 
 export interface MenuGroup {
   /** Absent for modules without a topic. */
@@ -40,7 +40,7 @@ const topicOf = (catalog: Catalog, scenario: Scenario, family: Family): ModuleTo
 function rateEnvironment(catalog: Catalog, scenario: Scenario, demo: Demo): number {
   if (findDemo(catalog, 'environment', scenario.environment.id) === demo) return FIT.best;
   // The subject is the family that the scenario is about, such as its learner.
-  const subject = subjectOf(scenario);
+  const subject = mainFamilyOf(scenario);
   const ownTopic = topicOf(catalog, scenario, subject);
   if (subject === 'environment') return ownTopic === demo.topic ? FIT.related : FIT.none;
   const demoTopic = findDemo(catalog, subject, demo.scenario[subject]?.id)?.topic;
@@ -58,7 +58,8 @@ function rateFit(
     return isCurrent && listing?.topic !== undefined ? FIT.related : FIT.none;
   }
   if (family === 'environment') return rateEnvironment(catalog, scenario, demo);
-  const isAlternative = family === subjectOf(scenario) && topicOf(catalog, scenario, family) === demo.topic;
+  const isAlternative =
+    family === mainFamilyOf(scenario) && topicOf(catalog, scenario, family) === demo.topic;
   if (isAlternative) return FIT.best;
   const demoEnvironment = demo.scenario.environment?.id ?? DEFAULT_ENVIRONMENT;
   return demoEnvironment === scenario.environment.id ? FIT.related : FIT.none;

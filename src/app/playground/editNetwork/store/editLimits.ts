@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { formatNumber } from '../../../common/format.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { type Catalog, modulesOf } from '../../store/document/parameters.ts';
-import { subjectOf } from '../../store/document/presentation.ts';
+import { mainFamilyOf } from '../../store/document/presentation.ts';
 import { MAX_EDITED_AGENTS, MAX_EDITED_LINKS } from './drawnGraph.ts';
 
 /** Why a scenario's modules leave no network to edit, or null. */
@@ -13,7 +13,7 @@ export function findFixedNetwork(catalog: Catalog, scenario: Scenario, data: Run
   const areAgentsNamedByModule = data.recording.names !== undefined && data.graph.names === undefined;
   if (!scenario.architecture && !areAgentsNamedByModule) return null;
   const modules = modulesOf(catalog, scenario);
-  const { label } = modules.find(({ path }) => path === subjectOf(scenario))?.description ?? {};
+  const { label } = modules.find(({ path }) => path === mainFamilyOf(scenario))?.description ?? {};
   return `Agents and links cannot be edited here, because “${label}” gives each agent its role. Use the Agents slider instead.`;
 }
 

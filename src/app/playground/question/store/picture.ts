@@ -5,14 +5,14 @@ import { examples } from '../../../../content/examples/index.ts';
 import type { RunSettings } from '../../../../content/questions/question.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { type Catalog, modulesOf } from '../../store/document/parameters.ts';
-import { defaultPicture, findDemo, hasStage, subjectOf } from '../../store/document/presentation.ts';
+import { defaultPicture, findDemo, hasStage, mainFamilyOf } from '../../store/document/presentation.ts';
 
 const scenariosOf = (document: PlaygroundDocument): Scenario[] =>
   [document, ...document.pinned].map(({ scenario }) => scenario);
 
 /** The algorithms that a document runs, each with its environment. */
 function listSubjects(document: PlaygroundDocument): string[] {
-  const ids = scenariosOf(document).map((scenario) => scenario[subjectOf(scenario)]?.id);
+  const ids = scenariosOf(document).map((scenario) => scenario[mainFamilyOf(scenario)]?.id);
   return ids.map((id) => `${id} in ${document.scenario.environment.id}`);
 }
 
@@ -50,7 +50,7 @@ export function choosePicture(
     scenariosOf(document).every((one) => hasStage(catalog, one));
   if (suitsStage) return { compared: 'stage' };
   const { scenario } = document;
-  const family = subjectOf(scenario);
+  const family = mainFamilyOf(scenario);
   const model: ViewSettings =
     findSimilarView(catalog, document) ?? findDemo(catalog, family, scenario[family]?.id)?.view ?? {};
   const { size } = model;

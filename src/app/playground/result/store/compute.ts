@@ -1,8 +1,8 @@
-/** Computes the finished runs behind a headline. The page and `npm run headlines` supply their own `Runner`. */
+/** Computes the finished runs behind a headline. The page and `npm run headlines` supply their own `HeadlineRunner`. */
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import { plainText, say } from '../../../../content/examples/finding.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
-import type { Measurement } from '../../../results/measurement.ts';
+import type { StoredResult } from '../../../results/measurement.ts';
 import { changeTimes } from '../../charts/store/curves.ts';
 import { wordFinding } from '../../scaling/store/finding.ts';
 import { describeCurves } from '../../scaling/store/headline.ts';
@@ -11,8 +11,8 @@ import { hasCurve, type ScalingSetup, scalingStudies, withFurtherValues } from '
 import type { Catalog } from '../../store/document/parameters.ts';
 import { applySettings, exampleOf } from '../../store/document/presentation.ts';
 import { answersForSettings, measurePoints, type StudyRunner } from './curvePoint.ts';
-import { type Headline, runsOf, statesCurve } from './request.ts';
-import { type Results, resultsOfSeries } from './results.ts';
+import { type RunHeadline, runsOf, statesCurve } from './request.ts';
+import { type SeedResults, resultsOfSeries } from './results.ts';
 import { describeStop, findAnswer, orderRuns, writeSentence } from './sentence.ts';
 import { findAction } from './standings.ts';
 
@@ -20,7 +20,7 @@ const MIN_SEEDS = 6;
 /** The events and steps of all runs behind one headline. A limit in seconds would make its words depend on the machine. */
 const MAX_WORK = 150_000_000;
 
-export interface Runner extends StudyRunner {
+export interface HeadlineRunner extends StudyRunner {
   catalog: Catalog;
   /** It may stop early, at a partial result for which `goesOn` is false. */
   finish(run: RunSpec, seconds: number, goesOn: (partial: MetricSeries) => boolean): Promise<MetricSeries>;
@@ -30,11 +30,11 @@ export interface Runner extends StudyRunner {
 
 /** Seed by seed, so that the runs on screen come first. Undefined if one needs more than its share of the work. */
 async function finishRuns(
-  runner: Runner,
+  runner: HeadlineRunner,
   document: PlaygroundDocument,
   runs: readonly RunSpec[],
   { seeds, seconds }: { seeds: number; seconds: number },
-): Promise<Results[] | undefined> {
+): Promise<SeedResults[] | undefined> {
   const count = seeds * runs.length;
   const finished = runs.map((): MetricSeries[] => []);
   function goesOn({ work = 0, seconds: reached }: MetricSeries): boolean {
@@ -54,10 +54,10 @@ async function finishRuns(
 
 /** The result of the seed on screen, with all its commands, at the end of a timeline of `seconds`. */
 export async function stateThisRun(
-  runner: Runner,
+  runner: HeadlineRunner,
   document: PlaygroundDocument,
   seconds: number,
-): Promise<Headline> {
+): Promise<RunHeadline> {
   const { catalog } = runner;
   const runs = runsOf(document);
   const answer = findAnswer(catalog, document);
@@ -69,7 +69,7 @@ export async function stateThisRun(
 }
 
 /** A card's finding, or another document's general sentence, from the final results of its curves. */
-export function stateFinding(setup: ScalingSetup, results: readonly Measurement[]): Headline | undefined {
+export function stateFinding(setup: ScalingSetup, results: readonly StoredResult[]): RunHeadline | undefined {
   if (!answersForSettings(setup) || !hasCurve(setup)) return undefined;
   const curves = simulatedCurves(setup, results);
   const phrase = statesCurve(setup.document)
@@ -80,10 +80,10 @@ export function stateFinding(setup: ScalingSetup, results: readonly Measurement[
 
 /** The result of a settled document over several seeds. Undefined if only the run on screen can be stated. */
 export async function stateSettings(
-  runner: Runner,
+  runner: HeadlineRunner,
   document: PlaygroundDocument,
   seconds: number,
-): Promise<Headline | undefined> {
+): Promise<RunHeadline | undefined> {
   const { catalog } = runner;
   const answer = findAnswer(catalog, document);
   if (exampleOf(document)?.answer.source === 'script') return undefined;

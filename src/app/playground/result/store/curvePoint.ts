@@ -5,7 +5,7 @@ import type { Study } from '../../../../analysis/studies/study.ts';
 import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Answer } from '../../../../content/examples/answer.ts';
-import type { Measurement } from '../../../results/measurement.ts';
+import type { StoredResult } from '../../../results/measurement.ts';
 import type { Priority } from '../../../results/store.ts';
 import {
   type PlannedVariant,
@@ -17,13 +17,13 @@ import { listVariants } from '../../scaling/store/variants.ts';
 import { scenarioDifferences } from '../../store/document/differences.ts';
 import { findParameter } from '../../store/document/parameters.ts';
 import { combineReadings, missingFigure } from './figure.ts';
-import { type Results, SAFETY_VIOLATED } from './results.ts';
+import { type SeedResults, SAFETY_VIOLATED } from './results.ts';
 
 /** Runs studies through the store that the curves read. */
 export interface StudyRunner {
   service: ScalingService;
   setUp(document: PlaygroundDocument): Promise<ScalingSetup>;
-  measure(studies: readonly Study[], priority: Priority): Promise<Measurement[]>;
+  measure(studies: readonly Study[], priority: Priority): Promise<StoredResult[]>;
 }
 
 /** `at` is the run's own value on the curve's axis, or null if it does not have that parameter. */
@@ -59,7 +59,7 @@ async function planPoint(
   };
 }
 
-function resultsOfSample({ measure, plan }: PlannedPoint, sample: Sample): Results {
+function resultsOfSample({ measure, plan }: PlannedPoint, sample: Sample): SeedResults {
   const { outcomes, violated = 0 } = sample;
   const name = recordedName(measure);
   const means: Sample['means'] = { ...sample.means, [SAFETY_VIOLATED]: (100 * violated) / outcomes.length };
@@ -75,7 +75,7 @@ async function measurePoint(
   setup: ScalingSetup,
   point: PlannedPoint,
   { source }: Answer,
-): Promise<Results> {
+): Promise<SeedResults> {
   const { at } = point;
   // The first variant supplies the seed.
   const pair = { ...setup, variants: [setup.variants[0], point] };
@@ -115,7 +115,7 @@ export async function measurePoints(
   document: PlaygroundDocument,
   runs: readonly RunSpec[],
   answer: Answer,
-): Promise<{ results: Results[]; seeds: number; seconds: number } | undefined> {
+): Promise<{ results: SeedResults[]; seeds: number; seconds: number } | undefined> {
   const setup = await runner.setUp(document);
   const { catalog, measure, seeds } = setup;
   if (!answersForSettings(setup)) return undefined;

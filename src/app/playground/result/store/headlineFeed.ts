@@ -8,14 +8,14 @@ import { commandsWithout } from '../../store/document/differences.ts';
 import { isSameValue } from '../../store/document/parameters.ts';
 import { chartsOf, exampleOf, mainFigureOf } from '../../store/document/presentation.ts';
 import type { PlaygroundState } from '../../store/state.ts';
-import { hasDefaultSettings, type Headline, settle, statesCurve, withoutViewChoices } from './request.ts';
+import { hasDefaultSettings, type RunHeadline, settle, statesCurve, withoutViewChoices } from './request.ts';
 
 const MAX_REMEMBERED = 100;
-const shippedHeadlines: Readonly<Partial<Record<string, Headline>>> = shipped;
+const shippedHeadlines: Readonly<Partial<Record<string, RunHeadline>>> = shipped;
 
 export interface ShownHeadline {
   /** Undefined where no finished run is to be had. A paused run is then read at its playhead. */
-  headline?: Headline;
+  headline?: RunHeadline;
   /** True while the headline belongs to earlier settings. */
   isStale: boolean;
   /** From 0 to 1, while that of the new settings is being computed. */
@@ -44,7 +44,7 @@ export class HeadlineFeed {
   private readonly controller: PlaygroundController;
   private readonly listeners = new Listeners();
   /** By settled document: the headlines from time series, which the store of results does not hold. */
-  private readonly remembered = new Map<string, Headline>();
+  private readonly remembered = new Map<string, RunHeadline>();
   private shown: ShownHeadline;
   /** The document that `shown` belongs to. Another may be opened while nothing listens. */
   private opened: PlaygroundDocument;
@@ -52,7 +52,7 @@ export class HeadlineFeed {
   private key = '';
   private computation: AbortController | undefined;
   /** A card's headline, read from the store of results at once. Present while the example has such a wording. */
-  private finding: { headline?: Headline; stop?: () => void } | undefined;
+  private finding: { headline?: RunHeadline; stop?: () => void } | undefined;
   private listenerCount = 0;
 
   constructor(controller: PlaygroundController) {
@@ -88,7 +88,7 @@ export class HeadlineFeed {
     return { document, settled: settled && showsMixedTotal(state, settled) ? undefined : settled };
   }
 
-  private findKnown(settled?: PlaygroundDocument): Headline | undefined {
+  private findKnown(settled?: PlaygroundDocument): RunHeadline | undefined {
     if (!settled) return undefined;
     const isDefault = hasDefaultSettings(this.controller.state.catalog, settled);
     return (
@@ -97,7 +97,7 @@ export class HeadlineFeed {
     );
   }
 
-  private show(headline: Headline | undefined, isStale: boolean, progress?: number): void {
+  private show(headline: RunHeadline | undefined, isStale: boolean, progress?: number): void {
     const shown = { headline, isStale, progress };
     if (isSameValue(shown, this.shown)) return;
     this.shown = shown;
@@ -159,7 +159,7 @@ export class HeadlineFeed {
     const report = (progress: number): void => {
       if (!signal.aborted) this.show(this.shown.headline, true, progress);
     };
-    async function work(): Promise<Headline | undefined> {
+    async function work(): Promise<RunHeadline | undefined> {
       const { findEnvironmentStatement } = await import('./sentence.ts');
       // Further runs are worth their time only where there is a question to answer.
       const hasQuestion =
@@ -183,7 +183,7 @@ export class HeadlineFeed {
 
 const feeds = new WeakMap<PlaygroundController, HeadlineFeed>();
 
-export function feedOf(controller: PlaygroundController): HeadlineFeed {
+export function headlineFeedOf(controller: PlaygroundController): HeadlineFeed {
   const feed = feeds.get(controller) ?? new HeadlineFeed(controller);
   feeds.set(controller, feed);
   return feed;

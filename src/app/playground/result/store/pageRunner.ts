@@ -6,8 +6,8 @@ import { prepareSetup } from '../../scaling/store/prepareSetup.ts';
 import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
 import { setupFeedOf } from '../../scaling/store/setupFeed.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { type Runner, stateFinding, stateSettings, stateThisRun } from './compute.ts';
-import type { Headline } from './request.ts';
+import { type HeadlineRunner, stateFinding, stateSettings, stateThisRun } from './compute.ts';
+import type { RunHeadline } from './request.ts';
 
 interface Computation {
   signal: AbortSignal;
@@ -17,7 +17,7 @@ interface Computation {
 function createRunner(
   { state: { catalog, horizon }, background }: PlaygroundController,
   { signal, report }: Computation,
-): Runner {
+): HeadlineRunner {
   const requested: StudyPart[] = [];
   const reportPoints = (): void => report(meanProgress(requested.map((part) => resultStore.readPart(part))));
   return {
@@ -43,11 +43,11 @@ export async function computeHeadline(
   controller: PlaygroundController,
   { document, settled }: { document: PlaygroundDocument; settled?: PlaygroundDocument },
   computation: Computation,
-): Promise<Headline | undefined> {
+): Promise<RunHeadline | undefined> {
   const { horizon } = controller.state;
   const runner = createRunner(controller, computation);
   // If a worker has stopped, a second attempt starts another. The run on screen reports its own errors.
-  const attempt = (state: () => Promise<Headline | undefined>): Promise<Headline | undefined> =>
+  const attempt = (state: () => Promise<RunHeadline | undefined>): Promise<RunHeadline | undefined> =>
     state()
       .catch((error: unknown) =>
         error instanceof RangeError || computation.signal.aborted ? undefined : state(),
@@ -62,7 +62,7 @@ const experimentOf = (settings?: ScalingSettings): string =>
   resultKey({ ...settings, show: undefined, axes: undefined, breakdown: undefined, tile: undefined });
 
 /** Undefined if a point is missing, or if the user has changed the Scaling tab's experiment, which the headline ignores. */
-function readStoredFinding(scaling: ScalingSetup): Headline | undefined {
+function readStoredFinding(scaling: ScalingSetup): RunHeadline | undefined {
   const { settings, original } = scaling;
   if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
   const setup = withFurtherValues(scaling);
@@ -73,7 +73,7 @@ function readStoredFinding(scaling: ScalingSetup): Headline | undefined {
 /** Reports a card's headline for the value under the finger, whenever the store has its points. Returns a way to stop. */
 export function watchFinding(
   controller: PlaygroundController,
-  listener: (headline?: Headline) => void,
+  listener: (headline?: RunHeadline) => void,
 ): () => void {
   const feed = setupFeedOf(controller);
   function update(): void {

@@ -9,7 +9,7 @@ import { exampleOf } from '../../store/document/presentation.ts';
 import { runLabels } from '../../store/document/runLabels.ts';
 import { switchCommands } from '../../store/document/switches.ts';
 
-export interface Headline {
+export interface RunHeadline {
   /** Empty if there is nothing sound to say. */
   text: string;
   /** The same, with the designs' names in their colours. */

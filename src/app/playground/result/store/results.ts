@@ -8,19 +8,19 @@ import { curveOf } from '../../charts/store/curves.ts';
 import { metricOfChart, RATE_PREFIX } from '../../store/document/presentation.ts';
 import { combineReadings, type Figure, missingFigure, readSeed } from './figure.ts';
 
-export interface Results {
+export interface SeedResults {
   read(chart: string): Figure;
   describe(chart: string): { label: string; unit: string; better?: 'more' | 'less' } | undefined;
-  during?(from: number, to: number): Results;
-  when?(...args: Parameters<Reading['when']>): Results;
-  curve?: { target?: number; points: readonly { at: number; results: Results }[] };
+  during?(from: number, to: number): SeedResults;
+  when?(...args: Parameters<Reading['when']>): SeedResults;
+  curve?: { target?: number; points: readonly { at: number; results: SeedResults }[] };
   hasFailed?: boolean;
 }
 
 /** A metric that is 100 (%) once a safety property has been violated. */
 export const SAFETY_VIOLATED = 'world.broken';
 
-export const noResults: Results = { read: () => missingFigure, describe: () => undefined };
+export const noResults: SeedResults = { read: () => missingFigure, describe: () => undefined };
 
 interface Period {
   horizon: number;
@@ -41,7 +41,7 @@ function rateBetween(seed: MetricSeries, metric: string, from: number, to: numbe
   return (values[last] - values[first]) / (times[last] - times[first]);
 }
 
-export function resultsOfSeries(seeds: readonly MetricSeries[], period: Period): Results {
+export function resultsOfSeries(seeds: readonly MetricSeries[], period: Period): SeedResults {
   const { horizon, window, changes, from = 0, ends = seeds.map(() => horizon) } = period;
   // A mean starts again at the beginning of the period, as it does at a change.
   const restarts = from > 0 ? [...changes, from].sort((a, b) => a - b) : changes;

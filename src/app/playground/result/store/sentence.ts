@@ -27,7 +27,7 @@ import {
 import { runLabels } from '../../store/document/runLabels.ts';
 import type { Figure } from './figure.ts';
 import { runsOf } from './request.ts';
-import { noResults, type Results, SAFETY_VIOLATED } from './results.ts';
+import { noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
 import { findAction, stateStandings } from './standings.ts';
 
@@ -36,7 +36,7 @@ interface Evidence {
   document: PlaygroundDocument;
   /** The document's runs, and then the answer's baselines. */
   runs: readonly RunSpec[];
-  results: readonly Results[];
+  results: readonly SeedResults[];
   seconds: number;
   seeds: number;
   /** Names the playhead, if the runs are read there and not at their end. */
@@ -141,7 +141,7 @@ export function describeStop({ catalog, document, results, seeds }: Evidence): s
 }
 
 /** `value` and `text` add their figure to `quoted`, since a template does not declare which it needs. */
-function createReading(evidence: Evidence, run: number, results: Results, quoted: Figure[]): Reading {
+function createReading(evidence: Evidence, run: number, results: SeedResults, quoted: Figure[]): Reading {
   const { catalog, document, seconds } = evidence;
   const spec = evidence.runs[run];
   const { curve } = results;
@@ -234,7 +234,7 @@ export function statePlayhead(catalog: Catalog, snapshot: Snapshot): string {
   if (standings) return standings;
   if (time === 0 || snapshot.runs.some(({ isRecomputing }) => isRecomputing)) return '';
   const results = snapshot.runs.map(
-    ({ error }, run): Results => ({
+    ({ error }, run): SeedResults => ({
       read(chart) {
         const figure = snapshot.read(run, chart);
         return figure.isStale ? noResults.read(chart) : figure;

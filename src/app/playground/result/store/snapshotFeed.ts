@@ -146,7 +146,7 @@ export class SnapshotFeed {
 
 const feeds = new WeakMap<PlaygroundController, SnapshotFeed>();
 
-export function feedOf(controller: PlaygroundController): SnapshotFeed {
+export function snapshotFeedOf(controller: PlaygroundController): SnapshotFeed {
   const feed = feeds.get(controller) ?? new SnapshotFeed(controller);
   feeds.set(controller, feed);
   return feed;

@@ -32,7 +32,7 @@ import type { NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
 import { formatNumber, formatQuantity, formatRoughly, singularOf } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
-import type { Measurement } from '../../../results/measurement.ts';
+import type { StoredResult } from '../../../results/measurement.ts';
 import type { Landmark } from '../draw/series.ts';
 import { type Explanation, explain } from './explanation.ts';
 import { fitOptionsOf, withWeighedFit } from './fits.ts';
@@ -108,7 +108,7 @@ export const deriveSamples = (
   samples.map((sample) => deriveSample(measure, sample, axis.path === 'agents' ? Number(sample.at) : agents));
 
 /** One curve for each variant. It starts with one seed and gains intervals later. */
-export function simulatedCurves(setup: ScalingSetup, results: readonly Measurement[]): SimulatedCurve[] {
+export function simulatedCurves(setup: ScalingSetup, results: readonly StoredResult[]): SimulatedCurve[] {
   return setup.variants.map((variant, i) => {
     const { provisional = [], samples: measured, progress } = results[i];
     // A measured sample replaces the provisional one, of a single seed, at its axis value.

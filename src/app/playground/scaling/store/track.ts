@@ -1,10 +1,10 @@
 /** The results along one slider, with every other control at its present value. */
 import { judgePoint, type PointVerdict } from '../../../../analysis/studies/scaling/standings.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
-import type { Measurement } from '../../../results/measurement.ts';
+import type { StoredResult } from '../../../results/measurement.ts';
 import type { Colour } from '../../../views/drawing/draw/palette.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
-import { ascending, isLogX, presentationFor } from './axis.ts';
+import { ascending } from './axis.ts';
 import { simulatedCurves, subjectOf } from './reading.ts';
 import { hasCurve, type ScalingSetup, scalingStudies } from './setup.ts';
 import { isMovable, withControls } from './withControls.ts';
@@ -18,13 +18,10 @@ export interface Track {
   verdicts: (PointVerdict | undefined)[];
   limits?: readonly [min: number, max: number];
   better: 'more' | 'less';
-  /** This is the slider of the curve's axis, and that is logarithmic. */
-  isLog: boolean;
 }
 
 export interface TrackPlan {
   setup: ScalingSetup;
-  path: string;
   /** Each value of the slider, with the experiment there and its place on the curve's axis. */
   places: { value: number; moved: ScalingSetup; at: number }[];
   /** Place by place, one for each design. */
@@ -40,11 +37,11 @@ export function planTrack(setup: ScalingSetup, path: string): TrackPlan | undefi
     const moved = withControls(setup, { [path]: value });
     return { value, moved, at: Number(moved.parameter.value) };
   });
-  return { setup, path, places, studies: places.flatMap(({ moved, at }) => scalingStudies(moved, [at])) };
+  return { setup, places, studies: places.flatMap(({ moved, at }) => scalingStudies(moved, [at])) };
 }
 
-export function readTrack({ setup, path, places }: TrackPlan, results: readonly Measurement[]): Track {
-  const { variants, settings, measure, range, limits } = setup;
+export function readTrack({ setup, places }: TrackPlan, results: readonly StoredResult[]): Track {
+  const { variants, limits } = setup;
   const { better } = subjectOf(setup);
   const columns = places.map(({ moved, at }, i) => {
     const own = results.slice(i * variants.length, (i + 1) * variants.length);
@@ -64,6 +61,5 @@ export function readTrack({ setup, path, places }: TrackPlan, results: readonly 
     verdicts: columns.map(({ verdict }) => verdict),
     limits,
     better,
-    isLog: path === range.path && isLogX(presentationFor(settings, measure, range).axes),
   };
 }

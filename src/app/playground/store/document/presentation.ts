@@ -81,7 +81,7 @@ export const blankDocument: PlaygroundDocument = {
 };
 
 /** The family that a scenario is mainly about. */
-export function subjectOf(scenario: Scenario): DemoFamily {
+export function mainFamilyOf(scenario: Scenario): DemoFamily {
   if (scenario.learner) return 'learner';
   if (scenario.architecture) return 'architecture';
   return exercisesProtocol(scenario) ? 'protocol' : 'environment';
@@ -89,7 +89,7 @@ export function subjectOf(scenario: Scenario): DemoFamily {
 
 /** The family that a document is mainly about: that of the module which the user chose, if there is one. */
 export const shownFamily = ({ scenario, view: { subject } }: PlaygroundDocument): DemoFamily =>
-  subject && scenario[subject] ? subject : subjectOf(scenario);
+  subject && scenario[subject] ? subject : mainFamilyOf(scenario);
 
 export const findDemo = (catalog: Catalog, family: Family, id?: string): Demo | undefined =>
   catalog.find((section) => section.family === family)?.parts.find((part) => part.id === id)?.demo;
@@ -174,7 +174,7 @@ function titleFromModules(catalog: Catalog, document: PlaygroundDocument): strin
   const { scenario, view } = document;
   const subject = shownFamily(document);
   // If the user chose a module of another family, such as an environment, what runs on it is named second.
-  const usualSubject = subjectOf(scenario);
+  const usualSubject = mainFamilyOf(scenario);
   const usualSetting = subject === 'protocol' ? 'topology' : 'environment';
   const setting = subject === usualSubject ? usualSetting : usualSubject;
   const isDemoGraph =
@@ -230,7 +230,7 @@ export function leadingControls(module: ScenarioModule, count: number): string[]
 
 export function controlsOf(catalog: Catalog, { scenario, view }: PlaygroundDocument): readonly string[] {
   if (view.controls) return view.controls;
-  const subject = subjectOf(scenario);
+  const subject = mainFamilyOf(scenario);
   const setting = subject === 'protocol' ? 'network' : 'environment';
   function countSliders({ family }: ScenarioModule): number {
     if (family === subject) return 3;
@@ -265,7 +265,7 @@ export function defaultCharts(catalog: Catalog, scenario: Scenario): string[] {
     (describeFamily(catalog, scenario, family)?.metrics ?? [])
       .filter(({ primary, axis }) => primary && !axis)
       .map(({ id }) => `${family}.${id}`);
-  const subject = subjectOf(scenario);
+  const subject = mainFamilyOf(scenario);
   const leadingFamily = subject === 'protocol' ? 'protocol' : 'environment';
   const [leading, ...others] = [leadingFamily, 'environment', subject].flatMap(primaryOf);
   // The agents' turns come second: an environment's other metrics may be about queues that an architecture bypasses.

@@ -28,7 +28,7 @@ import {
   hasChart,
   leadingControls,
   offersDesign,
-  subjectOf,
+  mainFamilyOf,
 } from './presentation.ts';
 
 /** Keeps the unfolded controls of modules that remain, and unfolds a few for each new module. */
@@ -87,10 +87,10 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
   const { time: _time, agent: _agent, ...view } = document.view;
   view.controls = reviseControls(catalog, document, scenario);
   if (scenario.topology.id !== before.topology.id) delete view.layout;
-  const subject = subjectOf(scenario);
+  const subject = mainFamilyOf(scenario);
   if (scenario[subject]?.id === before[subject]?.id) return view;
   const hasOtherGoal =
-    subject !== subjectOf(before) ||
+    subject !== mainFamilyOf(before) ||
     defaultCharts(catalog, scenario)[0] !== defaultCharts(catalog, before)[0];
   if (hasOtherGoal)
     return {
