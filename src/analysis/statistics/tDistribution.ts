@@ -18,12 +18,13 @@ export function studentQuantile(p: number, freedom: number): number {
   return (low + high) / 2;
 }
 
-const quantiles = new Map<number, number>();
+const quantiles = new Map<number | string, number>();
 
-/** The number of standard errors on each side of a 95% interval. */
-export function quantile95(freedom: number): number {
-  const found = quantiles.get(freedom) ?? studentQuantile(0.975, freedom);
-  quantiles.set(freedom, found);
+/** The number of standard errors on each side of a 95% interval, widened for several comparisons (Bonferroni). */
+export function quantile95(freedom: number, comparisons = 1): number {
+  const key = comparisons === 1 ? freedom : `${freedom} ${comparisons}`;
+  const found = quantiles.get(key) ?? studentQuantile(1 - 0.025 / comparisons, freedom);
+  quantiles.set(key, found);
   return found;
 }
 

@@ -7,7 +7,7 @@ import { patchScenario } from '../../analysis/studies/patchScenario.ts';
 import { scaledValues } from '../../analysis/studies/scaling/scaledParameter.ts';
 import type { ByPath, Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import { cacheKey, hashText } from '../../content/documents/longTexts.ts';
+import { hashText, isLongText, textReference } from '../../content/documents/longTexts.ts';
 import { errorText, isObject } from '../../engine/contract/values.ts';
 
 /** Computed points are rounded as shipped ones are, so that the two are equal. */
@@ -22,6 +22,8 @@ export interface StoredResult {
   /** From 0 to 1; exactly 1 when the study has finished or failed. */
   progress: number;
   error?: string;
+  /** The error is that a worker stopped, so the next request tries again. */
+  isInterrupted?: boolean;
 }
 
 export const notMeasured: StoredResult = { samples: [], progress: 0 };
@@ -33,16 +35,27 @@ export interface StudyPart {
   place?: Pick<Sample, 'design' | 'at'>;
 }
 
-function withSortedKeys(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withSortedKeys);
-  if (!isObject(value)) return value;
-  const sorted: Record<string, unknown> = {};
-  for (const key of Object.keys(value).sort()) sorted[key] = withSortedKeys(value[key]);
-  return sorted;
+/** The points of a curve share most of their modules, which are written only once. */
+const texts = new WeakMap<object, string>();
+
+/** JSON with sorted keys, and with references in place of long texts. */
+function canonicalText(value: unknown): string {
+  if (typeof value !== 'object' || value === null)
+    return JSON.stringify(isLongText(value) ? textReference(value) : (value ?? null));
+  let text = texts.get(value);
+  if (text !== undefined) return text;
+  if (isObject(value)) {
+    const keys = Object.keys(value)
+      .filter((key) => value[key] !== undefined)
+      .sort();
+    text = `{${keys.map((key) => `"${key}":${canonicalText(value[key])}`).join()}}`;
+  } else text = `[${Object.values(value).map(canonicalText).join()}]`;
+  texts.set(value, text);
+  return text;
 }
 
 /** A hash of everything that was asked for, so that a result for other settings is never used. */
-export const resultKey = (request: unknown): string => hashText(cacheKey(withSortedKeys(request)));
+export const resultKey = (request: unknown): string => hashText(canonicalText(request));
 
 /** Whether a study has one design along at most one number, and each point's runs are independent of the others'. */
 function isCurve({ designs, vary, points, until, against, called }: Study): boolean {
@@ -86,6 +99,7 @@ export function joinParts(parts: readonly StudyPart[], results: readonly StoredR
     provisional: collect('provisional'),
     progress: meanProgress(results),
     error: results.find(({ error }) => error)?.error,
+    isInterrupted: results.some(({ isInterrupted }) => isInterrupted),
   };
 }
 

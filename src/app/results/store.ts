@@ -18,7 +18,7 @@ import { indexPoints, type PackedPoint, type ShippedCurves, unpackPoint } from '
 
 /**
  * The most urgent first: the present setting, a view that shows nothing but results, the curve beside a run, and the
- * sliders' tracks. Only a view gets all workers, since no run plays beside it.
+ * sliders' tracks. The last two leave half of the workers idle, so that the run keeps its pace.
  */
 const PRIORITIES = ['point', 'view', 'curve', 'track'] as const;
 export type Priority = (typeof PRIORITIES)[number];
@@ -66,8 +66,6 @@ export class ResultStore {
   /** By the key of their part, the least recently used first. */
   private readonly entries = new Map<string, StoredResult>();
   private readonly shipped = new Map<ShippedCurves, ReadonlyMap<string, PackedPoint>>();
-  /** The keys of the parts that failed because a worker stopped. The next request tries them again. */
-  private readonly interrupted = new Set<string>();
   private readonly requests = new Set<Request>();
   private readonly running = new Map<string, AbortController>();
   private announcement: ReturnType<typeof setTimeout> | undefined;
@@ -108,7 +106,7 @@ export class ResultStore {
 
   /** Computes what is missing. Resolves when all of it is final, or when the request is cancelled. */
   request(parts: readonly StudyPart[], priority: Priority, signal: AbortSignal): Promise<void> {
-    for (const { key } of parts) if (this.interrupted.delete(key)) this.entries.delete(key);
+    for (const { key } of parts) if (this.entries.get(key)?.isInterrupted) this.entries.delete(key);
     if (signal.aborted || parts.every((part) => this.isFinal(part))) return Promise.resolve();
     return new Promise((resolve) => {
       const end = (): void => {
@@ -191,12 +189,12 @@ export class ResultStore {
     try {
       await this.pool.run(part.study, onPoint, work.signal, {
         isFirstSeedOnly,
-        isBackground: priority !== 'view',
+        isBackground: priority === 'curve' || priority === 'track',
       });
       if (!isFirstSeedOnly) record(({ samples }) => ({ samples, progress: 1 }));
     } catch (error) {
-      if (error instanceof WorkerStoppedError) this.interrupted.add(part.key);
-      record(({ samples }) => ({ samples, progress: 1, error: describeStudyError(error) }));
+      const isInterrupted = error instanceof WorkerStoppedError;
+      record(({ samples }) => ({ samples, progress: 1, error: describeStudyError(error), isInterrupted }));
     }
     if (work.signal.aborted) return;
     this.running.delete(part.key);

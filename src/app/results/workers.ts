@@ -26,10 +26,12 @@ function connect(): WorkerConnection<ScenarioService> {
   return connection;
 }
 
+export const preloadStudyWorkers = (): void => studyPool.connect();
+
 /** Starts the workers that the next study will need. */
 export function preloadWorkers(): void {
   connect();
-  studyPool.connect();
+  preloadStudyWorkers();
 }
 
 /** Validates a scenario and lists its metrics. */

@@ -5,12 +5,8 @@ import {
   stateSettings,
   stateThisRun,
 } from '../../app/playground/result/store/compute.ts';
-import {
-  type RunHeadline,
-  runsOf,
-  settle,
-  withoutViewChoices,
-} from '../../app/playground/result/store/request.ts';
+import { runsOf } from '../../app/playground/store/document/designs.ts';
+import { type RunHeadline, settle, withoutViewChoices } from '../../app/playground/result/store/request.ts';
 import { type ScalingService, setUpScaling } from '../../app/playground/scaling/store/setup.ts';
 import {
   joinParts,

@@ -248,3 +248,26 @@ it.each<[string, ByPath, RegExp]>([
   const evidence = explainFinding(moved, simulatedCurves(moved, resultsOf(moved)));
   expect(plainText(evidence?.phrase ?? [])).toMatch(cause);
 });
+
+it('measures a link of release 0.7 at the shipped points, unless its author chose the range', async () => {
+  const { runner, setup } = await open('hot-service');
+  const { document } = setup;
+  const withRange = (to: number) =>
+    runner.setUp({
+      ...document,
+      view: {
+        ...document.view,
+        scaling: { ...document.view.scaling, from: 4, to, steps: 7, spacing: 'linear', seeds: 6 },
+      },
+    });
+  expect(keysOf(await withRange(16))).toEqual(keysOf(setup));
+  expect((await withRange(10)).axis.values).toEqual([4, 5, 6, 7, 8, 9, 10]);
+});
+
+it('ignores the stops of a link that their parameter does not allow', async () => {
+  const { document } = findExample('how-far');
+  const sliderStops = { agents: [-1, 2, 2.5, 16, 1e15], 'architecture.lockShare': [0.1, 7], nowhere: [1, 2] };
+  const { stops, axis } = await runnerFor(document).setUp({ ...document, display: { sliderStops } });
+  expect(stops).toEqual({ agents: [2, 16] });
+  expect(axis.values).toEqual([2, 16]);
+});

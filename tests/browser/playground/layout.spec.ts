@@ -24,7 +24,7 @@ test('the start page has few controls, a large picture and a readable curve', as
   const area = await playground.view
     .locator('canvas')
     .evaluateAll((all) => all.reduce((sum, canvas) => sum + canvas.clientWidth * canvas.clientHeight, 0));
-  expect(area / (1280 * 720)).toBeGreaterThanOrEqual(0.28);
+  expect(area / (1280 * 720)).toBeGreaterThanOrEqual(0.3);
   const ticks = playground.chart('Match with the picture').locator('.y-axis .tick');
   const [bottom, top] = await Promise.all([ticks.first().boundingBox(), ticks.last().boundingBox()]);
   expect((bottom?.y ?? 0) - (top?.y ?? 0)).toBeGreaterThanOrEqual(120);

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { measurePoints } from '../../../src/app/playground/result/store/curvePoint.ts';
-import { runsOf, settle } from '../../../src/app/playground/result/store/request.ts';
+import { runsOf } from '../../../src/app/playground/store/document/designs.ts';
+import { settle } from '../../../src/app/playground/result/store/request.ts';
 import { resultsOfSeries } from '../../../src/app/playground/result/store/results.ts';
 import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
 import { followCommands } from '../../../src/app/playground/store/document/linkedRuns.ts';

@@ -1,7 +1,7 @@
 /** Decides where designs are compared, and which of them tie there. `findings.ts` puts that into words. */
 import { difference } from '../../statistics/interval.ts';
 import { defaultMargin, isLead, type Relation, relate } from '../../statistics/relation.ts';
-import { quantile95, studentQuantile } from '../../statistics/tDistribution.ts';
+import { quantile95 } from '../../statistics/tDistribution.ts';
 import type { ScalingCurve } from './curve.ts';
 
 type Better = 'more' | 'less';
@@ -53,7 +53,7 @@ function relateEntries(a: Entry, b: Entry, places = 1): Relation {
   const margin = a.tieMargin ?? defaultMargin(a.mean, b.mean);
   const relation = relate({ mean, half }, margin);
   if (comparisons === 1 || !isLead(relation)) return relation;
-  const widening = studentQuantile(1 - 0.025 / comparisons, freedom) / quantile95(freedom);
+  const widening = quantile95(freedom, comparisons) / quantile95(freedom);
   return relate({ mean, half: widening * half }, margin);
 }
 

@@ -13,6 +13,7 @@ interface DraftInputProps {
   disabled?: boolean;
   /** More than one row gives a text area with an Apply button. */
   rows?: number;
+  onFocus?: () => void;
   /** Throw to reject the text: the message appears under the field and the draft is kept. */
   onCommit(text: string): void | Promise<void>;
 }
@@ -60,7 +61,10 @@ export function DraftInput(props: DraftInputProps): ReactNode {
           {...shared}
           style={{ width: `${Math.max(3, shared.value.length) + 2}ch` }}
           autoComplete="off"
-          onFocus={(event) => event.target.select()}
+          onFocus={(event) => {
+            event.target.select();
+            props.onFocus?.();
+          }}
           onBlur={commit}
         />
       )}

@@ -35,6 +35,8 @@ export interface SliderOptions {
   renderTrack?: (scale: SliderScale, descriptionId: string) => ReactNode;
   /** Is told of a drag in place of `onChange`. */
   drag?: { move(value: number): void; release(): void };
+  /** Called when the value's field gets the focus. */
+  onStartTyping?: () => void;
   /** Report only the value at which a drag ends, for changes that are expensive. */
   commitOnRelease?: boolean;
 }
@@ -104,6 +106,7 @@ export function Slider(props: SliderProps): ReactNode {
         className="control-value"
         text={text}
         disabled={disabled}
+        onFocus={props.onStartTyping}
         onCommit={commitTyped}
       />
       {stops && (

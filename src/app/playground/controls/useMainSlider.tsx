@@ -14,6 +14,12 @@ const loadTrack = () =>
     .then(async () => (await import('./SliderTrack.tsx')).SliderTrack)
     .catch(() => () => null);
 
+/** A typed value has no shipped result, so the workers start while it is being typed. */
+const startWorkers = (): void =>
+  void import('../../results/workers.ts')
+    .then(({ preloadStudyWorkers }) => preloadStudyWorkers())
+    .catch(() => undefined);
+
 /** What the document declares for a main slider, and its link with the curve. */
 export function useMainSlider({ path, param, value }: Parameter): SliderOptions & Pick<Parameter, 'value'> {
   const controller = useController();
@@ -36,6 +42,7 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
   if (!isCurveFirst) return declared;
   return {
     ...declared,
+    onStartTyping: startWorkers,
     drag: {
       move: (next) => void controller.slide(path, next).catch(showError),
       release: () => void controller.release().catch(showError),

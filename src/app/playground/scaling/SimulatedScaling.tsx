@@ -173,7 +173,7 @@ export function SimulatedScaling(props: {
     chooseRun(variant.index);
     if (x === undefined) return;
     // The range stays as it is, although around a parameter it normally follows the current value.
-    if (axis.path !== 'agents') {
+    if (axis.path !== 'agents' && !scaling.axisStops) {
       const spacing = range.log ? 'log' : 'linear';
       changeSettings({ against: axis.path, from: range.from, to: range.to, spacing });
     }

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { Chart } from '../../views/charts/Chart.tsx';
 import type { ChartPoint } from '../../views/charts/draw/types.ts';
@@ -8,12 +8,24 @@ import { isStaged } from '../charts/store/frame.ts';
 import { isAgainstCost, isAgainstSteps, isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
 import { runPoint } from './runPoint.ts';
 import { describeMissing, type SimulatedCurve } from './store/reading.ts';
-import { hasCurve } from './store/setup.ts';
+import { hasCurve, plotOf } from './store/setup.ts';
 import { useAxisScrub } from './useAxisScrub.ts';
 import { type Scaling, useGhost, useScaling } from './useScaling.ts';
 import { useSmallCurves } from './useSmallCurves.ts';
 import { ForQuestion } from '../question/ForQuestion.tsx';
 import './smallCurves.css';
+
+/** The ghost. A change that leaves none, such as a longer run, keeps the last whole lines until it has its own. */
+function useEarlierCurves(measured: ReturnType<typeof useSmallCurves>): ReturnType<typeof useGhost> {
+  const ghost = useGhost();
+  const [last, setLast] = useState(measured);
+  const isWhole = measured.curves.every((curve) => curve.isWhole);
+  if (isWhole && last !== measured) setLast(measured);
+  if (ghost || isWhole || plotOf(last.setup) !== plotOf(measured.setup)) return ghost;
+  return last.curves.every((curve) => curve.isWhole)
+    ? { label: 'Before your change', curves: last.curves }
+    : undefined;
+}
 
 /** One chart of the measure and, if `limit` allows, one of a cost. Each has a line and a dot per run. */
 function CurveCharts({
@@ -39,7 +51,7 @@ function CurveCharts({
   const isShown = ({ variant }: SimulatedCurve): boolean =>
     document.view.main !== 'stage' || variant.index === 0;
   const curves = all.filter(isShown);
-  const earlier = useGhost();
+  const earlier = useEarlierCurves(measured);
   const ghost = earlier && { ...earlier, curves: earlier.curves.filter(isShown) };
   if (!isStale && curves.length > 0 && curves.every(({ isFinal, points }) => isFinal && points.length < 2)) {
     const reason = describeMissing(setup, curves[0], curves.length > 1);
@@ -104,7 +116,8 @@ interface SmallCurvesProps {
 /** The Scaling tab's measure, and a cost, along its axis. The runs on screen are points on the lines. */
 function GeneralCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
   const { scaling, error } = useScaling();
-  if (!scaling) return error ? fallback : placeholder;
+  if (error) return fallback;
+  if (!scaling) return placeholder;
   return hasCurve(scaling) && !scaling.settings.mapBy ? <Curves scaling={scaling} limit={limit} /> : fallback;
 }
 

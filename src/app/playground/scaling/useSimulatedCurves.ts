@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { StoredResult } from '../../results/measurement.ts';
 import { type Measuring, useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type SimulatedCurve, simulatedCurves } from './store/reading.ts';
-import { plotOf, scalingStudies } from './store/setup.ts';
+import { plotOf, presentStudies, scalingStudies } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 
 interface Shown {
@@ -25,6 +25,7 @@ interface Simulation {
 /** Simulates the current and each pinned run at every axis value. Earlier curves stay until new ones can replace them. */
 export function useSimulatedCurves(scaling: Scaling): Simulation {
   const measuring = useMeasurements(scalingStudies(scaling), scaling.isCurrent);
+  useMeasurements(presentStudies(scaling), scaling.isCurrent && !measuring.isStopped, 'point');
   const { results, progress } = measuring;
   const [finished, setFinished] = useState<{ scaling: Scaling; results: readonly StoredResult[] }>();
   if (progress === 1 && finished?.results !== results) setFinished({ scaling, results });

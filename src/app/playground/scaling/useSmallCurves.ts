@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type SimulatedCurve, simulatedCurves } from './store/reading.ts';
-import { type ScalingSetup, scalingStudies, withFurtherValues } from './store/setup.ts';
+import { presentStudies, type ScalingSetup, scalingStudies, withFurtherValues } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 
 interface SmallCurves {
@@ -18,10 +18,9 @@ interface SmallCurves {
 
 /** The Scaling tab's curves, continued along the slider. What is not yet known is computed, the present point first. */
 export function useSmallCurves(scaling: Scaling): SmallCurves {
-  const { isCurrent, parameter } = scaling;
+  const { isCurrent } = scaling;
   const setup = useMemo(() => withFurtherValues(scaling), [scaling]);
-  const present = setup.axis.values.filter((at) => at === parameter.value);
-  useMeasurements(scalingStudies(setup, present), isCurrent, 'point');
+  useMeasurements(presentStudies(setup), isCurrent, 'point');
   const { results, progress } = useMeasurements(scalingStudies(setup), isCurrent, 'curve');
   return useMemo(() => {
     const regular = scaling.axis.values.filter((at) => !scaling.own.includes(at));

@@ -7,6 +7,14 @@ import { useScaling } from './useScaling.ts';
 export function useTrack(path: string): Track | undefined {
   const { scaling } = useScaling();
   const plan = useMemo(() => scaling && planTrack(scaling, path), [scaling, path]);
-  const { results } = useMeasurements(plan?.studies ?? [], scaling?.isCurrent, 'track');
+  // Beyond the last stop, runs may be far too large to repeat at every stop of every slider.
+  const isAffordable =
+    scaling &&
+    scaling.document.scenario.agents <= (scaling.document.display?.sliderStops?.agents?.at(-1) ?? Infinity);
+  const { results } = useMeasurements(
+    plan?.studies ?? [],
+    Boolean(isAffordable && scaling.isCurrent),
+    'track',
+  );
   return useMemo(() => plan && readTrack(plan, results), [plan, results]);
 }

@@ -171,6 +171,8 @@ export class PlaygroundController {
   /** Shows the results for a value, without changing the runs yet. */
   drag(path: string, value: number): void {
     const { dragged } = this.state;
+    // A second finger must not lose the value under the first.
+    if (dragged && dragged.path !== path) this.release().catch(showError);
     if (dragged?.path !== path || dragged.value !== value) this.store.setState({ dragged: { path, value } });
   }
 

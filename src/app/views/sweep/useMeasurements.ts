@@ -1,9 +1,14 @@
 import { use, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { cacheKey } from '../../../content/documents/longTexts.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
-import { joinParts, type StoredResult, meanProgress, splitStudy } from '../../results/measurement.ts';
+import {
+  joinParts,
+  type StoredResult,
+  meanProgress,
+  resultKey,
+  splitStudy,
+} from '../../results/measurement.ts';
 import type { Priority } from '../../results/store.ts';
 import { resultStore } from '../../results/workers.ts';
 import { MeasuredContext } from './measuredSignal.ts';
@@ -22,7 +27,7 @@ export function useMeasurements(
   enabled = true,
   priority: Priority = 'view',
 ): Measuring {
-  const request = cacheKey(studies);
+  const request = resultKey(studies);
   // oxlint-disable-next-line react/exhaustive-deps -- the key identifies the studies
   const parts = useMemo(() => studies.map(splitStudy), [request]);
   const [stoppedRequest, setStoppedRequest] = useState<string | null>(null);

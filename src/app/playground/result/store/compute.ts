@@ -11,7 +11,8 @@ import { hasCurve, type ScalingSetup, scalingStudies, withFurtherValues } from '
 import type { Catalog } from '../../store/document/parameters.ts';
 import { applySettings, exampleOf } from '../../store/document/presentation.ts';
 import { answersForSettings, measurePoints, type StudyRunner } from './curvePoint.ts';
-import { type RunHeadline, runsOf, statesCurve } from './request.ts';
+import { runsOf } from '../../store/document/designs.ts';
+import { type RunHeadline, statesCurve } from './request.ts';
 import { type SeedResults, resultsOfSeries } from './results.ts';
 import { describeStop, findAnswer, orderRuns, writeSentence } from './sentence.ts';
 import { findAction } from './standings.ts';

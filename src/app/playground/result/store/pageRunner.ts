@@ -1,6 +1,12 @@
 /** Gets a headline from the page's store of results and its workers. */
 import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
-import { meanProgress, resultKey, splitStudy, type StudyPart } from '../../../results/measurement.ts';
+import {
+  meanProgress,
+  resultKey,
+  splitStudy,
+  type StoredResult,
+  type StudyPart,
+} from '../../../results/measurement.ts';
 import { resultStore, scalingService } from '../../../results/workers.ts';
 import { prepareSetup } from '../../scaling/store/prepareSetup.ts';
 import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
@@ -13,6 +19,9 @@ interface Computation {
   signal: AbortSignal;
   report: (progress: number) => void;
 }
+
+const areFinal = (results: readonly StoredResult[]): boolean =>
+  results.every(({ progress, isInterrupted }) => progress === 1 && !isInterrupted);
 
 function createRunner(
   { state: { catalog, horizon }, background }: PlaygroundController,
@@ -32,7 +41,9 @@ function createRunner(
       await resultStore.request(parts, priority, signal);
       unsubscribe();
       signal.throwIfAborted();
-      return studies.map((study) => resultStore.read(study));
+      const results = studies.map((study) => resultStore.read(study));
+      if (!areFinal(results)) throw new Error('A worker stopped before the points were computed.');
+      return results;
     },
     finish: (run, seconds, goesOn) => background.finish(run, seconds, signal, goesOn),
   };
@@ -67,7 +78,7 @@ function readStoredFinding(scaling: ScalingSetup): RunHeadline | undefined {
   if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
   const setup = withFurtherValues(scaling);
   const results = scalingStudies(setup).map((study) => resultStore.read(study));
-  return meanProgress(results) === 1 ? stateFinding(setup, results) : undefined;
+  return areFinal(results) ? stateFinding(setup, results) : undefined;
 }
 
 /** Reports a card's headline for the value under the finger, whenever the store has its points. Returns a way to stop. */
@@ -76,9 +87,13 @@ export function watchFinding(
   listener: (headline?: RunHeadline) => void,
 ): () => void {
   const feed = setupFeedOf(controller);
+  let answered: ScalingSetup | undefined;
   function update(): void {
     const { scaling } = feed.getSnapshot();
-    listener(scaling?.isCurrent ? readStoredFinding(scaling) : undefined);
+    if (scaling && scaling === answered) return;
+    const headline = scaling?.isCurrent ? readStoredFinding(scaling) : undefined;
+    answered = headline && scaling;
+    listener(headline);
   }
   const subscriptions = [feed.subscribe(update), resultStore.changes.subscribe(update)];
   update();

@@ -3,6 +3,7 @@ import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Wording } from '../../../../content/examples/finding.ts';
 import type { Command } from '../../../../engine/contract/command.ts';
+import { runsOf } from '../../store/document/designs.ts';
 import { commandsWithout, runDifferences } from '../../store/document/differences.ts';
 import { type Catalog, withLiveValues } from '../../store/document/parameters.ts';
 import { exampleOf } from '../../store/document/presentation.ts';
@@ -21,8 +22,6 @@ export interface RunHeadline {
   /** It reports that runs stopped, in place of their result. */
   isStop?: boolean;
 }
-
-export const runsOf = (document: PlaygroundDocument): RunSpec[] => [document, ...document.pinned];
 
 /** The commands of a run that the user has added to those of its example. */
 export function ownCommands(document: PlaygroundDocument, { commands }: RunSpec = document): Command[] {

@@ -13,7 +13,7 @@ import { formatNumber, formatReading, formatTime } from '../../../common/format.
 import { countedNoun } from '../../charts/store/chartMetric.ts';
 import { changeTimes } from '../../charts/store/curves.ts';
 import { hasAssumedKinds } from '../../run/store/customWorkflow.ts';
-import { locateDesigns } from '../../store/document/designs.ts';
+import { locateDesigns, runsOf } from '../../store/document/designs.ts';
 import { changesBeyondControls } from '../../store/document/differences.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../../store/document/parameters.ts';
@@ -26,7 +26,6 @@ import {
 } from '../../store/document/presentation.ts';
 import { runLabels } from '../../store/document/runLabels.ts';
 import type { Figure } from './figure.ts';
-import { runsOf } from './request.ts';
 import { noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
 import { findAction, stateStandings } from './standings.ts';

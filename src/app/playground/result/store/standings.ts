@@ -12,7 +12,8 @@ import type { Catalog } from '../../store/document/parameters.ts';
 import { chartsOf, exampleOf, mainFigureOf } from '../../store/document/presentation.ts';
 import { runLabels } from '../../store/document/runLabels.ts';
 import type { Figure } from './figure.ts';
-import { ownCommands, runsOf } from './request.ts';
+import { runsOf } from '../../store/document/designs.ts';
+import { ownCommands } from './request.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The user's latest action, if the example has large live figures. */

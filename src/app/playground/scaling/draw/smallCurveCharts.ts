@@ -11,7 +11,8 @@ import { formatTick, inSentence } from '../../../../analysis/studies/sweep/forma
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { capitalize, formatQuantity } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
-import { ownCommands, runsOf } from '../../result/store/request.ts';
+import { runsOf } from '../../store/document/designs.ts';
+import { ownCommands } from '../../result/store/request.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';

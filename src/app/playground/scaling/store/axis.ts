@@ -1,7 +1,9 @@
 /** The axes of the Scaling view: which parameter is swept, over which values, and on what scales. */
+import { withoutFormerRange } from '../../../../content/documents/formerRanges.ts';
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import type { DisplaySettings } from '../../../../content/documents/display.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
+import { checkValue } from '../../../../engine/contract/values.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import type { ScalingMeasure } from '../../../../engine/contract/scaling.ts';
 import { type Presentation, presentationsOf } from '../../../../analysis/studies/scaling/presentation.ts';
@@ -91,13 +93,26 @@ function sizeRange(
  * user's own size. The Run tab reaches that size with `furtherValues`, and so keeps the shipped curves.
  */
 export function scalingSettingsOf(document: PlaygroundDocument): ScalingSettings {
-  const { scaling = {}, main } = document.view;
+  const { main } = document.view;
+  const scaling = withoutFormerRange(document);
   const { agents } = document.scenario;
   const isOwnSize = agents !== originalOf(document)?.scenario.agents;
   // A range that the user has set names its parameter.
   if (main !== 'scaling' || scaling.against !== undefined || !isOwnSize) return scaling;
   const { from = agents, to = agents } = scaling;
   return { ...scaling, ...(agents < from && { from: agents }), ...(agents > to && { to: agents }) };
+}
+
+/** A link may declare any stops. Only those count that their parameter allows, and only if two are left. */
+export function allowedStops(
+  declared: Readonly<Partial<Record<string, readonly number[]>>>,
+  parameters: readonly ScenarioParameter<NumberParam>[],
+): Record<string, number[]> {
+  const entries = parameters.map(({ path, param }) => {
+    const stops = (declared[path] ?? []).filter((stop) => checkValue(param, stop, path) === null);
+    return [path, stops] as const;
+  });
+  return Object.fromEntries(entries.filter(([, stops]) => stops.length > 1));
 }
 
 /** The ends of a main slider, if the document declares them. */

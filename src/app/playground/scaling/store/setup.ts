@@ -25,6 +25,7 @@ import { chartsOf, exampleOf, hasStage } from '../../store/document/presentation
 import type { Catalog } from '../../store/document/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
 import {
+  allowedStops,
   ascending,
   furtherValues,
   sliderEnds,
@@ -198,14 +199,15 @@ export async function setUpScaling(
   const settings = scalingSettingsOf(document);
   const runs = await planRuns(service, catalog, document);
   const [current] = runs;
-  const { display } = document;
-  const { labels, sliderStops: stops = {} } = display ?? {};
+  const { labels, sliderStops = {} } = document.display ?? {};
   const declared = findMeasure(current.plan, settings.measure ?? '') ?? current.plan.measures[0];
   const measure = { ...declared, label: labels?.[declared.id] ?? declared.label };
   const parameters = sweepableParameters(catalog, document).map((one) => ({
     ...one,
     param: { ...one.param, label: labels?.[one.path] ?? one.param.label },
   }));
+  const stops = allowedStops(sliderStops, parameters);
+  const display = { ...document.display, sliderStops: stops };
   const swept = sweptAxis(settings, current.plan, measure, parameters, display);
   const { path } = swept.axis;
   const outer = furtherValues(swept, current.plan, sliderEnds(display, path));
@@ -302,3 +304,10 @@ export const withFurtherValues = (setup: ScalingSetup): ScalingSetup => ({
   ...setup,
   axis: { ...setup.axis, values: ascending([...setup.axis.values, ...setup.further]) },
 });
+
+/** The studies of the present setting alone, if the axis has a point there. */
+export const presentStudies = (setup: ScalingSetup): Study[] =>
+  scalingStudies(
+    setup,
+    setup.axis.values.filter((at) => at === setup.parameter.value),
+  );

@@ -5,7 +5,8 @@ import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { resultStore } from '../../../results/workers.ts';
 import { Listeners } from '../../../session/listeners.ts';
-import { runsOf, withStartingValues } from '../../result/store/request.ts';
+import { runsOf } from '../../store/document/designs.ts';
+import { withStartingValues } from '../../result/store/request.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { scenarioDifferences } from '../../store/document/differences.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
@@ -50,12 +51,16 @@ const experimentKey = (catalog: ScalingSetup['catalog'], document: PlaygroundDoc
     costChartOf(catalog, document),
   ]);
 
+/** The paths whose change needs no new plan. */
+const movablePaths = ({ controls, document }: ScalingSetup): string[] =>
+  controls.concat(document.display?.alternatives?.path ?? []);
+
 /** A plan moved to a later document, if that differs only in the values of its controls. */
 function carryOver(planned: ScalingSetup, document: PlaygroundDocument): ScalingSetup | undefined {
   if (!isMovable(planned)) return undefined;
-  const { catalog, controls } = planned;
+  const { catalog } = planned;
   const setting = settingsOf(catalog, document);
-  const values = controls.concat(document.display?.alternatives?.path ?? []).flatMap((path) => {
+  const values = movablePaths(planned).flatMap((path) => {
     const value = setting(path);
     return value === undefined ? [] : [[path, value] as const];
   });
@@ -67,6 +72,17 @@ function carryOver(planned: ScalingSetup, document: PlaygroundDocument): Scaling
         scenarioDifferences(catalog, scenario, runsOf(moved.document)[i].scenario).length === 0,
     );
   return isSame ? moved : undefined;
+}
+
+/** An edit is first pending and then part of the document, which needs no second drawing. */
+function showsSame(a: Scaling, b: Scaling): boolean {
+  const [before, after] = [a, b].map(({ catalog, document }) => settingsOf(catalog, document));
+  // Each plan has a measure of its own.
+  return (
+    a.measure === b.measure &&
+    a.isCurrent === b.isCurrent &&
+    movablePaths(a).every((path) => before(path) === after(path))
+  );
 }
 
 const isFinished = (setup: ScalingSetup): boolean =>
@@ -144,7 +160,10 @@ class SetupFeed {
     this.source = { base, pending };
     const { scaling: previous, ghost } = this.shown;
     if (base.setup) {
-      const scaling = { ...withShownControls(base.setup, values), isCurrent: true };
+      const movable = movablePaths(base.setup);
+      const isCurrent = Object.keys(values).every((path) => movable.includes(path));
+      const scaling = { ...withShownControls(base.setup, values), isCurrent };
+      if (previous && showsSame(previous, scaling)) return;
       this.shown = { scaling, ghost: previous && followGhost(ghost, [previous, scaling], isFinished) };
     } else this.shown = { scaling: previous && { ...previous, isCurrent: false }, ghost, error: base.error };
     this.listeners.notify();

@@ -32,14 +32,14 @@ function moveVariant(variant: PlannedVariant, values: ByPath, axisPath: string):
   };
 }
 
-/** Gives the axis a point at the present value. */
+/** Gives the axis a point at the present value. It loses none, so that it holds still under the finger. */
 function moveAlongAxis(setup: ScalingSetup, value: number): ScalingSetup {
   const { parameter, axis, axisStops, further, own } = setup;
   const at = Math.min(parameter.param.max, value);
   const moved = { ...setup, parameter: { ...parameter, value: at } };
   if (!isMovable(setup)) return moved;
   if (axisStops) {
-    const values = ascending([...axisStops, at]);
+    const values = ascending([...axis.values, at]);
     return { ...moved, axis: { ...axis, values }, own: axisStops.includes(at) ? own : [...own, at] };
   }
   const isNew = ![...axis.values, ...further].includes(at);

@@ -5,7 +5,7 @@
 import type { PinnedRun, PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
 
-const runsOf = (document: PlaygroundDocument): PinnedRun[] => [document, ...document.pinned];
+export const runsOf = (document: PlaygroundDocument): PinnedRun[] => [document, ...document.pinned];
 
 /** The runs that a document's example compares, as it ships them. Empty if it compares none. */
 export function designsOf(document: PlaygroundDocument): PinnedRun[] {

@@ -1,0 +1,26 @@
+/** A link stores its example's range of sizes. Where the example now has stops, an earlier default gives way to them. */
+import type { PlaygroundDocument, ScalingSettings } from './document.ts';
+import { originalOf } from './exampleLink.ts';
+
+const FIELDS = ['against', 'from', 'to', 'steps', 'spacing', 'seeds'] as const;
+
+/** By example, up to release 0.7. */
+const formerRanges: Readonly<Partial<Record<string, ScalingSettings>>> = {
+  'how-far': { from: 1, to: 48, steps: 8 },
+  'hot-service': { from: 4, to: 16, steps: 7, spacing: 'linear', seeds: 6 },
+  doctors: { from: 6, to: 20, steps: 8, spacing: 'linear', seeds: 12 },
+};
+
+/** The settings to measure with. The document keeps its own, and a lesson with other runs keeps its range. */
+export function withoutFormerRange(document: PlaygroundDocument): ScalingSettings {
+  const { scaling = {} } = document.view;
+  const original = originalOf(document);
+  const former = formerRanges[original?.example ?? ''];
+  const hasOwnRuns = original?.pinned.length === document.pinned.length;
+  if (!former || !hasOwnRuns || !document.display?.sliderStops) return scaling;
+  if (FIELDS.some((field) => scaling[field] !== former[field])) return scaling;
+  return {
+    ...scaling,
+    ...Object.fromEntries(FIELDS.map((field) => [field, original.view.scaling?.[field]])),
+  };
+}
