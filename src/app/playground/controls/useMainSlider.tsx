@@ -5,7 +5,7 @@ import { Lazy } from '../../common/Lazy.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { ChartGoalsContext } from '../charts/chartGoals.ts';
-import { CurveFirstContext, useController } from '../context.ts';
+import { CurveFirstContext, useController, useOptionalSession } from '../context.ts';
 import type { Parameter } from '../store/document/parameters.ts';
 
 /** A slider works without its colours, and the curve beside it reports a failure to load. */
@@ -27,6 +27,8 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
   const shown = useStore(controller.store, ({ dragged }) => (dragged?.path === path ? dragged.value : value));
   const isCurveFirst = use(CurveFirstContext);
   const isChallenge = use(ChartGoalsContext) !== null;
+  // The tracks' colours must not delay the worker that opens the run.
+  const hasOpened = useOptionalSession() !== null;
   useEffect(
     // A slider that is removed under the finger is never told of its release.
     () => () => {
@@ -49,8 +51,9 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
     },
     renderTrack:
       stops &&
-      ((scale, id) => (
-        <Lazy load={loadTrack} props={{ path, quantity: param, value: Number(shown), scale, id }} />
-      )),
+      ((scale, id) =>
+        hasOpened && (
+          <Lazy load={loadTrack} props={{ path, quantity: param, value: Number(shown), scale, id }} />
+        )),
   };
 }

@@ -1,11 +1,21 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { planTrack, readTrack, type Track } from './store/track.ts';
 import { useScaling } from './useScaling.ts';
 
-/** The results along a slider with stops. Those that are missing are computed after the curve. */
+/** A value, one frame late. React's deferred values would wait for a pause in playback's updates. */
+function useAfterFrame<T>(value: T): T {
+  const [shown, setShown] = useState(value);
+  useEffect(() => {
+    const frame = requestAnimationFrame(() => setTimeout(() => setShown(value)));
+    return () => cancelAnimationFrame(frame);
+  }, [value]);
+  return shown;
+}
+
+/** The results along a slider with stops. They are drawn and computed after the curve's. */
 export function useTrack(path: string): Track | undefined {
-  const { scaling } = useScaling();
+  const scaling = useAfterFrame(useScaling().scaling);
   const plan = useMemo(() => scaling && planTrack(scaling, path), [scaling, path]);
   // Beyond the last stop, runs may be far too large to repeat at every stop of every slider.
   const isAffordable =
