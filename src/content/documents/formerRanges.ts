@@ -16,8 +16,8 @@ export function withoutFormerRange(document: PlaygroundDocument): ScalingSetting
   const { scaling = {} } = document.view;
   const original = originalOf(document);
   const former = formerRanges[original?.example ?? ''];
-  const hasOwnRuns = original?.pinned.length === document.pinned.length;
-  if (!former || !hasOwnRuns || !document.display?.sliderStops) return scaling;
+  if (!former || !document.display?.sliderStops) return scaling;
+  if (original?.pinned.length !== document.pinned.length) return scaling;
   if (FIELDS.some((field) => scaling[field] !== former[field])) return scaling;
   return {
     ...scaling,

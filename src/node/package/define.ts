@@ -28,18 +28,18 @@ function tagFamily<E extends object>(family: Family, module: E): E {
 type RenamedHook = (typeof FORMER_HOOK_NAMES)[keyof typeof FORMER_HOOK_NAMES];
 
 // In both, the first signature types the hooks' parameters, and the second admits such members. The compiler explains
-// a mistake by the last one, so that repeats the first.
-interface DefineEnvironment {
+// a mistake by the last one, so that repeats the first. They are aliases, which a user's declarations can spell out.
+type DefineEnvironment = {
   <P extends Params, S>(module: Environment<P, S>): Environment<P, S>;
   <P extends Params, S>(module: Omit<Environment<P, S>, RenamedHook>): Environment<P, S>;
   <P extends Params, S>(module: Environment<P, S>): Environment<P, S>;
-}
+};
 
-interface DefineRemedy {
+type DefineRemedy = {
   <P extends Params, S>(module: Remedy<P, S>): Remedy<P, S>;
   <P extends Params, S>(module: Omit<Remedy<P, S>, RenamedHook>): Remedy<P, S>;
   <P extends Params, S>(module: Remedy<P, S>): Remedy<P, S>;
-}
+};
 
 const environment: DefineEnvironment = <E extends object>(module: E): E => tagFamily('environment', module);
 const remedy: DefineRemedy = <E extends object>(module: E): E => tagFamily('remedies', module);

@@ -198,14 +198,14 @@ describe('declarations', () => {
     },
   );
 
-  it('a lock with updates follows the machine-repair formula, which predicts 32/s with 72 servers', async () => {
+  it('a lock with updates follows the machine-repair formula, which predicts 26/s with 96 servers', async () => {
     const document = example('how-far');
     const architecture = { id: 'monolith', layout: 'pooled', lockShare: 0.1, coherency: 0.003 };
     const pooled = { ...document, scenario: { ...document.scenario, architecture }, pinned: [] };
     const { formula, fit, prediction, cause } = await firstCurve(pooled);
     expect(fit).toBeUndefined();
     expect(formula?.y[formula.x.indexOf(12)]).toBeCloseTo(73.5, 1);
-    expect([prediction?.n, prediction?.value]).toEqual([72, expect.closeTo(1 / (0.01 + 71 * 0.0003), 1)]);
+    expect([prediction?.n, prediction?.value]).toEqual([96, expect.closeTo(1 / (0.01 + 95 * 0.0003), 1)]);
     expect(cause).toMatch(/^Every added server must be updated/);
   });
 
