@@ -250,7 +250,8 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
   return {
     x: { ...x.axis, log: isLog },
     y: { ...y.axis, include: dots.map((dot) => dot.y[0]) },
-    xPrompt: x === swept ? promptOf(setup, isLog) : undefined,
+    // The prompt takes a row, which only a curve that leads the page can spare.
+    xPrompt: x === swept && setup.axis.path in setup.stops ? promptOf(setup, isLog) : undefined,
     subtitle: subtitleOf(inputs, y),
     series: [...lines, ...textbook, ...dots],
     setting: x === swept ? setting : undefined,
@@ -305,7 +306,7 @@ function subtitleOf(inputs: ChartInputs, { isLowerBetter }: Plotted): string | u
   const remarks: string[] = [];
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
   // This explains why a point can differ from the live figure.
-  if (setup.seeds > 1) remarks.push(`mean of ${setup.seeds} simulated runs`);
+  if (setup.seeds > 1) remarks.push(`mean of ${setup.seeds} simulations`);
   if (hasManualActions(inputs)) remarks.push('without your actions');
   if (curves.some(({ failing }) => failing.length > 0)) remarks.push('no line where many fail');
   else if (!curves.every(({ samples }) => samples.every(isFinished)))
