@@ -52,6 +52,8 @@ export interface Answer {
    * `sliderStops` it follows a drag. Undefined leaves the sentence to the general wording.
    */
   word?: (finding: Finding) => Wording | undefined;
+  /** The path of the slider that decides the contest. It needs stops, and gives the finding its `turn`. */
+  assumption?: string;
   /** Answers “Why?”, in place of the cause that the modules declare for one curve's shape. */
   why?: (finding: Finding) => Evidence | undefined;
   /** In place of `word`: a sentence for the Run tab alone. */

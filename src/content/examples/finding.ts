@@ -24,7 +24,7 @@ export interface DesignResult {
 }
 
 export interface Standing {
-  /** A value of the curve's axis, which is usually the number of agents. */
+  /** A value of the curve's axis, which is usually the number of agents. In a `turn`, that of the assumption. */
   at: number;
   /** The design that beats all others. */
   winner?: DesignResult;
@@ -39,6 +39,8 @@ export interface Finding extends Standing {
   current: DesignResult;
   /** The next place at which another design wins, or from which none does. Without one, the last earlier reversal. */
   change?: Standing;
+  /** The nearest stop of the answer's `assumption` at which another design wins, or else at which the lead has ended. */
+  turn?: Standing;
   /** Whether a setting differs from the example's, apart from its own controls and the seed. */
   hasOtherSettings: boolean;
 }

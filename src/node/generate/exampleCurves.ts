@@ -1,4 +1,4 @@
-/** The points that ship with an example, for every combination of its stops and switches, and their file. */
+/** The points that ship with an example, for every combination of its stops, switches and choices, and their file. */
 import { once } from 'node:events';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -13,9 +13,14 @@ import {
   withFurtherValues,
 } from '../../app/playground/scaling/store/setup.ts';
 import { withControls } from '../../app/playground/scaling/store/withControls.ts';
+import { findParameter, withValue } from '../../app/playground/store/document/parameters.ts';
+import { reviseDocument, swapDesign } from '../../app/playground/store/document/revise.ts';
 import { resultKey, splitStudy, type StudyPart } from '../../app/results/measurement.ts';
 import { indexPoints, type PackedPoint, type ShippedCurves } from '../../app/results/shipped.ts';
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
 import type { Example } from '../../content/examples/example.ts';
+import type { Value } from '../../engine/contract/params.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioService } from '../../worker/studies/scenarioService.ts';
 import { computePoint } from './computePoint.ts';
 import { catalog, timesOf } from './demos.ts';
@@ -32,7 +37,34 @@ export const readCurves = (example: Example): ShippedCurves =>
     ? JSON.parse(readFileSync(fileOf(example), 'utf8'))
     : { points: [], targets: {} };
 
-/** Every combination of the switches and of the stops that are not the curve's axis. */
+/** The options of a main control that is a menu or a switch. The alternatives already have a curve each. */
+function listOptions({ scenario, display }: PlaygroundDocument, path: string): readonly Value[] {
+  const param = findParameter(catalog, scenario, path)?.param;
+  if (path === display?.alternatives?.path) return [];
+  if (param?.kind === 'toggle') return [false, true];
+  return param?.kind === 'choice' ? param.options.map(({ value }) => value) : [];
+}
+
+/** A document with stops in every combination of its designs, menus and single switches, itself first. */
+export function listChoices(document: PlaygroundDocument): PlaygroundDocument[] {
+  const { sliderStops, designs = [] } = document.display ?? {};
+  if (!sliderStops) return [document];
+  const revise = (one: PlaygroundDocument, scenario: Scenario): PlaygroundDocument =>
+    reviseDocument(catalog, one, scenario, one.commands);
+  const swapped = designs
+    .filter((id) => id !== document.scenario.architecture?.id)
+    .map((id) => revise(document, swapDesign(catalog, document.scenario, id)));
+  let choices = [document, ...swapped];
+  for (const path of document.view.controls ?? [])
+    choices = choices.flatMap((one) => {
+      const present = findParameter(catalog, one.scenario, path)?.value;
+      const others = listOptions(one, path).filter((value) => value !== present);
+      return [one, ...others.map((value) => revise(one, withValue(one.scenario, path, value)))];
+    });
+  return choices;
+}
+
+/** Every combination of the obstacles' switches and of the stops that are not the curve's axis. */
 export function listCombinations({ controls, stops, axis }: ScalingSetup): ByPath[] {
   let combinations: ByPath[] = [{}];
   for (const path of controls.filter((one) => one !== axis.path)) {
@@ -60,9 +92,14 @@ export async function planCurves(
     },
   };
   const duration = document.view.duration ?? timesOf(document).horizon;
-  const setup = await setUpScaling(service, catalog, document, duration);
-  const settings = hasCurve(setup) ? [{}, ...listCombinations(setup)] : [];
-  const points = settings.flatMap((values) => listPoints(withControls(setup, values)));
+  const setups = await Promise.all(
+    listChoices(document).map((choice) => setUpScaling(service, catalog, choice, duration)),
+  );
+  const points = setups
+    .filter(hasCurve)
+    .flatMap((setup) =>
+      [{}, ...listCombinations(setup)].flatMap((values) => listPoints(withControls(setup, values))),
+    );
   return { points: [...new Map(points.map((point) => [point.key, point])).values()], targets };
 }
 

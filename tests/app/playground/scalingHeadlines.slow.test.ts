@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Sample } from '../../../src/analysis/studies/sweep/sweep.ts';
-import { describeExample } from '../../../src/app/playground/scaling/store/exampleHeadline.ts';
+import { planAssumption, wordFinding } from '../../../src/app/playground/scaling/store/finding.ts';
 import { describeCurves } from '../../../src/app/playground/scaling/store/headline.ts';
 import {
   findPeak,
@@ -10,6 +10,7 @@ import {
   withLaw,
 } from '../../../src/app/playground/scaling/store/reading.ts';
 import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
+import { readTrack } from '../../../src/app/playground/scaling/store/track.ts';
 import { listVariants } from '../../../src/app/playground/scaling/store/variants.ts';
 import { withValue } from '../../../src/app/playground/store/document/parameters.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -19,21 +20,18 @@ import { catalog, findExample } from './tweaks.ts';
 /** Changes the samples of an example's curves, which are given design by design. */
 type Alteration = (designs: (readonly Sample[])[]) => (readonly Sample[])[];
 
+const same: Alteration = (designs) => designs;
 const swapped: Alteration = (designs) => designs.toReversed();
 const tied: Alteration = (designs) => designs.map(() => designs[0]);
 const flat: Alteration = (designs) =>
   designs.map(() => designs[0].map(({ at }) => ({ ...designs[0][0], at })));
 const mirrored: Alteration = (designs) =>
   designs.map((samples) => samples.toReversed().map((sample, i) => ({ ...sample, at: samples[i].at })));
-const withGap: Alteration = ([first, ...others]) => [
-  first.with(0, { ...first[0], outcomes: [null] }),
-  ...others,
-];
 
 const cards = examples.filter(({ listing }) => listing.card !== undefined || !listing.chapter);
 
 /** An example's Scaling tab with its shipped curves. */
-async function open(id: string, alter: Alteration = (designs) => designs) {
+async function open(id: string, alter = same) {
   const [{ document }] = examples.filter((example) => example.id === id);
   const runner = runnerFor(document);
   const setup = await runner.setUp(document);
@@ -42,7 +40,13 @@ async function open(id: string, alter: Alteration = (designs) => designs) {
     setup,
     designs.map((samples) => ({ samples, progress: 1 })),
   );
-  return { setup, curves, ...describeCurves(setup, curves, curves[0]) };
+  const assumption = planAssumption(setup);
+  const track = assumption && readTrack(assumption, await runner.measure(assumption.studies, 'track'));
+  return {
+    setup,
+    curves,
+    ...describeCurves(setup, curves, curves[0], { track: alter === same ? track : undefined }),
+  };
 }
 
 describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
@@ -70,23 +74,15 @@ describe.each(cards.map(({ id }) => id))('the Scaling headline of %s', (id) => {
   });
 });
 
-it.each(cards.filter(({ answer }) => !answer.word))(
-  '$id gives way to the shared wording if a point is missing',
-  async ({ id }) => {
-    const { setup, curves, headline } = await open(id, withGap);
-    expect(describeExample(setup, curves)).toBeUndefined();
-    expect(headline).toContain('(first run; no more were tried)');
-  },
-);
-
-describe.each(cards.filter(({ answer }) => answer.word))('the finding of $id', ({ id, document }) => {
+describe.each(cards)('the finding of $id', ({ id }) => {
   it('has the same words as on Run', async () => {
     expect((await open(id)).headline).toBe(readHeadlines()[id]?.text);
   });
 
   it('names no winner if the present point is missing', async () => {
+    const { setup } = await open(id);
     const { headline } = await open(id, ([first, ...others]) => [
-      first.map((one) => (one.at === document.scenario.agents ? { ...one, outcomes: [null] } : one)),
+      first.map((one) => (one.at === setup.parameter.value ? { ...one, outcomes: [null] } : one)),
       ...others,
     ]);
     expect(headline).toContain('(first run; no more were tried)');
@@ -98,12 +94,6 @@ it('blames sending to everyone only if neighbours do better', async () => {
   const allCollapse = await open('hidden-picture', (designs) => designs.map(() => designs[1]));
   expect(allCollapse.headline).toContain('only part of the picture');
   expect(allCollapse.headline).not.toMatch(/because|sending/);
-});
-
-it('votes-level-off names the same number as on Run', async () => {
-  const onRun = /About \d+ /.exec(readHeadlines()['votes-level-off']?.text ?? '')?.[0];
-  expect(onRun).toBeDefined();
-  expect((await open('votes-level-off')).headline).toContain(onRun);
 });
 
 it.each(['how-far', 'commons'])('%s names the peak that its chart marks', async (id) => {
@@ -141,20 +131,12 @@ it('keeps the colour of each alternative, whichever is running', () => {
   expect(others).toEqual([usual, usual]);
 });
 
-it('uses the shared wording for another measure, axis or run', async () => {
-  const { setup, curves } = await open('gossip');
-  const [first, second] = curves;
-  const withSetting = (path: string, value: number) => [
-    { ...first, variant: { ...first.variant, scenario: withValue(first.variant.scenario, path, value) } },
-    second,
-  ];
-  expect(describeExample(setup, [second, first])).toBe(describeExample(setup, curves));
-  expect(describeExample(setup, withSetting('network.loss', 0.1))).toBeDefined();
+it('uses the shared wording for another measure or axis, or without a design', async () => {
+  const { setup, curves } = await open('hot-service');
+  expect(wordFinding(setup, curves)).toBeDefined();
   expect([
-    describeExample(setup, withSetting('network.bandwidth', 123)),
-    describeExample(setup, [first]),
-    describeExample(setup, [{ ...first, label: 'Mine' }, second]),
-    describeExample({ ...setup, measure: { ...setup.measure, id: 'messages' } }, curves),
-    describeExample({ ...setup, axis: { ...setup.axis, path: 'network.loss' } }, curves),
-  ]).toEqual(Array.from({ length: 5 }, () => undefined));
+    wordFinding(setup, curves.slice(0, 1)),
+    wordFinding({ ...setup, measure: { ...setup.measure, id: 'messages' } }, curves),
+    wordFinding({ ...setup, axis: { ...setup.axis, path: 'network.loss' } }, curves),
+  ]).toEqual([undefined, undefined, undefined]);
 });

@@ -22,8 +22,10 @@ import { describeCurves } from './store/headline.ts';
 import { describeMethod, explainCurve, type SimulatedCurve, subjectOf, withLaw } from './store/reading.ts';
 import { findRemedy } from './store/remedy.ts';
 import { type PlannedVariant, scalingStudies } from './store/setup.ts';
+import type { Track } from './store/track.ts';
 import type { Scaling } from './useScaling.ts';
 import { useSimulatedCurves } from './useSimulatedCurves.ts';
+import { useAssumption } from './useTrack.ts';
 
 /** The curve of a run (0 is the current one), or else the first. */
 const curveOfRun = <Curve extends SimulatedCurve>(curves: readonly Curve[], run: number): Curve =>
@@ -76,10 +78,11 @@ function readAnswer(
   { scaling, curves }: Pick<WhyProps, 'scaling' | 'curves'>,
   run: number,
   isBesideForecast: boolean,
+  track?: Track,
 ): WhyProps & ReturnType<typeof describeCurves> {
   const chosen = withLaw(scaling, curveOfRun(curves, run), { predicts: false });
   const named = curves.length > 1 || isBesideForecast;
-  return { scaling, curves, chosen, ...describeCurves(scaling, curves, chosen, named) };
+  return { scaling, curves, chosen, ...describeCurves(scaling, curves, chosen, { named, track }) };
 }
 
 /** Leaves the Scaling tab for the picture of a run whose swept parameter is at `value`. */
@@ -140,7 +143,8 @@ export function SimulatedScaling(props: {
     hasForecast &&
     (!lastFinal || agreesWithForecast(measured, curveOfRun(lastFinal.curves, run)));
 
-  const answer = lastFinal && readAnswer(lastFinal, run, hasForecast);
+  const { track, isFinal: hasTrack } = useAssumption(lastFinal?.scaling ?? scaling, measuring.progress === 1);
+  const answer = lastFinal && readAnswer(lastFinal, run, hasForecast, hasTrack ? track : undefined);
   // A card keeps its laws, prediction and second chart until the user asks for more.
   const isAsked = isWhyAsked || chosenRun !== undefined || settings.cost !== original?.view.scaling?.cost;
   const isPlain = !startsExplained && !isAsked && !measured && Boolean(answer ? answer.isOwn : original);
@@ -191,7 +195,7 @@ export function SimulatedScaling(props: {
         <p
           className={isOutdated ? 'scaling-answer muted' : 'scaling-answer'}
           role="status"
-          aria-busy={isOutdated}
+          aria-busy={isOutdated || !hasTrack}
         >
           {answer?.phrase ? <Phrase phrase={answer.phrase} /> : (answer?.headline ?? 'Measuring…')}
         </p>

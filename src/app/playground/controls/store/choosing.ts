@@ -1,7 +1,6 @@
 /** Chooses, adds and removes modules. */
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { type DemoFamily, demoFamilies } from '../../../../engine/contract/demo.ts';
-import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { finderOf } from '../../../../engine/contract/description.ts';
 import { fitsSystem } from '../../../../worker/playground/fit.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
@@ -26,7 +25,7 @@ import {
   findDemo,
   offersDesign,
 } from '../../store/document/presentation.ts';
-import { describeAdjustments } from '../../store/document/revise.ts';
+import { describeAdjustments, swapDesign } from '../../store/document/revise.ts';
 import { acceptedSettings, type PlaygroundState } from '../../store/state.ts';
 
 /** More charts than this do not fit in one row under a comparison. */
@@ -80,15 +79,6 @@ async function openDemo(
   // A change of the view during the trial would be lost.
   if (controller.state.document !== state.document) return openDemo(controller, turn, family, id);
   await turn.open(opening.document, opening.options);
-}
-
-/** Puts another architecture into the example, with the present values of the parameters that it shares. */
-function swapDesign(catalog: Catalog, settings: Scenario, id: string): Scenario {
-  const swapped = { ...settings, architecture: { id } };
-  const shared = Object.entries(settings.architecture ?? {}).filter(([key]) =>
-    findParameter(catalog, swapped, `architecture.${key}`),
-  );
-  return { ...swapped, architecture: { ...Object.fromEntries(shared), id } };
 }
 
 /** Chooses a module, and opens its demo if it has one. */

@@ -1,13 +1,15 @@
 /** Computes the finished runs behind a headline. The page and `npm run headlines` supply their own `HeadlineRunner`. */
+import type { Study } from '../../../../analysis/studies/study.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import { plainText, say } from '../../../../content/examples/finding.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import type { StoredResult } from '../../../results/measurement.ts';
 import { changeTimes } from '../../charts/store/curves.ts';
-import { wordFinding } from '../../scaling/store/finding.ts';
+import { planAssumption, wordFinding } from '../../scaling/store/finding.ts';
 import { describeCurves } from '../../scaling/store/headline.ts';
 import { simulatedCurves } from '../../scaling/store/reading.ts';
 import { hasCurve, type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
+import { readTrack } from '../../scaling/store/track.ts';
 import type { Catalog } from '../../store/document/parameters.ts';
 import { applySettings, exampleOf } from '../../store/document/presentation.ts';
 import { answersForSettings, measurePoints, type StudyRunner } from './curvePoint.ts';
@@ -69,14 +71,25 @@ export async function stateThisRun(
   return { text, seeds: 1, ...(!text && findAction(catalog, document) && { isLive: true }) };
 }
 
-/** A card's finding, or another document's general sentence, from the final results of its curves. */
-export function stateFinding(setup: ScalingSetup, results: readonly StoredResult[]): RunHeadline | undefined {
-  if (!answersForSettings(setup) || !hasCurve(setup)) return undefined;
-  const curves = simulatedCurves(setup, results);
-  const phrase = statesCurve(setup.document)
-    ? say`${describeCurves(setup, curves, curves[0]).headline}`
-    : wordFinding(setup, curves);
-  return phrase ? { text: plainText(phrase), phrase, seeds: setup.seeds } : undefined;
+interface FindingPlan {
+  /** Those of the curves, and then those along the slider that decides the contest. */
+  studies: Study[];
+  /** A card's finding, or another document's general sentence, from the studies' final results. */
+  state(results: readonly StoredResult[]): RunHeadline | undefined;
+}
+
+export function planFinding(setup: ScalingSetup): FindingPlan {
+  const assumption = planAssumption(setup);
+  function state(results: readonly StoredResult[]): RunHeadline | undefined {
+    if (!answersForSettings(setup) || !hasCurve(setup)) return undefined;
+    const curves = simulatedCurves(setup, results);
+    const track = assumption && readTrack(assumption, results.slice(curves.length));
+    const phrase = statesCurve(setup.document)
+      ? say`${describeCurves(setup, curves, curves[0]).headline}`
+      : wordFinding(setup, curves, track);
+    return phrase ? { text: plainText(phrase), phrase, seeds: setup.seeds } : undefined;
+  }
+  return { studies: [...scalingStudies(setup), ...(assumption?.studies ?? [])], state };
 }
 
 /** The result of a settled document over several seeds. Undefined if only the run on screen can be stated. */
@@ -91,7 +104,8 @@ export async function stateSettings(
   if (answer?.word || statesCurve(document)) {
     const setup = withFurtherValues(await runner.setUp(document));
     if (!answersForSettings(setup)) return undefined;
-    const finding = stateFinding(setup, await runner.measure(scalingStudies(setup), 'curve'));
+    const plan = planFinding(setup);
+    const finding = plan.state(await runner.measure(plan.studies, 'curve'));
     if (finding) return finding;
   }
   const own = runsOf(document)[Math.max(0, orderRuns(catalog, document)[0])];

@@ -9,10 +9,10 @@ import {
 } from '../../../results/measurement.ts';
 import { resultStore, scalingService } from '../../../results/workers.ts';
 import { prepareSetup } from '../../scaling/store/prepareSetup.ts';
-import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../scaling/store/setup.ts';
+import { type ScalingSetup, withFurtherValues } from '../../scaling/store/setup.ts';
 import { setupFeedOf } from '../../scaling/store/setupFeed.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { type HeadlineRunner, stateFinding, stateSettings, stateThisRun } from './compute.ts';
+import { type HeadlineRunner, planFinding, stateSettings, stateThisRun } from './compute.ts';
 import type { RunHeadline } from './request.ts';
 
 interface Computation {
@@ -76,9 +76,9 @@ const experimentOf = (settings?: ScalingSettings): string =>
 function readStoredFinding(scaling: ScalingSetup): RunHeadline | undefined {
   const { settings, original } = scaling;
   if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
-  const setup = withFurtherValues(scaling);
-  const results = scalingStudies(setup).map((study) => resultStore.read(study));
-  return areFinal(results) ? stateFinding(setup, results) : undefined;
+  const plan = planFinding(withFurtherValues(scaling));
+  const results = plan.studies.map((study) => resultStore.read(study));
+  return areFinal(results) ? plan.state(results) : undefined;
 }
 
 /** Reports a card's headline for the value under the finger, whenever the store has its points. Returns a way to stop. */

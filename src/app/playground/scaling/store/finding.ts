@@ -1,5 +1,5 @@
 /** Reads a card's finding from its final curves. Run and Scaling word it alike. */
-import { judgePoint } from '../../../../analysis/studies/scaling/standings.ts';
+import { judgePoint, type PointVerdict } from '../../../../analysis/studies/scaling/standings.ts';
 import {
   type DesignResult,
   type Evidence,
@@ -13,6 +13,7 @@ import { changesBeyondControls } from '../../store/document/differences.ts';
 import { settingsOf } from '../../store/document/givenLabels.ts';
 import { describeMissing, type SimulatedCurve, subjectOf } from './reading.ts';
 import type { ScalingSetup } from './setup.ts';
+import { isAffordable, planTrack, type Track, type TrackPlan } from './track.ts';
 
 function findChange(standings: readonly Standing[], now: Standing): Standing | undefined {
   const reversals = standings.filter(({ winner }) => winner && winner !== now.winner);
@@ -20,9 +21,27 @@ function findChange(standings: readonly Standing[], now: Standing): Standing | u
   return reversals.find(({ at }) => at > now.at) ?? endOfLead ?? reversals.at(-1);
 }
 
-/** `curves` are in the example's order, and each has a point at the present value of the axis. */
-export function readFinding(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Finding {
+function findTurn(standings: readonly Standing[], present: number): Standing | undefined {
+  const here = standings.findIndex(({ at }) => at === present);
+  if (here < 0) return undefined;
+  const hasWinner = ({ winner }: Standing): boolean => winner !== undefined;
+  const distance = (standing: Standing): number => Math.abs(standings.indexOf(standing) - here);
+  const reversals = standings.filter(({ winner }) => winner && winner !== standings[here].winner);
+  const [first, last] = [standings.findIndex(hasWinner), standings.findLastIndex(hasWinner)];
+  const ends = standings.filter((_, i) => first >= 0 && (i === first - 1 || i === last + 1));
+  return (reversals.length > 0 ? reversals : ends).sort((a, b) => distance(a) - distance(b)).at(0);
+}
+
+/** The results along the slider that decides a card's contest, which its headline needs besides the curves. */
+export function planAssumption(setup: ScalingSetup): TrackPlan | undefined {
+  const path = findAnswer(setup.catalog, setup.document)?.assumption;
+  return path && isOwnExperiment(setup) && isAffordable(setup) ? planTrack(setup, path) : undefined;
+}
+
+/** Each curve has a point at the present value of the axis. `track` is that of `planAssumption`. */
+function readFinding(setup: ScalingSetup, unordered: readonly SimulatedCurve[], track?: Track): Finding {
   const { catalog, original, axis, parameter } = setup;
+  const curves = orderCurves(setup, unordered);
   const present = Number(parameter.value);
   const { better } = subjectOf(setup);
   const designs = curves.map((curve): DesignResult => {
@@ -44,17 +63,19 @@ export function readFinding(setup: ScalingSetup, curves: readonly SimulatedCurve
       },
     };
   });
-  const standings = axis.values.flatMap((at): Standing[] => {
-    const verdict = judgePoint(curves, at, better);
-    const winner = verdict?.kind === 'winner' ? designs[verdict.line] : undefined;
+  function standingOf(at: number, verdict?: PointVerdict): Standing[] {
+    const winner = verdict?.kind === 'winner' ? designs[curves.indexOf(unordered[verdict.line])] : undefined;
     return verdict ? [{ at, winner, isTie: verdict.kind === 'tie' }] : [];
-  });
+  }
+  const standings = axis.values.flatMap((at) => standingOf(at, judgePoint(unordered, at, better)));
+  const alongTrack = track?.values.flatMap((value, i) => standingOf(value, track.verdicts[i])) ?? [];
   const now = standings.find(({ at }) => at === present) ?? { at: present, isTie: false };
   return {
     ...now,
     designs,
     current: designs[curves.findIndex(({ variant }) => variant.index === 0)],
     change: findChange(standings, now),
+    turn: track && findTurn(alongTrack, track.present),
     hasOtherSettings: changesBeyondControls(catalog, original, curves[0].variant.scenario).length > 0,
   };
 }
@@ -71,7 +92,11 @@ function isOwnExperiment({ original, settings, measure, axis, variants }: Scalin
 }
 
 /** The card's headline for its final curves. Undefined if it has no words for these runs or this experiment. */
-export function wordFinding(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Wording | undefined {
+export function wordFinding(
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+  track?: Track,
+): Wording | undefined {
   const { catalog, document, axis } = setup;
   const word = findAnswer(catalog, document)?.word;
   if (!word || !isOwnExperiment(setup) || curves.length <= document.pinned.length) return undefined;
@@ -84,7 +109,7 @@ export function wordFinding(setup: ScalingSetup, curves: readonly SimulatedCurve
     const samples = lacking.samples.filter(({ at }) => at === present);
     return say`${describeMissing(setup, { ...lacking, samples }, curves.length > 1)}`;
   }
-  return word(readFinding(setup, orderCurves(setup, curves)));
+  return word(readFinding(setup, curves, track));
 }
 
 function orderCurves(
@@ -101,6 +126,6 @@ export function explainFinding(setup: ScalingSetup, curves: readonly SimulatedCu
   const why = findAnswer(setup.catalog, setup.document)?.why;
   const hasMeans = curves.every(({ points }) => points.some(({ n }) => n === setup.parameter.value));
   if (!why || !hasMeans || !wordFinding(setup, curves)) return undefined;
-  const finding = readFinding(setup, orderCurves(setup, curves));
+  const finding = readFinding(setup, curves);
   return finding.hasOtherSettings ? undefined : why(finding);
 }

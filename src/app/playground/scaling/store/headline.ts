@@ -9,11 +9,11 @@ import { present, type Presentation } from '../../../../analysis/studies/scaling
 import { plainText, type Wording } from '../../../../content/examples/finding.ts';
 import { formatQuantity, formatRoughly } from '../../../common/format.ts';
 import { presentationFor } from './axis.ts';
-import { describeExample } from './exampleHeadline.ts';
 import { wordFinding } from './finding.ts';
 import { withWeighedFit } from './fits.ts';
 import { describeMissing, type SimulatedCurve, subjectOf, withDesignName } from './reading.ts';
 import type { ScalingSetup } from './setup.ts';
+import type { Track } from './track.ts';
 
 interface HeadlineStyle {
   /** Names the curve, for charts with several. */
@@ -62,15 +62,14 @@ export function describeCurves(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
   chosen: SimulatedCurve,
-  named = curves.length > 1,
+  { named = curves.length > 1, track }: { named?: boolean; track?: Track } = {},
 ): { headline: string; phrase?: Wording; shape?: string; isOwn?: boolean } {
   const { settings, measure, range, parameter } = setup;
   const { show } = presentationFor(settings, measure, range);
-  const phrase = show === 'value' ? wordFinding(setup, curves) : undefined;
-  const own = phrase ? plainText(phrase) : show === 'value' && describeExample(setup, curves);
+  const phrase = show === 'value' ? wordFinding(setup, curves, track) : undefined;
   const subject = subjectOf(setup);
   const shape = describeCurve(chosen, subject, { named, show, kind: measure.kind });
-  if (own) return { headline: own, phrase, shape, isOwn: true };
+  if (phrase) return { headline: plainText(phrase), phrase, shape, isOwn: true };
   // Each curve's speed-up has a base of its own, so the highest need not be the best design.
   const compared = show === 'speed-up' ? [] : curves.filter(({ points }) => points.length > 0);
   const comparison = describeDesigns(compared, subject, Number(parameter.value));

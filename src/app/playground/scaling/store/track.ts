@@ -12,6 +12,7 @@ import { isMovable, withControls } from './withControls.ts';
 export interface Track {
   /** The stops and the present value, in ascending order. */
   values: number[];
+  present: number;
   /** A mean is NaN where it is unknown or missing. */
   lines: { label: string; colour: Colour; means: number[] }[];
   /** Undefined where a result is unknown or missing, and for a single design. */
@@ -22,11 +23,16 @@ export interface Track {
 
 export interface TrackPlan {
   setup: ScalingSetup;
+  present: number;
   /** Each value of the slider, with the experiment there and its place on the curve's axis. */
   places: { value: number; moved: ScalingSetup; at: number }[];
   /** Place by place, one for each design. */
   studies: Study[];
 }
+
+/** Beyond the last stop, runs may be far too large to repeat at every stop of every slider. */
+export const isAffordable = ({ document, stops }: ScalingSetup): boolean =>
+  !('agents' in stops) || document.scenario.agents <= Math.max(...stops.agents);
 
 /** Undefined for a slider without stops, and where there is no curve. */
 export function planTrack(setup: ScalingSetup, path: string): TrackPlan | undefined {
@@ -37,10 +43,11 @@ export function planTrack(setup: ScalingSetup, path: string): TrackPlan | undefi
     const moved = withControls(setup, { [path]: value });
     return { value, moved, at: Number(moved.parameter.value) };
   });
-  return { setup, places, studies: places.flatMap(({ moved, at }) => scalingStudies(moved, [at])) };
+  const studies = places.flatMap(({ moved, at }) => scalingStudies(moved, [at]));
+  return { setup, present, places, studies };
 }
 
-export function readTrack({ setup, places }: TrackPlan, results: readonly StoredResult[]): Track {
+export function readTrack({ setup, present, places }: TrackPlan, results: readonly StoredResult[]): Track {
   const { variants, limits } = setup;
   const { better } = subjectOf(setup);
   const columns = places.map(({ moved, at }, i) => {
@@ -53,6 +60,7 @@ export function readTrack({ setup, places }: TrackPlan, results: readonly Stored
   });
   return {
     values: places.map(({ value }) => value),
+    present,
     lines: columns[0].curves.map(({ label, colour }, line) => ({
       label,
       colour,

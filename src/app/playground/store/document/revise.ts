@@ -15,6 +15,7 @@ import { labelAfterChange, reviseLabel } from './givenLabels.ts';
 import { followRestart } from './linkedRuns.ts';
 import {
   type Catalog,
+  findParameter,
   isListFamily,
   modulesOf,
   ownerOf,
@@ -104,6 +105,15 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
   delete view.colour;
   if (!view.charts?.every((chart) => hasChart(catalog, scenario, chart))) delete view.charts;
   return view;
+}
+
+/** Puts another architecture into the example, with the present values of the parameters that it shares. */
+export function swapDesign(catalog: Catalog, settings: Scenario, id: string): Scenario {
+  const swapped = { ...settings, architecture: { id } };
+  const shared = Object.entries(settings.architecture ?? {}).filter(([key]) =>
+    findParameter(catalog, swapped, `architecture.${key}`),
+  );
+  return { ...swapped, architecture: { ...Object.fromEntries(shared), id } };
 }
 
 /** An example's text and the display settings still hold after parameters change or faults are added, but not once one of its modules is gone. */

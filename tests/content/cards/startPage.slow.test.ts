@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import type { ByPath } from '../../../src/analysis/studies/study.ts';
+import { expectClaims, explainCard, listHeadlines } from './shipped.ts';
+
+it('the start page says whether the picture is found, with any switches', async () => {
+  expectClaims(await listHeadlines('hidden-picture'), [
+    [/ finds the picture/, ({ mean }) => mean(0) >= 80],
+    [/ (?:misses|only part of) the picture/, ({ mean }) => mean(0) < 80],
+    [/A group of (\d+) finds/, ({ mean }, size) => mean(0, size) >= 80],
+    [/everyone does better/, ({ mean }) => mean(1) > mean(0)],
+    [/From (\d+) agents on/, ({ mean }, size) => mean(1, size) < mean(0, size)],
+    [
+      /From (\d+) agents on/,
+      ({ metric }, size) => metric(1, 'learner.rounds', size) < metric(0, 'learner.rounds', size),
+    ],
+  ]);
+});
+
+it.each<[ByPath, RegExp]>([
+  [{}, /30 rounds with their neighbours, and only \d with everyone/],
+  [{ agents: 8 }, /round by round\.$/],
+])('“Why?” on hidden-picture with %o gives the cause that applies', async (values, cause) => {
+  expect(await explainCard('hidden-picture', values)).toMatch(cause);
+});
