@@ -18,6 +18,7 @@ export { learningExamples } from './learning.ts';
 export { classicLearningExamples } from './learningClassics.ts';
 export { recommenderExamples } from './recommenders.ts';
 export { replicationExamples } from './replication.ts';
+export { retryStormExamples } from './retryStorm.ts';
 export { robustnessExamples } from './robustness.ts';
 export { scalingExamples } from './scaling.ts';
 export { workflowExamples } from './workflows.ts';
