@@ -54,7 +54,11 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
             For homework, download the lesson file and keep it: students’ results are verified against it.
           </p>
         )}
-        <ShareLinks title={lesson.title} hash={lessonLink(shared.id, startsAtStep ? step : undefined)}>
+        <ShareLinks
+          title={lesson.title}
+          hash={lessonLink(shared.id, startsAtStep ? step : undefined)}
+          documents={lesson.steps.map(({ playground }) => playground)}
+        >
           <button type="button" className="button" onClick={() => saveLesson(shared.lesson)}>
             Download lesson file
           </button>

@@ -1,4 +1,5 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { type EmbedOptions, formatEmbedQuery, isRestricted } from '../common/store/embed.ts';
 import { fileNameOf, iframeSnippet, siteUrl } from './store/links.ts';
@@ -49,13 +50,15 @@ function CopyField({ label, text }: { label: string; text: string }): ReactNode 
 interface ShareLinksProps {
   title: string;
   hash: string;
+  /** The Playground documents that it shows. */
+  documents: readonly (PlaygroundDocument | undefined)[];
   options?: EmbedOptions;
   /** Further download buttons. */
   children?: ReactNode;
 }
 
 /** One state as a link, an iframe snippet, a QR code and an HTML file. */
-export function ShareLinks({ title, hash, options = {}, children }: ShareLinksProps): ReactNode {
+export function ShareLinks({ title, hash, documents, options = {}, children }: ShareLinksProps): ReactNode {
   const [showsQrCode, setShowsQrCode] = useState(false);
   const [download, setDownload] = useState<{ isBusy?: boolean; error?: string }>({});
   const embed = `${formatEmbedQuery(options)}#${hash}`;
@@ -65,7 +68,8 @@ export function ShareLinks({ title, hash, options = {}, children }: ShareLinksPr
     if (download.isBusy) return;
     setDownload({ isBusy: true });
     try {
-      downloadFile(fileNameOf(title, 'html'), 'text/html', await buildStandaloneHtml(title, start));
+      const examples = documents.flatMap((one) => one?.example ?? []);
+      downloadFile(fileNameOf(title, 'html'), 'text/html', await buildStandaloneHtml(title, start, examples));
       setDownload({});
     } catch (error) {
       setDownload({ error: errorText(error) });

@@ -16,7 +16,7 @@ export function ShareStage({ capture }: CaptureProps): ReactNode {
         time={capture.time}
         onChange={(patch) => setStage({ ...stage, ...patch })}
       />
-      <ShareLinks title={capture.title} hash={hash} options={stage} />
+      <ShareLinks title={capture.title} hash={hash} documents={[playground]} options={stage} />
     </div>
   );
 }

@@ -7,6 +7,8 @@ const unused = new Set(['index.html', 'offline.js', 'scenario.schema.json']);
 /** Left out to keep an exported file small enough to send by mail. */
 const optionalFolders = ['docs/images/', 'previews/'];
 
+const EXAMPLE_CURVES = /\/examples\/curves\/([\w-]+)\.json$/;
+
 /** The files of `public`, as URL paths. @returns {string[]} */
 export const publicFiles = () =>
   readdirSync('public', { recursive: true, withFileTypes: true })
@@ -45,8 +47,19 @@ export const standaloneManifest = () => ({
     );
     // Files of one type compress better side by side.
     files.sort((a, b) => extname(a).localeCompare(extname(b)));
+    const curves = Object.values(bundle).flatMap((file) => {
+      const example = file.type === 'chunk' && EXAMPLE_CURVES.exec(file.facadeModuleId ?? '')?.[1];
+      return example ? [[file.fileName, example]] : [];
+    });
     /** @type {import('../../worker/offline/launcher.ts').Manifest} */
-    const manifest = { entry, launcher, modules: [...modules], styles: [...styles], files };
+    const manifest = {
+      entry,
+      launcher,
+      modules: [...modules],
+      styles: [...styles],
+      files,
+      curves: Object.fromEntries(curves),
+    };
     this.emitFile({ type: 'asset', fileName: 'standalone.json', source: JSON.stringify(manifest) });
   },
 });

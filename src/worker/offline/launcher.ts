@@ -23,6 +23,8 @@ export interface Manifest {
   /** In cascade order. */
   styles: string[];
   files: string[];
+  /** By file, the example whose shipped points it holds. */
+  curves: Record<string, string>;
 }
 
 type Files = Record<string, Blob>;

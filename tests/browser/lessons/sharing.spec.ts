@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { headers } from '../../../src/node/server/headers.mjs';
@@ -82,4 +83,25 @@ test('a question can be presented and shared with fewer views from a phone', asy
   await page.goto(await app.input('Link').inputValue());
   await expect(page.getByRole('slider', { name: 'Nodes' })).toHaveAttribute('aria-valuetext', '16');
   await expect(page.getByText(/^(Scaling|Packet loss)$/)).toHaveCount(0);
+});
+
+test('an exported card has its own shipped points only, and computes the curve of another offline', async ({
+  app,
+  openOffline,
+}) => {
+  await app.openExample('doctors');
+  await app.press('Share');
+  const path = await app.save('Download HTML file');
+  const sizeOf = (id: string): number =>
+    Number(new RegExp(`"assets/${id}-[\\w-]{8}\\.js",(\\d+)`).exec(readFileSync(path, 'utf8'))?.[1]);
+  expect(sizeOf('doctors')).toBeGreaterThan(0);
+  expect(['hidden-picture', 'talk'].map(sizeOf)).toEqual([0, 0]);
+
+  const offline = await openOffline(path);
+  const curve = offline.page.locator('.small-curve');
+  await expect(curve).toHaveAttribute('aria-busy', 'false');
+  await offline.openExample('talk');
+  await expect(offline.page).toHaveTitle(/^All-to-all/);
+  await expect(curve).toHaveAttribute('aria-busy', 'false', { timeout: 60_000 });
+  await expect(curve.locator('.x-axis')).toBeVisible();
 });

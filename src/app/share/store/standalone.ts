@@ -1,5 +1,6 @@
 /** Packs the built app into one HTML file, which `offline/launcher.ts` unpacks. Doing it on request keeps the build fast and small. */
 import { MAX_URL_LENGTH } from '../../../content/lessons/links.ts';
+import type { Manifest } from '../../../worker/offline/launcher.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { escapeHtml, siteUrl } from './links.ts';
 
@@ -53,19 +54,28 @@ const policyFor = (nonce: string): string =>
     'trusted-types murmuration murmuration-launcher',
   ].join('; ');
 
-/** The text of an HTML file that opens at `start`, an optional query followed by a fragment. */
-export async function buildStandaloneHtml(title: string, start: string): Promise<string> {
+/**
+ * The text of an HTML file that opens at `start`, an optional query followed by a fragment. It has the shipped points of
+ * `examples` only, and computes any others.
+ */
+export async function buildStandaloneHtml(
+  title: string,
+  start: string,
+  examples: readonly string[],
+): Promise<string> {
   if (import.meta.env.DEV)
     throw new Error('The HTML file is made from the built app. Run npm start instead of npm run dev.');
   if (start.length > MAX_URL_LENGTH)
     throw new RangeError(
       `scenario: ${formatQuantity(start.length, 'B')} when compressed; expected at most ${formatQuantity(MAX_URL_LENGTH, 'B')}. Save it as a scenario file instead.`,
     );
-  const manifest: { launcher: string; files: string[] } = JSON.parse(
-    await (await readBuiltFile(MANIFEST)).text(),
-  );
+  const manifest: Manifest = JSON.parse(await (await readBuiltFile(MANIFEST)).text());
   const paths = [MANIFEST, ...manifest.files];
-  const files = await Promise.all(paths.map(readBuiltFile));
+  const isUnused = (path: string): boolean =>
+    path in manifest.curves && !examples.includes(manifest.curves[path]);
+  const files = await Promise.all(
+    paths.map(async (path) => (isUnused(path) ? new Blob() : readBuiltFile(path))),
+  );
   const sizes = paths.map((path, index) => [path, files[index].size]);
   // "<" is escaped, so that no text can end the script element that holds the archive.
   const archive = JSON.stringify({ start, sizes, ...(await compress(files)) }).replaceAll('<', '\\u003c');
