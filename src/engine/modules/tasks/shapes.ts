@@ -13,6 +13,8 @@ interface ShapeParams {
   steps: number;
   /** From 0 (one chain) to 1 (all steps independent). */
   parallelShare: number;
+  /** Unless 0, it replaces `parallelShare`: the steps of the chain, including the merge, whatever the task's size. */
+  chainSteps?: number;
   /** Parallel steps in one layer or fork. */
   width: number;
   /** The probability that a step depends on a given earlier step. */
@@ -25,10 +27,11 @@ type Generator = (params: ShapeParams, random: Chance) => Dependencies;
 export function mixedGraph({
   steps,
   parallelShare,
-}: Pick<ShapeParams, 'steps' | 'parallelShare'>): Dependencies {
+  chainSteps = 0,
+}: Pick<ShapeParams, 'steps' | 'parallelShare' | 'chainSteps'>): Dependencies {
   if (steps === 1) return [[]];
   const mergeStep = steps - 1;
-  const subtasks = Math.round(parallelShare * mergeStep);
+  const subtasks = chainSteps > 0 ? Math.max(0, steps - chainSteps) : Math.round(parallelShare * mergeStep);
   const graph: Dependencies = [];
   const mergeInputs: number[] = [];
   for (let i = 0; i < subtasks; i++) {

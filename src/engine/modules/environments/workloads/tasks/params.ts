@@ -76,6 +76,17 @@ export const params = {
     default: false,
     when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'fork-join', 'layered', 'random'] },
   }),
+  chainSteps: integer({
+    label: 'Fixed chain',
+    words: 'serial steps, Gustafson, weak scaling',
+    help: 'Steps that must go in order, however large the task, as in Gustafson’s law. Unless it is 0, Decomposability has no effect.',
+    zeroLabel: 'Grows with the task',
+    default: 0,
+    min: 0,
+    max: MAX_STEPS,
+    live: true,
+    when: { key: 'shape', is: ['mixed'] },
+  }),
   width: integer({
     label: 'Fan-out',
     help: 'Parallel steps in each fork or layer.',
