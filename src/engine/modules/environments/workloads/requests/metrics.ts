@@ -147,6 +147,14 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     read: ({ lastGoodAt, longestOutageSeconds }, { now }) => Math.max(longestOutageSeconds, now - lastGoodAt),
   },
   {
+    id: 'recovered',
+    label: 'Recovered',
+    unit: '%',
+    help: '100% if goodput is at least half of the usual request rate, and otherwise 0. Its mean over runs is how often a system recovers from a spike.',
+    better: 'more',
+    read: recoveredPercent,
+  },
+  {
     id: 'degraded',
     label: 'Degraded responses',
     unit: '%',
@@ -206,6 +214,13 @@ function goodput(state: RequestState, host: Pick<Host, 'n' | 'now'>, values: Val
   // The counters are advanced only by a good response, so their current window may have ended.
   if (elapsedWindows < 1) return state.goodInPreviousWindow / length;
   return elapsedWindows === 1 ? state.goodInWindow / length : 0;
+}
+
+/** An overloaded system answers almost nothing in time, and a healthy one almost everything. NaN without a usual rate. */
+function recoveredPercent(state: RequestState, host: Host, values: Values): number {
+  const share = goodput(state, host, values) / totalArrivalRate(values, host.n);
+  if (values.arrivals === 'closed' || Number.isNaN(share)) return Number.NaN;
+  return share >= 0.5 ? 100 : 0;
 }
 
 /** The requests that have been answered or refused, or are past their deadline. */
