@@ -30,7 +30,8 @@ function pull(settings: Record<string, Value>, actions: number[]) {
   bandit.step?.(state, host, values, Int32Array.from(actions), rewards, new Uint8Array(4));
   // Only a recorded run keeps the latest arms.
   state.latestArm.set(actions);
-  return { rewards: [...rewards], total: metricValues(world)['environment.total'], state, host, values };
+  const metrics = metricValues(world);
+  return { rewards: [...rewards], total: metrics['environment.total'], metrics, state, host, values };
 }
 
 it.each([
@@ -43,6 +44,19 @@ it.each([
     rewards: [each, each, each, 0.25],
     total,
   });
+});
+
+it.each([
+  { crowding: 0.125, caught: 2.25, total: 2.5 },
+  { crowding: 1, caught: 0, total: -2.75 },
+])('with a crowding of $crowding, three boats catch $caught, and never less than nothing', (expected) => {
+  const { metrics, state, host, values } = pull({ crowding: expected.crowding }, [0, 0, 0, 1]);
+  expect(metrics).toMatchObject({
+    'environment.yield': expected.caught,
+    'environment.crowd': 3,
+    'environment.total': expected.total,
+  });
+  expect(boatsScene(state, host, values).data?.[0]['Catch per boat']).toBe(expected.caught / 3);
 });
 
 it('counts no agent that does nothing towards the crowd', () => {

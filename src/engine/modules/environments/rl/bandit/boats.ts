@@ -60,7 +60,7 @@ export function boatsScene(crowd: Crowd, { alive }: Host, values: Values): PlotS
     totals: {
       label: 'The fleet’s catch on an average day',
       minScale: 4 * alone,
-      bars: [[{ label: 'Tonnes', colour: CATCH.colour, metric: 'environment.total' }]],
+      bars: [[{ label: 'Tonnes', colour: CATCH.colour, metric: 'environment.yield' }]],
     },
     x: { range: [0, 1] },
     y: { range: [0, 1] },
@@ -70,6 +70,6 @@ export function boatsScene(crowd: Crowd, { alive }: Host, values: Values): PlotS
       { at: [0, 0.03], text: `${atSea.length} at sea today`, isLarge: true, anchor: 'start' },
       { at: [1, 0.03], text: `${inPort} in port`, isLarge: true, anchor: 'end' },
     ],
-    data: [{ 'At sea': atSea.length, 'In port': inPort, 'Catch per boat': alone - loss }],
+    data: [{ 'At sea': atSea.length, 'In port': inPort, 'Catch per boat': Math.max(0, alone - loss) }],
   };
 }
