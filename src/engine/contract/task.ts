@@ -106,6 +106,8 @@ export interface Judged {
   agent: number;
   right: number;
   wrong: number;
+  /** How many of them are the same as the team's answer. Absent if there is no such answer, as for a service's call. */
+  agreed?: number;
 }
 
 /** Whether a time is at or before a deadline, allowing for accumulated rounding error. */

@@ -1,8 +1,9 @@
 import type { AlgorithmRule } from '../../contract/explanation.ts';
 import { HONEST, type Host } from '../../contract/host.ts';
-import { integer, number, type ValuesOf } from '../../contract/params.ts';
+import { integer, number, percentage, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Mechanism } from '../../contract/scaling.ts';
+import type { Judged } from '../../contract/task.ts';
 import { type JudgedAt, recordJudged, trustScene } from './trustScene.ts';
 
 const params = {
@@ -47,12 +48,20 @@ const params = {
     unit: 'results',
     live: true,
   }),
+  checked: percentage({
+    label: 'Tasks with an answer key',
+    words: 'ground truth, spot checks, gold questions, audit',
+    help: 'Share of tasks whose true answer becomes known and grades the agents. On the others, a result passes if it is the same as the team’s answer, and a call to a service is not graded.',
+    default: 1,
+    live: true,
+  }),
 };
 
 const RULES = {
   score: {
     when: 'A result is judged',
-    action: 'Raise its author’s trust if it is correct, and lower it if not.',
+    action:
+      'Raise its author’s trust if it matches the answer key, or without one the vote. If not, lower it.',
   },
   eject: { when: 'Trust falls far below the mean', action: 'Quarantine the agent: it gets no work.' },
   release: { when: 'A quarantine ends', action: 'Let the agent return, with a trust of 0.5.' },
@@ -64,6 +73,9 @@ interface State {
   /** Each agent's exponentially discounted counts of right and wrong results. */
   right: Float64Array;
   wrong: Float64Array;
+  /** The same for the results that passed and failed their grading. Without an answer key, a wrong one can pass. */
+  passed: Float64Array;
+  failed: Float64Array;
   /** The value of `tasksOffered` at which each agent is released. It is in quarantine until then. */
   releaseAt: Float64Array;
   /** How often each agent has been quarantined. */
@@ -83,7 +95,7 @@ interface State {
 
 /**
  * Outlier ejection by reputation. An agent's score is the mean of a beta distribution, (r + 1) / (r + s + 2)
- * after r right and s wrong results, with older results discounted. An agent that scores far below the mean
+ * after r results that passed their grading and s that failed, with older results discounted. An agent that scores far below the mean
  * gets no work for a number of tasks, and then returns with a neutral score.
  */
 export const quarantine = defineRemedy<typeof params, State>({
@@ -208,7 +220,7 @@ export const quarantine = defineRemedy<typeof params, State>({
     },
   ],
 
-  scenes: (state, host, { most }) => [
+  scenes: (state, host, { most, checked }) => [
     trustScene(
       Array.from({ length: host.n }, (_, agent) => ({
         agent,
@@ -221,6 +233,7 @@ export const quarantine = defineRemedy<typeof params, State>({
       })),
       state.latest,
       isFull(state, host, most),
+      checked,
     ),
   ],
 
@@ -234,6 +247,8 @@ export const quarantine = defineRemedy<typeof params, State>({
   init: ({ n }) => ({
     right: new Float64Array(n),
     wrong: new Float64Array(n),
+    passed: new Float64Array(n),
+    failed: new Float64Array(n),
     releaseAt: new Float64Array(n),
     ejections: new Int32Array(n),
     quarantined: Object.freeze([]),
@@ -257,13 +272,16 @@ export const quarantine = defineRemedy<typeof params, State>({
   },
   answered(state, host, values, answer) {
     const decay = 1 - 1 / values.memory;
+    const hasKey = values.checked === 1 || host.moduleRandom.flip(values.checked);
     // `judged` counts each agent's right and wrong results since the previous answer.
-    for (const { agent, right, wrong } of answer.judged ?? []) {
+    for (const judged of answer.judged ?? []) {
+      const { agent, right, wrong } = judged;
       if (state.quarantined.includes(agent)) continue;
       state.right[agent] = decay * state.right[agent] + right;
       state.wrong[agent] = decay * state.wrong[agent] + wrong;
+      grade(state, judged, hasKey, decay);
       host.log?.followed(agent, RULES.score);
-      if (host.log) recordJudged(state.latest, { agent, right, wrong, at: host.now });
+      if (host.log) recordJudged(state.latest, { ...judged, hasKey, at: host.now });
     }
     // Each quarantine raises the mean score, which can put another agent below the threshold.
     while (quarantineWorst(state, host, values));
@@ -277,8 +295,16 @@ export const quarantine = defineRemedy<typeof params, State>({
   },
 });
 
-const trustScore = ({ right, wrong }: State, agent: number): number =>
-  (right[agent] + 1) / (right[agent] + wrong[agent] + 2);
+function grade({ passed, failed }: State, judged: Judged, hasKey: boolean, decay: number): void {
+  const { agent, right, wrong, agreed } = judged;
+  const passes = hasKey ? right : agreed;
+  if (passes === undefined) return;
+  passed[agent] = decay * passed[agent] + passes;
+  failed[agent] = decay * failed[agent] + (right + wrong - passes);
+}
+
+const trustScore = ({ passed, failed }: State, agent: number): number =>
+  (passed[agent] + 1) / (passed[agent] + failed[agent] + 2);
 
 /** NaN for an agent without recent results. */
 const errorRate = ({ right, wrong }: State, agent: number): number =>
@@ -312,8 +338,7 @@ function releaseDueAgents(state: State, host: Host): void {
   const released = state.quarantined.filter((agent) => !isQuarantined(state, agent));
   if (released.length === 0) return;
   for (const agent of released) {
-    state.right[agent] = 0;
-    state.wrong[agent] = 0;
+    for (const counts of [state.right, state.wrong, state.passed, state.failed]) counts[agent] = 0;
     host.log?.followed(agent, RULES.release);
     host.note('back', `Agent ${agent} leaves quarantine.`, agent, 'good');
   }

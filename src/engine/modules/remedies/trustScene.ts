@@ -1,7 +1,7 @@
 /**
  * The quarantine mitigation's picture. Agents stand in a row with their trust scores, the honest ones first. Their
- * recent results flow down into one bar, unless a fence stops them. Both axes run from 0 to 1, with the names of
- * the rows to the left of 0.
+ * recent results flow down into one bar, unless a fence stops them. Both axes run from 0 to 1. To the left of 0 are
+ * the names of the rows, and between them what turns votes into trust: an answer key, or the vote itself.
  */
 import { formatFixed, formatShare } from '../../contract/format.ts';
 import { curveBetween, ribbonBetween } from '../../contract/plotLayout.ts';
@@ -25,10 +25,12 @@ const RIBBON_SHARE = 0.68;
 /** The middle and the height of each row. */
 const AGENTS = { y: 0.8, height: 0.2 };
 const RESULTS = { y: 0.08, height: 0.16 };
+const GRADER = { y: 0.44, height: 0.18 };
 const FENCE = { bottom: 0.58, top: 0.92 };
 /** A narrower part of the bar is not named. */
 const MIN_WORD_WIDTH = 0.13;
-const NAMES_WIDTH = 0.13;
+const NAMES_WIDTH = 0.17;
+const NAMES_X = -0.58 * NAMES_WIDTH;
 /** The middle of a note stays this far from the columns' ends. */
 const NOTE_MARGIN = 0.2;
 const LONG_NOTE_MARGIN = 0.32;
@@ -36,6 +38,8 @@ const LONG_NOTE_MARGIN = 0.32;
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong' };
 const QUARANTINE: SceneStyle = { label: 'Quarantine', colour: 'ink' };
+const KEY: SceneStyle = { label: 'Answer key', colour: 'ochre' };
+const VOTE: SceneStyle = { label: '', colour: 'ink' };
 /** The parts of the bar. Honest mistakes stand apart, because they seldom agree and so seldom win a vote. */
 const PARTS: readonly { text: string; verdict: 'right' | 'wrong'; isHonest?: boolean; style: SceneStyle }[] =
   [
@@ -50,7 +54,7 @@ type Landmark = NonNullable<PlotScene['landmarks']>[number];
 export interface Standing {
   agent: number;
   score: number;
-  /** The discounted counts of results behind the score. */
+  /** The discounted counts of results that were in fact right and wrong. */
   right: number;
   wrong: number;
   isDown?: boolean;
@@ -60,7 +64,7 @@ export interface Standing {
 
 type Column = Standing & { x: number };
 
-export type JudgedAt = Judged & { at: number };
+export type JudgedAt = Judged & { at: number; hasKey: boolean };
 
 export function recordJudged(latest: JudgedAt[], result: JudgedAt): void {
   if (result.agent < MAX_AGENTS_SHOWN) latest.push(result);
@@ -164,14 +168,47 @@ function noteDishonest(columns: readonly Column[], isFull: boolean): Landmark[] 
   ];
 }
 
+/** What graded the latest task, on the way from the votes up to the scores. */
+function drawGrader(hasKey: boolean): { tile: PlotPoint; arrows: PlotLine[] } {
+  const style = hasKey ? KEY : VOTE;
+  const arrow = (from: number, to: number): PlotLine => ({
+    positions: [
+      [NAMES_X, from],
+      [NAMES_X, to],
+    ],
+    style: { ...style, label: '' },
+    isArrow: true,
+  });
+  const tile: PlotPoint = {
+    name: `The latest task was graded by ${hasKey ? 'an answer key' : 'the vote'}`,
+    text: hasKey ? 'Key' : 'Vote',
+    style,
+    at: [NAMES_X, GRADER.y],
+    size: 'tile',
+    room: [0.8 * NAMES_WIDTH, GRADER.height],
+  };
+  const half = GRADER.height / 2;
+  return {
+    tile,
+    arrows: [arrow(RESULTS.y + half, GRADER.y - half), arrow(GRADER.y + half, AGENTS.y - half)],
+  };
+}
+
+function describeGrading(checked: number): string {
+  if (checked === 1) return 'an answer key grades every vote';
+  if (checked === 0) return 'no answer key: whoever agrees with the vote passes';
+  return `an answer key grades ${formatShare(checked)} of tasks, and the vote the rest`;
+}
+
 const ROW_NAMES = Object.entries({ Trust: AGENTS, Votes: RESULTS }).map(
-  ([text, { y }]): Landmark => ({ at: [-0.68 * NAMES_WIDTH, y], text, colour: 'ink' }),
+  ([text, { y }]): Landmark => ({ at: [NAMES_X, y], text, colour: 'ink' }),
 );
 
 export function trustScene(
   standings: readonly Standing[],
   latest: readonly JudgedAt[] = [],
   isFull = false,
+  checked = 1,
 ): PlotScene {
   const columns = standings
     .slice(0, MAX_AGENTS_SHOWN)
@@ -179,9 +216,13 @@ export function trustScene(
     .map((standing, place, all): Column => ({ ...standing, x: (place + 0.5) / all.length }));
   const sources = columns.map((column) => (column.isDown ? { ...column, right: 0, wrong: 0 } : column));
   const { ribbons, flows, bar } = drawResults(sources, latest);
+  // A call to a service is judged by its success, with no key or vote.
+  const last = latest.at(-1);
+  const grader = last?.agreed === undefined ? undefined : drawGrader(last.hasKey);
   return {
     kind: 'plot',
     label: 'Trust',
+    caption: grader && describeGrading(checked),
     isLabelled: true,
     data: columns.map(({ agent, score, right, wrong, isHonest, isQuarantined }) => ({
       Agent: agent,
@@ -193,9 +234,9 @@ export function trustScene(
     })),
     x: { range: [-NAMES_WIDTH, 1] },
     y: { range: [0, 1] },
-    lines: [...ribbons, ...drawFences(columns)],
+    lines: [...ribbons, ...drawFences(columns), ...(grader?.arrows ?? [])],
     flows,
-    points: [...drawAgents(columns), ...bar],
+    points: [...drawAgents(columns), ...bar, ...(grader ? [grader.tile] : [])],
     landmarks: [...ROW_NAMES, ...(columns.length < standings.length ? [] : noteDishonest(columns, isFull))],
   };
 }

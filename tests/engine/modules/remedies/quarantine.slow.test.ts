@@ -29,6 +29,13 @@ describe('quarantine', () => {
     expect(quarantined['remedies.0.forgone']).toBeGreaterThan(0);
   });
 
+  it('without an answer key, finds a lying minority but trusts a lying majority', () => {
+    const [minority, majority] = [2, 7].map((liars) => runTeam('independent', liars, { checked: 0 }));
+    expect(minority['remedies.0.trust-honest']).toBeGreaterThan(minority['remedies.0.trust-untrustworthy']);
+    expect(majority['remedies.0.trust-honest']).toBeLessThan(majority['remedies.0.trust-untrustworthy']);
+    expect(majority['environment.stepsRight']).toBe(0);
+  });
+
   it('respects the limit on quarantined agents', () => {
     const quarantined = runTeam('independent', 9, { most: 0.2 });
     expect(quarantined['remedies.0.spared'] + quarantined['remedies.0.forgone']).toBeLessThanOrEqual(20);

@@ -157,7 +157,12 @@ function updateReputations({ run, reputation }: Team, submitted: readonly number
       const result = run.results[resultIndex(run, agent, step)];
       recordResult(reputation, skill, agent, result);
       if (run.task.without && result !== OPEN)
-        judged.push({ agent, right: Number(result === RIGHT), wrong: Number(result !== RIGHT) });
+        judged.push({
+          agent,
+          right: Number(result === RIGHT),
+          wrong: Number(result !== RIGHT),
+          agreed: Number(result === submitted[step]),
+        });
     }
   });
   return judged;
