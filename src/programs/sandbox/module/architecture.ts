@@ -26,11 +26,13 @@ type TeamModule = Architecture<Params, ArchitectureState>;
 const OWNER = 0;
 
 const team = centralized as unknown as TeamModule;
+// Only the built-in allocations make routing errors, so a program may use that name for its own parameter.
+const { misrouting: _misrouting, ...readParams } = team.params;
 // The program replaces these two parameters, which choose the built-in way to assign steps.
-const { giving: _giving, dividesChains: _dividesChains, ...teamParams } = team.params;
+const { giving: _giving, dividesChains: _dividesChains, ...teamParams } = readParams;
 
 export const ARCHITECTURE_NAMES: ReservedNames = {
-  params: [...Object.keys(team.params), 'assign'],
+  params: [...Object.keys(readParams), 'assign'],
   metrics: team.metrics?.map(({ id }) => id) ?? [],
 };
 

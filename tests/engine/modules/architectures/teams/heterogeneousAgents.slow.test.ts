@@ -5,13 +5,13 @@ import { trialCount } from '../../../../helpers/sample.ts';
 const tests = false;
 
 describe('allocation among specialists', () => {
-  const runWithAllocation = (giving: string, limit = 200) =>
+  const runWithAllocation = (giving: string, limit = 200, misrouting = 0) =>
     runToEnd(
       openTeam('centralized', {
         agents: 13,
         environment: { limit, steps: 6, parallelShare: 1 },
         population: { id: 'specialists' },
-        architecture: { giving, tests },
+        architecture: { giving, misrouting, tests },
       }),
     );
 
@@ -20,6 +20,14 @@ describe('allocation among specialists', () => {
     expect(skill['environment.stepsRight']).toBeGreaterThan(turn['environment.stepsRight'] + 15);
     expect(Math.abs(bids['environment.stepsRight'] - skill['environment.stepsRight'])).toBeLessThan(5);
     expect(bids['environment.tokens']).toBeGreaterThan(skill['environment.tokens'] * 1.5);
+  });
+
+  it('by skill is no better than first-available if the orchestrator guesses among three skills', () => {
+    const stepsRight = (giving: string, misrouting: number) =>
+      runWithAllocation(giving, 200, misrouting)['environment.stepsRight'];
+    expect(Math.abs(stepsRight('skill', 2 / 3) - stepsRight('turn', 0))).toBeLessThan(5);
+    expect(stepsRight('skill', 1)).toBeLessThan(stepsRight('turn', 0) - 10);
+    expect(stepsRight('turn', 1)).toBe(stepsRight('turn', 0));
   });
 
   it('by track record learns to come close to allocation by known skill', () => {

@@ -1,5 +1,5 @@
 /** Task allocation: how an orchestrator chooses the worker for a step. */
-import { choice } from '../../../../contract/params.ts';
+import { choice, percentage } from '../../../../contract/params.ts';
 import { LISTENING, OPEN, WORKING } from '../../../../contract/work.ts';
 import { agentSkill } from '../../../tasks/success.ts';
 import { attemptSuccessProbability } from './attempt.ts';
@@ -35,6 +35,14 @@ export const allocationParams = {
     ],
     live: true,
   }),
+  misrouting: percentage({
+    label: 'Routing errors',
+    words: 'misclassification, wrong expert',
+    help: 'Probability that the orchestrator takes a step for one of another type, and so looks for the wrong skill.',
+    default: 0,
+    live: true,
+    when: { key: 'giving', is: ['skill', 'learned'] },
+  }),
   dividesChains: { ...stageParams.dividesChains, when: { key: 'giving', is: ['turn'] } },
 };
 
@@ -45,7 +53,12 @@ export type AssignmentRule = (
 ) => number;
 
 /** `giving` is the allocation method. `assign` replaces it if a user's program allocates the steps. */
-type Values = TeamValues & { giving: Allocation; dividesChains: boolean; assign?: AssignmentRule };
+type Values = TeamValues & {
+  giving: Allocation;
+  misrouting: number;
+  dividesChains: boolean;
+  assign?: AssignmentRule;
+};
 
 export function isAnyIdle({ host: { alive }, run: { busy } }: Team, agents: readonly number[]): boolean {
   for (let i = 0; i < agents.length; i++) if (alive[agents[i]] && !busy[agents[i]]) return true;
@@ -139,14 +152,22 @@ function findBestBidder(team: Team, candidates: readonly number[], step: number)
   return best;
 }
 
+/** The type of skill that the orchestrator thinks a step needs. After a routing error, it is any of the others. */
+function guessSkillType({ host, run, designValues: { misrouting } }: Team<Values>, step: number): number {
+  const { skill } = run.task.steps[step];
+  const { skills } = host.traits;
+  if (misrouting === 0 || skills === 1 || !host.moduleRandom.flip(misrouting)) return skill;
+  return (Math.min(skill, skills - 1) + 1 + host.moduleRandom.below(skills - 1)) % skills;
+}
+
 function findMostSkilledIdle(
-  { host, run, reputation }: Team,
+  team: Team<Values>,
   candidates: readonly number[],
   step: number,
   allocation: 'skill' | 'learned',
 ): number {
-  // A step's `skill` is the kind of skill that it needs, and an agent's is its level in that kind.
-  const skillType = run.task.steps[step].skill;
+  const { host, run, reputation } = team;
+  const skillType = guessSkillType(team, step);
   let best = -1;
   let highestSkill = -Infinity;
   for (const agent of candidates) {

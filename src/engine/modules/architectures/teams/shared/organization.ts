@@ -13,6 +13,8 @@ export type OrchestratorValues = TeamValues & {
   falseAlarms: number;
   /** How a worker is chosen for a step. */
   giving: Allocation;
+  /** The probability that the orchestrator mistakes the skill that a step needs. */
+  misrouting: number;
   /** Whether sequential steps are divided into stages with different workers. */
   dividesChains: boolean;
   peerChecks?: number;
