@@ -2,7 +2,7 @@ import { degree, neighbour } from '../../contract/graph.ts';
 import type { Host } from '../../contract/host.ts';
 import type { Envelope } from '../../contract/envelope.ts';
 import type { FullName } from '../../contract/metric.ts';
-import { number, toggle, type ValuesOf } from '../../contract/params.ts';
+import { integer, number, toggle, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Scaling } from '../../contract/scaling.ts';
 import type { Scenario } from '../../contract/scenario.ts';
@@ -34,6 +34,14 @@ const params = {
     unit: 's',
     live: true,
   }),
+  searchHops: integer({
+    label: 'Search distance',
+    help: 'How many of the former links apart two survivors can be and still find each other. 2 crosses one crashed agent, 1 crosses none, and 0 means any distance.',
+    zeroLabel: 'Any',
+    default: 0,
+    min: 0,
+    max: 100,
+  }),
   spreads: toggle({
     label: 'Replace every lost link',
     help: 'An agent that has lost several neighbours links to as many agents along the ring, in both directions, and not only to the next one.',
@@ -57,8 +65,8 @@ interface State {
 
 /**
  * Repairs the topology after crashes. The live neighbours of each connected group of crashed agents form a
- * ring, which keeps the survivors connected. A message to a crashed agent goes to the sender's successor in
- * that ring.
+ * ring, which keeps the survivors connected if they can search any distance. A message to a crashed agent goes
+ * to the sender's successor in that ring.
  */
 export const heal = defineRemedy<typeof params, State>({
   id: 'heal',
@@ -104,20 +112,21 @@ export const heal = defineRemedy<typeof params, State>({
   }),
   isCarrying: ({ enabled }) => enabled,
   // Every message of the other modules passes through this hook, wrapped in an envelope.
-  carry(state, host, { noticeSeconds: repairDelay, spreads }, envelope) {
+  carry(state, host, values, envelope) {
     const { from, routed, bytes } = envelope;
     state.sent += 1;
     // A routed message already takes a path around crashed agents.
     if (routed) return host.route(from, envelope.to, ENVELOPE, 0, envelope, bytes);
-    const isCrashNoticed = !host.graph.complete && host.now >= state.crashedAt[envelope.to] + repairDelay;
-    const to = isCrashNoticed ? findSubstitute(state.rings, host, spreads, from, envelope.to) : envelope.to;
+    const isCrashNoticed =
+      !host.graph.complete && host.now >= state.crashedAt[envelope.to] + values.noticeSeconds;
+    const to = isCrashNoticed ? findSubstitute(state.rings, host, values, from, envelope.to) : envelope.to;
     if (to === envelope.to) {
       host.log?.followed(from, RULES.send);
       return host.send(from, to, ENVELOPE, 0, envelope, bytes);
     }
     host.log?.followed(from, RULES.reroute);
     state.rerouted += 1;
-    state.newLinks.add(Math.min(from, to) * host.n + Math.max(from, to));
+    if (to !== from) state.newLinks.add(Math.min(from, to) * host.n + Math.max(from, to));
     host.send(from, to, ENVELOPE, 0, Object.freeze({ ...envelope, to }), bytes);
   },
   receive: (_state, host, _values, _to, _from, _kind, _value, envelope) => host.deliver(envelope as Envelope),
@@ -147,30 +156,44 @@ function healingScaling(_values: unknown, { faults = [] }: Scenario, path: strin
   return { refine: { [`${crashFault}.connected`]: { mechanisms: [repair] } } };
 }
 
-/** The connected group of crashed agents that contains `agent`, and its live neighbours in index order. */
-function findCrashedGroup({ graph, alive }: Host, agent: number): { group: Set<number>; ring: number[] } {
-  const group = new Set([agent]);
+/**
+ * The live neighbours of the crashed `agent`, and all that they can find, in index order. A search follows up to `hops`
+ * links through crashed agents, and whoever is found searches on. `group` has the crashed agents beside them.
+ */
+function findCrashedGroup(
+  { graph, alive }: Host,
+  agent: number,
+  hops: number,
+): { group: Set<number>; ring: number[] } {
+  const group = new Set<number>();
   const liveNeighbours = new Set<number>();
-  // A breadth-first search: the loop also visits the agents that it adds to the set.
-  for (const crashed of group)
-    for (let k = 0; k < degree(graph, crashed); k++) {
-      const other = neighbour(graph, crashed, k);
-      if (alive[other] === 1) liveNeighbours.add(other);
-      else group.add(other);
-    }
+  /** For each crashed agent that was reached: the most links that a search could still follow from it. */
+  const hopsLeft = new Map<number, number>();
+  const queue = [[agent, hops - 1]];
+  // The loop also visits the agents that it adds to the queue.
+  for (const [crashed, onArrival] of queue) {
+    if (onArrival <= (hopsLeft.get(crashed) ?? 0)) continue;
+    const neighbours = Array.from({ length: degree(graph, crashed) }, (_, k) => neighbour(graph, crashed, k));
+    const survivors = neighbours.filter((other) => alive[other] === 1);
+    const left = survivors.length > 0 ? hops - 1 : onArrival;
+    hopsLeft.set(crashed, left);
+    if (left === hops - 1) group.add(crashed);
+    for (const other of survivors) liveNeighbours.add(other);
+    for (const other of neighbours) if (!alive[other]) queue.push([other, left - 1]);
+  }
   return { group, ring: [...liveNeighbours].toSorted((a, b) => a - b) };
 }
 
-function repairRing(rings: State['rings'], host: Host, agent: number): readonly number[] {
+function repairRing(rings: State['rings'], host: Host, agent: number, searchHops: number): readonly number[] {
   const cached = rings.get(agent);
   if (cached !== undefined) return cached;
-  const { group, ring } = findCrashedGroup(host, agent);
+  const { group, ring } = findCrashedGroup(host, agent, searchHops || Infinity);
   for (const crashed of group) rings.set(crashed, ring);
   return ring;
 }
 
 /** The links to draw, as a flat list of pairs: from each agent to the substitutes for its crashed neighbours. */
-function listRepairLinks({ crashedAt }: State, host: Host, { noticeSeconds, spreads }: Values): number[] {
+function listRepairLinks({ crashedAt }: State, host: Host, values: Values): number[] {
   const { graph, alive, now } = host;
   if (graph.complete || host.down === 0) return [];
   const links: number[] = [];
@@ -181,8 +204,8 @@ function listRepairLinks({ crashedAt }: State, host: Host, { noticeSeconds, spre
     const substitutes = new Set<number>();
     for (let k = 0; k < degree(graph, agent); k++) {
       const other = neighbour(graph, agent, k);
-      if (now >= crashedAt[other] + noticeSeconds)
-        substitutes.add(findSubstitute(rings, host, spreads, agent, other));
+      if (now >= crashedAt[other] + values.noticeSeconds)
+        substitutes.add(findSubstitute(rings, host, values, agent, other));
     }
     for (const substitute of substitutes) if (substitute !== agent) links.push(agent, substitute);
   }
@@ -196,11 +219,11 @@ function listRepairLinks({ crashedAt }: State, host: Host, { noticeSeconds, spre
 function findSubstitute(
   rings: State['rings'],
   host: Host,
-  spreads: boolean,
+  { searchHops, spreads }: Values,
   agent: number,
   crashed: number,
 ): number {
-  const ring = repairRing(rings, host, crashed);
+  const ring = repairRing(rings, host, crashed, searchHops);
   const turn = spreads && ring.length > 1 ? countCrashedBefore(host, agent, crashed) % (ring.length - 1) : 0;
   const places = turn % 2 === 0 ? turn / 2 + 1 : -(turn + 1) / 2;
   return ring.at((ring.indexOf(agent) + places) % ring.length) ?? agent;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { degree, neighbour } from '../../../../src/engine/contract/graph.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
 
@@ -22,7 +23,8 @@ function broadcast(crashed: readonly number[], remedies: object[]) {
   );
   scenario.advance(500);
   // The first update overlaps the crashes, so the second is measured.
-  return { reached: scenario.items.reached[1], metrics: metricValues(scenario) };
+  const { items, graph } = scenario;
+  return { reached: items.reached[1], origin: items.origin[1], graph, metrics: metricValues(scenario) };
 }
 
 const healing = [{ id: 'heal', noticeSeconds: 0 }];
@@ -43,6 +45,34 @@ describe('a self-healing topology', () => {
     expect(healed.reached).toBe(AGENTS - hubs.length);
     expect(healed.metrics['remedies.0.joined']).toBeGreaterThan(1);
     expect(broadcast([], healing).metrics['remedies.0.joined']).toBe(0);
+  });
+
+  it.each([1, 2, 3, 4])(
+    'joins exactly those survivors of a tree whom searches of %i hops connect',
+    (searchHops) => {
+      const crashSets = fc.uniqueArray(fc.nat(AGENTS - 2), { minLength: 1, maxLength: 30 });
+      const reachesThoseFound = fc.property(crashSets, (crashed) => {
+        const { reached, origin, graph } = broadcast(crashed, [{ ...healing[0], searchHops }]);
+        const neighboursOf = (agent: number): number[] =>
+          Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k));
+        const found = new Set([origin]);
+        for (const searcher of found) {
+          let front = [searcher];
+          for (let hop = 0; hop < searchHops; hop++) {
+            front = [...new Set(front.flatMap(neighboursOf))];
+            for (const other of front) if (!crashed.includes(other)) found.add(other);
+          }
+        }
+        expect(reached).toBe(found.size);
+      });
+      fc.assert(reachesThoseFound, { seed: 1, numRuns: 20 });
+    },
+  );
+
+  it('counts no new link for an agent that finds nobody', () => {
+    const { metrics } = broadcast([0, 1, 2, 3], [{ ...healing[0], searchHops: 1 }]);
+    expect(metrics['remedies.0.led']).toBeGreaterThan(0);
+    expect(metrics['remedies.0.joined']).toBe(0);
   });
 
   it('warns that it has no effect on a complete graph', () => {
