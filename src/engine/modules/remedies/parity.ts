@@ -46,9 +46,9 @@ const params = {
   }),
   spares: integer({
     label: 'Parity fragments',
-    help: 'Number of redundant fragments sent in addition.',
+    help: 'Number of redundant fragments sent in addition. With 0, one lost fragment loses the message.',
     default: 2,
-    min: 1,
+    min: 0,
     max: 64,
     live: true,
   }),
@@ -233,9 +233,11 @@ export const parity = defineRemedy<typeof params, State>({
       if (spacedSend.message?.envelope.from === agent) spacedSend.message = null;
   },
 
-  warnings(_host, _values, scenario) {
+  warnings(_host, { spares }, scenario) {
     const isLossless = scenario?.network.loss === 0 && (scenario.faults ?? []).length === 0;
-    return isLossless ? ['This scenario has no message loss, so parity fragments only add overhead.'] : [];
+    return isLossless && spares > 0
+      ? ['This scenario has no message loss, so parity fragments only add overhead.']
+      : [];
   },
 });
 
@@ -254,7 +256,7 @@ function encodeAndSend(state: State, host: Host, values: Values, envelope: Envel
   const sentNow = gapSeconds === 0 ? count : 1;
   state.fragmentsSent += sentNow;
   host.sendParts(envelope, sentNow, message, bytes);
-  if (gapSeconds > 0)
+  if (sentNow < count)
     startSpacedSend(state, host, { message, next: 1, count, startedAt: host.now, gapSeconds });
 }
 

@@ -39,6 +39,13 @@ describe('erasure coding', () => {
     expect(metrics['remedies.0.arrived']).toBeCloseTo(100 * share, 10);
   });
 
+  it.each([1, 4])('needs all %i spaced fragments if there is no parity', (parts) => {
+    const { share, metrics } = broadcast([{ id: 'parity', parts, spares: 0, gapSeconds: 0.01 }]);
+    const expected = 0.8 ** parts;
+    expect(Math.abs(share - expected)).toBeLessThan(3 * Math.sqrt((expected * (1 - expected)) / 2000));
+    expect(metrics['world.sent']).toBe(parts * broadcast([]).metrics['world.sent']);
+  });
+
   it('needs more fragments with an LT code than with Reed–Solomon', () => {
     const share = (spares: number) => broadcast([{ id: 'parity', code: 'lt', parts: 4, spares }]).share;
     const few = share(2);
