@@ -1,39 +1,14 @@
-/** How far a failure reaches: in a growing cluster, in a monolith, and in teams of language models. */
+/** How far a failure reaches: in a monolith, and in teams of language models. */
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import {
-  conclude,
-  contrast,
-  NOTABLE_FAILURES,
-  numberOf,
-  relationOf,
-  unlessMissing,
-} from './resultPhrases.ts';
+import { conclude, contrast, NOTABLE_FAILURES, relationOf, unlessMissing } from './resultPhrases.ts';
 import { MAJORITY_VOTE, teamNetwork } from './teamSettings.ts';
 
-const IN_TIME = 'environment.in-time';
 const MISSED = 'environment.missed';
 const DEGRADED = 'environment.degraded';
 const STEPS_RIGHT = 'environment.stepsRight';
 const SOLVED = 'environment.allRight';
-
-const SMALL_CLUSTER = 3;
-const CRASH_LABELS = {
-  'faults.0.betweenSeconds': 'Time between crashes',
-  'faults.0.lastsSeconds': 'Time to restart',
-};
-
-const compareQuorums = (all: Reading, majority: Reading): string =>
-  `${all.text(IN_TIME)} of answers are in time if all agents are needed, and ${majority.text(IN_TIME)} if a majority will do.`;
-
-function compareClusters(all: Reading, majority: Reading, small: Reading): string {
-  const agents = numberOf(all, 'agents');
-  if (agents <= SMALL_CLUSTER || relationOf(IN_TIME, all, small) !== 'behind')
-    return compareQuorums(all, majority);
-  const facts = `if all ${agents} agents must be up, only ${all.text(IN_TIME)} of answers are in time. If a majority will do, ${majority.text(IN_TIME)} are`;
-  return conclude(all, IN_TIME, 'Yes', facts);
-}
 
 function compareOutages(monolith: Reading, services: Reading): string {
   const isOutage = monolith.value(MISSED) >= NOTABLE_FAILURES;
@@ -66,58 +41,6 @@ const deployment = {
 const effort = { budget: 1000, turnSeconds: 1, tries: 'all' };
 
 export const failureExamples: Example[] = defineExamples([
-  {
-    id: 'more-failures',
-    listing: { chapter: 'robustness', card: 1, lesson: 'robustness' },
-    title: 'Needing everyone, or a majority',
-    question: 'Do failures become likelier as a system grows?',
-    description:
-      'Each agent crashes now and then. To answer in time, one system needs every agent, and the other only a majority.',
-    summary: 'Yes, if all are needed: the more agents, the more often one is down. A majority carries on.',
-    answer: {
-      source: 'point',
-      baselines: [{ agents: SMALL_CLUSTER }],
-      state: compareClusters,
-      inThisRun: compareQuorums,
-    },
-    suggestion: 'raise Agents to 25.',
-    action: { set: { agents: 25 } },
-    labels: CRASH_LABELS,
-    runNotes: { 'Majority needed': 'Late if the agent asked, or the leader, is down' },
-    stillAt: 28,
-    sliderRanges: { agents: [3, 25], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [0.1, 4] },
-    slidersReplayFrom: 0,
-    keywords:
-      'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size, bigger cluster breaks more often uptime broken odds chance hundreds machines nodes die',
-    scenario: {
-      agents: 9,
-      network: { id: 'constant', meanSeconds: 0.02 },
-      protocol: { id: 'two-phase-commit' },
-      environment: { id: 'records', rate: 4, timeoutSeconds: 1 },
-      faults: [{ id: 'crash', each: true, betweenSeconds: 20, lastsSeconds: 1 }],
-    },
-    label: 'All needed',
-    pinned: { 'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0 } } },
-    view: {
-      main: 'environment',
-      panel: 'Outages',
-      charts: [IN_TIME],
-      scaling: {
-        measure: IN_TIME,
-        from: 3,
-        to: 25,
-        steps: 5,
-        spacing: 'linear',
-        axes: 'linear',
-        seconds: 45,
-      },
-      controls: ['agents', 'faults.0.betweenSeconds', 'faults.0.lastsSeconds'],
-      pace: 1,
-      start: 20,
-      duration: 90,
-      window: 30,
-    },
-  },
   {
     id: 'services',
     listing: { chapter: 'architecture', more: 2, lesson: 'microservices' },
@@ -246,7 +169,7 @@ export const failureExamples: Example[] = defineExamples([
       ),
     },
     suggestion: 'raise Time between crashes to 200 s.',
-    labels: CRASH_LABELS,
+    labels: { 'faults.0.betweenSeconds': 'Time between crashes', 'faults.0.lastsSeconds': 'Time to restart' },
     action: { set: { 'faults.0.betweenSeconds': 200 } },
     sliderRanges: { agents: [2, 12], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [1, 16] },
     slidersReplayFrom: 0,

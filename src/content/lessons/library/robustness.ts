@@ -7,6 +7,9 @@ const voteView = { charts: ['environment.stepsRight', 'environment.tokens'], dur
 const single = { 'Single agent': { agents: 1 } };
 /** Tasks of mixed difficulty, on which one agent is right about half of the time. */
 const mixedTasks = { environment: { ...taskStream, steps: 3 }, population: undefined };
+/** Wrong answers that mostly differ, so that the right one can win without a majority. */
+const scatteredErrors = { sameError: 0.1, correlation: 0 };
+const lossyTree = { seed: 1, network: { loss: 0.2 } };
 
 export const robustness: BuiltInLesson = {
   id: 'robustness',
@@ -23,7 +26,7 @@ export const robustness: BuiltInLesson = {
         title: 'Redundancy: ask seven',
         text: 'Seven agents solve each step separately, and the most common answer wins. Wrong answers scatter while right ones agree, so “Vote” beats “Single agent” by over 10 points, for about seven times the tokens.',
         ...fromExample('majority-vote', {
-          changes: mixedTasks,
+          changes: { ...mixedTasks, architecture: scatteredErrors },
           label: 'Vote',
           pinned: single,
           views: voteViews,
@@ -44,7 +47,7 @@ export const robustness: BuiltInLesson = {
         title: 'Seven copies of one mind',
         text: 'Now the seven voters are copies of one model. Each is as accurate as before, but their errors are fully correlated. Each column is one vote.',
         ...fromExample('majority-vote', {
-          changes: { ...mixedTasks, architecture: { correlation: 1 } },
+          changes: { ...mixedTasks, architecture: { ...scatteredErrors, correlation: 1 } },
           label: 'Vote',
           pinned: single,
           views: voteViews,
@@ -73,7 +76,11 @@ export const robustness: BuiltInLesson = {
         title: 'Error correction',
         text: 'Twenty updates spread from different agents through a tree of 31, and each link loses 20% of its packets. Nothing is sent again. One run has no protection, and the other uses an erasure code.',
         ...fromExample('erasure-coding', {
-          changes: { environment: { meanSeconds: 4, regular: true, limit: 20 } },
+          changes: {
+            ...lossyTree,
+            environment: { meanSeconds: 4, regular: true, limit: 20 },
+            remedies: [{ id: 'parity', parts: 4, spares: 5, gapSeconds: 0.04 }],
+          },
           label: 'Erasure coding',
           pinned: { 'No error correction': { remedies: [] } },
           views: ['compare', 'network', 'charts'],
@@ -96,6 +103,7 @@ export const robustness: BuiltInLesson = {
         text: 'One data and three parity fragments amount to sending everything four times. Set “Data fragments k” and “Parity fragments” to deliver 100 updates reliably with far fewer bytes.',
         ...fromExample('erasure-coding', {
           changes: {
+            ...lossyTree,
             environment: { meanSeconds: 0.4, limit: 100 },
             remedies: [{ id: 'parity', parts: 1, spares: 3 }],
           },
@@ -121,7 +129,7 @@ export const robustness: BuiltInLesson = {
         title: 'Adaptation',
         text: 'Updates flood this scale-free network along many redundant paths. At 5 s, an attacker crashes the 20 best-connected of its 100 agents.',
         ...fromExample('self-healing', {
-          changes: { network: { meanSeconds: 0.1 } },
+          changes: { network: { meanSeconds: 0.1 }, remedies: [{ id: 'heal', noticeSeconds: 3 }] },
           label: 'Self-healing',
           pinned: { 'No healing': { remedies: [] } },
           views: ['compare', 'network', 'charts'],

@@ -1,0 +1,107 @@
+import { formatShare } from '../../engine/contract/format.ts';
+import { type Contest, wordChange, wordVerdict } from './contest.ts';
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
+
+const REACHED = 'environment.spread';
+const ARRIVED = 'remedies.0.arrived';
+const MENDED = 'remedies.0.mended';
+const LOSS = 'network.loss';
+const PARTS = 'remedies.0.parts';
+const SPARES = 'remedies.0.spares';
+
+/** Both runs split a message into the same packets, so they differ only in the spares. */
+const packets = { id: 'parity', parts: 4, gapSeconds: 0.04 };
+
+const contest: Contest = {
+  sides: [{ name: 'erasure coding' }, { name: 'plain sending' }],
+  onAxis: (agents) => `With ${count(agents, 'agent')}`,
+  onAssumption: (loss) => (loss === 0 ? 'If no packet is lost' : `If ${formatShare(loss, 2)} are lost`),
+};
+
+function wordCode(finding: Finding): Wording | undefined {
+  const {
+    designs: [coded, plain],
+    winner,
+  } = finding;
+  const overhead = Number(coded.setting(SPARES)) / Number(coded.setting(PARTS));
+  if (!overhead || plain.setting(SPARES) !== 0 || plain.setting(PARTS) !== coded.setting(PARTS))
+    return undefined;
+  const price = `${Math.round(100 * overhead)}% more packets`;
+  let verdict = wordVerdict(finding, contest);
+  if (plain.now.mean === 100 && coded.now.mean === 100)
+    verdict = say`Everyone gets the message either way, so ${named(coded)} only costs ${price}.`;
+  else if (winner === coded && coded.now.metric(MENDED) > 0)
+    verdict =
+      coded.now.mean < 50
+        ? say`${named(coded)} wins, but it has too few spares to reach most agents.`
+        : say`${named(coded)} wins, because spare packets replace lost ones. That takes ${price}.`;
+  return say`${verdict}${wordChange(finding, contest)}`;
+}
+
+function explainDelivery({ designs: [coded, plain] }: Finding): Evidence {
+  const [parts, spares] = [PARTS, SPARES].map((path) => Number(coded.setting(path)));
+  const [ofCoded, ofPlain] = [coded, plain].map(({ now }) => Math.round(now.metric(ARRIVED)));
+  return {
+    phrase: say`A ${named(plain, 'plain message')} needs all ${parts} of its packets, and crosses a link ${ofPlain}% of the time. A ${named(coded, 'coded one')} needs any ${parts} of ${parts + spares}, and crosses ${ofCoded}% of the time. A link that fails cuts off every agent below it.`,
+    metric: ARRIVED,
+  };
+}
+
+export const erasureCodingExamples: Example[] = defineExamples([
+  {
+    id: 'erasure-coding',
+    listing: { chapter: 'robustness', card: 3, lesson: 'robustness' },
+    title: 'Error correction on a lossy network',
+    question: 'Can a message survive lost packets?',
+    description:
+      'A message of several packets travels down a tree. Packets are lost independently, and none is sent again.',
+    summary:
+      'A Reed–Solomon code adds spare packets that can replace any lost ones, at the price of more data.',
+    answer: {
+      word: wordCode,
+      why: explainDelivery,
+      assumption: LOSS,
+      metrics: [ARRIVED, MENDED],
+      inThisRun: (coded, plain) =>
+        `${coded.text(REACHED)} of agents get the message with erasure coding, and ${plain.text(REACHED)} without.`,
+    },
+    suggestion: 'lower Packet loss to 0%.',
+    action: { set: { [LOSS]: 0 } },
+    sliderStops: {
+      agents: [3, 7, 15, 31, 63],
+      [LOSS]: [0, 0.05, 0.1, 0.15, 0.25, 0.4],
+      [SPARES]: [1, 2, 3, 4, 5],
+    },
+    curveRanges: { coverage: [0, 100] },
+    runNotes: {
+      'Erasure coding': 'Spare packets, called parity, replace lost ones',
+      'No error correction': 'Every packet must arrive',
+    },
+    mainFigure: REACHED,
+    labels: { [REACHED]: 'Agents reached', coverage: 'Agents reached', [SPARES]: 'Spare packets' },
+    stillAt: 2.1,
+    slidersReplayFrom: 0,
+    replayAt: 2.8,
+    keywords: 'forward error correction, FEC, erasure coding, robustness',
+    scenario: {
+      seed: 2,
+      agents: 31,
+      topology: { id: 'tree' },
+      network: { id: 'constant', meanSeconds: 0.4, loss: 0.15 },
+      environment: { id: 'facts', limit: 1 },
+      remedies: [{ ...packets, spares: 3 }],
+    },
+    label: 'Erasure coding',
+    pinned: { 'No error correction': { remedies: [{ ...packets, spares: 0 }] } },
+    view: {
+      charts: [REACHED, 'world.bytes'],
+      scaling: { measure: 'coverage', seeds: 48 },
+      controls: ['agents', LOSS, SPARES],
+      pace: 0.22,
+      duration: 3.5,
+    },
+  },
+]);

@@ -1,0 +1,127 @@
+import { formatShare } from '../../engine/contract/format.ts';
+import { wordContest } from './contest.ts';
+import { defineExamples } from './define.ts';
+import type { Example, ReadSetting } from './example.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
+import { taskStream, teamNetwork } from './teamSettings.ts';
+
+const RIGHT = 'environment.allRight';
+const TOKENS = 'environment.tokens';
+const CORRELATION = 'architecture.correlation';
+const DIFFICULTY = 'environment.difficulty';
+
+/** All wrong answers are the same one, as in Condorcet's jury theorem, so the right one needs a majority. */
+const voters = {
+  id: 'independent',
+  tests: false,
+  budget: 5,
+  budgetFor: 'each',
+  voting: 'alike',
+  sameError: 1,
+};
+
+/** Agents that always think alike give one answer between them, which is as good as that of one agent. */
+const givesOneAnswer = (setting: ReadSetting): boolean => setting(CORRELATION) === 1;
+
+function wordVote(finding: Finding): Wording | undefined {
+  const {
+    designs: [, single],
+    at,
+    hasOtherSettings,
+  } = finding;
+  if (!givesOneAnswer(single.setting)) return undefined;
+  const isMajority = at > 2 && !hasOtherSettings;
+  const accuracy = single.now.mean;
+  return wordContest(finding, {
+    sides: [
+      {
+        name: 'the vote',
+        cause:
+          isMajority && accuracy > 50 && 'each agent is usually right, and the others outvote its mistakes',
+      },
+      {
+        name: 'a single answer',
+        cause:
+          isMajority &&
+          accuracy < 50 &&
+          'each agent is usually wrong, so the majority is wrong even more often',
+      },
+    ],
+    onAxis: (agents) => `With ${count(agents, 'agent')}`,
+    onAssumption: (share) =>
+      share === 1 ? 'If all always think alike' : `If all think alike ${formatShare(share, 2)} of the time`,
+  });
+}
+
+function explainVote({ designs: [vote, single], at }: Finding): Evidence {
+  const alike = formatShare(Number(vote.setting(CORRELATION)), 2);
+  return {
+    phrase: say`${named(single, 'One answer')} is right ${Math.round(single.now.mean)}% of the time. Where agents think for themselves, a ${named(vote, 'vote')} moves that further from 50%, up or down. On ${alike} of questions all think alike, and it changes nothing. Either way, it costs ${count(at, 'answer')}.`,
+    metric: TOKENS,
+  };
+}
+
+export const majorityVoteExamples: Example[] = defineExamples([
+  {
+    id: 'majority-vote',
+    listing: { chapter: 'robustness', card: 2, lesson: 'robustness' },
+    title: 'Redundancy by majority vote',
+    question: 'When does a vote beat a single answer?',
+    description:
+      'Each question has a right answer and one tempting wrong one. On some questions, all agents think alike.',
+    summary:
+      'When each agent is usually right, and they err on different questions. If each is usually wrong, a vote does worse.',
+    answer: {
+      word: wordVote,
+      why: explainVote,
+      assumption: CORRELATION,
+      metrics: [TOKENS],
+      inThisRun: (vote, single) =>
+        givesOneAnswer(single.setting)
+          ? `The vote gets ${vote.text(RIGHT)} right, and a single answer ${single.text(RIGHT)}.`
+          : undefined,
+    },
+    suggestion: 'raise Difficulty to 0.75.',
+    action: { set: { [DIFFICULTY]: 0.75 } },
+    labels: {
+      [RIGHT]: 'Correct answers',
+      success: 'Correct answers',
+      [CORRELATION]: 'How often all think alike',
+    },
+    runNotes: { Vote: 'Agents can disagree', 'Single answer': 'Every agent repeats the same one' },
+    sliderStops: {
+      agents: [3, 5, 7, 9, 11, 15],
+      [CORRELATION]: [0, 0.25, 0.5, 0.75, 1],
+      [DIFFICULTY]: [0.45, 0.55, 0.65, 0.75, 0.85],
+    },
+    curveRanges: { success: [0, 100] },
+    slidersReplayFrom: 0,
+    nameRun(setting, others) {
+      if (!givesOneAnswer(setting)) return 'Vote';
+      return others.some(givesOneAnswer) ? undefined : 'Single answer';
+    },
+    keywords:
+      'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors, robustness, backup copies replicas same mistake three safer redundant spare compare',
+    scenario: {
+      agents: 7,
+      network: teamNetwork,
+      environment: { ...taskStream, steps: 1, difficulty: 0.55, spread: 0 },
+      population: { id: 'alike', skill: 0.7 },
+      architecture: { ...voters, correlation: 0.25 },
+    },
+    label: 'Vote',
+    pinned: { 'Single answer': { architecture: { ...voters, correlation: 1 } } },
+    view: {
+      main: 'environment',
+      panel: 'Votes',
+      scaling: { measure: 'success', axes: 'linear', seeds: 48 },
+      charts: [RIGHT],
+      controls: ['agents', CORRELATION, DIFFICULTY],
+      pace: 6,
+      duration: 1200,
+      start: 240,
+      window: 0,
+    },
+  },
+]);

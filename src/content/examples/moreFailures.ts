@@ -1,0 +1,100 @@
+import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
+import { type Contest, wordChange, wordVerdict } from './contest.ts';
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
+
+const IN_TIME = 'environment.in-time';
+const ABORTED = 'protocol.aborted';
+const UPTIME = 'world.available';
+const BETWEEN = 'faults.0.betweenSeconds';
+const RESTART = 'faults.0.lastsSeconds';
+
+const contest: Contest = {
+  sides: [{ name: 'needing all' }, { name: 'needing a majority' }],
+  onAxis: (agents) => `With ${count(agents, 'agent')}`,
+  onAssumption: (seconds) => `If a restart takes ${seconds}\u00a0s`,
+};
+
+function wordQuorums(finding: Finding): Wording {
+  const {
+    designs: [all, majority],
+    winner,
+    hasOtherSettings,
+  } = finding;
+  const falls = all.points[all.points.length - 1].mean < all.points[0].mean - PERCENT_MARGIN;
+  const verdict =
+    winner === majority && falls && all.now.metric(ABORTED) > 0 && !hasOtherSettings
+      ? say`The more agents, the more often one is down, so ${named(majority, 'needing a majority')} beats ${named(all, 'needing all')}.`
+      : wordVerdict(finding, contest);
+  return say`${verdict}${wordChange(finding, contest)}`;
+}
+
+function explainOutages({ designs: [all, majority], at }: Finding): Evidence {
+  const uptime = all.now.metric(UPTIME);
+  const allUp = Math.round(100 * (uptime / 100) ** at);
+  return {
+    phrase: say`Each agent is up ${Number(uptime.toFixed(1))}% of the time, so all ${at} are up together about ${allUp}% of the time. While one is down, ${named(all, 'two-phase commit')} aborts and tries again, which is in time only if the restart is quick. ${named(majority, 'Paxos')} goes on with a majority.`,
+    metric: ABORTED,
+  };
+}
+
+export const moreFailuresExamples: Example[] = defineExamples([
+  {
+    id: 'more-failures',
+    listing: { chapter: 'robustness', card: 1, lesson: 'robustness' },
+    title: 'Needing everyone, or a majority',
+    question: 'Do failures become likelier as a system grows?',
+    description:
+      'Agents must agree on a request within a second. Each crashes now and then, independently, and takes time to restart.',
+    summary: 'Yes, if all are needed: the more agents, the more often one is down. A majority carries on.',
+    answer: {
+      word: wordQuorums,
+      why: explainOutages,
+      assumption: RESTART,
+      metrics: [ABORTED, UPTIME],
+      inThisRun: (all, majority) =>
+        `${all.text(IN_TIME)} of answers are in time if all agents are needed, and ${majority.text(IN_TIME)} if a majority will do.`,
+    },
+    suggestion: 'cut Time to restart to 0.1 s.',
+    action: { set: { [RESTART]: 0.1 } },
+    labels: { [BETWEEN]: 'Time between crashes', [RESTART]: 'Time to restart' },
+    runNotes: {
+      'All needed': 'Waits while any agent is down',
+      'Majority needed': 'Late if the agent asked, or the leader, is down',
+    },
+    sliderStops: {
+      agents: [3, 5, 9, 15, 25],
+      [RESTART]: [0.1, 0.5, 1, 2, 4],
+      [BETWEEN]: [15, 30, 60, 120, 240],
+    },
+    curveRanges: { [IN_TIME]: [0, 100] },
+    stillAt: 28,
+    slidersReplayFrom: 0,
+    keywords:
+      'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size, bigger cluster breaks more often uptime broken odds chance hundreds machines nodes die',
+    scenario: {
+      seed: 3,
+      agents: 9,
+      network: { id: 'constant', meanSeconds: 0.02 },
+      // It gives up on a silent agent about as soon as Paxos gives up on a silent leader, so both can retry in time.
+      protocol: { id: 'two-phase-commit', timeoutSeconds: 0.2 },
+      environment: { id: 'records', rate: 4, timeoutSeconds: 1 },
+      faults: [{ id: 'crash', each: true, betweenSeconds: 30, lastsSeconds: 2 }],
+    },
+    label: 'All needed',
+    pinned: { 'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0, heartbeatSeconds: 0.1 } } },
+    view: {
+      main: 'environment',
+      panel: 'Outages',
+      charts: [IN_TIME],
+      scaling: { measure: IN_TIME, axes: 'linear', seconds: 45 },
+      controls: ['agents', RESTART, BETWEEN],
+      pace: 1,
+      start: 20,
+      duration: 90,
+      window: 30,
+    },
+  },
+]);
