@@ -21,12 +21,19 @@ export interface Obstacle extends NamedSwitch {
   amount?: { label: string; path: string };
 }
 
+/** A numeric limit as a switch. Its parameter is `value` while the switch is on, and 0 while it is off. */
+export interface NamedLimit extends Pick<NamedSwitch, 'label' | 'path' | 'help'> {
+  value: number;
+}
+
 /** A parameter whose few options are shown side by side, and get a scaling curve each. */
 export interface Alternatives {
   label: string;
   path: string;
   /** The labels, by value. */
   options: Readonly<Record<string, string>>;
+  /** The limit that decides between the options. Its other position ships results only with no obstacle. */
+  limit?: NamedLimit;
 }
 
 export interface NamedPicture {

@@ -58,7 +58,8 @@ export function displayRules(scenario: Scenario): Record<keyof DisplaySettings, 
     panel: optional(shortText),
   });
   const options = recordOf(shortText, `at most ${MAX_ALTERNATIVES} options`, MAX_ALTERNATIVES);
-  const alternatives = objectOf({ label: shortText, path, options });
+  const limit = optional(objectOf({ label: shortText, path, help: shortText, value: nonNegative }));
+  const alternatives = objectOf({ label: shortText, path, options, limit });
   return {
     mainFigure: shortText,
     figures: listOf(shortText, 'a list of metric ids'),

@@ -95,11 +95,14 @@ export async function planCurves(
   const setups = await Promise.all(
     listChoices(document).map((choice) => setUpScaling(service, catalog, choice, duration)),
   );
+  const limit = document.display?.alternatives?.limit;
+  const lifted = limit && { ...document, scenario: withValue(document.scenario, limit.path, 0) };
   const points = setups
     .filter(hasCurve)
     .flatMap((setup) =>
       [{}, ...listCombinations(setup)].flatMap((values) => listPoints(withControls(setup, values))),
     );
+  if (lifted) points.push(...listPoints(await setUpScaling(service, catalog, lifted, duration)));
   return { points: [...new Map(points.map((point) => [point.key, point])).values()], targets };
 }
 

@@ -2,7 +2,7 @@
 import { Play } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { useStore } from 'zustand';
-import type { Alternatives, NamedSwitch, Obstacle } from '../../../content/documents/display.ts';
+import type { Alternatives, NamedLimit, NamedSwitch, Obstacle } from '../../../content/documents/display.ts';
 import type { TryAction } from '../../../content/examples/example.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { showError } from '../../common/store/errors.ts';
@@ -10,7 +10,7 @@ import { navigate, TOUR_HASH } from '../../common/store/route.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
 import { useController, useStateWithoutDrag } from '../context.ts';
 import type { PlaygroundController } from '../store/controller.ts';
-import { findParameter } from '../store/document/parameters.ts';
+import { findParameter, withValue } from '../store/document/parameters.ts';
 import { currentSettings } from '../store/state.ts';
 import { isSwitchedOn, nextSwitch, switchValue, withOnly } from '../store/document/switches.ts';
 import { MainField } from './ParameterField.tsx';
@@ -21,14 +21,16 @@ function flip(controller: PlaygroundController, one: NamedSwitch, isOn: boolean)
   controller.apply({ set: { [one.path]: switchValue(one, isOn) }, actions }).catch(showError);
 }
 
-function Switch({ one, kind }: { one: NamedSwitch; kind: 'obstacle' | 'remedy' }): ReactNode {
-  const controller = useController();
+interface ToggleProps extends Pick<NamedSwitch, 'label' | 'help'> {
+  kind: 'obstacle' | 'remedy' | 'limit';
+  isOn: boolean;
+  onChange(isOn: boolean): void;
+}
+
+function Toggle({ label, help, kind, isOn, onChange }: ToggleProps): ReactNode {
   const helpId = useId();
-  const isOn = useStore(controller.store, (state) =>
-    isSwitchedOn(state.catalog, currentSettings(state), one),
-  );
   return (
-    <Tooltip text={one.help} className={`switches-${kind}`}>
+    <Tooltip text={help} className={`switches-${kind}`}>
       <label>
         <input
           type="checkbox"
@@ -36,15 +38,36 @@ function Switch({ one, kind }: { one: NamedSwitch; kind: 'obstacle' | 'remedy' }
           checked={isOn}
           aria-checked={isOn}
           aria-describedby={helpId}
-          onChange={({ target }) => flip(controller, one, target.checked)}
+          onChange={({ target }) => onChange(target.checked)}
         />
-        {one.label}
+        {label}
       </label>
       <span id={helpId} hidden>
-        {one.help}
+        {help}
       </span>
     </Tooltip>
   );
+}
+
+function Switch({ one, kind }: { one: NamedSwitch; kind: 'obstacle' | 'remedy' }): ReactNode {
+  const controller = useController();
+  const isOn = useStore(controller.store, (state) =>
+    isSwitchedOn(state.catalog, currentSettings(state), one),
+  );
+  return <Toggle {...one} kind={kind} isOn={isOn} onChange={(next) => flip(controller, one, next)} />;
+}
+
+function LimitSwitch({ limit }: { limit: NamedLimit }): ReactNode {
+  const controller = useController();
+  const isOn = useStore(
+    controller.store,
+    (state) => findParameter(state.catalog, currentSettings(state), limit.path)?.value !== 0,
+  );
+  const change = (next: boolean): void =>
+    void controller
+      .restart((settings) => withValue(settings, limit.path, next ? limit.value : 0))
+      .catch(showError);
+  return <Toggle {...limit} kind="limit" isOn={isOn} onChange={change} />;
 }
 
 /** The slider of an obstacle that is on, if it has one. */
@@ -87,6 +110,7 @@ export function AlternativePicker({
   label,
   path,
   options,
+  limit,
   value,
 }: Alternatives & { value: Value }): ReactNode {
   const controller = useController();
@@ -110,6 +134,7 @@ export function AlternativePicker({
           </button>
         ))}
       </div>
+      {limit && <LimitSwitch limit={limit} />}
     </div>
   );
 }

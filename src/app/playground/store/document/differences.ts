@@ -92,7 +92,8 @@ export function changesBeyondControls(
   if (!original) return [];
   const { view, display } = original;
   const amounts = display?.obstacles?.map(({ amount }) => amount?.path) ?? [];
-  const own = ['seed', display?.drawing, ...amounts, ...(view.controls ?? []), ...switchPaths(display)];
+  const named = [display?.drawing, display?.alternatives?.limit?.path, ...amounts];
+  const own = ['seed', ...named, ...(view.controls ?? []), ...switchPaths(display)];
   return scenarioDifferences(catalog, scenario, original.scenario).filter(({ path }) => !own.includes(path));
 }
 
