@@ -1,7 +1,9 @@
+import { type Contest, wordChange, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 
 const MISSED = 'environment.missed';
+const MEMORY = 'architecture.machineMemory';
 const WORKERS = 'architecture.workers';
 const REPLICAS = 'architecture.replicas';
 /** From this percentage of missed requests on, a design does not cope with the traffic. */
@@ -23,28 +25,30 @@ const machines = {
 const lacksMemory = ({ now, setting }: DesignResult): boolean =>
   now.metric(WORKERS) > 0 && now.metric(WORKERS) / now.metric(REPLICAS) < Number(setting(WORKERS)) - 0.9;
 
-function wordVerdict({ designs: [split, whole], winner, isTie }: Finding): Wording {
-  const [services, monolith] = [named(split, 'microservices'), named(whole, 'monolith')];
-  if (Math.min(split.now.mean, whole.now.mean) >= OVERLOADED) {
-    const lead = winner === split ? say`${services} miss` : say`the ${monolith} misses`;
-    return say`Neither design copes with this traffic${winner && say`, but ${lead} fewer requests`}.`;
-  }
-  if (!winner)
-    return say`${named(split)} and the ${monolith} ${isTie ? 'cope equally well' : 'are too close to call'}.`;
-  if (winner === whole)
-    return say`The ${monolith} wins${!lacksMemory(whole) && ', now that all its workers fit in memory'}.`;
-  const hasCause = lacksMemory(whole) && split.now.metric(WORKERS) > whole.now.metric(WORKERS);
-  return say`${named(split)} win${hasCause && say`: they copy only the busy service, while the ${monolith} runs out of memory`}.`;
+function describeContest({ designs: [split, whole], hasOtherSettings }: Finding): Contest {
+  const isCramped = lacksMemory(whole) && split.now.metric(WORKERS) > whole.now.metric(WORKERS);
+  const copying = say`they copy only the busy service, while the ${named(whole, 'monolith')} runs out of memory`;
+  const pooling = 'all its workers fit in memory, and each can run the busy service';
+  return {
+    sides: [
+      { name: 'microservices', isPlural: true, cause: !hasOtherSettings && isCramped && copying },
+      { name: 'the monolith', cause: !hasOtherSettings && !lacksMemory(whole) && pooling },
+    ],
+    onAxis: (at) => `With ${at} machines`,
+    onAssumption: (memory) => `With ${memory} GB`,
+  };
 }
 
-function wordChange({ designs: [split, whole], change }: Finding): Wording | undefined {
-  if (!change) return undefined;
-  if (!change.winner) return say` From ${change.at} machines on, neither leads.`;
+function wordCopying(finding: Finding): Wording {
+  const { designs, winner } = finding;
+  const contest = describeContest(finding);
+  if (designs.some(({ now }) => now.mean < OVERLOADED)) return wordContest(finding, contest);
+  const [split, whole] = designs;
   const lead =
-    change.winner === split
-      ? say`${named(split, 'microservices')} lead`
-      : say`the ${named(whole, 'monolith')} leads`;
-  return say` With ${change.at} machines, ${lead}.`;
+    winner === split
+      ? say`${named(split, 'microservices')} miss`
+      : say`the ${named(whole, 'monolith')} misses`;
+  return say`Neither design copes with this traffic${winner && say`, but ${lead} fewer requests`}.${wordChange(finding, contest)}`;
 }
 
 function explainWorkers({ designs: [split, whole], at }: Finding): Evidence {
@@ -71,26 +75,22 @@ export const hotServiceExamples = defineExamples([
       'Orders does most of the work, but Inventory needs most of the memory. Each worker is assumed to need its own copy.',
     summary:
       'Microservices copy only the busy service, while a monolith runs out of memory for its workers. With enough memory, the monolith wins.',
-    answer: {
-      word: (finding) => say`${wordVerdict(finding)}${wordChange(finding)}`,
-      why: explainWorkers,
-      metrics: [WORKERS, REPLICAS],
-    },
+    answer: { word: wordCopying, why: explainWorkers, assumption: MEMORY, metrics: [WORKERS, REPLICAS] },
     suggestion: 'double Memory per machine to 32 GB.',
-    action: { set: { 'architecture.machineMemory': 32 } },
+    action: { set: { [MEMORY]: 32 } },
     runNotes: {
       Microservices: 'Each service is copied on its own',
       Monolith: 'Each copy holds every service',
     },
     labels: {
       agents: 'Machines',
-      'architecture.machineMemory': 'Memory per machine',
+      [MEMORY]: 'Memory per machine',
       'environment.spikeFactor': 'Traffic multiplier',
       [MISSED]: 'Requests missed',
     },
     sliderStops: {
       agents: [3, 4, 6, 8, 10, 12, 14, 16],
-      'architecture.machineMemory': [8, 12, 16, 20, 24, 28, 32],
+      [MEMORY]: [8, 12, 16, 20, 24, 28, 32],
       'environment.spikeFactor': [1, 2, 3, 4, 5, 6, 8],
     },
     curveRanges: { [MISSED]: [0, 100] },
@@ -119,11 +119,10 @@ export const hotServiceExamples = defineExamples([
       panel: 'Memory',
       charts: [MISSED],
       events: ['spike'],
-      controls: ['architecture.machineMemory', 'agents', 'environment.spikeFactor'],
+      controls: [MEMORY, 'agents', 'environment.spikeFactor'],
       scaling: { measure: MISSED, seeds: 12, axes: 'linear' },
-      window: 0,
-      // Until the new copies have started, both designs miss requests.
-      start: 22,
+      // The traffic rises at 10 s.
+      start: 6,
       pace: 2,
       duration: 70,
     },

@@ -66,7 +66,7 @@ export const scalingExamples: Example[] = defineExamples([
     },
     runNotes: {
       'Lock and updates': 'each server slows all the others',
-      'Nothing shared': 'no server waits for another',
+      'Nothing shared': 'no waiting, but no common data',
       'Shared lock': 'servers queue for the lock',
     },
     slidersReplayFrom: 0,

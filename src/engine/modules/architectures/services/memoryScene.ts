@@ -1,12 +1,18 @@
-/** A column per machine: its workers, above the copies in its memory, which limit how many of them can start. */
+/**
+ * A column per machine: its workers, above the copies in its memory, which limit how many of them can start. The
+ * requests pass above them, in a band as wide as their rate.
+ */
 import { drawBlock } from '../../../contract/plotLayout.ts';
-import type { PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import { sum } from '../../../math/sum.ts';
 import { serviceName } from './names.ts';
+import { drawFlow, measureFlows } from './recentFlows.ts';
 import { memoryPerCopy } from './sizing.ts';
-import { countQueued, type Deployment, NO_SERVICE, STARTING } from './state.ts';
+import { countQueued, type Deployment, type Flows, NO_SERVICE, STARTING } from './state.ts';
 
 const WORKING: SceneStyle = { label: 'Busy worker', colour: 'blue' };
+const LOADING: SceneStyle = { label: 'Starting', colour: 'blue', pale: true };
+const MISSED: SceneStyle = { label: 'Missed requests', colour: 'wrong', pale: true };
 const NO_ROOM: SceneStyle = { label: 'Cannot start', colour: 'wrong', isMissing: true };
 const OTHER_SERVICES: SceneStyle = { label: 'Other services', colour: 'green', pale: true };
 const IDLE: SceneStyle = { label: '', colour: 'grey' };
@@ -14,8 +20,10 @@ const FREE: SceneStyle = { label: '', colour: 'grey', pale: true };
 
 const [MAX_MACHINES, MAX_WORKERS] = [24, 8];
 /** Heights in the picture, as shares. Across it, a machine takes one unit. */
-const MEMORY = { bottom: 0.11, height: 0.42 };
-const WORKERS = { bottom: 0.55, height: 0.21 };
+const MEMORY = { bottom: 0.1, height: 0.31 };
+const WORKERS = { bottom: 0.43, height: 0.19 };
+/** `usual` is the band's height at the usual request rate. */
+const TRAFFIC = { y: 0.73, usual: 0.03, max: 0.16 };
 const [NAMES_Y, CALLOUT_Y] = [0.04, 0.97];
 const MACHINE_WIDTH = 0.84;
 const COPY = { width: 0.7, fill: 0.93 };
@@ -50,9 +58,10 @@ function drawMachine(deployment: Deployment, agent: number, column: number): Plo
   const heightPerGigabyte = MEMORY.height / Math.max(values.machineMemory, copySize);
   const [width, height] = [MACHINE_WIDTH / 2, WORKERS.height / Math.ceil(values.workers / 2)];
   const copies = countCopies(deployment, agent);
+  const waiting = state.status[agent] === STARTING ? LOADING : IDLE;
   for (let worker = 0; worker < values.workers; worker++) {
     const hasCopy = worker < copies;
-    const look = hasCopy ? (worker < state.stations[agent].running.length ? WORKING : IDLE) : NO_ROOM;
+    const look = hasCopy ? (worker < state.stations[agent].running.length ? WORKING : waiting) : NO_ROOM;
     const at = [x + ((worker % 2) - 0.5) * width, WORKERS.bottom + Math.floor(worker / 2) * height] as const;
     points.push(drawBlock(look.label || 'Idle worker', look, at, [0.84 * width, 0.84 * height]));
     if (!hasCopy) continue;
@@ -64,6 +73,24 @@ function drawMachine(deployment: Deployment, agent: number, column: number): Plo
     if (isMonolith) points.push(drawPart(largestStyle.label, largestStyle, largest.size));
   }
   return points;
+}
+
+/** The band of arriving requests, with those that are missed along its upper edge. */
+function drawTraffic({ host }: Deployment, { arrived, missed }: Flows, width: number): PlotLine[] {
+  if (arrived === 0) return [];
+  const height = Math.min(TRAFFIC.max, (TRAFFIC.usual * arrived) / (host.demand?.rate || arrived));
+  const top = TRAFFIC.y + height / 2;
+  const drawBand = (style: SceneStyle, depth: number): PlotLine => ({
+    positions: [
+      [0, top],
+      [width, top],
+      [width, top - depth],
+      [0, top - depth],
+    ],
+    style,
+    look: 'filled',
+  });
+  return [drawBand(FREE, height), drawBand(MISSED, height * Math.min(1, missed / arrived))];
 }
 
 /** How many of the workers can start, and what keeps the others from it. */
@@ -100,6 +127,7 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
   const groups = names.map((name) => agents.filter((agent) => nameOf(agent) === name));
   const columns = groups.flat();
   const left = (-agents.length * NAMES_SHARE) / (1 - NAMES_SHARE);
+  const flows = measureFlows(deployment);
   const sample = agents.length < host.n ? `, first ${agents.length} machines` : '';
   return [
     {
@@ -109,10 +137,18 @@ export function memoryScenes(deployment: Deployment): PlotScene[] {
       isLabelled: sample === '',
       x: { range: [left, agents.length] },
       y: { range: [0, 1] },
-      lines: [],
+      lines: drawTraffic(deployment, flows, agents.length),
+      flows: [
+        drawFlow(
+          deployment,
+          'arrived',
+          [0, agents.length].map((x) => [x, TRAFFIC.y]),
+        ),
+      ],
       points: columns.flatMap((agent, column) => drawMachine(deployment, agent, column)),
       landmarks: [
         { at: [agents.length / 2, CALLOUT_Y], isLarge: true, ...describeWorkers(deployment) },
+        { at: [left, TRAFFIC.y], text: `${Math.round(flows.arrived)}/s in`, anchor: 'start' },
         { at: [left, WORKERS.bottom + WORKERS.height / 2], text: 'Workers', anchor: 'start' },
         { at: [left, MEMORY.bottom + MEMORY.height / 2], text: 'Memory', anchor: 'start' },
         // A smaller group has no room for its name.

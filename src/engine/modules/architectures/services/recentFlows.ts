@@ -1,5 +1,7 @@
 /** Counts what has lately happened to the clients' requests, for the scenes. Only recorded runs do so. */
+import { formatNumber } from '../../../contract/format.ts';
 import type { Host } from '../../../contract/host.ts';
+import type { PlotFlow, PlotPosition } from '../../../contract/scene.ts';
 import type { Deployment, Flows } from './state.ts';
 
 const BUCKET_SECONDS = 0.25;
@@ -7,7 +9,7 @@ export const FLOW_WINDOW_SECONDS = 5;
 const MAX_SAMPLES = 32;
 
 /** One request in this many is sampled, which is about one a second at the usual rate. */
-export const sampleStride = ({ demand }: Host): number => Math.ceil(demand?.rate || 1);
+const sampleStride = ({ demand }: Host): number => Math.ceil(demand?.rate || 1);
 
 const createFlows = (): Flows => ({ arrived: 0, retried: 0, refused: 0, inTime: 0, missed: 0 });
 
@@ -44,4 +46,15 @@ export function measureFlows({ state, host }: Deployment): Flows {
     inTime: rateOf('inTime'),
     missed: rateOf('missed'),
   };
+}
+
+/** A sample of one flow's requests, as dots that travel along `positions`. */
+export function drawFlow(
+  { state, host }: Deployment,
+  flow: keyof Flows,
+  positions: PlotPosition[],
+): PlotFlow {
+  const stride = sampleStride(host);
+  const label = stride > 1 ? `1 in ${formatNumber(stride)} requests` : 'Request';
+  return { positions, departures: state.flowSamples[flow]?.times ?? [], style: { label, colour: 'pink' } };
 }

@@ -13,8 +13,8 @@ import type {
   SceneStyle,
 } from '../../../contract/scene.ts';
 import { sum } from '../../../math/sum.ts';
-import { FLOW_WINDOW_SECONDS, measureFlows, sampleStride } from './recentFlows.ts';
-import type { Deployment, Flows } from './state.ts';
+import { drawFlow, FLOW_WINDOW_SECONDS, measureFlows } from './recentFlows.ts';
+import type { Deployment } from './state.ts';
 import { listWorkers, pickEvenly } from './workers.ts';
 
 const BOX = { left: 0.47, right: 1.53, bottom: 0, top: 0.5 };
@@ -146,24 +146,14 @@ function drawWorkers(deployment: Deployment): PlotPoint[] {
   }));
 }
 
-function listFlows({ state, host }: Deployment): PlotFlow[] {
-  const stride = sampleStride(host);
-  const style: SceneStyle = {
-    label: stride > 1 ? `1 in ${formatNumber(stride)} requests` : 'Request',
-    colour: 'pink',
-  };
+function listFlows(deployment: Deployment): PlotFlow[] {
   const across = (y: number, ...xs: number[]): PlotPosition[] => xs.map((x) => [x, y]);
-  const along = (flow: keyof Flows, positions: PlotPosition[]): PlotFlow => ({
-    positions,
-    departures: state.flowSamples[flow]?.times ?? [],
-    style,
-  });
   return [
-    along('arrived', across(RIBBON_Y.upper, 0, BOX.left)),
-    along('inTime', across(RIBBON_Y.upper, BOX.right, 2)),
-    along('missed', across(RIBBON_Y.lower, BOX.right, 2)),
-    along('retried', traceLoop(-1, 1, 0)),
-    along('refused', traceLoop(-1, 0, 0)),
+    drawFlow(deployment, 'arrived', across(RIBBON_Y.upper, 0, BOX.left)),
+    drawFlow(deployment, 'inTime', across(RIBBON_Y.upper, BOX.right, 2)),
+    drawFlow(deployment, 'missed', across(RIBBON_Y.lower, BOX.right, 2)),
+    drawFlow(deployment, 'retried', traceLoop(-1, 1, 0)),
+    drawFlow(deployment, 'refused', traceLoop(-1, 0, 0)),
   ];
 }
 
