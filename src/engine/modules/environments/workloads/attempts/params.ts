@@ -3,6 +3,8 @@ import type { ModelChoice } from '../../../../contract/task.ts';
 import type { AttemptModel } from '../../../tasks/attemptCurves.ts';
 import { type PresetId, presets } from './presets.ts';
 
+const MAX_CORRELATION = 0.99;
+
 const share = { min: 0, max: 1, step: 0.01, percent: true, when: { key: 'preset', is: ['custom'] } };
 const price = { min: 0.001, max: 10_000, scale: 'log', unit: '¢', live: true } as const;
 
@@ -42,7 +44,7 @@ export const params = {
     help: 'Correlation between two attempts at one task. At 0% all tasks are equally hard; near 100% each is always or never solved (48% to 75% in the presets).',
     default: 0.5,
     ...share,
-    max: 0.99,
+    max: MAX_CORRELATION,
   }),
   sameError: number({
     label: 'Identical wrong answers',
@@ -68,7 +70,7 @@ export const params = {
     help: 'Correlation between two of the strong model’s attempts at one task.',
     default: 0.65,
     ...share,
-    max: 0.99,
+    max: MAX_CORRELATION,
   }),
   strongSameError: number({
     label: 'Strong model: identical wrong answers',
@@ -93,6 +95,16 @@ export const params = {
     words: 'Condorcet jury theorem, equally hard tasks',
     help: 'Makes all tasks equally hard at the same accuracy, as the textbook assumes. No recorded model behaves so.',
     default: false,
+  }),
+  correlationScale: number({
+    label: 'Tendency to err together',
+    words: 'error correlation, correlated errors, shared mistakes',
+    help: 'Multiplies the correlation between two attempts at one task, at the same accuracy. At 1× it is as measured or entered, and at 0× errors are independent.',
+    default: 1,
+    min: 0,
+    max: 2,
+    step: 0.05,
+    unit: '×',
   }),
   price: number({
     label: 'Price per attempt',
@@ -145,8 +157,11 @@ const customModels = (values: Values): Models => ({
 /** The two models that the parameters describe. A preset with only one has it in both roles. */
 export function modelsOf(values: Values): Models {
   const chosen = values.preset === 'custom' ? customModels(values) : presets[values.preset];
-  const adjust = (model: AttemptModel): AttemptModel =>
-    values.equalTasks ? { ...model, correlation: 0 } : model;
+  const scale = values.equalTasks ? 0 : values.correlationScale;
+  const adjust = (model: AttemptModel): AttemptModel => ({
+    ...model,
+    correlation: Math.min(MAX_CORRELATION, scale * model.correlation),
+  });
   const { cheap, strong = cheap, modelCorrelation } = chosen;
   return { cheap: adjust(cheap), strong: adjust(strong), modelCorrelation };
 }

@@ -84,7 +84,9 @@ function references(values: Values, scenario: Scenario): Scaling {
   if (model.correlation === 0) return { formulas: { success: formula } };
   const plateau = curveId === 'vote' ? () => findPlateau(model) : undefined;
   const independent = { ...model, correlation: 0 };
-  const preset = values.preset === 'custom' ? undefined : presets[values.preset];
+  // The records are of the model as it was measured.
+  const preset =
+    values.preset === 'custom' || values.correlationScale !== 1 ? undefined : presets[values.preset];
   const realModel = preset?.[values.model];
   return {
     formulas: { success: { ...formula, plateau } },
