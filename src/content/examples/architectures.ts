@@ -1,84 +1,9 @@
-import type { Answer } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import {
-  contrast,
-  count,
-  inRuns,
-  multiple,
-  NOTABLE_FAILURES,
-  numberOf,
-  range,
-  relationOf,
-  unlessMissing,
-} from './resultPhrases.ts';
-import { handoffReview, relayScenario } from './teamSettings.ts';
-
-const network = { id: 'constant', meanSeconds: 0.2 };
-const population = { id: 'alike', skill: 0.9 };
-const tasks = { id: 'tasks', arrivals: 'one', steps: 6, difficulty: 0.45 };
-/** A budget of a million tokens, and no automated tests. */
-const effort = { budget: 1000, tests: false };
-const team = { agents: 4, network, population, architecture: { id: 'centralized', ...effort } };
-const singleAgent = { agents: 1, architecture: { id: 'single', ...effort, tries: 'once' } };
-const teamView = {
-  main: 'stage',
-  charts: ['environment.allRight', 'environment.tokens'],
-  scaling: { from: 1, to: 16, steps: 5, seeds: 36 },
-  start: 400,
-  pace: 20,
-  duration: 2400,
-  window: 0,
-  seeds: 8,
-} as const;
-/** With the single agent, these are the five designs of the paper that the model is fitted to. */
-const paperDesigns = ['independent', 'centralized', 'decentralized', 'hybrid'];
-/** Beside one agent, the team keeps its name whichever design it has. */
-const nameTeam: Example['nameRun'] = (setting, [other, ...more]) =>
-  more.length === 0 && other?.('agents') === 1 && setting('agents') !== 1 ? 'Team' : undefined;
-const teamControls = ['agents', 'environment.parallelShare'];
-
-const SOLVED = 'environment.allRight';
-const TOKENS = 'environment.tokens';
-const OVERLOOKED = 'architecture.failedByOverlooked';
-const STATE_LOST = 'architecture.failedByStateLost';
-
-/** Names a kind of failure only if it amounts to most of the gap. */
-const compareTeam = contrast(
-  SOLVED,
-  { behind: 'One agent does better' },
-  ([together, alone], [group, single]) => {
-    const lead = group.value(SOLVED) - single.value(SOLVED);
-    const explains = (failure: string): boolean =>
-      (single.value(failure) - group.value(failure)) / lead > 0.5;
-    const relation = relationOf(SOLVED, group, single);
-    if (relation === 'behind' && explains(STATE_LOST))
-      return `the team loses track at handoffs, and solves ${together} of tasks to one agent’s ${alone}`;
-    const team = relation === 'ahead' && explains(OVERLOOKED) ? 'a team misses fewer parts: it' : 'the team';
-    return `${team} solves ${together} of tasks to one agent’s ${alone}, and uses ${multiple(TOKENS, group, single)} tokens`;
-  },
-);
-
-/** Any number of teams against one agent. */
-const teamAnswer: Answer = {
-  source: 'point',
-  metrics: [TOKENS, OVERLOOKED, STATE_LOST],
-  isUnordered: true,
-  state: unlessMissing(SOLVED, 'Tasks do not finish', (...runs) => {
-    const teams = runs.filter(({ architecture }) => architecture !== 'single');
-    const single = runs.find(({ architecture }) => architecture === 'single');
-    if (!single || teams.length === 0 || teams.length !== runs.length - 1) return undefined;
-    const [first] = teams;
-    const hasLostAgents = first
-      .bySeed('world.alive')
-      .some((alive) => alive > 0 && alive < numberOf(first, 'agents'));
-    if (teams.length === 1 && first.architecture === 'chain' && hasLostAgents)
-      return 'Each new task skips a crashed agent, which leaves fewer handoffs at which to lose track.';
-    return teams.length === 1
-      ? compareTeam(first, single)
-      : `Teams solve ${range(SOLVED, teams)} of tasks, and one agent ${single.text(SOLVED)}.`;
-  }),
-};
+import { contrast, count, inRuns, NOTABLE_FAILURES, numberOf, unlessMissing } from './resultPhrases.ts';
+import { sequentialTaskExamples } from './sequentialTask.ts';
+import { teamDesignExamples } from './teamDesigns.ts';
+import { handoffReview, relayScenario, teamView } from './teamSettings.ts';
 
 const compareLatency = unlessMissing(
   'environment.sojourn',
@@ -90,72 +15,7 @@ const compareLatency = unlessMissing(
   ),
 );
 
-export const architectureExamples: Example[] = defineExamples([
-  {
-    id: 'team-designs',
-    listing: { chapter: 'teams', card: 1, lesson: 'more-agents' },
-    title: 'Five team designs on a divisible task',
-    question: 'Where does a team gain, and what does it cost?',
-    description:
-      'Simulated LLM agents split a task into parts. One agent alone gets one pass, and is assumed to overlook some.',
-    summary:
-      'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks. It does not say which design suits your task.',
-    answer: teamAnswer,
-    suggestion: 'set Decomposability to 0%.',
-    action: { set: { 'environment.parallelShare': 0 } },
-    runNotes: {
-      Centralized: 'one check, by the orchestrator',
-      'Single agent': 'one pass',
-      Independent: 'no check',
-      Decentralized: 'peers debate, and may copy errors',
-      Hybrid: 'two checks, by peers and the orchestrator',
-    },
-    menu: 'architecture',
-    designs: paperDesigns,
-    nameRun: nameTeam,
-    sliderRanges: { agents: [2, 16] },
-    slidersReplayFrom: 0,
-    keywords:
-      'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
-    scenario: { ...team, environment: { ...tasks, parallelShare: 1 } },
-    label: 'Team',
-    pinned: { 'Single agent': singleAgent },
-    view: { ...teamView, controls: [...teamControls, 'architecture.overlook'] },
-  },
-  {
-    id: 'sequential-task',
-    listing: { chapter: 'teams', card: 2, lesson: 'more-agents' },
-    title: 'A team that loses state at handoffs',
-    question: 'What if handoffs lose track of the task?',
-    description:
-      'Agents pass a task along. The loss is fitted to a planning test. In coding tests, it was mostly far lower.',
-    summary:
-      'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
-    answer: teamAnswer,
-    suggestion: 'set State loss per handoff to 0%.',
-    action: { set: { 'architecture.stateLoss': 0 } },
-    runNotes: { 'Single agent': 'no handoffs' },
-    menu: 'architecture',
-    designs: [...paperDesigns, 'hierarchy', 'chain'],
-    nameRun: nameTeam,
-    sliderRanges: { agents: [2, 16] },
-    slidersReplayFrom: 0,
-    keywords:
-      'handoff, error propagation, context loss, planning, Gantt chart, LLM, compounding errors, step accuracy, forgotten instructions, long chain',
-    scenario: {
-      ...team,
-      agents: 3,
-      architecture: { id: 'chain', ...effort },
-      environment: { ...tasks, parallelShare: 0, difficulty: 0.3, spread: 0.1 },
-    },
-    label: 'Team',
-    pinned: { 'Single agent': singleAgent },
-    view: {
-      ...teamView,
-      colour: 'lastResult',
-      controls: [...teamControls, 'environment.difficulty', 'architecture.stateLoss'],
-    },
-  },
+const furtherExamples = defineExamples([
   {
     id: 'llm-relay',
     listing: { chapter: 'teams', more: 1, lesson: 'more-agents' },
@@ -191,6 +51,7 @@ export const architectureExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Items',
       start: 800,
+      seeds: 8,
       charts: ['architecture.intact', 'environment.tokens'],
       scaling: { from: 1, to: 21, steps: 6 },
       controls: ['agents', 'architecture.catches', 'architecture.falseAlarms', 'architecture.handoffModel'],
@@ -256,3 +117,9 @@ export const architectureExamples: Example[] = defineExamples([
     },
   },
 ]);
+
+export const architectureExamples: Example[] = [
+  ...teamDesignExamples,
+  ...sequentialTaskExamples,
+  ...furtherExamples,
+];

@@ -1,124 +1,31 @@
 /** Examples in which LLMs make several attempts at each task of a benchmark, and a strategy picks one answer. */
-import type { Reading, ResultStatement } from './answer.ts';
+import type { ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, count, findTop, numberOf, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
-import { teamNetwork } from './teamSettings.ts';
+import { contrast, count, numberOf, unlessMissing } from './resultPhrases.ts';
+import {
+  attemptView,
+  benchmark,
+  customModelControls,
+  customModelOptions,
+  teamNetwork,
+  vote,
+  VOTE_NOTE,
+} from './teamSettings.ts';
+import { findingAndChoosingExamples } from './findingAndChoosing.ts';
+import { votesLevelOffExamples } from './votesLevelOff.ts';
 
-const benchmark = { id: 'attempts' };
 const codeBenchmark = { ...benchmark, preset: 'cruxeval' };
-/** The sampling architecture, whose default strategy is a majority vote. */
-const vote = { id: 'sampling' };
-const VOTE_NOTE = 'the most votes win';
-/** These sliders appear when the user describes a model of their own in place of a preset. */
-const customModelControls = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
 const sliderRanges = { agents: [1, 128], 'environment.price': [0.01, 100] } as const;
-/** Lets the user enter their model's numbers, or import them from an evaluation. */
-const customModelOptions = { offersEvaluation: true, conditionalControls: customModelControls };
-const view = {
-  main: 'stage',
-  charts: ['environment.success', 'environment.cost'],
-  pace: 3,
-  duration: 3000,
-  start: 750,
-  window: 0,
-  // One run is too noisy to show a difference of a point or two.
-  seeds: 8,
-} as const;
+// One run is too noisy to show a difference of a point or two.
+const view = { ...attemptView, seeds: 8 };
 
 const SUCCESS = 'environment.success';
 const COST = 'environment.cost';
 const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
   unlessMissing(SUCCESS, 'Tasks do not finish', statement);
 
-export const isPerfectChecker = ({ setting }: Pick<Reading, 'setting'>): boolean =>
-  setting('architecture.testCatches') === 1 && setting('architecture.testAlarms') === 0;
-
-/** Sets the fewest votes that are enough against the user's number, or else against an end of the curve. */
-function describeVotes(run: Reading): string {
-  const top = findTop(run, SUCCESS);
-  if (!top || !run.curve) return `The vote solves ${run.text(SUCCESS)} of tasks.`;
-  const { points } = run.curve;
-  const enough = points.find(({ at }) => at === top.from) ?? points[0];
-  const candidates = [{ at: numberOf(run, 'agents'), run }, ...points.slice(-1), points[0]];
-  const other = candidates.find(({ at }) => at !== enough.at) ?? enough;
-  const rival = `${count(other.at, 'vote')} ${other.at === 1 ? 'solves' : 'solve'} ${other.run.text(SUCCESS)}`;
-  const subject =
-    top.from === 1
-      ? 'One vote is enough: it solves'
-      : top.from === top.last
-        ? `More votes still help: ${top.last} votes solve`
-        : `About ${top.from} votes are enough: they solve`;
-  return `${subject} ${enough.run.text(SUCCESS)} of tasks, and ${rival}.`;
-}
-
-export const attemptExamples: Example[] = defineExamples([
-  {
-    id: 'votes-level-off',
-    listing: { chapter: 'teams', card: 3, lesson: 'attempts' },
-    title: 'Why votes level off',
-    question: 'How many samples should I vote over?',
-    description:
-      'An LLM’s most common answer wins. For one real model on two benchmarks, 64 votes beat 8 by at most 2 points.',
-    summary:
-      'Eight voters get most of a vote’s gain, which levels off below 100%. Stopping once an answer leads by three does as well for less.',
-    answer: { source: 'curve', state: unlessUnfinished(describeVotes) },
-    suggestion: 'raise Agents to 32.',
-    action: { set: { agents: 32 } },
-    keywords:
-      'self-consistency, majority vote, number of samples, voters, plateau, correlated errors, early stopping, GPQA',
-    ...customModelOptions,
-    slidersReplayFrom: 0,
-    sliderRanges,
-    scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
-    label: 'Vote',
-    pinned: { 'Stop once 3 votes ahead': { architecture: { ...vote, strategy: 'lead' } } },
-    opensAlone: true,
-    view: {
-      ...view,
-      controls: ['agents', 'environment.price', 'environment.equalTasks', 'environment.preset'],
-    },
-  },
-  {
-    id: 'finding-and-choosing',
-    listing: { chapter: 'teams', card: 4, lesson: 'attempts' },
-    title: 'Finding an answer is easier than choosing it',
-    question: 'Is a checker worth more than a vote?',
-    description:
-      'Both groups of LLMs give the same answers. One has a checker that looks for wrong ones, and the other votes.',
-    summary:
-      'Some attempt is usually correct, but a vote often picks another. A good checker keeps gaining long after the vote has stopped.',
-    answer: {
-      source: 'point',
-      state: unlessUnfinished(
-        contrast(SUCCESS, YES_IF_HIGHER, ([checked, voted], [run]) => {
-          const isFree = run.setting('architecture.checkCost') === 0;
-          const checker = `${isPerfectChecker(run) ? 'a perfect' : 'a fallible'}${isFree ? ', free' : ''} checker`;
-          return `${checker} solves ${checked} of tasks, and a vote ${voted}`;
-        }),
-      ),
-    },
-    suggestion: 'lower Checker detection rate to 50%.',
-    action: { set: { 'architecture.testCatches': 0.5 } },
-    runNotes: { Checker: 'an answer that passes wins', Vote: VOTE_NOTE },
-    keywords:
-      'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap, tests accept wrong patches',
-    ...customModelOptions,
-    slidersReplayFrom: 0,
-    sliderRanges,
-    scenario: {
-      agents: 5,
-      network: teamNetwork,
-      environment: benchmark,
-      architecture: { ...vote, strategy: 'checker', sameAnswers: true },
-    },
-    label: 'Checker',
-    pinned: { Vote: { architecture: vote } },
-    view: {
-      ...view,
-      controls: ['agents', 'architecture.testCatches', 'architecture.testAlarms', 'environment.preset'],
-    },
-  },
+const furtherExamples = defineExamples([
   {
     id: 'cheap-or-strong',
     listing: { chapter: 'teams', more: 2, lesson: 'attempts' },
@@ -214,3 +121,9 @@ export const attemptExamples: Example[] = defineExamples([
     },
   },
 ]);
+
+export const attemptExamples: Example[] = [
+  ...votesLevelOffExamples,
+  ...findingAndChoosingExamples,
+  ...furtherExamples,
+];

@@ -27,3 +27,42 @@ export const relayScenario = {
 
 /** The rates are assumed. */
 export const handoffReview = { checks: 'handover', catches: 0.8, falseAlarms: 0.05 };
+
+/** A budget of a million tokens, and no automated tests. */
+export const effort = { budget: 1000, tests: false };
+export const team = {
+  network: { id: 'constant', meanSeconds: 0.2 },
+  population: { id: 'alike', skill: 0.9 },
+};
+export const singleAgent = { agents: 1, architecture: { id: 'single', ...effort, tries: 'once' } };
+export const teamView = {
+  main: 'stage',
+  charts: ['environment.allRight', 'environment.tokens'],
+  start: 400,
+  pace: 20,
+  duration: 2400,
+  window: 0,
+} as const;
+
+export const benchmark = { id: 'attempts' };
+/** The sampling architecture, whose default strategy is a majority vote. */
+export const vote = { id: 'sampling' };
+export const VOTE_NOTE = 'the most votes win';
+/** These sliders appear when the user describes a model of their own in place of a preset. */
+export const customModelControls = [
+  'environment.accuracy',
+  'environment.correlation',
+  'environment.sameError',
+];
+/** Lets the user enter their model's numbers, or import them from an evaluation. */
+export const customModelOptions = { offersEvaluation: true, conditionalControls: customModelControls };
+export const attemptView = {
+  main: 'stage',
+  charts: ['environment.success', 'environment.cost'],
+  pace: 3,
+  duration: 3000,
+  start: 750,
+  window: 0,
+} as const;
+/** The numbers of attempts at which the real models' results were recorded. */
+export const ATTEMPT_STOPS = [1, 2, 4, 8, 16, 32, 64];

@@ -41,7 +41,7 @@ export const attempts: BuiltInLesson = {
         title: 'Finding and choosing',
         text: 'The model stays the same, but now a perfect checker, such as a complete test suite, picks a correct attempt if there is any.',
         ...fromExample('finding-and-choosing', {
-          changes: { agents: 64 },
+          changes: { agents: 64, architecture: { id: 'sampling', strategy: 'checker', sameAnswers: true } },
           label: 'Checker',
           pinned: { Vote: { architecture: { strategy: 'vote' } } },
           views,

@@ -4,8 +4,9 @@ import { fromExample } from './fromExample.ts';
 const singleAgent = { agents: 1, architecture: { id: 'single', budget: 1000, tests: false, tries: 'once' } };
 const charts = ['environment.allRight', 'environment.tokens'];
 const comparisonViews = ['compare', 'stage', 'environment', 'network', 'charts'] as const;
+const scaling = { tile: true, from: 1, to: 16, steps: 5, seeds: 36 };
 /** The prediction is made beside the first task, which both runs have finished by then. */
-const comparison = { charts, time: 15, pace: 80, window: 0 };
+const comparison = { charts, scaling, time: 15, pace: 80, window: 0 };
 
 export const teams: BuiltInLesson = {
   id: 'more-agents',
@@ -123,7 +124,7 @@ export const teams: BuiltInLesson = {
           },
           views: ['stage', 'environment', 'network', 'charts'],
           controls: ['agents'],
-          view: { charts, start: 100, duration: 600, pace: 8, window: 0 },
+          view: { charts, scaling, start: 100, duration: 600, pace: 8, window: 0 },
         }),
         challenge: {
           seconds: 600,

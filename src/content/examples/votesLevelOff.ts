@@ -1,0 +1,91 @@
+import { defineExamples } from './define.ts';
+import {
+  type DesignPoint,
+  type DesignResult,
+  type Evidence,
+  type Finding,
+  say,
+  type Wording,
+} from './finding.ts';
+import { count } from './resultPhrases.ts';
+import {
+  ATTEMPT_STOPS,
+  attemptView,
+  benchmark,
+  customModelOptions,
+  teamNetwork,
+  vote,
+} from './teamSettings.ts';
+
+const TOGETHER = 'environment.correlationScale';
+const SHARED = 'architecture.sharedMistakes';
+const FOUND = 'environment.found';
+/** Further votes add little if they gain fewer percentage points than this. */
+const SMALL_GAIN = 2.5;
+/** From this percentage on, nearly every task is solved. */
+const NEARLY_ALL = 97;
+
+const hasIndependentErrors = ({ setting }: DesignResult): boolean =>
+  setting(TOGETHER) === 0 ||
+  setting('environment.equalTasks') === true ||
+  (setting('environment.preset') === 'custom' && setting('environment.correlation') === 0);
+
+/** Whether a wrong answer that several agents gave accounts for most failures. */
+const failsTogether = (point: DesignPoint): boolean => point.metric(SHARED) > (100 - point.mean) / 2;
+
+function wordVotes({ current }: Finding): Wording | undefined {
+  const { points, setting } = current;
+  const [first, last] = [points[0], points[points.length - 1]];
+  const isPlainVote = setting('architecture.strategy') === 'vote' && setting('environment.model') !== 'mixed';
+  if (!isPlainVote || first.at > 1 || last.at === 1 || current.peak) return undefined;
+  const highest = Math.max(...points.map(({ mean }) => mean));
+  if (highest - last.mean >= SMALL_GAIN) return undefined;
+  const enough = points.find(({ mean }) => highest - mean < SMALL_GAIN) ?? last;
+  const isIndependent = hasIndependentErrors(current);
+  const nearlyAll = points.find(({ mean }) => mean >= NEARLY_ALL);
+  if (nearlyAll && enough !== first)
+    return say`A vote of ${nearlyAll.at} solves nearly every task${isIndependent && ', because independent mistakes cancel out'}.`;
+  const hasCause = !isIndependent && !nearlyAll && failsTogether(last);
+  const cause = 'copies of one model make the same mistakes';
+  if (enough === last)
+    return say`More votes still help, but even ${last.at} solve only ${Math.round(last.mean)}% of tasks${hasCause && `, because ${cause}`}.`;
+  const verdict = enough === first ? 'One vote is enough' : `About ${enough.at} votes are enough`;
+  return say`${verdict}. More add little${hasCause && `, because ${cause}`}.`;
+}
+
+function explainVotes({ current: { now } }: Finding): Evidence {
+  const [found, solved, shared] = [now.metric(FOUND), now.mean, now.metric(SHARED)].map(Math.round);
+  const figures =
+    now.at === 1
+      ? `One agent solves ${solved}% of tasks.`
+      : `With ${count(now.at, 'agent')}, someone is right on ${found}% of tasks, and the vote on ${solved}%. On ${shared}%, a shared mistake wins.`;
+  return {
+    phrase: say`A vote finds the model’s most common answer, whether it is right or wrong. ${figures}`,
+    metric: SHARED,
+  };
+}
+
+export const votesLevelOffExamples = defineExamples([
+  {
+    id: 'votes-level-off',
+    listing: { chapter: 'teams', card: 3, lesson: 'attempts' },
+    title: 'Why votes level off',
+    question: 'How many samples should I vote over?',
+    description:
+      'Copies of one LLM vote. At 1×, they tend to fail on the same questions as much as a real model did.',
+    summary:
+      'Eight voters get most of a vote’s gain, because copies of one model share their mistakes. With independent errors, it would approach 100%.',
+    answer: { word: wordVotes, why: explainVotes, assumption: TOGETHER, metrics: [SHARED, FOUND] },
+    suggestion: 'set Tendency to err together to 0.',
+    action: { set: { [TOGETHER]: 0 } },
+    sliderStops: { agents: ATTEMPT_STOPS, [TOGETHER]: [0, 0.25, 0.5, 0.75, 1, 1.25, 1.5] },
+    curveRanges: { success: [50, 100] },
+    keywords:
+      'self-consistency, majority vote, number of samples, voters, plateau, correlated errors, early stopping, GPQA',
+    ...customModelOptions,
+    slidersReplayFrom: 0,
+    scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
+    label: 'Vote',
+    view: { ...attemptView, controls: ['agents', TOGETHER, 'environment.preset'] },
+  },
+]);
