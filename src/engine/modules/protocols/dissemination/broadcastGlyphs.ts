@@ -24,10 +24,11 @@ export function observeSources({ lastSent }: ObservedSources, host: Host): Sourc
   };
 }
 
-export const copiesSentGlyph: Glyph<ObservedSources> = {
+export const copiesSentGlyph: Glyph<ObservedSources, { hubSeconds: number }> = {
   kind: 'number',
   label: 'Copies sent of the latest update',
-  applies: (_state, host) => host.n <= MAX_NUMBERED_AGENTS && hasPlainUpdate(host),
+  applies: (_state, host, { hubSeconds }) =>
+    hubSeconds === 0 && host.n <= MAX_NUMBERED_AGENTS && hasPlainUpdate(host),
   read: ({ lastSent }, host, _values, agent) =>
     lastSent[agent] === host.items.serial[newestSlot(host)] ? host.n - 1 : 0,
 };

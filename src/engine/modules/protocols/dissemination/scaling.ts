@@ -162,7 +162,8 @@ export function gossipScaling(
   return { textbook: pittelApplies ? { time: pittel } : {}, refine: { messages, time } };
 }
 
-export function broadcastScaling(_values: unknown, scenario: Scenario): Scaling {
+export function broadcastScaling({ hubSeconds }: { hubSeconds: number }, scenario: Scenario): Scaling {
+  if (hubSeconds > 0) return {};
   // `own` is the share of agents that start with an update. At 0, there is one source.
   const { own, witnesses } = scenario.environment;
   const refine: Scaling['refine'] = { messages: { laws: [own ? 'quadratic' : 'linear'] } };

@@ -39,3 +39,28 @@ it.each(['rounds', 'poisson'])('gossip in %s stops once all know, only if it is 
   };
   expect([sendsLater(false), sendsLater(true)]).toEqual([true, false]);
 });
+
+function runWithHub(hubSeconds: number, changes: Partial<Scenario> = {}) {
+  const world = openWorld({ ...everyoneTalks, protocol: { id: 'broadcast', hubSeconds }, ...changes });
+  world.advance(20);
+  const values = metricValues(world);
+  return { sent: values['world.sent'], complete: values['environment.complete'] };
+}
+
+it.each([8, 40])('a hub that waits for all %i agents needs one message from and one to each', (agents) => {
+  const environment = { id: 'facts', own: 1, memory: 64 };
+  expect(runWithHub(1, { agents, environment })).toEqual({ sent: 2 * (agents - 1), complete: agents });
+});
+
+it('a hub that forwards each update alone saves no message', () => {
+  const network = { id: 'uniform' };
+  expect(runWithHub(1e-6, { network })).toEqual({ sent: 8 * 7, complete: 8 });
+});
+
+it('a hub loses the updates that it holds in a crash, and forwards later ones', () => {
+  const environment = { id: 'facts', limit: 2, meanSeconds: 5, regular: true };
+  const faults = [{ id: 'crash', who: 'named', named: '0', law: 'once', atSeconds: 0.5, lastsSeconds: 1 }];
+  expect([runWithHub(1, { environment }).complete, runWithHub(1, { environment, faults }).complete]).toEqual([
+    2, 1,
+  ]);
+});
