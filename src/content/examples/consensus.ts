@@ -24,9 +24,6 @@ const IN_DOUBT = 'protocol.in-doubt';
 const COMMITTED = 'protocol.committed';
 const COMMIT_RATE = 'environment.throughput';
 
-/** More terms than a split vote or a crashed leader accounts for. */
-const MANY_TERMS = 4;
-
 const countCommands = (run: Reading): string => count(run.value(COMMITTED), 'command');
 const lacksMajority = (run: Reading): boolean => 2 * run.value('world.alive') <= numberOf(run, 'agents');
 
@@ -39,58 +36,6 @@ function compareInSplit(...runs: Reading[]): string {
 }
 
 export const consensusExamples: Example[] = defineExamples([
-  {
-    id: 'raft',
-    listing: { chapter: 'communication', card: 4, lesson: 'consensus' },
-    title: 'Raft leader election',
-    question: 'How do agents agree on a leader?',
-    description:
-      'An agent that hears no heartbeat calls an election. The winner copies its log to the others.',
-    summary: 'A follower that hears no heartbeat starts an election, and the winner replicates the log.',
-    answer: {
-      state(run) {
-        const leaderless = 'protocol.leaderless';
-        if (lacksMajority(run)) return 'Without a majority running, no agent can win an election.';
-        if (run.value('protocol.elections') === 0) return `No agent calls an election in ${run.time}.`;
-        const gap = `there is no leader for ${run.text(leaderless)} of the ${run.time}`;
-        if (run.value('protocol.term') < MANY_TERMS && run.value(leaderless) < run.duration / 2)
-          return run.value('world.alive') < numberOf(run, 'agents')
-            ? 'A majority is still running, which is enough to keep a leader or elect a new one.'
-            : `An agent times out, asks for votes and wins a majority. The group lacks a leader for ${run.text(leaderless)}.`;
-        return run.value(leaderless) > run.duration / 2
-          ? `Elections keep timing out: ${gap}.`
-          : `Agents keep timing out: they call ${count(run.value('protocol.elections'), 'election')} in ${run.time}, and commit ${countCommands(run)}.`;
-      },
-    },
-    suggestion: 'crash the leader.',
-    action: { crash: { latest: 'elected' }, from: 0.5, pauseAt: 'elected' },
-    menu: 'protocol',
-    panels: ['state'],
-    sliderRanges: {
-      agents: [3, 25],
-      'protocol.electionTimeoutMax': [0.15, 1],
-      'protocol.heartbeatSeconds': [0.01, 0.5],
-      'network.meanSeconds': [0.001, 0.2],
-      'network.loss': [0, 0.6],
-    },
-    stillAt: 0.5,
-    keywords: 'consensus, servers, log replication, state machine replication, quorum, split vote',
-    scenario: { agents: 5, network, protocol: { id: 'raft' }, environment },
-    view: {
-      charts: ['protocol.leaderless', 'protocol.committed'],
-      events: ['elected'],
-      scaling: { axes: 'linear' },
-      controls: [
-        'agents',
-        'protocol.electionTimeoutMax',
-        'protocol.heartbeatSeconds',
-        'network.meanSeconds',
-        'network.loss',
-      ],
-      pace: 0.045,
-      duration: 3,
-    },
-  },
   {
     id: 'raft-figure-8',
     listing: { chapter: 'communication', more: 11, lesson: 'consensus' },

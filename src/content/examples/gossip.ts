@@ -3,15 +3,7 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import {
-  conclude,
-  contrast,
-  count,
-  numberOf,
-  sortBySetting,
-  unlessMissing,
-  YES_IF_LOWER,
-} from './resultPhrases.ts';
+import { conclude, contrast, count, numberOf, sortBySetting, YES_IF_LOWER } from './resultPhrases.ts';
 
 const oneRumour = { id: 'facts', meanSeconds: 0.01, limit: 1 };
 const noUpdates = { id: 'facts', updates: false };
@@ -71,57 +63,6 @@ export const gossipExamples: Example[] = defineExamples([
       size: 'degree',
       pace: 1,
       duration: 30,
-    },
-  },
-  {
-    id: 'small-world-gossip',
-    listing: { chapter: 'communication', card: 3, lesson: 'gossip' },
-    title: 'Shortcuts make a small world',
-    question: 'Do a few shortcuts speed up a rumour?',
-    description:
-      'Agents pass a rumour round a ring. In one of the rings, some links lead to a random agent instead.',
-    summary: 'Rewiring a few links of a ring lets a rumour reach everyone much sooner.',
-    answer: {
-      source: 'point',
-      state: unlessMissing(
-        TIME_TO_ALL,
-        'The rumour does not reach everyone',
-        contrast(
-          TIME_TO_ALL,
-          YES_IF_LOWER,
-          ([rewired, ring], [run]) =>
-            `reaching everyone takes ${rewired} with ${run.setting('topology.rewired') === 0 ? 'nothing rewired' : 'shortcuts'}, and ${ring} with no shortcuts`,
-        ),
-      ),
-    },
-    suggestion: 'raise Rewiring probability to 80%.',
-    action: { set: { 'topology.rewired': 0.8 } },
-    menu: 'topology',
-    sliderRanges: { agents: [20, 500], 'topology.rewired': [0.01, 1], 'protocol.fanout': [1, 4] },
-    nameRun: (setting) => (setting('topology.rewired') === 0 ? 'Nothing rewired' : undefined),
-    mainFigure: 'environment.elapsed',
-    figures: ['environment.spread'],
-    labels: { 'environment.elapsed': 'Time taken', 'environment.spread': 'Agents reached' },
-    stillAt: 15,
-    slidersReplayFrom: 15,
-    keywords: 'Watts–Strogatz, ring lattice, topology, diameter',
-    scenario: {
-      agents: 100,
-      topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.1 },
-      network: { id: 'uniform', meanSeconds: 0.6 },
-      protocol: { id: 'gossip', mode: 'push' },
-      environment: oneRumour,
-    },
-    label: 'Small world',
-    pinned: { 'No shortcuts': { topology: { id: 'ring', eachSide: 2 } } },
-    view: {
-      charts: ['environment.spread'],
-      scaling: { measure: 'time', from: 64, to: 1024, steps: 5, axes: 'linear' },
-      controls: ['agents', 'topology.rewired', 'protocol.fanout', 'network.loss'],
-      layout: 'ring',
-      pace: 2,
-      fastForward: [30, 60],
-      duration: 75,
     },
   },
   {

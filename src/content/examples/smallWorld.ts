@@ -1,0 +1,100 @@
+import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
+import { type Contest, wordContest } from './contest.ts';
+import { defineExamples } from './define.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+
+const REWIRED = 'topology.rewired';
+const DOUBLING = 'environment.doubling';
+const TIME_TO_ALL = 'environment.allKnow';
+const ELAPSED = 'environment.elapsed';
+const COVERAGE = 'environment.spread';
+
+function wordShortcuts(finding: Finding): Wording {
+  const [rewired, ring] = finding.designs;
+  const hasShortcuts = Number(rewired.setting(REWIRED)) > 0;
+  const doublesSooner = rewired.now.metric(DOUBLING) < ring.now.metric(DOUBLING);
+  const cause = 'each shortcut starts the rumour in a new place';
+  const contest: Contest = {
+    sides: [
+      {
+        name: hasShortcuts ? 'the small world' : 'the ring with nothing rewired',
+        cause: hasShortcuts && !finding.hasOtherSettings && doublesSooner && cause,
+      },
+      { name: 'the plain ring' },
+    ],
+    onAxis: (at) => `With ${formatNumber(at)} agents`,
+    onAssumption: (share) => `With ${share === 0 ? 'no' : `${formatNumber(100 * share)}%`} shortcuts`,
+  };
+  return wordContest(finding, contest);
+}
+
+function explainShortcuts({ designs: [rewired, ring] }: Finding): Evidence | undefined {
+  if (!rewired.beats(ring)) return undefined;
+  const [fast, slow] = [rewired, ring].map(({ now }) => formatQuantity(now.metric(DOUBLING), 's'));
+  return {
+    phrase: say`On the ${named(ring, 'plain ring')}, the rumour crawls along two fronts, and the number who know takes ${slow} to double on average. In the ${named(rewired, 'small world')}, each shortcut opens two more fronts, and it takes ${fast}.`,
+    metric: DOUBLING,
+  };
+}
+
+const describeReach = (run: Reading): string =>
+  run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `${run.text(COVERAGE)} in ${run.time}`;
+
+export const smallWorldExamples = defineExamples([
+  {
+    id: 'small-world-gossip',
+    listing: { chapter: 'communication', card: 3, lesson: 'gossip' },
+    title: 'Shortcuts make a small world',
+    question: 'Do a few shortcuts speed up a rumour?',
+    description:
+      'A rumour goes round two rings. In one, some links lead to a random agent, and are assumed to be as fast as short ones.',
+    summary: 'Rewiring a few links of a ring lets a rumour reach everyone much sooner.',
+    answer: {
+      word: wordShortcuts,
+      why: explainShortcuts,
+      assumption: REWIRED,
+      metrics: [DOUBLING],
+      inThisRun: (rewired, ring) =>
+        `The rumour reaches ${describeReach(rewired)}, against ${describeReach(ring)} on the plain ring.`,
+    },
+    suggestion: 'lower Shortcuts to 1%.',
+    action: { set: { [REWIRED]: 0.01 } },
+    sliderStops: {
+      agents: [20, 50, 100, 150, 200, 300, 400, 500],
+      [REWIRED]: [0, 0.01, 0.03, 0.05, 0.1, 0.2, 0.4],
+      'protocol.fanout': [1, 2, 3, 4, 5],
+    },
+    curveRanges: { time: [0, 300] },
+    nameRun: (setting) => (setting(REWIRED) === 0 ? 'Nothing rewired' : undefined),
+    mainFigure: ELAPSED,
+    figures: [COVERAGE],
+    labels: {
+      [REWIRED]: 'Shortcuts',
+      'protocol.fanout': 'Peers told per round',
+      [ELAPSED]: 'Time taken',
+      [COVERAGE]: 'Agents reached',
+    },
+    stillAt: 15,
+    slidersReplayFrom: 15,
+    keywords: 'Watts–Strogatz, ring lattice, topology, diameter',
+    scenario: {
+      agents: 100,
+      topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.1 },
+      network: { id: 'uniform', meanSeconds: 0.6 },
+      protocol: { id: 'gossip', mode: 'push' },
+      environment: { id: 'facts', meanSeconds: 0.01, limit: 1 },
+    },
+    label: 'Small world',
+    pinned: { 'No shortcuts': { topology: { id: 'ring', eachSide: 2 } } },
+    view: {
+      charts: [COVERAGE],
+      scaling: { measure: 'time', axes: 'linear', seeds: 12 },
+      controls: ['agents', REWIRED, 'protocol.fanout'],
+      layout: 'ring',
+      pace: 2,
+      fastForward: [30, 60],
+      duration: 75,
+    },
+  },
+]);

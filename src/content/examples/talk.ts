@@ -1,0 +1,130 @@
+import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
+import type { Reading } from './answer.ts';
+import { wordChange, wordVerdict, type Contest } from './contest.ts';
+import { defineExamples } from './define.ts';
+import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { roughly } from './resultPhrases.ts';
+
+const SENT = 'world.sent';
+const BYTES = 'world.bytes';
+const BUSIEST = 'world.busiest';
+const BUNDLING = 'protocol.hubSeconds';
+const SOURCES = 'environment.own';
+
+/** Growth counts as quadratic if its exponent is this close to 2. */
+const EXPONENT_MARGIN = 0.2;
+/** From this mean number of updates in a message on, a design is said to bundle them. */
+const BUNDLED = 1.2;
+
+const isBundling = ({ now, setting }: DesignResult): boolean =>
+  now.metric(BYTES) / now.mean >= BUNDLED * Number(setting('environment.bytes'));
+
+function isQuadratic({ points }: DesignResult): boolean {
+  const last = points[points.length - 1];
+  const earlier = points.findLast(({ at }) => at <= last.at / 2) ?? points[0];
+  return Math.abs(Math.log(last.mean / earlier.mean) / Math.log(last.at / earlier.at) - 2) < EXPONENT_MARGIN;
+}
+
+function wordMessages(finding: Finding): Wording {
+  const { designs, hasOtherSettings, turn, change } = finding;
+  const [hub, all] = designs;
+  const [byHub, , byGossip] = designs.map(
+    (one) => !hasOtherSettings && isBundling(one) && 'it bundles the news',
+  );
+  const contest: Contest = {
+    sides: [{ name: 'the hub', cause: byHub }, { name: 'all-to-all' }, { name: 'gossip', cause: byGossip }],
+    onAxis: (at) => `With ${formatNumber(at)} agents`,
+    onAssumption: (seconds) =>
+      `If ${finding.winner === hub ? 'it' : 'the hub'} waits ${formatQuantity(seconds, 's')}`,
+  };
+  const growth = isQuadratic(all) && say`${named(all)} grows with the square of the group. `;
+  const elsewhere = wordChange({ ...finding, change: turn?.winner ? undefined : change }, contest);
+  return say`${growth}${wordVerdict(finding, contest)}${elsewhere}`;
+}
+
+function explainMessages({ designs: [hub, all, gossip] }: Finding): Evidence {
+  const [ofHub, ofAll, ofGossip] = [hub, all, gossip].map(({ now }) =>
+    formatQuantity(roughly(now.metric(BYTES)), 'B'),
+  );
+  return {
+    phrase: say`In ${named(all, 'all-to-all')}, each piece of news needs one message per listener. A bundle saves messages, but no data: all-to-all sends ${ofAll}, the ${named(hub, 'hub')} ${ofHub} and ${named(gossip, 'gossip')} ${ofGossip}. The hub sends ${Math.round((100 * hub.now.metric(BUSIEST)) / hub.now.mean)}% of its group’s messages itself.`,
+    metric: BYTES,
+  };
+}
+
+const messagesOf = (run: Reading): string => formatNumber(Math.round(run.value(SENT)));
+
+/** A crashed agent that lacks some news keeps gossip from stopping. */
+function compareMessages(hub: Reading, all: Reading, gossip: Reading): string {
+  const isSending =
+    gossip.during(Math.max(0, gossip.duration - 2), gossip.duration).bySeed(`rate:${SENT}`)[0] > 0;
+  if (!isSending)
+    return `All-to-all sends ${messagesOf(all)} messages, the hub ${messagesOf(hub)} and gossip ${messagesOf(gossip)}.`;
+  const isCutOff = hub.value('environment.spread') < 50 && all.value('environment.spread') >= 50;
+  return `${isCutOff ? 'The hub fails to pass the news on. ' : ''}Gossip keeps sending, because an agent still lacks some news.`;
+}
+
+export const talkExamples = defineExamples([
+  {
+    id: 'talk',
+    listing: { chapter: 'communication', card: 1, lesson: 'gossip' },
+    title: 'All-to-all, a hub and gossip',
+    question: 'How fast does communication grow?',
+    description:
+      'Agents have news for everyone. A bundle counts as one message, and gossip is assumed to stop once all know.',
+    summary:
+      'With the square of the group, if all talk to all: 16 agents send 240 messages. A hub that bundles their news needs 30.',
+    answer: {
+      word: wordMessages,
+      why: explainMessages,
+      assumption: BUNDLING,
+      metrics: [BYTES, BUSIEST],
+      inThisRun: compareMessages,
+    },
+    suggestion: 'let the hub wait only 10 ms.',
+    action: { set: { [BUNDLING]: 0.01 } },
+    mainFigure: SENT,
+    figures: [BYTES, BUSIEST],
+    labels: {
+      [BUNDLING]: 'Hub waits for more news',
+      [SOURCES]: 'Agents with news',
+      [BYTES]: 'Data',
+      [BUSIEST]: 'Busiest agent sent',
+    },
+    sliderStops: {
+      agents: [4, 8, 16, 24, 32, 48, 64],
+      [BUNDLING]: [0.001, 0.01, 0.03, 0.1, 0.3, 0.6],
+      [SOURCES]: [0.1, 0.25, 0.5, 0.75, 1],
+    },
+    curveRanges: { messages: [0, 2000] },
+    stillAt: 5,
+    slidersReplayFrom: 0,
+    keywords:
+      'message complexity, communication overhead, quadratic, exponential growth, Brooks, star, leader, broadcast, everyone talking meetings chatter too many messages n squared team chat drowning coordinate',
+    scenario: {
+      agents: 16,
+      topology: { id: 'star' },
+      network: { id: 'uniform', meanSeconds: 0.4 },
+      // No message takes longer than this, so one bundle holds all the news.
+      protocol: { id: 'broadcast', hubSeconds: 0.6 },
+      environment: { id: 'facts', own: 1, memory: 1024, bytes: 1000 },
+    },
+    label: 'Hub',
+    pinned: {
+      'All-to-all': { topology: { id: 'complete' }, protocol: { id: 'broadcast' } },
+      Gossip: {
+        topology: { id: 'complete' },
+        protocol: { id: 'gossip', mode: 'push-pull', stopsWhenDone: true },
+      },
+    },
+    view: {
+      main: 'environment',
+      panel: 'Who told whom',
+      charts: [SENT],
+      scaling: { measure: 'messages', cost: BYTES, axes: 'linear', seeds: 8 },
+      controls: ['agents', BUNDLING, SOURCES],
+      pace: 0.4,
+      duration: 9,
+    },
+  },
+]);
