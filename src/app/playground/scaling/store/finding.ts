@@ -10,7 +10,7 @@ import {
 } from '../../../../content/examples/finding.ts';
 import { findAnswer, orderRuns } from '../../result/store/sentence.ts';
 import { changesBeyondControls } from '../../store/document/differences.ts';
-import { settingsOf } from '../../store/document/givenLabels.ts';
+import { contrastOf, settingsOf } from '../../store/document/givenLabels.ts';
 import { describeMissing, type SimulatedCurve, subjectOf } from './reading.ts';
 import type { ScalingSetup } from './setup.ts';
 import { isAffordable, planTrack, type Track, type TrackPlan } from './track.ts';
@@ -91,6 +91,12 @@ function isOwnExperiment({ original, settings, measure, axis, variants }: Scalin
   );
 }
 
+/** Whether the example's runs differ only in their place on the axis, so that one curve stands for all of them. */
+const shareOneCurve = ({ catalog, document, axis, variants, omitted }: ScalingSetup): boolean =>
+  variants.length === 1 &&
+  omitted === 0 &&
+  contrastOf(catalog, document, document).every((path) => path === axis.path);
+
 /** The card's headline for its final curves. Undefined if it has no words for these runs or this experiment. */
 export function wordFinding(
   setup: ScalingSetup,
@@ -99,7 +105,8 @@ export function wordFinding(
 ): Wording | undefined {
   const { catalog, document, axis } = setup;
   const word = findAnswer(catalog, document)?.word;
-  if (!word || !isOwnExperiment(setup) || curves.length <= document.pinned.length) return undefined;
+  const lacksDesign = curves.length <= (shareOneCurve(setup) ? 0 : document.pinned.length);
+  if (!word || !isOwnExperiment(setup) || lacksDesign) return undefined;
   // The designs are compared at one size, which must have been run.
   const present = Number(settingsOf(catalog, document)(axis.path));
   const isThere = ({ samples }: SimulatedCurve): boolean => samples.some(({ at }) => at === present);
@@ -116,7 +123,7 @@ function orderCurves(
   { catalog, document }: ScalingSetup,
   curves: readonly SimulatedCurve[],
 ): SimulatedCurve[] {
-  return document.pinned.length > 0
+  return document.pinned.length > 0 && curves.length > 1
     ? orderRuns(catalog, document).map((run) => curves[run])
     : curves.toSorted((a, b) => a.variant.colourIndex - b.variant.colourIndex);
 }
