@@ -1,7 +1,7 @@
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import type { Obstacle } from '../documents/display.ts';
 import { defineExamples } from './define.ts';
-import { answerHiddenPicture } from './hiddenPictureResult.ts';
+import { answerHiddenPicture, sendingLimit } from './hiddenPictureResult.ts';
 import { hiddenPictureScenario } from './hiddenPictureScenario.ts';
 
 /** Only liars harm a picture that is already learned, so the other obstacles start a new one. */
@@ -53,7 +53,7 @@ const obstacles: readonly Obstacle[] = [
     path: 'faults.3.enabled',
     action: newPicture,
     help: 'Half of the agents stop. The rest start again.',
-    effect: 'crashes break the paths between the survivors',
+    effect: 'crashes break the paths between survivors',
     remedy: {
       label: 'Reconnect',
       path: 'remedies.0.enabled',
@@ -90,6 +90,7 @@ export const [hiddenPicture] = defineExamples([
       label: 'Each shares with',
       path: 'topology.links',
       options: { none: 'Nobody', neighbours: 'Neighbours', all: 'Everyone' },
+      limit: sendingLimit,
     },
     obstacles,
     replayAt: 'endless',

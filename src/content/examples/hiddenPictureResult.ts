@@ -1,13 +1,21 @@
 /** The start page's answer: how much of the picture the agents find, and what its switches do to them. */
 import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
 import type { Answer, Reading } from './answer.ts';
-import type { NamedSwitch, Obstacle } from '../documents/display.ts';
+import type { NamedLimit, NamedSwitch, Obstacle } from '../documents/display.ts';
 import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { asSentence, count, listOf } from './resultPhrases.ts';
 
 const LIARS = 'faults.1.enabled';
 const CRASHES = 'faults.3.enabled';
 const ROUNDS = 'learner.rounds';
+
+export const sendingLimit: NamedLimit = {
+  label: 'Sending limit: 6 kB a second',
+  path: 'network.bandwidth',
+  value: 6000,
+  help: 'An agent can send only 15 guesses a second, and further ones must wait. The group starts again.',
+};
+const LIMIT_IN_WORDS = 'an agent can send only 6 kB a second';
 
 /** From this size on, an agent cannot send to all the others within a round of one second. */
 export const CROWDED_AGENTS = 17;
@@ -30,6 +38,9 @@ interface Reason {
 
 const isSwitchedOn = (run: Settings, { path, on = true }: NamedSwitch): boolean => run.setting(path) === on;
 
+const isLimited = (run: Settings): boolean => run.setting(sendingLimit.path) === sendingLimit.value;
+const isUnlimited = (run: Settings): boolean => run.setting(sendingLimit.path) === 0;
+
 const hasSwitchOn = (run: Settings, obstacles: readonly Obstacle[]): boolean =>
   obstacles.some((one) => isSwitchedOn(run, one) || isSwitchedOn(run, one.remedy));
 
@@ -48,7 +59,7 @@ function describeObstacles(run: Settings, present: readonly Obstacle[]): Reason 
 /** `losesRounds` says that the run completes fewer rounds than with neighbours, as check bytes can cause in a small group. */
 function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = false): Reason | undefined {
   // The wording holds for the example's own controls.
-  if (run.hasOtherSettings) return undefined;
+  if (run.hasOtherSettings || !(isLimited(run) || isUnlimited(run))) return undefined;
   const agents = Number(run.setting('agents'));
   const links = run.setting('topology.links');
   if (agents === 1 || links === 'none') return { text: 'an agent on its own has too few clues' };
@@ -67,9 +78,9 @@ function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = fa
   const running = hasCrashes ? Math.ceil(agents / 2) : agents;
   if ((hasLiars || hasCrashes) && (seen * running) / agents / PIXEL_COUNT - 1 < FEW_SPARE_CLUES)
     return { text: `so small a group has few clues to spare for ${hasCrashes ? 'crashes' : 'liars'}` };
-  if (links === 'all' && (losesRounds || agents >= CROWDED_AGENTS))
-    return { text: 'sending so many messages takes too long' };
-  return reason ?? { text: 'the agents pool their clues', helps: true };
+  if (links === 'all' && isLimited(run) && (losesRounds || agents >= CROWDED_AGENTS))
+    return { text: LIMIT_IN_WORDS };
+  return reason ?? { text: 'agents pool their clues', helps: true };
 }
 
 const SHARING: Readonly<Record<string, string>> = {
@@ -91,6 +102,8 @@ function wordAlternative({
   const finds = ({ mean }: { mean: number }): boolean => mean >= RECOGNIZABLE_MATCH;
   const enough = !finds(current.now) && current.points.find((point) => point.at > at && finds(point));
   if (enough) return say` A group of ${enough.at} finds it.`;
+  if (winner === everyone && isUnlimited(current))
+    return say` Without a sending limit, sharing with ${nameSharing(everyone)} wins.`;
   const better = winner ?? [neighbours, everyone].find((other) => other.beats(current));
   if (better && better !== current) return say` Sharing with ${nameSharing(better)} does better.`;
   // Sending is the cause only where it leaves time for fewer rounds.
@@ -100,7 +113,8 @@ function wordAlternative({
       neighbours.points.some((other) => other.at === point.at && point.metric(ROUNDS) < other.metric(ROUNDS)),
   );
   const crowd = everyone.points.at(isSlower.lastIndexOf(false) + 1);
-  return crowd && say` From ${crowd.at} agents on, sending to ${nameSharing(everyone)} takes too long.`;
+  if (!crowd || isUnlimited(current)) return undefined;
+  return say` From ${crowd.at} agents on, a sending limit slows sharing with ${nameSharing(everyone)}.`;
 }
 
 function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording | undefined {
@@ -126,7 +140,8 @@ function explainSharing(
   const [near, all] = [neighbours, everyone].map(({ now }) => Math.round(now.metric(ROUNDS)));
   const delay =
     all < near &&
-    say` Sending takes time: ${at} agents complete ${count(near, 'round')} with their ${nameSharing(neighbours)}, and only ${all} with ${nameSharing(everyone)}.`;
+    isLimited({ setting }) &&
+    say` Since ${LIMIT_IN_WORDS}, ${at} agents complete ${count(near, 'round')} with their ${nameSharing(neighbours)}, and only ${all} with ${nameSharing(everyone)}.`;
   return {
     phrase: say`An agent sees ${Number(setting('environment.clues'))} of the ${PIXEL_COUNT} pixels, and can learn the rest only from others, round by round.${harm}${delay}`,
     metric: ROUNDS,
