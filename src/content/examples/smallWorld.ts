@@ -1,6 +1,6 @@
 import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
-import { type Contest, wordContest } from './contest.ts';
+import { type Contest, wordChange, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 
@@ -10,23 +10,23 @@ const TIME_TO_ALL = 'environment.allKnow';
 const ELAPSED = 'environment.elapsed';
 const COVERAGE = 'environment.spread';
 
-function wordShortcuts(finding: Finding): Wording {
+function wordShortcuts(finding: Finding): Wording | undefined {
   const [rewired, ring] = finding.designs;
   const hasShortcuts = Number(rewired.setting(REWIRED)) > 0;
   const doublesSooner = rewired.now.metric(DOUBLING) < ring.now.metric(DOUBLING);
   const cause = 'each shortcut starts the rumour in a new place';
   const contest: Contest = {
     sides: [
-      {
-        name: hasShortcuts ? 'the small world' : 'the ring with nothing rewired',
-        cause: hasShortcuts && !finding.hasOtherSettings && doublesSooner && cause,
-      },
+      { name: 'the small world', cause: !finding.hasOtherSettings && doublesSooner && cause },
       { name: 'the plain ring' },
     ],
     onAxis: (at) => `With ${formatNumber(at)} agents`,
     onAssumption: (share) => `With ${share === 0 ? 'no' : `${formatNumber(100 * share)}%`} shortcuts`,
   };
-  return wordContest(finding, contest);
+  if (hasShortcuts) return wordContest(finding, contest);
+  return finding.isTie
+    ? say`Without shortcuts, the two rings are equally fast.${wordChange(finding, contest)}`
+    : undefined;
 }
 
 function explainShortcuts({ designs: [rewired, ring] }: Finding): Evidence | undefined {
@@ -58,8 +58,8 @@ export const smallWorldExamples = defineExamples([
       inThisRun: (rewired, ring) =>
         `The rumour reaches ${describeReach(rewired)}, against ${describeReach(ring)} on the plain ring.`,
     },
-    suggestion: 'lower Shortcuts to 1%.',
-    action: { set: { [REWIRED]: 0.01 } },
+    suggestion: 'lower Agents to 20.',
+    action: { set: { agents: 20 } },
     sliderStops: {
       agents: [20, 50, 100, 150, 200, 300, 400, 500],
       [REWIRED]: [0, 0.01, 0.03, 0.05, 0.1, 0.2, 0.4],

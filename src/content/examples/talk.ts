@@ -27,17 +27,16 @@ function isQuadratic({ points }: DesignResult): boolean {
 
 function wordMessages(finding: Finding): Wording {
   const { designs, hasOtherSettings, turn, change } = finding;
-  const [hub, all] = designs;
+  const [, all] = designs;
   const [byHub, , byGossip] = designs.map(
     (one) => !hasOtherSettings && isBundling(one) && 'it bundles the news',
   );
   const contest: Contest = {
     sides: [{ name: 'the hub', cause: byHub }, { name: 'all-to-all' }, { name: 'gossip', cause: byGossip }],
     onAxis: (at) => `With ${formatNumber(at)} agents`,
-    onAssumption: (seconds) =>
-      `If ${finding.winner === hub ? 'it' : 'the hub'} waits ${formatQuantity(seconds, 's')}`,
+    onAssumption: (seconds) => `With a wait of ${formatQuantity(seconds, 's')}`,
   };
-  const growth = isQuadratic(all) && say`${named(all)} grows with the square of the group. `;
+  const growth = isQuadratic(all) && say`${named(all)} talk grows with the square of the group. `;
   const elsewhere = wordChange({ ...finding, change: turn?.winner ? undefined : change }, contest);
   return say`${growth}${wordVerdict(finding, contest)}${elsewhere}`;
 }
@@ -81,8 +80,8 @@ export const talkExamples = defineExamples([
       metrics: [BYTES, BUSIEST],
       inThisRun: compareMessages,
     },
-    suggestion: 'let the hub wait only 10 ms.',
-    action: { set: { [BUNDLING]: 0.01 } },
+    suggestion: 'let the hub wait only 1 ms.',
+    action: { set: { [BUNDLING]: 0.001 } },
     mainFigure: SENT,
     figures: [BYTES, BUSIEST],
     labels: {
