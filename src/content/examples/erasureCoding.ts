@@ -18,7 +18,7 @@ const packets = { id: 'parity', parts: 4, gapSeconds: 0.04 };
 const contest: Contest = {
   sides: [{ name: 'erasure coding' }, { name: 'plain sending' }],
   onAxis: (agents) => `With ${count(agents, 'agent')}`,
-  onAssumption: (loss) => (loss === 0 ? 'If no packet is lost' : `If ${formatShare(loss, 2)} are lost`),
+  onAssumption: (loss) => (loss === 0 ? 'If no packet is lost' : `At ${formatShare(loss, 2)} packet loss`),
 };
 
 function wordCode(finding: Finding): Wording | undefined {
@@ -32,7 +32,7 @@ function wordCode(finding: Finding): Wording | undefined {
   const price = `${Math.round(100 * overhead)}% more packets`;
   let verdict = wordVerdict(finding, contest);
   if (plain.now.mean === 100 && coded.now.mean === 100)
-    verdict = say`Everyone gets the message either way, so ${named(coded)} only costs ${price}.`;
+    verdict = say`Everyone gets the message either way, so ${named(coded, 'erasure coding')} only costs ${price}.`;
   else if (winner === coded && coded.now.metric(MENDED) > 0)
     verdict =
       coded.now.mean < 50

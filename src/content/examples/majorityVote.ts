@@ -28,30 +28,36 @@ function wordVote(finding: Finding): Wording | undefined {
   const {
     designs: [, single],
     at,
+    turn,
     hasOtherSettings,
   } = finding;
   if (!givesOneAnswer(single.setting)) return undefined;
   const isMajority = at > 2 && !hasOtherSettings;
   const accuracy = single.now.mean;
-  return wordContest(finding, {
-    sides: [
-      {
-        name: 'the vote',
-        cause:
-          isMajority && accuracy > 50 && 'each agent is usually right, and the others outvote its mistakes',
-      },
-      {
-        name: 'a single answer',
-        cause:
-          isMajority &&
-          accuracy < 50 &&
-          'each agent is usually wrong, so the majority is wrong even more often',
-      },
-    ],
-    onAxis: (agents) => `With ${count(agents, 'agent')}`,
-    onAssumption: (share) =>
-      share === 1 ? 'If all always think alike' : `If all think alike ${formatShare(share, 2)} of the time`,
-  });
+  // A lead shrinks steadily with the correlation, so one that is lost in the noise has not ended.
+  const clearTurn = turn?.winner || turn?.isTie ? turn : undefined;
+  return wordContest(
+    { ...finding, turn: clearTurn },
+    {
+      sides: [
+        {
+          name: 'the vote',
+          cause:
+            isMajority && accuracy > 50 && 'each agent is usually right, and the others outvote its mistakes',
+        },
+        {
+          name: 'a single answer',
+          cause:
+            isMajority &&
+            accuracy < 50 &&
+            'each agent is usually wrong, so the majority is wrong even more often',
+        },
+      ],
+      onAxis: (agents) => `With ${count(agents, 'agent')}`,
+      onAssumption: (share) =>
+        share === 1 ? 'If all always think alike' : `If all think alike ${formatShare(share, 2)} of the time`,
+    },
+  );
 }
 
 function explainVote({ designs: [vote, single], at }: Finding): Evidence {

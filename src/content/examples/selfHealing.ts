@@ -15,7 +15,7 @@ const WHOLE = 90;
 const contest: Contest = {
   sides: [{ name: 'self-healing' }, { name: 'no healing' }],
   onAxis: (attacked) => `With ${attacked < 1 ? `${Math.round(100 * attacked)}%` : attacked} attacked`,
-  onAssumption: (hops) => `If they can search ${hops === 1 ? 'only ' : ''}${count(hops, 'hop')}`,
+  onAssumption: (hops) => `With a search of ${hops === 1 ? 'only ' : ''}${count(hops, 'hop')}`,
 };
 
 function wordVerdictOnHealing(finding: Finding): Wording {
