@@ -1,27 +1,52 @@
-import type { Reading } from './answer.ts';
+import { type Contest, wordChange, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
-import { asSentence, count, numberOf, sortBySetting } from './resultPhrases.ts';
+import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
 import { teamNetwork } from './teamSettings.ts';
 
 const LARGEST = 'environment.largest';
-/** No generated task is larger. */
-const MAX_STEPS = 200;
+const CHAIN = 'environment.chainSteps';
+const PARALLEL = 'environment.parallelShare';
+const IDLE = 'architecture.timeWaiting';
 
-/** Sets the smallest team against the first run, or against the largest if the first is the smallest. */
-function describeTeams(...runs: Reading[]): string {
-  const [smallest, ...larger] = sortBySetting('agents', runs);
-  const team = larger.find((run) => run === runs[0]) ?? larger.at(-1);
-  const describe = (run: Reading, qualifier = ''): string => {
-    const [steps, agents] = [Math.round(run.value(LARGEST)), numberOf(run, 'agents')];
-    const subject = agents === 1 ? 'one agent finishes' : `${agents} agents finish`;
-    return `${subject} ${steps === MAX_STEPS ? 'at least ' : qualifier}${count(steps, 'step')}`;
+const tasks = {
+  id: 'tasks',
+  arrivals: 'one',
+  steps: 12,
+  grows: true,
+  parallelShare: 0.8,
+  deadlineSeconds: 15,
+  difficulty: 0,
+  spread: 0,
+  tools: 1,
+};
+
+const hasFixedChain = ({ setting }: Pick<DesignResult, 'setting'>): boolean => Number(setting(CHAIN)) > 0;
+
+const contest: Contest = {
+  sides: [{ name: 'the fixed chain' }, { name: 'the growing chain' }],
+  onAxis: (at) => `With ${count(at, 'agent')}`,
+  onAssumption: (steps) => `With ${count(steps, 'fixed step')}`,
+};
+
+function wordChains(finding: Finding): Wording | undefined {
+  const { designs, winner, hasOtherSettings } = finding;
+  if (designs.length !== 2 || !hasFixedChain(designs[0]) || hasFixedChain(designs[1])) return undefined;
+  if (!winner) return wordContest(finding, contest);
+  const loser = designs[1 - designs.indexOf(winner)];
+  const nameChain = (design: DesignResult): Wording =>
+    named(design, hasFixedChain(design) ? 'fixed chain' : 'growing chain');
+  const idlesMore = !hasOtherSettings && loser.now.metric(IDLE) > winner.now.metric(IDLE);
+  const cause = idlesMore && say`, because the ${nameChain(loser)} keeps agents waiting longer`;
+  return say`The ${nameChain(winner)} allows larger tasks${cause}.${wordChange(finding, contest)}`;
+}
+
+function explainChains({ designs: [fixed, growing], at }: Finding): Evidence {
+  const [withFixed, withGrowing] = [fixed, growing].map(({ now }) => (now.metric(IDLE) / at).toFixed(1));
+  return {
+    phrase: say`Only one agent at a time can work on a chain. A ${named(fixed, 'fixed one')} leaves time for every new agent (Gustafson’s law), but a ${named(growing, 'growing one')} fills that time in the end (Amdahl’s law). Here an agent waits ${withFixed} s per task with the first, and ${withGrowing} s with the second.`,
+    metric: IDLE,
   };
-  const first = `by the deadline, ${describe(smallest)}`;
-  if (!team) return asSentence(first);
-  const gain = team.value(LARGEST) / smallest.value(LARGEST);
-  const growth = numberOf(team, 'agents') / numberOf(smallest, 'agents');
-  const fallsShort = gain < growth / 2 && team.value(LARGEST) < MAX_STEPS;
-  return asSentence(`${first}, and ${describe(team, fallsShort ? 'only ' : '')}`);
 }
 
 export const largerTasksExamples = defineExamples([
@@ -31,37 +56,44 @@ export const largerTasksExamples = defineExamples([
     title: 'Larger tasks for larger teams',
     question: 'How large a task can a team finish in time?',
     description:
-      'Tasks grow until one misses the deadline. A step takes a second, and telling the team is assumed to take a quarter more.',
+      'Some steps form a chain, which must be done in order. Its length is fixed, or it grows with the task.',
     summary:
-      'A larger team finishes a larger task, until the steps that must go in order fill the time. If all must, one agent wins.',
-    answer: { source: 'point', isUnordered: true, state: describeTeams },
-    suggestion: 'set Parallel steps to 0%.',
-    action: { set: { 'environment.parallelShare': 0 } },
-    nameRun: (setting) => count(Number(setting('agents')), 'agent'),
+      'If the steps that must go in order are fixed, the task can grow with the team. If they grow too, they soon fill the time.',
+    answer: { word: wordChains, why: explainChains, assumption: CHAIN, metrics: [IDLE] },
+    suggestion: 'lengthen the fixed chain to 10 steps.',
+    action: { set: { [CHAIN]: 10 } },
+    nameRun(setting, others) {
+      // A link of release 0.7 compares teams of different sizes.
+      const agents = Number(setting('agents'));
+      if (others.some((other) => other('agents') !== agents)) return count(agents, 'agent');
+      return hasFixedChain({ setting }) ? 'Fixed chain' : 'Growing chain';
+    },
+    runNotes: {
+      'Fixed chain': 'A larger task has only more parallel steps',
+      'Growing chain': 'A larger task has a longer chain too',
+    },
     mainFigure: LARGEST,
-    labels: { 'environment.parallelShare': 'Parallel steps', [LARGEST]: 'Largest task' },
-    sliderRanges: { agents: [2, 64], 'environment.deadlineSeconds': [5, 20] },
+    labels: {
+      [CHAIN]: 'Steps in the fixed chain',
+      [PARALLEL]: 'Parallel steps, if it grows',
+      [LARGEST]: 'Largest task',
+    },
+    // With more agents or a shorter chain, tasks would reach the 200 steps that can be generated.
+    sliderStops: {
+      agents: [1, 2, 4, 8, 12, 16, 20, 24],
+      [CHAIN]: [4, 5, 6, 7, 8, 9, 10],
+      [PARALLEL]: [0.5, 0.7, 0.8, 0.9, 0.95],
+    },
+    curveRanges: { [LARGEST]: [0, 200] },
     slidersReplayFrom: 0,
-    // The search for the largest task takes longer at other settings.
-    slidersResumeAt: 142,
     stillAt: 142,
     keywords:
       'task size, task complexity, scale up, Gustafson, Amdahl, critical path, serial steps, deadline, big huge job context window too long split up due parallel finish sooner project divide',
     scenario: {
-      agents: 64,
+      agents: 12,
       network: teamNetwork,
       population: { id: 'alike', skill: 1, memory: 1000 },
-      environment: {
-        id: 'tasks',
-        arrivals: 'one',
-        steps: 6,
-        grows: true,
-        parallelShare: 0.9,
-        deadlineSeconds: 15,
-        difficulty: 0,
-        spread: 0,
-        tools: 1,
-      },
+      environment: { ...tasks, chainSteps: 4 },
       // No step is done twice, and the fitted effects are off.
       architecture: {
         id: 'decentralized',
@@ -73,17 +105,17 @@ export const largerTasksExamples = defineExamples([
         testAlarms: 0,
       },
     },
-    label: '64 agents',
-    pinned: { '4 agents': { agents: 4 }, '1 agent': { agents: 1 } },
+    label: 'Fixed chain',
+    pinned: { 'Growing chain': { environment: tasks } },
     view: {
       main: 'environment',
       panel: 'Task in progress',
       charts: [LARGEST],
-      controls: ['environment.parallelShare', 'agents', 'environment.deadlineSeconds'],
-      scaling: { measure: LARGEST, from: 1, to: 64, steps: 7, seeds: 2, axes: 'linear' },
-      // By then, the two runs of the headline have finished their largest tasks.
-      start: 81,
-      pace: 1.5,
+      controls: ['agents', CHAIN, PARALLEL],
+      scaling: { measure: LARGEST, seeds: 2, axes: 'linear' },
+      // Both teams are about to begin 48 steps, the first task whose growing chain is too long.
+      start: 12,
+      pace: 2,
       duration: 240,
     },
   },

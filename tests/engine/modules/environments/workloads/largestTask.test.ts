@@ -10,7 +10,10 @@ import { openWorld } from '../../../../../src/engine/open.ts';
 const [{ document }] = largerTasksExamples;
 
 function largest(set: Record<string, Value>, commands: Command[] = []): number {
-  const world = openWorld(patched(document.scenario, { agents: 4, ...set }), commands);
+  const world = openWorld(
+    patched(document.scenario, { agents: 4, 'environment.chainSteps': 0, ...set }),
+    commands,
+  );
   world.advance(400);
   return metricValues(world)['environment.largest'];
 }
@@ -18,6 +21,11 @@ function largest(set: Record<string, Value>, commands: Command[] = []): number {
 // After a second of reading, 11 rounds of 1.25 s fit. The last merges the results, and the others do a step per agent.
 it.each([1, 12, 150])('finds 4 × 10 + 1 parallel steps from a first size of %i', (steps) => {
   expect(largest({ 'environment.parallelShare': 1, 'environment.steps': steps })).toBe(41);
+});
+
+// The chain's first step shares a round with the parallel steps.
+it.each([0, 0.5, 1])('keeps a fixed chain’s length, also with a parallel share of %d', (share) => {
+  expect(largest({ 'environment.chainSteps': 6, 'environment.parallelShare': share })).toBe(4 * 6 + 5);
 });
 
 it('follows a crash, and a restart', () => {
