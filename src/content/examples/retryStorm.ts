@@ -1,8 +1,15 @@
-import { formatShare } from '../../engine/contract/format.ts';
+import { formatNumber, formatShare } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
+import { type Contest, wordChange } from './contest.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { conclude, NOTABLE_FAILURES, numberOf } from './resultPhrases.ts';
+import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+
+const RECOVERED = 'environment.recovered';
+const CAPACITY = 'architecture.capacity';
+const BUDGET = 'architecture.retryBudget';
+const SPIKE = 'environment.spikeFactor';
+const RETRIED = 'architecture.retried';
 
 const retrying = {
   id: 'microservices',
@@ -11,41 +18,61 @@ const retrying = {
   failing: 0.05,
   timeoutSeconds: 1.5,
   retries: 3,
+  backoffSeconds: 0.1,
+  capacity: 20,
 };
 
-const MISSED = 'environment.missed';
-/** A system has recovered if it answers in time during these last seconds of the run. */
-const RECOVERY_SECONDS = 10;
+const contest: Contest = {
+  sides: [{ name: 'the system without a budget' }, { name: 'the budget' }],
+  onAxis: (at) => `With ${at} servers`,
+  onAssumption: (calls) => `With queues of ${calls} calls`,
+};
 
-/** The seeds in which a system is overloaded. Some calls fail at any load, so that needs timeouts too. */
-function countOverloads(run: Reading): number {
-  const timeouts = run.bySeed('rate:architecture.timeouts');
-  return run.bySeed(MISSED).filter((missed, seed) => missed >= NOTABLE_FAILURES && timeouts[seed] >= 1)
-    .length;
+type Settings = Pick<DesignResult, 'setting'>;
+
+/** An edit can give the first run a budget, or take that of the second. */
+const differInBudget = (runs: readonly Settings[]): boolean =>
+  runs.length === 2 && runs[0].setting(BUDGET) === 0 && Number(runs[1].setting(BUDGET)) > 0;
+
+function wordFrequency({ now: { mean } }: DesignResult): string {
+  if (mean === 0) return 'no run';
+  return mean === 100 ? 'every run' : `${Math.round(mean)}% of runs`;
 }
 
-function describeBudget(run: Reading): string {
-  const budget = formatShare(numberOf(run, 'architecture.retryBudget'), 2);
-  return `with ${budget === '0%' ? 'no' : `a ${budget}`} retry budget`;
+/** A run either recovers or collapses, so a split between the seeds is given as a frequency. */
+function wordOutcome([free, budgeted]: readonly DesignResult[]): Wording {
+  const [without, withBudget] = [free.now.mean, budgeted.now.mean];
+  if (without + withBudget === 0) return say`Neither system recovers from the spike`;
+  if (without + withBudget === 200) return say`Both systems recover from the spike`;
+  if (withBudget - without === 100) return say`Only the system with a ${named(budgeted, 'budget')} recovers`;
+  return say`The overload ends in ${wordFrequency(budgeted)} ${named(budgeted, 'with a budget')}, and in ${wordFrequency(free)} ${named(free, 'without')}`;
 }
 
-function describeRecovery(...runs: Reading[]): string | undefined {
-  const [own, other] = runs.map((run) =>
-    run.during(Math.max(0, run.duration - RECOVERY_SECONDS), run.duration),
+function wordRecovery(finding: Finding): Wording | undefined {
+  const { designs, winner, hasOtherSettings } = finding;
+  if (!differInBudget(designs)) return undefined;
+  const [free, budgeted] = designs;
+  const isStorm =
+    winner === budgeted && !hasOtherSettings && free.now.metric(RETRIED) > 2 * budgeted.now.metric(RETRIED);
+  const cause = isStorm && say`, because ${named(free, 'unchecked retries')} keep refilling the queues`;
+  return say`${wordOutcome(designs)}${cause}.${wordChange(finding, contest)}`;
+}
+
+function explainRetries({ designs: [free, budgeted], at }: Finding): Evidence {
+  const [without, withBudget] = [free, budgeted].map(({ now }) =>
+    formatNumber(Math.round(now.metric(RETRIED))),
   );
-  if (!own.has(MISSED) || !other.has(MISSED)) return undefined;
-  const seeds = own.bySeed(MISSED).length;
-  const overloads = [own, other].map(countOverloads);
-  // A run either collapses or recovers, so a mean over both kinds describes none of them.
-  if (overloads.some((count) => count > 0 && count < seeds))
-    return `The overload lasts in ${overloads[0]} of ${seeds} runs ${describeBudget(own)}, and in ${overloads[1] || 'none'} ${describeBudget(other)}.`;
-  // The runs differ only in their retries, so these are the cause if just one recovers.
-  const verdicts = ['Both systems recover', 'Retries outlast the spike', 'Neither recovers'];
-  const isBudgetDecisive = overloads[0] > overloads[1] && own.setting('architecture.retryBudget') === 0;
-  const facts = isBudgetDecisive
-    ? 'the system stays overloaded without a retry budget, and recovers with one'
-    : `${own.text(MISSED)} of the last requests fail or are late, or ${other.text(MISSED)} ${describeBudget(other)}`;
-  return conclude(own, MISSED, verdicts[overloads.filter((count) => count > 0).length], facts);
+  return {
+    phrase: say`A call that waits too long is sent again, which adds work just when there is too much. A budget caps the share of retries. On ${at} servers, a run has ${without} retries ${named(free, 'without one')}, and ${withBudget} ${named(budgeted, 'with one')}.`,
+    metric: RETRIED,
+  };
+}
+
+function describeRun(...runs: Reading[]): string | undefined {
+  if (!differInBudget(runs)) return undefined;
+  const [without, withBudget] = runs.map((run) => run.value(RECOVERED) > 0);
+  if (without === withBudget) return without ? 'Both systems recover.' : 'Neither system recovers.';
+  return `Only the system ${withBudget ? 'with' : 'without'} a budget recovers.`;
 }
 
 export const retryStormExamples: Example[] = defineExamples([
@@ -55,20 +82,27 @@ export const retryStormExamples: Example[] = defineExamples([
     title: 'Retry storm',
     question: 'Why does an overload outlast its cause?',
     description:
-      'Traffic spikes briefly, and calls that time out may be sent again. One system limits these retries to a budget.',
-    summary: 'A two-second traffic spike ends, but retries keep the services overloaded.',
-    answer: { seeds: 3, state: describeRecovery },
-    suggestion: 'lower Retries to 1.',
-    action: { set: { 'architecture.retries': 1 }, from: 8 },
-    sliderRanges: {
-      'environment.rate': [4, 20],
-      'environment.spikeFactor': [1.5, 20],
-      'architecture.retries': [0, 8],
-      'architecture.retryBudget': [0, 2],
+      'Traffic spikes for two seconds. A call that waits too long is sent again, but the old one stays in the queue.',
+    summary:
+      'A brief spike ends, but retries keep the services overloaded, unless a budget or short queues hold them back.',
+    answer: {
+      word: wordRecovery,
+      why: explainRetries,
+      assumption: CAPACITY,
+      metrics: [RETRIED],
+      inThisRun: describeRun,
     },
-    labels: { 'goodput-after-spike': 'Answers in time after the spike' },
+    suggestion: 'shorten the queues to 3 calls.',
+    action: { set: { [CAPACITY]: 3 }, from: 8 },
+    sliderStops: {
+      agents: [6, 9, 12, 18, 24, 30, 36],
+      [CAPACITY]: [3, 5, 7, 10, 20],
+      [SPIKE]: [2, 3, 4, 6, 10],
+    },
+    curveRanges: { [RECOVERED]: [0, 100] },
+    labels: { agents: 'Servers', [CAPACITY]: 'Longest queue', [RECOVERED]: 'Runs that recover' },
     nameRun(setting) {
-      const budget = formatShare(Number(setting('architecture.retryBudget')), 2);
+      const budget = formatShare(Number(setting(BUDGET)), 2);
       return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;
     },
     stillAt: 30,
@@ -95,14 +129,10 @@ export const retryStormExamples: Example[] = defineExamples([
       panel: 'Retry loop',
       charts: ['environment.missed', 'rate:architecture.retried'],
       events: ['spike'],
-      controls: [
-        'environment.rate',
-        'environment.spikeFactor',
-        'architecture.retries',
-        'architecture.retryBudget',
-      ],
-      // The system with a budget has begun to recover.
-      start: 25,
+      controls: ['agents', CAPACITY, SPIKE],
+      scaling: { measure: RECOVERED, seconds: 38, seeds: 10, axes: 'linear' },
+      // The spike begins at 10 s.
+      start: 8,
       pace: 2,
       duration: 60,
     },

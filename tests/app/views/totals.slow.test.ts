@@ -89,7 +89,7 @@ describe('the backlog of a retry storm', () => {
   });
 
   it('sets apart the calls that were queued under the old settings', () => {
-    const budget: Command = { time: 24, do: 'set', path: 'architecture.retryBudget', value: 0.1 };
+    const budget: Command = { time: 24.9, do: 'set', path: 'architecture.retryBudget', value: 0.1 };
     expect(countParts(25)['Backlog from before your change']).toBe(0);
     expect(countParts(25, [budget])['Backlog from before your change']).toBeGreaterThan(0.8);
   });

@@ -2,6 +2,19 @@ import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
 const views = ['environment', 'charts'] as const;
+/** The workload's own measure, in place of the example's. */
+const scaling = { tile: true };
+/** Unlike the example, these steps retry at once and have no limit on their queues. */
+const unprotected = {
+  architecture: {
+    id: 'microservices',
+    services: 3,
+    routing: 'shortest',
+    failing: 0.05,
+    timeoutSeconds: 1.5,
+    retries: 3,
+  },
+};
 
 export const services: BuiltInLesson = {
   id: 'microservices',
@@ -100,11 +113,12 @@ export const services: BuiltInLesson = {
         title: 'A two-second spike',
         text: 'Twelve machines carry their load easily. Calls that fail or time out are retried up to three times. At 10 s, traffic rises sixfold for two seconds.',
         ...fromExample('retry-storm', {
+          changes: unprotected,
           label: '3 retries',
           pinned: { 'No retries': { architecture: { retries: 0 } } },
           views,
           controls: ['environment.spikeFactor'],
-          view: { time: 8, pace: 3, charts: ['environment.availability'] },
+          view: { scaling, time: 8, pace: 3, charts: ['environment.availability'] },
         }),
         prediction: {
           prompt: 'When does the system recover?',
@@ -120,10 +134,18 @@ export const services: BuiltInLesson = {
         title: 'Survive the spike',
         text: 'Meet both goals when the spike returns. “Retry budget” caps the share of retries, and a queue at its “Queue capacity” refuses calls.',
         ...fromExample('retry-storm', {
+          changes: unprotected,
           pinned: {},
           views,
           controls: ['architecture.retries', 'architecture.retryBudget', 'architecture.capacity'],
-          view: { panel: 'Queues', start: 12, pace: 3, charts: ['environment.availability'], window: 0 },
+          view: {
+            scaling,
+            panel: 'Queues',
+            start: 12,
+            pace: 3,
+            charts: ['environment.availability'],
+            window: 0,
+          },
         }),
         challenge: {
           seconds: 60,

@@ -1,21 +1,24 @@
 import { expect, it } from 'vitest';
 import { patched } from '../../../../../src/analysis/studies/patched.ts';
 import { hotServiceExamples } from '../../../../../src/content/examples/hotService.ts';
+import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 
 const [{ document }] = hotServiceExamples;
+
+function findScene(world: World) {
+  const scenes = world.layers.flatMap(
+    ({ module, state, host, values }) => module.scenes?.(state, host, values, 0) ?? [],
+  );
+  return scenes.filter((scene) => scene.kind === 'plot').filter(({ label }) => label === 'Memory')[0];
+}
 
 function readScene(agents: number, machineMemory: number, crashed: number[] = []) {
   const set = { agents, 'architecture.machineMemory': machineMemory, 'architecture.autoscale': false };
   const commands = crashed.map((agent) => ({ do: 'crash', agent, time: 0.1 }) as const);
   const world = openWorld(patched(document.pinned[0].scenario, set), commands);
   world.advance(0.2);
-  const scenes = world.layers.flatMap(
-    ({ module, state, host, values }) => module.scenes?.(state, host, values, 0) ?? [],
-  );
-  const [{ points, landmarks }] = scenes
-    .filter((scene) => scene.kind === 'plot')
-    .filter(({ label }) => label === 'Memory');
+  const { points, landmarks } = findScene(world);
   const count = (name: string): number => points.filter((point) => point.name === name).length;
   const callout = [landmarks?.[0].text, landmarks?.[0].note].join(' ').trim();
   return { copies: count('A copy of Inventory'), blocked: count('Cannot start'), callout };
@@ -44,4 +47,14 @@ it.each([
   [16, [3], 14, 'Only 14 of 32 workers can start because Inventory fills the memory'],
 ])('with %d GB, counts no worker on the crashed machines %j', (machineMemory, crashed, copies, callout) => {
   expect(readScene(8, machineMemory, crashed)).toEqual({ copies, blocked: 32 - copies, callout });
+});
+
+it('shows the workers of new copies as starting once the traffic has risen', () => {
+  const world = openWorld(document.scenario);
+  const countStarting = (time: number): number => {
+    world.advance(time);
+    return findScene(world).points.filter(({ name }) => name === 'Starting').length;
+  };
+  expect(countStarting(1)).toBe(0);
+  expect(countStarting(12.5)).toBeGreaterThan(0);
 });
