@@ -177,6 +177,8 @@ function traceFormula(
 ): FormulaLine | undefined {
   const formulas = grid.map((point) => findFormula(point, kind, measureId));
   const y = formulas.map((formula, i) => formula?.at(grid[i].agents) ?? Number.NaN);
+  // A formula for one special value, such as a perfect checker, says nothing about the rest of the axis.
+  if (grid.length > 1 && formulas.filter(Boolean).length === 1) return undefined;
   const label = formulas[y.findLastIndex(Number.isFinite)]?.label;
   return label === undefined ? undefined : { label, x: grid.map(({ at }) => at), y };
 }
