@@ -33,7 +33,7 @@ import './stage.css';
 
 const EXPORT_WIDTH = 960;
 /** Below this width, the task's outcome goes under its name. */
-const MIN_TITLE_WIDTH = 620;
+const MIN_TITLE_WIDTH = 480;
 /** From these heights, a row's figures have room for larger type, and for a bar of cost. */
 const [MEDIUM_ROW, TALL_ROW] = [108, 160];
 
