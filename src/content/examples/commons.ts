@@ -1,12 +1,13 @@
 import { formatRounded, formatShare } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
-import { conclude, count, findTop, numberOf, relationOf, unlessMissing } from './resultPhrases.ts';
+import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count, numberOf } from './resultPhrases.ts';
 
-const CATCH = 'environment.total';
+const CATCH = 'environment.yield';
+const AT_SEA = 'environment.crowd';
+const HARM = 'environment.crowding';
 const FEE = 'environment.fee';
-/** A curve still rises at its end if its last step multiplies the catch by more than this. */
-const STILL_RISING = 1.02;
 
 const sea = {
   id: 'bandit',
@@ -17,42 +18,54 @@ const sea = {
   crowding: 0.08,
 };
 
+const feeOf = ({ setting }: DesignResult): number => Number(setting(FEE));
+
 function describeFee(fee: number): string {
   if (fee === 0) return 'nobody pays';
   return `each pays for ${fee === 1 ? '' : `${formatShare(fee)} of `}its harm`;
 }
 
-/** How far more boats help, by the run's curve. */
-function describeTop(run: Reading): string | undefined {
-  const top = findTop(run, CATCH);
-  if (!top) return undefined;
-  const [before, last] = (run.curve?.points ?? []).slice(-2).map((point) => point.run.value(CATCH));
-  if (top.to < top.last) return `Only up to about ${count((top.from + top.to) / 2, 'boat')}`;
-  return last > STILL_RISING * before
-    ? `Yes, up to at least ${top.last} boats`
-    : `Only up to about ${count(top.from, 'boat')}`;
-}
-
-const formatCatch = (run: Reading): string => `${formatRounded(run.value(CATCH), 1)}\u00a0tonnes`;
-
-function describeCatch(own: Reading, other: Reading): string {
-  const boats = numberOf(own, 'agents');
-  const isSame = relationOf(CATCH, own, other) === 'tied' || formatCatch(own) === formatCatch(other);
-  if (!isSame && numberOf(own, FEE) === 0 && own.value(CATCH) < other.value(CATCH) / 2) {
-    const remedy = `If ${describeFee(numberOf(other, FEE))}, it catches ${formatCatch(other)}`;
-    return conclude(
-      own,
-      CATCH,
-      'No',
-      `a fleet of ${boats} catches only ${formatCatch(own)} a day. ${remedy}`,
+function wordCatch({ designs, winner, isTie, at, hasOtherSettings }: Finding): Wording | undefined {
+  const [selfish, paying] = designs.toSorted((a, b) => feeOf(a) - feeOf(b));
+  if (hasOtherSettings || winner === selfish) return undefined;
+  const isFree = feeOf(selfish) === 0;
+  const fee = named(paying, isFree ? 'a fee' : 'the full fee');
+  if (winner) {
+    if (paying.now.metric(AT_SEA) >= selfish.now.metric(AT_SEA)) return undefined;
+    const { peak } = selfish;
+    const loss =
+      peak && peak.at < at ? `Beyond ${count(peak.at, 'boat')} the catch falls` : 'The fleet overfishes';
+    const cause = named(
+      selfish,
+      isFree ? 'each boat ignores its harm' : 'each boat pays for only part of its harm',
     );
+    return say`${loss}, because ${cause} to the rest. With ${fee} for that harm, the extra boats stay in port.`;
   }
-  const rival = isSame
-    ? 'whatever the fee'
-    : `or ${formatCatch(other)} if ${describeFee(numberOf(other, FEE))}`;
-  const facts = `${boats === 1 ? 'one boat' : `a fleet of ${boats}`} catches ${formatCatch(own)}, ${rival}`;
-  return conclude(own, CATCH, describeTop(own), facts);
+  // Exploration alone keeps a few boats in port.
+  const hasRoom = paying.now.metric(AT_SEA) > 0.9 * at;
+  const fleet = hasRoom ? `There is room for ${count(at, 'boat')}` : `Some of the ${at} boats stay in port`;
+  if (feeOf(selfish) === feeOf(paying))
+    return say`${fleet}. Both fleets pay for their harm, so they catch the same.`;
+  const lead = paying.points.find((point) => point.at > at && paying.beats(selfish, point.at));
+  const overfishing =
+    lead && say` With ${lead.at} boats, ${named(selfish, 'a fleet without it')} overfishes.`;
+  const effect = isTie ? 'changes the catch little' : 'makes no clear difference';
+  return say`${hasRoom ? `${fleet}, so` : `With ${count(at, 'boat')},`} ${fee} ${effect}.${overfishing}`;
 }
+
+function explainCrowd({ designs, at }: Finding): Evidence {
+  const [first, second] = designs.map(
+    (design) =>
+      say`${formatRounded(design.now.metric(AT_SEA), 1)} if ${named(design, describeFee(feeOf(design)))}`,
+  );
+  return {
+    phrase: say`A boat goes out as long as its own trip pays, whatever that costs the rest. Of ${count(at, 'boat')}, the number at sea on an average day is ${first}, and ${second}.`,
+    metric: AT_SEA,
+  };
+}
+
+const describeCatch = (run: Reading): string =>
+  `${formatRounded(run.value(CATCH), 1)}\u00a0tonnes a day if ${describeFee(numberOf(run, FEE))}`;
 
 export const commonsExamples = defineExamples([
   {
@@ -61,23 +74,36 @@ export const commonsExamples = defineExamples([
     title: 'The tragedy of the commons',
     question: 'Do more boats catch more fish?',
     description:
-      'Each boat learns whether fishing pays. Alone it catches a tonne a day. Every other boat lowers that.',
+      'Each boat learns whether fishing pays. Alone it catches a tonne a day, and every other boat at sea lowers that.',
     summary:
       'Selfish boats go out until fishing hardly pays. A fee equal to the harm that each does keeps the catch at its best.',
-    answer: { source: 'curve', state: unlessMissing(CATCH, 'The boats do not fish', describeCatch) },
-    suggestion: 'lower Boats to 6.',
-    action: { set: { agents: 6 } },
+    answer: {
+      word: wordCatch,
+      why: explainCrowd,
+      assumption: HARM,
+      metrics: [AT_SEA],
+      inThisRun: (own, other) => `The fleet catches ${describeCatch(own)}, and ${describeCatch(other)}.`,
+    },
+    suggestion: 'lower Boats to 7.',
+    action: { set: { agents: 7 } },
     nameRun(setting) {
       const fee = Number(setting(FEE));
       return fee === 0 ? 'Each for itself' : `Pay for ${fee === 1 ? '' : `${formatShare(fee)} of `}the harm`;
     },
     labels: {
       agents: 'Boats',
-      'environment.crowding': 'Harm to each other boat',
+      [HARM]: 'Harm to each other boat',
       [FEE]: 'Share of harm paid',
       [CATCH]: 'Tonnes caught per day',
+      [AT_SEA]: 'Boats at sea',
+      'environment.total': 'Profit per day',
     },
-    sliderRanges: { agents: [1, 36], 'environment.crowding': [0, 0.2] },
+    sliderStops: {
+      agents: [1, 4, 7, 10, 13, 16, 20, 24, 28],
+      [HARM]: [0.02, 0.04, 0.06, 0.08, 0.12, 0.16],
+      [FEE]: [0, 0.25, 0.5, 0.75, 1],
+    },
+    curveRanges: { [CATCH]: [0, 8] },
     stillAt: 10,
     keywords:
       'competition, shared resource, congestion, overfishing, externality, Pigouvian tax, price of anarchy, tragedy of the commons selfish greedy overuse shared resource grab hog fight compete jam',
@@ -94,8 +120,8 @@ export const commonsExamples = defineExamples([
       main: 'environment',
       panel: 'Boats',
       charts: [CATCH],
-      controls: ['agents', 'environment.crowding', FEE],
-      scaling: { measure: CATCH, from: 1, to: 24, steps: 12, spacing: 'linear', seeds: 4, axes: 'linear' },
+      controls: ['agents', HARM, FEE],
+      scaling: { measure: CATCH, seeds: 4, axes: 'linear' },
       window: 0,
       start: 2,
       pace: 0.4,

@@ -15,6 +15,7 @@ import {
   unlessMissing,
   YES_IF_LOWER,
 } from './resultPhrases.ts';
+import { stragglerExamples } from './trainingStragglers.ts';
 
 const cliffLearning = { alpha: 0.4, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
 const banditSteps = { roundSeconds: 0.1 };
@@ -27,9 +28,8 @@ const hunting = {
   temperature: 0.1,
   roundSeconds: 0.1,
 };
-const parameterServer = { id: 'parameter-server', rate: 0.01, stepSeconds: 0.1, unsteadiness: 0.05 };
 
-export const classicLearningExamples: Example[] = defineExamples([
+const textbookExamples = defineExamples([
   {
     id: 'cliff',
     listing: { chapter: 'learning', more: 2, lesson: 'learning' },
@@ -276,49 +276,6 @@ export const classicLearningExamples: Example[] = defineExamples([
       duration: 900,
     },
   },
-  {
-    id: 'training-stragglers',
-    listing: { chapter: 'heterogeneity', card: 2, lesson: 'learning' },
-    title: 'Stragglers in distributed training',
-    question: 'What does a slow worker cost in training?',
-    description:
-      'A synchronous round waits for slow workers, not crashed ones. Asynchronous updates go on, but use an older model.',
-    summary: 'One slow worker holds up a synchronous round. Asynchronous updates go on, but are stale.',
-    answer: {
-      source: 'point',
-      state: (...runs) =>
-        contrast(
-          'learner.efficiency',
-          runs[0].setting('faults.0.times') === 1 ? {} : { behind: 'It stalls everyone' },
-          ([waiting, notWaiting]) =>
-            `training runs at ${waiting} of full speed if all wait, and at ${notWaiting} if they do not`,
-        )(...runs),
-    },
-    suggestion: 'lower Slowdown factor to 1.',
-    action: { set: { 'faults.0.times': 1 } },
-    labels: { agents: 'Workers', 'learner.efficiency': 'Training speed', efficiency: 'Training speed' },
-    sliderRanges: { agents: [3, 64], 'faults.0.times': [1, 20], 'faults.0.betweenSeconds': [2, 60] },
-    keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
-    scenario: {
-      agents: 8,
-      topology: { id: 'star' },
-      network: { id: 'constant', meanSeconds: 0.01 },
-      protocol: { id: 'broadcast' },
-      environment: { id: 'dataset', source: 'line', noise: 0.5, model: 'linear', batch: 0 },
-      learner: { ...parameterServer, pace: 'together' },
-      faults: [{ id: 'slow', times: 5, each: true, betweenSeconds: 10, lastsSeconds: 1.5 }],
-    },
-    label: 'Synchronous training',
-    pinned: { 'Asynchronous training': { learner: { ...parameterServer, pace: 'asynchronous' } } },
-    view: {
-      main: 'environment',
-      charts: ['learner.efficiency', 'learner.staleness'],
-      controls: ['agents', 'faults.0.times', 'faults.0.betweenSeconds', 'learner.pace'],
-      window: 10,
-      pace: 1.5,
-      duration: 60,
-      // By then the window and the timeline cover several slowdowns.
-      start: 20,
-    },
-  },
 ]);
+
+export const classicLearningExamples: Example[] = [...textbookExamples, ...stragglerExamples];

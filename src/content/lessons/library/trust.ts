@@ -16,6 +16,7 @@ const skillView = {
 /** More steps than workers, and tests that allow retries, so that the way of assigning them has limits. */
 const busyTeam = (giving: string) => ({
   environment: taskStream,
+  population: { id: 'specialists', kinds: 4 },
   architecture: { id: 'centralized', giving },
 });
 
@@ -114,7 +115,7 @@ export const trust: BuiltInLesson = {
       },
       {
         title: 'Different honesty',
-        text: 'Ten agents vote on answers. Two are dishonest, and agree on wrong ones. Honest agents make mistakes too. The team does not know who is which, but keeps a trust score for each, which starts at 0.5.',
+        text: 'Ten agents vote on answers. Two are dishonest, and agree on wrong ones. Honest agents make mistakes too. An answer key grades each result, and moves its author’s trust score, which starts at 0.5.',
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.2 } },
           views: ['environment', 'network'],
@@ -136,7 +137,7 @@ export const trust: BuiltInLesson = {
         title: 'How suspicious should you be?',
         text: 'Now four agents in ten are dishonest. Set “Trust threshold”, a percentage of the mean score, to quarantine them without shutting out much good work.',
         ...fromExample('trust', {
-          changes: { remedies: [{ id: 'quarantine', below: 0.05 }] },
+          changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
           views,
           controls: ['remedies.0.below', 'remedies.0.tasks'],
           view: {

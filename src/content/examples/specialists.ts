@@ -1,0 +1,113 @@
+import { formatShare } from '../../engine/contract/format.ts';
+import { wordContest } from './contest.ts';
+import { defineExamples } from './define.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { taskStream, teamNetwork } from './teamSettings.ts';
+
+const SOLVED = 'environment.allRight';
+const PARTS_RIGHT = 'environment.stepsRight';
+const MISROUTING = 'architecture.misrouting';
+const OWN_SKILL = 'population.own';
+
+/** `own` and `foreign` are the skill inside and outside an agent's specialty. */
+const specialists = { id: 'specialists', kinds: 4, own: 0.95, foreign: 0.5 };
+const generalists = { ...specialists, generalists: 1, own: 0.75, foreign: 0.75 };
+
+function wordTeams(finding: Finding): Wording {
+  const { designs, at, hasOtherSettings, turn } = finding;
+  const [narrow, broad] = designs;
+  const lead = narrow.now.metric(PARTS_RIGHT) - broad.now.metric(PARTS_RIGHT);
+  const isBetterInSpecialty = Number(narrow.setting(OWN_SKILL)) > generalists.own;
+  const hasCause = !hasOtherSettings && isBetterInSpecialty;
+  // The orchestrator does no parts.
+  const mismatch =
+    at - 1 < specialists.kinds
+      ? 'so few specialists cannot cover four skills'
+      : 'too many parts reach the wrong specialist';
+  // Where routing can reverse the lead, that matters more than the size of the team.
+  const change = turn?.winner ? undefined : finding.change;
+  return wordContest(
+    { ...finding, change },
+    {
+      sides: [
+        {
+          name: 'specialists',
+          isPlural: true,
+          cause: hasCause && lead > 0 && 'most parts reach an expert in them',
+        },
+        { name: 'generalists', isPlural: true, cause: hasCause && lead < 0 && mismatch },
+      ],
+      onAxis: (agents) => `With ${agents} agents`,
+      onAssumption: (share) => `With ${share === 0 ? 'no' : formatShare(share)} routing errors`,
+    },
+  );
+}
+
+function explainParts({ designs: [narrow, broad] }: Finding): Evidence {
+  const [ofNarrow, ofBroad] = [narrow, broad].map(({ now }) => Math.round(now.metric(PARTS_RIGHT)));
+  const skill = `${narrow.setting(OWN_SKILL)} in its specialty and ${specialists.foreign} outside it`;
+  return {
+    phrase: say`A specialist has a skill of ${skill}, and a generalist ${generalists.own} throughout. A part goes astray after a routing error, or if no expert in it is free. So ${named(narrow, 'specialists')} get ${ofNarrow}% of parts right, and ${named(broad, 'generalists')} ${ofBroad}%.`,
+    metric: PARTS_RIGHT,
+  };
+}
+
+export const specialistExamples = defineExamples([
+  {
+    id: 'specialists',
+    listing: { chapter: 'heterogeneity', card: 1, lesson: 'trust' },
+    title: 'Specialists and generalists',
+    question: 'Do specialists beat generalists?',
+    description:
+      'Every part must be right, and each needs one skill, shown as a letter. The orchestrator may misjudge which.',
+    summary:
+      'Specialists win if each part reaches the right one. In a small team, or with poor routing, generalists win.',
+    answer: {
+      word: wordTeams,
+      why: explainParts,
+      assumption: MISROUTING,
+      metrics: [PARTS_RIGHT],
+      inThisRun: (first, second) =>
+        `Specialists solve ${first.text(SOLVED)} of the tasks, and generalists ${second.text(SOLVED)}.`,
+    },
+    suggestion: 'raise Routing errors to 50%.',
+    action: { set: { [MISROUTING]: 0.5 } },
+    runNotes: { Specialists: 'each excels at one skill', Generalists: 'each is even in all four' },
+    labels: { [SOLVED]: 'Tasks solved', success: 'Tasks solved', [PARTS_RIGHT]: 'Parts right' },
+    sliderStops: {
+      agents: [2, 3, 5, 7, 9, 13, 17],
+      [MISROUTING]: [0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5],
+      [OWN_SKILL]: [0.8, 0.85, 0.9, 0.95, 1],
+    },
+    curveRanges: { success: [0, 100] },
+    keywords: 'capability heterogeneity, task allocation, routing, division of labour',
+    scenario: {
+      agents: 9,
+      network: teamNetwork,
+      environment: { ...taskStream, shape: 'apart', steps: 4, difficulty: 0.45, spread: 0.1 },
+      population: specialists,
+      // One unchecked attempt per step, so that the results show each worker's own skill.
+      architecture: {
+        id: 'centralized',
+        tests: false,
+        tries: 'once',
+        budget: 100,
+        giving: 'skill',
+        misrouting: 0.05,
+      },
+    },
+    label: 'Specialists',
+    pinned: { Generalists: { population: generalists } },
+    view: {
+      main: 'stage',
+      scaling: { seeds: 12, axes: 'linear' },
+      colour: 'field',
+      charts: [SOLVED],
+      controls: [MISROUTING, 'agents', OWN_SKILL],
+      pace: 10,
+      duration: 1200,
+      start: 300,
+      window: 0,
+    },
+  },
+]);
