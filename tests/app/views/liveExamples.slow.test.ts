@@ -35,7 +35,6 @@ const WITHOUT_TRAVEL: Record<string, string> = {
   'llm-relay': 'A table of items, in which an arrow marks the one on its way.',
   manufacturing: 'A Gantt chart of the machines.',
   'training-stragglers': 'A Gantt chart of the workers.',
-  'hot-service': 'The machines’ workers and memory.',
   'how-far': 'Each line from the lock’s holder is an update.',
   'larger-tasks': 'The steps of a task, beside a team that is too dense for messages.',
   'majority-vote': 'A table of past votes.',
