@@ -44,9 +44,11 @@ it.each([
 );
 
 it('keeps an example’s description after a crash in a run that a slider has renamed', () => {
-  const { document, description } = findExample('larger-tasks');
-  const commands = [{ do: 'crash', agent: 9, time: 1 }] as const;
-  expect(headingOf(catalog, { ...tweak(document, 'agents', 23), commands }).description).toBe(description);
+  const { document, description } = findExample('doctors');
+  const commands = [{ do: 'crash', agent: 3, time: 1 }] as const;
+  expect(headingOf(catalog, { ...tweak(document, 'environment.readers', 3), commands }).description).toBe(
+    description,
+  );
 });
 
 it('keeps the charts that a scenario has, or else takes those of its environment', () => {

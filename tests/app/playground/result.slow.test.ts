@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { patched } from '../../../src/analysis/studies/patched.ts';
 import { statePlayhead } from '../../../src/app/playground/result/store/sentence.ts';
 import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
 import { blankDocument } from '../../../src/app/playground/store/document/presentation.ts';
@@ -57,19 +58,22 @@ describe('the sentence after a crash', () => {
     expect(stateAt(crash('gossip', 5, [7]), 10)).toMatch(/“Gossip” still leads: 100% against \d\d%\.$/);
   });
 
-  it('does not say that a run still leads once the leader has fallen behind it', () => {
+  /** A team with a growing chain, in which an agent crashes, beside teams of four and of one. */
+  function crashInTeam(agents: number, time: number): PlaygroundDocument {
     const { document } = findExample('larger-tasks');
-    const commands = [{ time: 150, do: 'crash', agent: 1 } as const];
-    const scenario = { ...document.scenario, agents: 23 };
-    expect(stateAt({ ...document, scenario, commands }, 156)).toMatch(
-      /^After the crash, “23 agents” is measured again: /,
-    );
+    const [growing] = document.pinned;
+    const scenarioOf = (size: number) =>
+      patched(growing.scenario, { agents: size, 'environment.steps': 6, 'environment.parallelShare': 0.9 });
+    const pinned = [4, 1].map((size) => ({ ...growing, label: undefined, scenario: scenarioOf(size) }));
+    return { ...document, scenario: scenarioOf(agents), commands: [{ time, do: 'crash', agent: 1 }], pinned };
+  }
+
+  it('does not say that a run still leads once the leader has fallen behind it', () => {
+    expect(stateAt(crashInTeam(23, 150), 156)).toMatch(/^After the crash, “23 agents” is measured again: /);
   });
 
   it('does not take the bound of a search that has started again for its result', () => {
-    const crashed = crash('larger-tasks', 81.5, [1]);
-    const { pinned } = findExample('larger-tasks').document;
-    const document = { ...crashed, pinned, scenario: { ...crashed.scenario, agents: 8 } };
+    const document = crashInTeam(8, 81.5);
     const sentences = [100, 115, 130, 145, 160, 175, 240].map((time) => stateAt(document, time));
     expect(sentences.join()).toMatch(/“8 agents” is measured again: at least \d+\ssteps, against 48\ssteps/);
     expect(sentences.join()).not.toContain('worsened');

@@ -90,7 +90,7 @@ describe.each(cards)('the finding of $id', ({ id }) => {
 });
 
 it('blames sending to everyone only if neighbours do better', async () => {
-  expect((await open('hidden-picture')).headline).toContain('sending to everyone takes too long');
+  expect((await open('hidden-picture')).headline).toContain('a sending limit slows sharing with everyone');
   const allCollapse = await open('hidden-picture', (designs) => designs.map(() => designs[1]));
   expect(allCollapse.headline).toContain('only part of the picture');
   expect(allCollapse.headline).not.toMatch(/because|sending/);

@@ -48,7 +48,7 @@ it.each<[Record<string, Value>, string]>([
   [{ ...reconnected, agents: 16 }, 'few clues to spare'],
   [{ 'faults.3.enabled': true }, 'break the paths'],
   [{ 'faults.3.enabled': true, agents: 16 }, 'break the paths'],
-  [{ 'topology.links': 'all', agents: 17 }, 'sending so many'],
+  [{ 'topology.links': 'all', agents: 17 }, 'only 6 kB a second'],
   [{ ...liars, 'faults.1.liars': 0 }, 'pool their clues'],
   [{ ...reconnected, 'topology.links': 'all', agents: 16 }, 'few clues to spare'],
 ])('with %o, the start page says "%s"', async (settings, phrase) => {

@@ -32,8 +32,8 @@ it.each([
 
 it.each<[string, string, Value, RegExp]>([
   ['raft', 'network.meanSeconds', 0.13, /^Elections keep timing out/],
-  ['retry-storm', 'environment.spikeFactor', 2.6, /lasts in 1 of 3 runs with no retry budget, and in none/],
-  ['retry-storm', 'environment.spikeFactor', 6, /^Retries outlast the spike: the system stays overloaded/],
+  ['retry-storm', 'environment.spikeFactor', 2.6, /every run with a budget, and in \d0% of runs without/],
+  ['retry-storm', 'environment.spikeFactor', 6, /^Only the system with a budget recovers/],
   ['retry-storm', 'environment.spikeFactor', 1.5, /^Both systems recover/],
   ['plumtree', 'network.loss', 0.3, /^Lost packets break the tree/],
   ['quorums', 'network.loss', 0.95, /^Reads do not finish in either run/],

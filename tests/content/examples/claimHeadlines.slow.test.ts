@@ -7,15 +7,9 @@ import { findExample, tweak } from '../../app/playground/tweaks.ts';
 it.each<[string, string, Value, RegExp]>([
   ['changing-picture', 'environment.changeSeconds', 5, /^Only partly/],
   ['changing-picture', 'agents', 1, /^Sharing does not help/],
-  ['hot-service', 'architecture.machineMemory', 32, /^The monolith wins, now that all its workers fit/],
+  ['hot-service', 'architecture.machineMemory', 32, /^The monolith wins, because all its workers fit/],
   ['hot-service', 'agents', 3, /^Neither design copes/],
-  [
-    'larger-tasks',
-    'environment.parallelShare',
-    0,
-    /^By the deadline, one agent finishes 14 steps, and 64 agents finish only 11 steps/,
-  ],
-  ['larger-tasks', 'environment.parallelShare', 1, /64 agents finish at least 200 steps\.$/],
+  ['larger-tasks', 'environment.chainSteps', 10, /^The growing chain allows larger tasks/],
   ['commons', 'agents', 6, /a fleet of 6 catches 3\.6\stonnes, whatever the fee\.$/],
   ['commons', 'environment.crowding', 0, /^Yes, up to at least 24 boats/],
   ['commons', 'environment.fee', 0.5, /^Only up to about \d+ boats/],

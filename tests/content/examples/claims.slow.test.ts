@@ -34,15 +34,11 @@ const claims: Record<string, (read: ReadMetric) => Record<string, boolean>> = {
     };
   },
   'larger-tasks'(read) {
-    const sizes = (parallelShare: number): string =>
-      [1, 4, 64]
-        .map((agents) =>
-          read('environment.largest', { set: { agents, 'environment.parallelShare': parallelShare } }),
-        )
-        .join();
+    const sizes = (pinned?: string): string =>
+      [1, 12, 24].map((agents) => read('environment.largest', { pinned, set: { agents } })).join();
     return {
-      '14 steps alone, 35 with four and 96 with 64': sizes(0.9) === '14,35,96',
-      'without parallel steps, one agent wins': sizes(0) === '14,11,11',
+      'with a fixed chain, the task grows with the team': sizes() === '14,99,195',
+      'with a growing chain, it levels off': sizes('Growing chain') === '14,43,48',
     };
   },
   commons(read) {
