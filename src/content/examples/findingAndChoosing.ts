@@ -51,7 +51,7 @@ export const findingAndChoosingExamples = defineExamples([
     title: 'Finding an answer is easier than choosing it',
     question: 'Is a checker worth more than a vote?',
     description:
-      'Two groups of LLMs give the same answers. One votes. The other has a checker, whose errors are assumed to be random.',
+      'Two groups of LLMs give the same answers. One votes. The other’s checker errs at random, and can reject right ones.',
     summary:
       'Some attempt is usually correct, but a vote often picks another. A checker saves such answers only if it catches enough mistakes.',
     answer: {

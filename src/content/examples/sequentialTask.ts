@@ -15,7 +15,7 @@ const READ = 'architecture.inputTokens';
 const oneLoss = { handoffLoss: 0 };
 
 function wordHandoffs(finding: Finding): Wording {
-  const { designs, at, hasOtherSettings } = finding;
+  const { designs, hasOtherSettings } = finding;
   const [group, single] = designs.map(({ now }) => now);
   // A kind of failure is named only if it amounts to most of the gap.
   const explains = (failure: string): boolean =>
@@ -23,10 +23,7 @@ function wordHandoffs(finding: Finding): Wording {
   const readsLess = !hasOtherSettings && explains(WRONG) && group.metric(READ) < single.metric(READ);
   const contest: Contest = {
     sides: [
-      {
-        name: at === 1 ? 'a team of one' : 'the team',
-        cause: readsLess && 'each agent has less to keep in mind',
-      },
+      { name: 'the team', cause: readsLess && 'each agent has less to keep in mind' },
       { name: 'the single agent', cause: explains(STATE_LOST) && 'the team loses track at handoffs' },
     ],
     onAxis: (size) => `With ${count(size, 'agent')}`,
@@ -62,7 +59,7 @@ export const sequentialTaskExamples = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'LLMs pass a task along. A loss of 28% is fitted to a planning test; in coding tests, it was mostly far lower.',
+      'LLMs pass a task along. A handoff failure rate of 28% is fitted to a planning test. Coding agents mostly lost far less.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. With reliable handoffs, the team wins on long tasks.',
     answer: {

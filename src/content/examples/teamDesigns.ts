@@ -20,7 +20,7 @@ const tokenRatio = ({ designs: [group, single] }: Finding): number =>
   group.now.metric(TOKENS) / single.now.metric(TOKENS);
 
 function wordTeam(finding: Finding): Wording | undefined {
-  const { designs, winner, at } = finding;
+  const { designs, winner } = finding;
   const [group, single] = designs;
   if (worksAlone(group.setting) || !worksAlone(single.setting)) return undefined;
   // A kind of failure is named only if it amounts to most of the gap.
@@ -30,7 +30,7 @@ function wordTeam(finding: Finding): Wording | undefined {
   const contest: Contest = {
     sides: [
       {
-        name: at === 1 ? 'a team of one' : 'the team',
+        name: 'the team',
         cause: explains(OVERLOOKED) ? 'it overlooks fewer parts' : fewerWrong,
       },
       {

@@ -72,11 +72,11 @@ export const votesLevelOffExamples = defineExamples([
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
-      'Copies of one LLM vote. At 1×, they tend to fail on the same questions as much as a real model did.',
+      'Copies of one LLM vote. They tend to fail on the same questions, and 1× is that tendency as measured in a real model.',
     summary:
       'Eight voters get most of a vote’s gain, because copies of one model share their mistakes. With independent errors, it would approach 100%.',
     answer: { word: wordVotes, why: explainVotes, assumption: TOGETHER, metrics: [SHARED, FOUND] },
-    suggestion: 'set Tendency to err together to 0.',
+    suggestion: 'set Tendency to err together to 0×.',
     action: { set: { [TOGETHER]: 0 } },
     sliderStops: { agents: ATTEMPT_STOPS, [TOGETHER]: [0, 0.25, 0.5, 0.75, 1, 1.25, 1.5] },
     curveRanges: { success: [50, 100] },
