@@ -23,25 +23,35 @@ interface ActionPanelProps {
   children?: ReactNode;
 }
 
-/** The control of a step's action, ringed until it is used, and then the closing sentence. */
-export function ActionPanel({ step: { action, overview }, state, children }: ActionPanelProps): ReactNode {
+/** The control of a step's action, ringed until it is used. */
+export function ActionControl({ step: { action, overview }, state, children }: ActionPanelProps): ReactNode {
   if (!action && !overview) return null;
   return (
-    <>
-      <div className="lesson-action" data-due={state.isDue} role="group" aria-label="Action">
-        {overview ? (
-          <OverviewControls label="Agents" settings={state.overview} onChange={state.setOverview} />
-        ) : (
-          (children ?? (action && <ActionButton action={action} state={state} />))
-        )}
-      </div>
-      <div className="lesson-effect" aria-live="polite">
-        {state.hasEffect && action?.outcome && (
-          <p ref={bringIntoView} className="lesson-text">
-            <WithTerms text={action.outcome} />
-          </p>
-        )}
-      </div>
-    </>
+    <div className="lesson-action" data-due={state.isDue} role="group" aria-label="Action">
+      {overview ? (
+        <OverviewControls label="Agents" settings={state.overview} onChange={state.setOverview} />
+      ) : (
+        (children ?? (action && <ActionButton action={action} state={state} />))
+      )}
+    </div>
   );
 }
+
+export function ClosingSentence({ step: { action }, state }: ActionPanelProps): ReactNode {
+  return (
+    <div className="lesson-effect" aria-live="polite">
+      {state.hasEffect && action?.outcome && (
+        <p ref={bringIntoView} className="lesson-text">
+          <WithTerms text={action.outcome} />
+        </p>
+      )}
+    </div>
+  );
+}
+
+export const ActionPanel = (props: ActionPanelProps): ReactNode => (
+  <>
+    <ActionControl {...props} />
+    {props.step.action && <ClosingSentence {...props} />}
+  </>
+);

@@ -3,7 +3,7 @@ import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { describeLesson } from '../../content/gallery/chapters.ts';
 import { type BuiltInLesson, notesLabel } from '../../content/lessons/lesson.ts';
-import { builtInLessons } from '../../content/lessons/library/index.ts';
+import { listedLessons } from '../../content/lessons/library/index.ts';
 import { editorLink, lessonLink, packLesson, RESULTS_ID, TOUR_ID } from '../../content/lessons/links.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { deleteDraft, draftOf, draftStore, emptyLesson } from './store/drafts.ts';
@@ -122,7 +122,7 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
         </p>
       )}
       <ol className="lesson-cards" aria-label="Lessons">
-        {builtInLessons.map((entry) => (
+        {listedLessons.map((entry) => (
           <LessonCard key={entry.id} {...entry} />
         ))}
       </ol>

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import { type OverviewSettings, Systems } from '../overview/Systems.tsx';
+import { type OverviewSettings, Systems, type SystemsProps } from '../overview/Systems.tsx';
 
-export function StepOverview({ settings }: { settings: OverviewSettings }): ReactNode {
+export function StepOverview(props: SystemsProps): ReactNode {
   return (
     <div className="lesson-overview">
       <div className="overview">
-        <Systems settings={settings} />
+        <Systems {...props} />
       </div>
     </div>
   );

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../content/lessons/lesson.ts';
-import { builtInLessons } from '../../content/lessons/library/index.ts';
+import { listedLessons } from '../../content/lessons/library/index.ts';
 import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../content/lessons/links.ts';
 import type { Progress } from './store/progress.ts';
 import { describeScore } from './store/score.ts';
@@ -20,8 +20,8 @@ interface SummaryProps {
 
 /** The last page of a lesson. */
 export function Summary({ id, lesson, progress, onRestart, children }: SummaryProps): ReactNode {
-  const position = builtInLessons.findIndex((entry) => entry.id === originalId(id));
-  const next = position >= 0 ? builtInLessons.at(position + 1) : undefined;
+  const position = listedLessons.findIndex((entry) => entry.id === originalId(id));
+  const next = position >= 0 ? listedLessons.at(position + 1) : undefined;
   return (
     <div className="lesson-page lesson-document lesson-summary">
       <PageHeading>{lesson.takeaway ? 'Takeaway' : 'End of the lesson'}</PageHeading>

@@ -9,7 +9,7 @@ import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
 import { Sources } from './Sources.tsx';
 
-function StepNotes({ text, prediction, challenge, exercise, action, notes }: Step): ReactNode {
+function StepNotes({ text, prediction, challenge, exercise, action, real, notes }: Step): ReactNode {
   const goals = challenge?.goals.map(
     (goal) => `${goal.label}: ${describeBounds({ ...goal, secret: false })}.`,
   );
@@ -41,8 +41,10 @@ function StepNotes({ text, prediction, challenge, exercise, action, notes }: Ste
       )}
       <Passage label="Hint" text={exercise?.hint} />
       <Passage label="Why it works" text={exercise?.explanation} />
+      <Passage label="Guess" text={action?.guesses?.join(' / ')} />
       <Passage label="Action" text={action?.label} />
       <Passage label="Then" text={action?.outcome} />
+      <Passage label="Measured" text={real && `${real.text} (${real.source.label})`} />
       <Passage label="In class" text={notes} />
     </>
   );

@@ -1,4 +1,5 @@
-import { useState } from 'react';
+import { range } from 'd3';
+import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { viewNames } from '../../content/documents/document.ts';
 import type { Step, StepAction } from '../../content/lessons/lesson.ts';
@@ -8,7 +9,10 @@ import { prefersReducedMotion } from '../common/store/motion.ts';
 import type { OverviewSettings } from '../overview/Systems.tsx';
 import type { PlaygroundController } from '../playground/store/controller.ts';
 import { firstRunView } from '../playground/store/views.ts';
-import { findActionTime, hasOtherChanges, performAction } from './store/action.ts';
+import { findActionTime, glide, hasOtherChanges, isFarEnough, slideAndPerform } from './store/action.ts';
+
+/** The sizes that the Overview's slider passes when Next moves it. */
+const OVERVIEW_GLIDE_STEPS = 8;
 
 export interface ActionState {
   /** The reader has yet to perform the action, so Next does. */
@@ -17,11 +21,24 @@ export interface ActionState {
   isApplied: boolean;
   /** The effect can be seen, so the closing sentence holds. */
   hasEffect: boolean;
+  /** What a tour's Next must do before it moves on, so that nobody misses the closing sentence. */
+  remaining?: 'action' | 'effect';
   /** With `set`, it performs the action with other values. */
   perform(set?: StepAction['set']): void;
+  skipToEffect(): void;
   /** For a step that shows the Overview. */
   overview: OverviewSettings;
   setOverview(settings: OverviewSettings): void;
+}
+
+/** What has happened since the reader came to a step. */
+interface Visit {
+  key: string | number;
+  wasPerformed: boolean;
+  isPerforming: boolean;
+  /** The run has reached the effect, or has failed to. */
+  isSettled: boolean;
+  overview: OverviewSettings;
 }
 
 /** Follows a step's action, whichever control performs it. `key` identifies the step on screen. */
@@ -33,11 +50,14 @@ export function useStepAction(
   const { action, playground, controls } = step ?? {};
   const agents = step?.overview?.agents ?? DEFAULT_AGENTS;
   const opening: OverviewSettings = { agents, showsRemedies: false, isPaused: prefersReducedMotion() };
-  const fresh = { key, wasPerformed: false, overview: opening };
+  const fresh: Visit = { key, wasPerformed: false, isPerforming: false, isSettled: false, overview: opening };
   const [stored, setVisit] = useState(fresh);
   const visit = stored.key === key ? stored : fresh;
   if (stored.key !== key) setVisit(fresh);
+  const update = (patch: Partial<Visit>): void =>
+    setVisit((latest) => (latest.key === key ? { ...latest, ...patch } : latest));
   const { overview } = visit;
+  const performing = useRef(Promise.resolve());
 
   const since = useStore(controller.store, (state) =>
     action && playground ? findActionTime(state, playground, action) : undefined,
@@ -48,32 +68,56 @@ export function useStepAction(
     ({ time, ended, caughtUp }) =>
       since !== undefined && caughtUp === null && (ended || time >= since + (action?.after ?? 0)),
   );
-  const isApplied = step?.overview ? overview.agents === action?.set?.agents : since !== undefined;
-  if (isApplied && !visit.wasPerformed) setVisit({ ...visit, wasPerformed: true });
+  const isApplied = step?.overview && action ? isFarEnough(action, overview.agents) : since !== undefined;
+  const isShown = step?.overview ? isApplied : hasPlayed;
+  if (isApplied && !visit.wasPerformed) update({ wasPerformed: true });
+  if (isShown && !visit.isSettled) update({ isSettled: true });
 
-  function perform(otherValues?: StepAction['set']): void {
-    if (!action) return;
-    const set = otherValues ?? action.set;
-    const wasPerformed = visit.wasPerformed || !otherValues;
-    if (!playground)
-      return setVisit({ key, wasPerformed, overview: { ...overview, agents: Number(set?.agents) } });
-    setVisit({ ...visit, wasPerformed });
+  function changeOverview(target: number): Promise<void> {
+    const sizes = range(1, OVERVIEW_GLIDE_STEPS + 1).map((i) =>
+      Math.round(overview.agents + ((target - overview.agents) * i) / OVERVIEW_GLIDE_STEPS),
+    );
+    return glide(sizes, (size) => update({ overview: { ...overview, agents: size } }));
+  }
+  async function change(wanted: StepAction): Promise<void> {
+    if (!playground) return changeOverview(Number(wanted.set?.agents));
     // The Scaling tab stops the run, in which the effect shows.
     const { catalog, document } = controller.state;
     const offered = viewNames.filter((view) => step?.views?.includes(view) ?? true);
     if (document.view.main === 'scaling')
       controller.setView({ main: firstRunView(catalog, document, offered) });
-    performAction(controller, playground, { ...action, set }).catch((error: unknown) => {
-      const { opened, draft } = controller.state;
-      if ((draft ?? opened) === playground) showError(error);
-    });
+    await slideAndPerform(controller, playground, wanted);
   }
+  function reportFailure(error: unknown): void {
+    const { opened, draft } = controller.state;
+    if ((draft ?? opened) === playground) showError(error);
+    update({ isSettled: true });
+  }
+  function perform(otherValues?: StepAction['set']): void {
+    if (!action) return;
+    if (!otherValues) update({ wasPerformed: true, isPerforming: true });
+    performing.current = change({ ...action, set: otherValues ?? action.set })
+      .catch(reportFailure)
+      .finally(() => update({ isPerforming: false }));
+  }
+  async function skipToEffect(): Promise<void> {
+    await performing.current;
+    const { clock, state } = controller;
+    const start = action && playground && findActionTime(state, playground, action);
+    if (start !== undefined) await clock.seek(Math.max(clock.time, start + (action?.after ?? 0)));
+    // An action that has not taken effect must not hold the reader here.
+    update({ isSettled: true });
+  }
+  const isOver = !action || (action.outcome ? visit.isSettled : visit.wasPerformed);
+  const remaining = isApplied || visit.isPerforming ? 'effect' : 'action';
   return {
     isDue: action !== undefined && !visit.wasPerformed,
     isApplied,
-    hasEffect: isApplied && (step?.overview !== undefined || (hasPlayed && isAlone)),
+    hasEffect: isShown && (step?.overview !== undefined || isAlone),
+    remaining: isOver ? undefined : remaining,
     perform,
+    skipToEffect: () => void skipToEffect().catch(reportFailure),
     overview,
-    setOverview: (settings) => setVisit({ ...visit, overview: settings }),
+    setOverview: (settings) => update({ overview: settings }),
   };
 }

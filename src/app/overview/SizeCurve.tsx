@@ -35,13 +35,18 @@ interface SizeCurveProps {
   /** Measurements of a real system, drawn as dots. */
   recorded: RecordedCurve | null;
   agents: number;
+  /** The highest value that the y-axis must hold. Default: that of these curves. */
+  limit?: number;
+  /** Nothing is drawn beyond this size. */
+  reach: number;
 }
 
 /** A measure against the number of agents, with a dot at the current number. Positions are percentages of the plot. */
-export function SizeCurve({ measure, curve, remedied, recorded, agents }: SizeCurveProps): ReactNode {
+export function SizeCurve(props: SizeCurveProps): ReactNode {
+  const { measure, curve, remedied, recorded, agents, limit, reach } = props;
   const x = scaleLinear([1, MAX_AGENTS], [0, 100]);
   const allPoints = [...curve, ...(remedied?.curve ?? [])];
-  const highest = measure.unit === '%' ? 100 : (max(allPoints, ({ value }) => value) ?? 1);
+  const highest = measure.unit === '%' ? 100 : (limit ?? max(allPoints, ({ value }) => value) ?? 1);
   const y = scaleLinear([0, HEADROOM * highest], [BOTTOM, 0]);
   const toXY = (point: CurvePoint): [number, number] => [x(point.agents), y(point.value)];
   const points = curve.map(toXY);
@@ -72,7 +77,7 @@ export function SizeCurve({ measure, curve, remedied, recorded, agents }: SizeCu
   const side = chooseLabelSide(agents, isRising);
   const remediedValue = valueAt(remedied?.curve ?? curve, agents);
   const describe = (name: string, values: readonly CurvePoint[]): string => {
-    const readings = [...new Set([1, agents, MAX_AGENTS])].map(
+    const readings = [...new Set([1, agents, reach])].map(
       (size) => `${formatValue(valueAt(values, size), measure)} with ${formatSize(size)}`,
     );
     return `${name}: ${readings.join(', ')}.`;
@@ -91,7 +96,7 @@ export function SizeCurve({ measure, curve, remedied, recorded, agents }: SizeCu
           </strong>
         )}
       </div>
-      <div className="overview-plot">
+      <div className="overview-plot" style={{ '--unreached': `${100 - x(reach)}%` } as CSSProperties}>
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
           <path className="overview-area" d={areaUnder(points) ?? ''} />
           <path className="overview-guide" d={`M${x(agents)},${y(remediedValue)}V${BOTTOM}`} />
@@ -112,9 +117,11 @@ export function SizeCurve({ measure, curve, remedied, recorded, agents }: SizeCu
             100%
           </span>
         )}
-        {recorded?.points.map((point) => (
-          <i key={point.agents} className="overview-recorded" style={place(point)} />
-        ))}
+        {recorded?.points
+          .filter((point) => point.agents <= reach)
+          .map((point) => (
+            <i key={point.agents} className="overview-recorded" style={place(point)} />
+          ))}
         {recorded && (
           <span className="overview-source">
             <i className="overview-recorded" /> {recorded.name}, measured

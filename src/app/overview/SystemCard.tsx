@@ -1,3 +1,4 @@
+import { max } from 'd3';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { encodeLink } from '../../content/documents/link.ts';
@@ -14,8 +15,10 @@ import shippedSamples from '../../content/overview/samples.json';
 import {
   comparisonAt,
   documentAt,
+  MAX_AGENTS,
   type OverviewSystem,
   remediedSystems,
+  simulatedSystems,
 } from '../../content/overview/systems.ts';
 import { Tooltip } from '../common/Tooltip.tsx';
 import { miniatures } from '../views/miniature/draw/miniatures.ts';
@@ -26,6 +29,12 @@ import { SystemPlayer } from './store/systemPlayer.ts';
 const samples: OverviewSamples = shippedSamples;
 
 const shippedCurve = (system: OverviewSystem): CurvePoint[] => curveOf(system, samples[system.id]);
+
+/** The highest value of any system that measures the same quantity. */
+function findSharedLimit({ measure }: OverviewSystem): number | undefined {
+  const alike = simulatedSystems.filter((one) => one.measure.metric === measure.metric);
+  return max(alike.flatMap(shippedCurve), ({ value }) => value);
+}
 
 /** The figures that a system's card shows at a size, for screen readers. */
 export function describeFigure(system: OverviewSystem, agents: number, showsRemedy: boolean): string {
@@ -42,6 +51,7 @@ interface SystemCardProps {
   showsRemedy: boolean;
   /** Whether the address points to this card, which is then outlined and scrolled to. */
   isTarget: boolean;
+  recall?: (system: string) => ReactNode;
 }
 
 function reveal(card: HTMLElement | null): void {
@@ -49,13 +59,18 @@ function reveal(card: HTMLElement | null): void {
 }
 
 /** One cause, with its live picture and its curve. The whole card links to the Playground. */
-export function SystemCard({ system, agents, isPlaying, showsRemedy, isTarget }: SystemCardProps): ReactNode {
+export function SystemCard(props: SystemCardProps): ReactNode {
+  const { system, agents, isPlaying, showsRemedy, isTarget, recall } = props;
   const remedy = showsRemedy ? system.remedy : undefined;
   const played = (remedy && remediedSystems.get(system)) ?? system;
   const [player] = useState(() => new SystemPlayer());
   const run = useStore(player.shown);
   useEffect(() => player.setPlaying(isPlaying), [player, isPlaying]);
-  useEffect(() => player.setRun(played, agents), [player, played, agents]);
+  const hasPicture = recall === undefined;
+  useEffect(
+    () => (hasPicture ? player.setRun(played, agents) : undefined),
+    [player, played, agents, hasPicture],
+  );
   useEffect(() => () => player.close(), [player]);
   const { cause, caveat, measure } = played;
   const curve = shippedCurve(system);
@@ -79,7 +94,7 @@ export function SystemCard({ system, agents, isPlaying, showsRemedy, isTarget }:
       </div>
       <p className="muted">
         {remedy && <strong className="overview-remedy">{remedy.action}. </strong>}
-        {remedy ? remedy.drawback : system.describe(findLandmarks(curve))}
+        {recall ? recall(system.id) : (remedy?.drawback ?? system.describe(findLandmarks(curve)))}
       </p>
       <div className="overview-figures">
         {run && (
@@ -95,6 +110,8 @@ export function SystemCard({ system, agents, isPlaying, showsRemedy, isTarget }:
           remedied={remedy && { curve: shippedCurve(played), isAssumed: remedy.assumption !== undefined }}
           recorded={recordedCurve(system)}
           agents={agents}
+          limit={recall && findSharedLimit(system)}
+          reach={recall ? agents : MAX_AGENTS}
         />
       </div>
     </article>

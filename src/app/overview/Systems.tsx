@@ -73,14 +73,19 @@ export function OverviewControls({ settings, onChange, label }: OverviewControls
   );
 }
 
-/** The rows of an `.overview` grid. `children` end its footer. */
-export function Systems({
-  settings,
-  children,
-}: {
+export interface SystemsProps {
   settings: OverviewSettings;
+  /**
+   * Makes the systems a tour's summary, and says where each one's cause was seen, by its id. Only the curves are then
+   * drawn, as far as the present size, and equal quantities share a scale.
+   */
+  recall?: (system: string) => ReactNode;
+  /** They end the footer. */
   children?: ReactNode;
-}): ReactNode {
+}
+
+/** The rows of an `.overview` grid. */
+export function Systems({ settings, recall, children }: SystemsProps): ReactNode {
   const { agents, showsRemedies, isPaused, target } = settings;
   return (
     <>
@@ -102,17 +107,20 @@ export function Systems({
                 isPlaying={!isPaused}
                 showsRemedy={showsRemedies}
                 isTarget={system.id === target}
+                recall={recall}
               />
             ))}
         </section>
       ))}
       <footer className="overview-footer">
-        <ul className="overview-legend muted" aria-label="Colours">
-          <li className="productive">Productive</li>
-          <li className="waiting">Waiting or searching</li>
-          <li className="wrong">Wrong</li>
-          <li className="message">Message</li>
-        </ul>
+        {!recall && (
+          <ul className="overview-legend muted" aria-label="Colours">
+            <li className="productive">Productive</li>
+            <li className="waiting">Waiting or searching</li>
+            <li className="wrong">Wrong</li>
+            <li className="message">Message</li>
+          </ul>
+        )}
         <p className="muted">Simulated. Select a system to open it in the Playground.</p>
         {children}
       </footer>

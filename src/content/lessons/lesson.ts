@@ -13,6 +13,7 @@ export const LESSON_VERSION = 1;
 export const MAX_STEPS = 100;
 export const MAX_OPTIONS = 6;
 export const MAX_GOALS = 6;
+export const MAX_LINKS = 4;
 export const MAX_TITLE_LENGTH = 200;
 export const MAX_TEXT_LENGTH = 4000;
 
@@ -108,6 +109,24 @@ export interface StepAction extends Pick<TryAction, 'set' | 'crash' | 'from'> {
   after?: number;
   /** The closing sentence, which appears then. */
   outcome?: string;
+  /** Where `set` has one number: the closing sentence holds from this value to that one. Default: only at that one. */
+  holdsFrom?: number;
+  /** In a tour, the answers to a question in the step's text. Choosing one performs the action, and earns no mark. */
+  guesses?: readonly string[];
+}
+
+export const USUAL_GUESSES = ['Much better', 'About the same', 'Worse'];
+
+export interface Link {
+  label: string;
+  /** An https address, a page of the app such as "#examples", or one of the manual such as "help:teaching#present". */
+  url: string;
+}
+
+/** A finding about real systems, as opposed to the simulation. */
+export interface RealFinding {
+  text: string;
+  source: Link;
 }
 
 export interface Step extends Stage {
@@ -116,7 +135,13 @@ export interface Step extends Stage {
   chapter?: string;
   /** Shows the Overview at this size, in place of a Playground or question. */
   overview?: { agents: number };
+  /** In a tour, the ids of the Overview's systems whose cause this step shows. The Overview then links back to it. */
+  causes?: readonly string[];
+  /** In a tour, shows the scaling curve, but only as far as the reader has gone along its axis. */
+  curve?: boolean;
   action?: StepAction;
+  /** In a tour, it appears with the closing sentence. */
+  real?: RealFinding;
   text?: string;
   /** Appears only in the teacher's notes. */
   notes?: string;
@@ -133,7 +158,10 @@ export interface Lesson {
   /** A tour has large text, few controls and no marks. */
   tour?: boolean;
   steps: readonly Step[];
+  /** It ends the summary, or a tour's last step. */
   takeaway?: string;
+  /** In a tour, where to go next. They follow the takeaway. */
+  links?: readonly Link[];
   sources?: readonly string[];
   /** False in a copy for students, which has no teacher's notes and no Edit. */
   teacherNotes?: boolean;
@@ -147,6 +175,8 @@ export interface BuiltInLesson {
   id: string;
   /** Search terms, separated by commas. */
   keywords: string;
+  /** It opens at its address, but no list offers it. */
+  isUnlisted?: boolean;
   lesson: Lesson;
 }
 
@@ -155,6 +185,13 @@ export function toStudentCopy({ notes: _notes, steps, ...lesson }: Lesson): Less
 }
 
 export const notesLabel = ({ tour }: Lesson): string => (tour ? 'Speaker’s notes' : 'Teacher’s notes');
+
+/** The path and value of an action that sets one number, which a tour shows as a slider. */
+export function sliderOf({ set = {} }: StepAction): { path: string; target: number } | undefined {
+  const values = Object.entries(set);
+  const [path, target] = values.at(0) ?? [''];
+  return values.length === 1 && typeof target === 'number' ? { path, target } : undefined;
+}
 
 export const hasBound = ({ atLeast, atMost }: Goal): boolean => (atLeast ?? atMost) !== undefined;
 

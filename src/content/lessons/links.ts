@@ -44,7 +44,7 @@ export function toStudentId(id: string, lesson: Lesson): string {
 export const lessonLink = (id: string, page?: number | 'summary' | 'notes'): string =>
   page === undefined ? `lessons/${id}` : `lessons/${id}/${page}`;
 
-export const TOUR_ID = 'tour';
+export const TOUR_ID = 'when-and-why';
 
 export const editorLink = (draftId: string): string => `lessons/edit/${draftId}`;
 

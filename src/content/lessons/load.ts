@@ -15,7 +15,7 @@ import { normalizeScenario } from '../../input/scenario.ts';
 import { metricsOf } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import { questionEntries } from '../questions/index.ts';
-import { actionLabels, type Challenge, type Lesson, type Solution, type Step } from './lesson.ts';
+import { actionLabels, type Challenge, type Lesson, sliderOf, type Solution, type Step } from './lesson.ts';
 import { PACKED_PREFIX } from './links.ts';
 import { findQuestion } from '../documents/questionLookup.ts';
 import { questionControls, questionViews } from './questionControls.ts';
@@ -60,7 +60,7 @@ function checkValues(path: string, values: Solution['set'], complete: Scenario):
   withContext(path, () => completeScenario(patched(complete, values)));
 }
 
-/** Throws if an action sets only the values that its step has throughout. */
+/** Throws if an action sets only the values that its step has throughout, or its closing sentence holds without it. */
 function requireChange({ action }: WrittenStep, settings: object, commands: readonly Command[] = []): void {
   const values = Object.entries(action?.set ?? {});
   const isOwn = ([path, value]: [string, unknown]): boolean =>
@@ -68,6 +68,16 @@ function requireChange({ action }: WrittenStep, settings: object, commands: read
   if (values.length > 0 && values.every(isOwn))
     throw new RangeError(
       `action: changes nothing; expected another value of ${values[0][0]} than the step’s own`,
+    );
+  const slider = action && sliderOf(action);
+  if (!slider || action.holdsFrom === undefined) return;
+  const own = Number(valueAt(settings, slider.path));
+  const share = (action.holdsFrom - own) / (slider.target - own);
+  if (!(share > 0 && share <= 1))
+    throw invalidField(
+      'action.holdsFrom',
+      action.holdsFrom,
+      `a value past ${own}, as far as ${slider.target}`,
     );
 }
 

@@ -15,7 +15,7 @@ import {
   wholeNumber,
 } from '../documents/fields.ts';
 import { isObject, type JsonObject, show } from '../../engine/contract/values.ts';
-import { MAX_AGENTS } from '../overview/systems.ts';
+import { MAX_AGENTS, overviewSystems } from '../overview/systems.ts';
 import {
   type Challenge,
   type Exercise,
@@ -24,16 +24,20 @@ import {
   LESSON_FORMAT,
   LESSON_VERSION,
   type Lesson,
+  type Link,
   MAX_GOALS,
+  MAX_LINKS,
   MAX_OPTIONS,
   MAX_STEPS,
   MAX_TEXT_LENGTH,
   MAX_TITLE_LENGTH,
   type Prediction,
+  type RealFinding,
   type Solution,
   type Step,
   type StepAction,
   setupPictures,
+  sliderOf,
 } from './lesson.ts';
 
 const list = (min: number, max: number, noun: string): FieldRule => ({
@@ -55,6 +59,15 @@ export const object = optional({ accepts: isObject, expected: 'an object' });
 const bound = optional(finite);
 
 const overviewRules = { agents: between(1, MAX_AGENTS) };
+const systemIds = overviewSystems.map(({ id }) => id);
+
+const linkRules: Record<keyof Link, FieldRule> = {
+  label: title,
+  url: {
+    accepts: (value) => typeof value === 'string' && /^(#|help:\w|https:\/\/\S)\S*$/.test(value),
+    expected: 'an address that starts with https://, a page of the app such as #examples, or help:teaching',
+  },
+};
 
 /**
  * Returns `json` if it has only the fields of `rules`, and each is valid. Errors put `prefix` before a field's
@@ -74,6 +87,11 @@ export function readFields<T>(json: JsonObject, prefix: string, rules: Record<ke
 export const readObject = <T>(json: unknown, path: string, rules: Record<keyof T, FieldRule>): T =>
   readFields<T>(requireObject(json, path), `${path}.`, rules);
 
+function checkOptions(path: string, options: readonly string[]): void {
+  for (const [index, option] of options.entries())
+    if (!title.accepts(option)) throw invalidField(`${path}.${index}`, option, title.expected);
+}
+
 function checkPrediction(json: unknown): void {
   const { options, answer } = readObject<Prediction>(json, 'prediction', {
     prompt: title,
@@ -83,8 +101,7 @@ function checkPrediction(json: unknown): void {
     picture: optional(oneOf(setupPictures)),
     verdictAt: optional(positive),
   });
-  for (const [index, option] of options.entries())
-    if (!title.accepts(option)) throw invalidField(`prediction.options.${index}`, option, title.expected);
+  checkOptions('prediction.options', options);
   if (answer >= options.length)
     throw invalidField(
       'prediction.answer',
@@ -147,7 +164,7 @@ function checkExercise({ exercise, challenge, question }: WrittenStep): void {
 const agentList = listOf(wholeNumber, 'a list of agents');
 
 function checkAction({ action, challenge, exercise, overview, playground }: WrittenStep): void {
-  const { set, crash } = readObject<StepAction>(action, 'action', {
+  const fields = readObject<StepAction>(action, 'action', {
     label: title,
     set: object,
     crash: optional({
@@ -158,7 +175,13 @@ function checkAction({ action, challenge, exercise, overview, playground }: Writ
     from: optional(nonNegative),
     after: optional(nonNegative),
     outcome: prose,
+    holdsFrom: bound,
+    guesses: optional(list(2, MAX_OPTIONS, 'options')),
   });
+  const { set, crash, holdsFrom, guesses = [] } = fields;
+  checkOptions('action.guesses', guesses);
+  if (holdsFrom !== undefined && !sliderOf(fields))
+    throw invalidField('action.holdsFrom', holdsFrom, 'none, unless the action sets exactly one number');
   const changes = [set, crash].filter((change) => Object.keys(change ?? {}).length > 0);
   if (changes.length !== 1 || (set && crash))
     throw new RangeError('action.set, action.crash: expected exactly one of the two, and not empty');
@@ -167,6 +190,11 @@ function checkAction({ action, challenge, exercise, overview, playground }: Writ
       'action: found beside a challenge, exercise or question; expected a playground or the overview',
     );
   if (overview) readObject(set, 'action.set', overviewRules);
+}
+
+function checkReal(json: unknown): void {
+  const { source } = readObject<RealFinding>(json, 'real', { text: title, source: object });
+  readObject(source, 'real.source', linkRules);
 }
 
 /** Throws if a step has what a tour leaves out. */
@@ -192,7 +220,10 @@ export function readStepFields(json: unknown): WrittenStep {
     controls: texts,
     actions: flag,
     overview: object,
+    causes: optional(listOf(oneOf(systemIds), `a list of some of ${systemIds.join(', ')}`)),
+    curve: flag,
     action: object,
+    real: object,
     prediction: object,
     challenge: object,
     exercise: object,
@@ -202,7 +233,10 @@ export function readStepFields(json: unknown): WrittenStep {
   if (step.overview) readObject(step.overview, 'overview', overviewRules);
   if (step.overview && (step.prediction ?? step.challenge ?? step.exercise))
     throw new RangeError('overview: found beside a prediction, challenge or exercise; expected an action');
+  if (step.curve && step.playground === undefined)
+    throw new RangeError('curve: found without a playground; expected a step with one');
   if (step.action) checkAction(step);
+  if (step.real) checkReal(step.real);
   if (step.design !== undefined && step.question === undefined)
     throw new RangeError('design: found beside a playground; expected a step with a question');
   if (step.prediction) checkPrediction(step.prediction);
@@ -217,16 +251,19 @@ export function readLessonFields(json: unknown): Omit<Lesson, 'steps'> & { steps
     throw invalidField('format', format, `"${LESSON_FORMAT}" (scenario files open in the Playground)`);
   if (version !== LESSON_VERSION)
     throw invalidField('version', version, `${LESSON_VERSION} (the lesson may need a newer release)`);
-  return readFields<Lesson>(fields, '', {
+  const lesson = readFields<Lesson>(fields, '', {
     title,
     goal: prose,
     minutes: optional(positive),
     tour: flag,
     steps: list(1, MAX_STEPS, 'steps'),
     takeaway: prose,
+    links: optional(list(0, MAX_LINKS, 'links')),
     sources: texts,
     teacherNotes: flag,
     notes: prose,
     models: optional(wholeNumber),
   });
+  for (const [index, link] of (lesson.links ?? []).entries()) readObject(link, `links.${index}`, linkRules);
+  return lesson;
 }

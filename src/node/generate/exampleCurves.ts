@@ -1,4 +1,4 @@
-/** The points that ship with an example, for every combination of its stops, switches and choices, and their file. */
+/** The points that ship with the lessons, and with an example for every combination of its stops, switches and choices. */
 import { once } from 'node:events';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -14,11 +14,13 @@ import {
 } from '../../app/playground/scaling/store/setup.ts';
 import { withControls } from '../../app/playground/scaling/store/withControls.ts';
 import { findParameter, withValue } from '../../app/playground/store/document/parameters.ts';
+import { applySettings } from '../../app/playground/store/document/presentation.ts';
 import { reviseDocument, swapDesign } from '../../app/playground/store/document/revise.ts';
 import { resultKey, splitStudy, type StudyPart } from '../../app/results/measurement.ts';
 import { indexPoints, type PackedPoint, type ShippedCurves } from '../../app/results/shipped.ts';
 import type { PlaygroundDocument } from '../../content/documents/document.ts';
 import type { Example } from '../../content/examples/example.ts';
+import { builtInLessons } from '../../content/lessons/library/index.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioService } from '../../worker/studies/scenarioService.ts';
@@ -30,12 +32,27 @@ export const CURVES_FOLDER = 'src/content/examples/curves';
 const CHECKED_POINTS = 12;
 const SAVE_INTERVAL_MS = 10_000;
 
-export const fileOf = ({ id }: Example): string => `${CURVES_FOLDER}/${id}.json`;
+/** Stands for the steps of all built-in lessons that show a curve. Their points share one file. */
+export const lessonCurves = { id: 'lessons' } as const;
 
-export const readCurves = (example: Example): ShippedCurves =>
-  existsSync(fileOf(example))
-    ? JSON.parse(readFileSync(fileOf(example), 'utf8'))
-    : { points: [], targets: {} };
+/** What has a file of points. */
+export type CurveOwner = Example | typeof lessonCurves;
+
+export const fileOf = (owner: CurveOwner): string =>
+  'document' in owner ? `${CURVES_FOLDER}/${owner.id}.json` : 'src/content/lessons/curves.json';
+
+export const readCurves = (owner: CurveOwner): ShippedCurves =>
+  existsSync(fileOf(owner)) ? JSON.parse(readFileSync(fileOf(owner), 'utf8')) : { points: [], targets: {} };
+
+/** The document of each step with a curve, before and after its action. */
+export function listLessonDocuments(): PlaygroundDocument[] {
+  const steps = builtInLessons.flatMap(({ lesson }) => lesson.steps);
+  return steps.flatMap(({ curve, playground, action = {} }) =>
+    curve && playground
+      ? [playground, reviseDocument(catalog, playground, applySettings(playground.scenario, action))]
+      : [],
+  );
+}
 
 /** The options of a main control that is a menu or a switch. The alternatives already have a curve each. */
 function listOptions({ scenario, display }: PlaygroundDocument, path: string): readonly Value[] {
@@ -77,21 +94,11 @@ export function listCombinations({ controls, stops, axis }: ScalingSetup): ByPat
 export const listPoints = (setup: ScalingSetup): StudyPart[] =>
   scalingStudies(withFurtherValues(setup)).flatMap(splitStudy);
 
-/** A target that is among `known` is not searched for again. */
-export async function planCurves(
-  { document }: Example,
-  known: ShippedCurves['targets'] = {},
-): Promise<{ points: StudyPart[]; targets: ShippedCurves['targets'] }> {
-  const targets: ShippedCurves['targets'] = {};
-  const service: ScalingService = {
-    ...scenarioService,
-    findTarget(...args) {
-      const key = resultKey(args);
-      targets[key] = known[key] ?? scenarioService.findTarget(...args);
-      return targets[key];
-    },
-  };
-  const duration = document.view.duration ?? timesOf(document).horizon;
+const durationOf = (document: PlaygroundDocument): number =>
+  document.view.duration ?? timesOf(document).horizon;
+
+async function planExample(service: ScalingService, { document }: Example): Promise<StudyPart[]> {
+  const duration = durationOf(document);
   const setups = await Promise.all(
     listChoices(document).map((choice) => setUpScaling(service, catalog, choice, duration)),
   );
@@ -103,6 +110,31 @@ export async function planCurves(
       [{}, ...listCombinations(setup)].flatMap((values) => listPoints(withControls(setup, values))),
     );
   if (lifted) points.push(...listPoints(await setUpScaling(service, catalog, lifted, duration)));
+  return points;
+}
+
+async function planLessons(service: ScalingService): Promise<StudyPart[]> {
+  const setups = await Promise.all(
+    listLessonDocuments().map((document) => setUpScaling(service, catalog, document, durationOf(document))),
+  );
+  return setups.flatMap(listPoints);
+}
+
+/** A target that is among `known` is not searched for again. */
+export async function planCurves(
+  owner: CurveOwner,
+  known: ShippedCurves['targets'] = {},
+): Promise<{ points: StudyPart[]; targets: ShippedCurves['targets'] }> {
+  const targets: ShippedCurves['targets'] = {};
+  const service: ScalingService = {
+    ...scenarioService,
+    findTarget(...args) {
+      const key = resultKey(args);
+      targets[key] = known[key] ?? scenarioService.findTarget(...args);
+      return targets[key];
+    },
+  };
+  const points = await ('document' in owner ? planExample(service, owner) : planLessons(service));
   return { points: [...new Map(points.map((point) => [point.key, point])).values()], targets };
 }
 
@@ -166,16 +198,16 @@ function groupEqualResults(
 }
 
 /**
- * Computes the points that an example's file lacks, and returns their number. It saves as it goes, so an interrupted
+ * Computes the points that a file lacks, and returns their number. It saves as it goes, so an interrupted
  * run resumes. All stored points are dropped if `recomputesAll`, or if a sample of them is stale.
  */
-export async function updateCurves(example: Example, recomputesAll = false): Promise<number> {
-  const { points, targets } = await planCurves(example);
-  const results = indexPoints(readCurves(example));
+export async function updateCurves(owner: CurveOwner, recomputesAll = false): Promise<number> {
+  const { points, targets } = await planCurves(owner);
+  const results = indexPoints(readCurves(owner));
   if (recomputesAll || findStale(points, results).length > 0) results.clear();
   const missing = points.filter(({ key }) => !results.has(key));
   function save(): void {
-    const file = fileOf(example);
+    const file = fileOf(owner);
     writeFileSync(
       `${file}.new`,
       `${JSON.stringify({ points: groupEqualResults(points, results), targets })}\n`,
@@ -185,7 +217,7 @@ export async function updateCurves(example: Example, recomputesAll = false): Pro
   const timer = setInterval(() => {
     save();
     console.log(
-      `${example.id}: ${points.filter(({ key }) => results.has(key)).length} of ${points.length} points`,
+      `${owner.id}: ${points.filter(({ key }) => results.has(key)).length} of ${points.length} points`,
     );
   }, SAVE_INTERVAL_MS);
   await computeOnAllCores(missing, (key, result) => results.set(key, result)).finally(() =>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Step, StepAction } from '../../../content/lessons/lesson.ts';
+import { sliderOf, type Step, type StepAction } from '../../../content/lessons/lesson.ts';
 import { MAX_AGENTS } from '../../../content/overview/systems.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
 import { Slider } from '../../common/controls/Slider.tsx';
@@ -41,7 +41,7 @@ function RunChange({ step, action, catalog, onChange }: ActionEditorProps): Reac
   function choose(id: string): void {
     const parameter = find(id);
     const change = parameter ? { label: parameter.param.label, set: { [id]: parameter.value } } : crashes[id];
-    update({ set: undefined, crash: undefined, live: undefined, ...change });
+    update({ set: undefined, crash: undefined, live: undefined, holdsFrom: undefined, ...change });
   }
   return (
     <>
@@ -112,6 +112,13 @@ export function ActionEditor(props: ActionEditorProps): ReactNode {
         value={action.outcome}
         onChange={(outcome) => update({ outcome })}
       />
+      {sliderOf(action) && (
+        <NumberField
+          label="It is already true from this value on"
+          value={action.holdsFrom}
+          onChange={(holdsFrom) => update({ holdsFrom })}
+        />
+      )}
       <div className="share-row">
         <button type="button" className="button" onClick={() => onChange(undefined)}>
           Remove action

@@ -1,7 +1,7 @@
 import { type ReactNode, type SyntheticEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { namesMessage } from '../../../engine/contract/command.ts';
-import { MAX_STEPS, type Step } from '../../../content/lessons/lesson.ts';
+import { type Lesson, MAX_STEPS, type Step } from '../../../content/lessons/lesson.ts';
 import { editorLink, packLesson } from '../../../content/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { withSettledSliders } from '../store/capture.ts';
@@ -21,9 +21,9 @@ import { LineField, SelectField, TextField } from './fields.tsx';
  * A step with the captured `stage`, which is a Playground document or a question. One that replaces another keeps its
  * texts, and whatever else still applies.
  */
-function stepFrom({ title, stage }: Capture, catalog: Catalog, replaced?: Step): Step {
+function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson, replaced?: Step): Step {
   const choices = stageChoices(stage, catalog);
-  const fresh = newStep(title, stage, catalog);
+  const fresh = newStep(title, stage, catalog, tour);
   if (!replaced) return fresh;
   const { playground, question: _question, design: _design, overview: _overview, ...rest } = replaced;
   const { views, controls, challenge, action, ...texts } = rest;
@@ -41,24 +41,28 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
   const [newTitle, setNewTitle] = useState(emptyLesson.title);
   // The index of the step to replace, or null to add one at the end.
   const [replaces, setReplaces] = useState<number | null>(null);
-  const [step, setStep] = useState(() => stepFrom(capture, catalog));
+  const draft = drafts.get(draftId) ?? { ...emptyLesson, title: newTitle };
+  const [step, setStep] = useState(() => stepFrom(capture, catalog, draft));
   const [error, setError] = useState('');
   // A command that names a message is valid only if the slider changes before it are replayed too.
   const [replaysSliders, setReplaysSliders] = useState(step.playground?.commands.some(namesMessage) ?? false);
   // The same run with the moved sliders at their final values from the start, if any were moved.
   const settled = step.playground && withSettledSliders(step.playground);
-  const draft = drafts.get(draftId) ?? { ...emptyLesson, title: newTitle };
   const index = replaces ?? draft.steps.length;
   const update = (patch: Partial<Step>): void => setStep({ ...step, ...patch });
 
   function choosePosition(position: number | null): void {
     if (position === replaces) return;
     setReplaces(position);
-    setStep(stepFrom(capture, catalog, position === null ? undefined : draft.steps[position]));
+    setStep(stepFrom(capture, catalog, draft, position === null ? undefined : draft.steps[position]));
   }
   function chooseDraft(id: string): void {
+    const chosen = drafts.get(id) ?? emptyLesson;
+    const fresh = stepFrom(capture, catalog, chosen);
     setDraftId(id);
-    choosePosition(null);
+    setReplaces(null);
+    if (replaces !== null) setStep(fresh);
+    else if (chosen.tour !== draft.tour) update({ controls: fresh.controls });
   }
   function add(event: SyntheticEvent): void {
     event.preventDefault();

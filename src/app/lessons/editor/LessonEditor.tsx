@@ -4,11 +4,13 @@ import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
 import { lessonLink } from '../../../content/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { draftStore, saveDraft, selectDraft, unstoredDraftStore } from '../store/drafts.ts';
+import { withoutUsualControls } from '../store/newParts.ts';
 import { publishDraft } from '../store/openLesson.ts';
 import { dismissNotice } from '../../common/store/notices.ts';
 import { navigate } from '../../common/store/route.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
 import { Checkbox } from '../../share/Checkbox.tsx';
+import { useCatalog } from '../../share/useCatalog.ts';
 import { LessonList } from '../LessonList.tsx';
 import { PageHeading } from '../PageHeading.tsx';
 import { ShareLesson, saveLesson } from '../ShareLesson.tsx';
@@ -16,6 +18,7 @@ import { LineField, NumberField, TextField } from './fields.tsx';
 import { DETAILS, Outline } from './Outline.tsx';
 import { StepEditor } from './StepEditor.tsx';
 import { StepPreview } from './StepPreview.tsx';
+import { EndingFields } from './TourFields.tsx';
 import './editor.css';
 
 /** The selected step of each draft, so that returning from a preview continues there. */
@@ -28,6 +31,11 @@ function Details({
   lesson: Lesson;
   onChange(patch: Partial<Lesson>): void;
 }): ReactNode {
+  const catalog = useCatalog();
+  function setTour(tour: boolean): void {
+    const steps = lesson.steps.map((step) => (tour && catalog ? withoutUsualControls(step, catalog) : step));
+    onChange({ tour: tour || undefined, steps });
+  }
   return (
     <div className="share-form">
       <LineField label="Lesson title" value={lesson.title} onChange={(title) => onChange({ title })} />
@@ -47,8 +55,9 @@ function Details({
       <Checkbox
         label="A tour: large text, one action per step and no marks"
         checked={lesson.tour === true}
-        onChange={(tour) => onChange({ tour: tour || undefined })}
+        onChange={setTour}
       />
+      {lesson.tour && <EndingFields links={lesson.links} onChange={(links) => onChange({ links })} />}
     </div>
   );
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Example } from '../../../content/examples/example.ts';
 import { examples } from '../../../content/examples/index.ts';
 import { type Lesson, MAX_STEPS } from '../../../content/lessons/lesson.ts';
-import { builtInLessons } from '../../../content/lessons/library/index.ts';
+import { listedLessons } from '../../../content/lessons/library/index.ts';
 import { deleteStep, saveDraft } from '../store/drafts.ts';
 import { newStep } from '../store/newParts.ts';
 import { useCatalog } from '../../share/useCatalog.ts';
@@ -41,7 +41,7 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
   }
   function addExample({ id: example, title, document }: Example): void {
     if (!catalog) return;
-    const added = newStep(title, { playground: { ...document, example } }, catalog);
+    const added = newStep(title, { playground: { ...document, example } }, catalog, lesson.tour);
     saveAndSelect({ steps: [...steps, added] }, steps.length);
   }
   const addOverview = (): void =>
@@ -106,10 +106,10 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
       <SelectField
         label="Append a built-in lesson"
         value=""
-        onChange={(index) => append(builtInLessons[Number(index)].lesson)}
+        onChange={(index) => append(listedLessons[Number(index)].lesson)}
       >
         <option value="">Choose a lesson</option>
-        {builtInLessons.map((entry, index) => (
+        {listedLessons.map((entry, index) => (
           <option
             key={entry.id}
             value={index}

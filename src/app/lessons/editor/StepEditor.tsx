@@ -13,6 +13,7 @@ import { ChallengeEditor } from './ChallengeEditor.tsx';
 import { ExerciseEditor } from './ExerciseEditor.tsx';
 import { LineField, TextField } from './fields.tsx';
 import { PredictionEditor } from './PredictionEditor.tsx';
+import { TourStepFields } from './TourFields.tsx';
 
 const DEFAULT_CHALLENGE_SECONDS = 30;
 
@@ -41,14 +42,6 @@ export function StepEditor({ step, isTour, onChange }: StepEditorProps): ReactNo
     <div className="share-form">
       <LineField label="Step title" value={step.title} onChange={(title) => update({ title })} />
       <TextField label="Text" value={step.text} onChange={(text) => update({ text })} />
-      {isTour && (
-        <TextField
-          label="Starts a chapter named"
-          rows={1}
-          value={step.chapter}
-          onChange={(chapter) => update({ chapter: chapter || undefined })}
-        />
-      )}
       {overview ? (
         <OverviewSize
           label="Agents"
@@ -114,6 +107,7 @@ export function StepEditor({ step, isTour, onChange }: StepEditorProps): ReactNo
           </button>
         )}
       </div>
+      {isTour && <TourStepFields step={step} onChange={update} />}
       <TextField label="Teacher’s notes" value={step.notes} onChange={(notes) => update({ notes })} />
     </div>
   );

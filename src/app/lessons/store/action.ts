@@ -1,6 +1,6 @@
 /** Performs a step's action, and tells from the run on screen whether and since when it has been performed. */
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import type { StepAction } from '../../../content/lessons/lesson.ts';
+import { sliderOf, type StepAction } from '../../../content/lessons/lesson.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
 import { commandsWithout } from '../../playground/store/document/differences.ts';
@@ -8,6 +8,9 @@ import { findParameter, isSameValue } from '../../playground/store/document/para
 import { applySettings } from '../../playground/store/document/presentation.ts';
 import { currentSettings, isReplacingRun, type PlaygroundState } from '../../playground/store/state.ts';
 import { isApplied, listCrashTargets, tryAction } from '../../playground/controls/store/tryAction.ts';
+
+/** How long Next takes to move a slider. */
+const GLIDE_MS = 500;
 
 const isOnScreen = (state: PlaygroundState, document: PlaygroundDocument): boolean =>
   state.opened === document && !isReplacingRun(state);
@@ -23,6 +26,34 @@ export const startOfAction = ({ view }: PlaygroundDocument, { from }: StepAction
 export const timeBeforeAction = (document: PlaygroundDocument, action: StepAction): number =>
   startOfAction(document, action) + (isMidRun(action) ? 0 : (action.after ?? 0));
 
+const isBetween = (value: number, a: number, b: number): boolean =>
+  value >= Math.min(a, b) && value <= Math.max(a, b);
+
+/** Whether an action's slider has gone far enough for the closing sentence. */
+export function isFarEnough(action: StepAction, value: number): boolean {
+  const target = sliderOf(action)?.target;
+  return target !== undefined && isBetween(value, action.holdsFrom ?? target, target);
+}
+
+/** The values to which an action's slider snaps, from the step's own to the action's. Undefined without stops. */
+export function listStops(
+  { display }: PlaygroundDocument,
+  { path, target }: { path: string; target: number },
+  own: number,
+): number[] | undefined {
+  const between = display?.sliderStops?.[path]?.filter((stop) => isBetween(stop, own, target));
+  return between && [...new Set([own, ...between, target])].sort((a, b) => a - b);
+}
+
+/** Visits some values in turn, as a finger on a slider would. With reduced motion it visits only the last. */
+export async function glide(values: readonly number[], visit: (value: number) => void): Promise<void> {
+  const visited = prefersReducedMotion() ? values.slice(-1) : values;
+  for (const [index, value] of visited.entries()) {
+    if (index > 0) await new Promise((resolve) => setTimeout(resolve, GLIDE_MS / visited.length));
+    visit(value);
+  }
+}
+
 /** The simulated second since which the step's run has had the action. Undefined if it has not, at the playhead. */
 export function findActionTime(
   state: PlaygroundState,
@@ -37,7 +68,9 @@ export function findActionTime(
       (command) =>
         command.do === 'crash' && listCrashTargets(state, crash, command.time).includes(command.agent),
     )?.time;
-  if (!isApplied(state, action)) return undefined;
+  const slider = sliderOf(action);
+  const value = slider && findParameter(state.catalog, currentSettings(state), slider.path)?.value;
+  if (!(slider ? isFarEnough(action, Number(value)) : isApplied(state, action))) return undefined;
   const change = added.findLast(({ path = '' }) => path in (action.set ?? {}));
   return change?.time ?? startOfAction(document, action);
 }
@@ -55,6 +88,28 @@ export function hasOtherChanges(
       findParameter(state.catalog, current, path)?.value,
     );
   return controls.some((path) => !(path in set) && isMoved(path));
+}
+
+/** Drags an action's slider over its stops, so that the curve grows, and then performs the action. */
+export async function slideAndPerform(
+  controller: PlaygroundController,
+  document: PlaygroundDocument,
+  action: StepAction,
+): Promise<void> {
+  const slider = sliderOf(action);
+  if (!slider) return performAction(controller, document, action);
+  const { path, target } = slider;
+  await new Promise<void>((resolve) => controller.afterEdits(resolve));
+  const { catalog, dragged } = controller.state;
+  const own = dragged?.value ?? findParameter(catalog, currentSettings(controller.state), path)?.value;
+  const stops = listStops(document, slider, Number(own)) ?? [target];
+  try {
+    await glide(stops[0] === target ? stops.toReversed() : stops, (stop) => controller.drag(path, stop));
+    await performAction(controller, document, action);
+  } finally {
+    // The value stays dragged until its run is open, so that the thumb and the curve's dot do not jump back.
+    if (controller.state.dragged?.value === target) controller.store.setState({ dragged: null });
+  }
 }
 
 /** Performs an action and plays on. With reduced motion it skips to the effect. It stops if the step is left. */

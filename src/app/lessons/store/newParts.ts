@@ -15,6 +15,7 @@ import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import {
   agentsParameter,
   type Catalog,
+  isSameValue,
   modulesOf,
   parametersOf,
 } from '../../playground/store/document/parameters.ts';
@@ -29,11 +30,18 @@ import { stageChoices } from '../../share/store/choices.ts';
 /** Seconds of playback for which a class can wait. Every example makes its point sooner. */
 const VERDICT_WAIT_SECONDS = 10;
 
-export const newStep = (title: string, stage: Stage, catalog: Catalog): Step => ({
+/** A tour's step offers only the control of its action. */
+export const newStep = (title: string, stage: Stage, catalog: Catalog, isTour = false): Step => ({
   title: title.slice(0, MAX_TITLE_LENGTH),
   ...stage,
-  controls: stageChoices(stage, catalog)?.suggested,
+  controls: isTour ? [] : stageChoices(stage, catalog)?.suggested,
 });
+
+/** For a lesson that becomes a tour. Controls that the author has chosen stay. */
+export const withoutUsualControls = (step: Step, catalog: Catalog): Step =>
+  step.playground && isSameValue(step.controls, stageChoices(step, catalog)?.suggested)
+    ? { ...step, controls: [] }
+    : step;
 
 /**
  * The simulated time at which to tell the student whether a prediction was right. Absent if the timeline ends

@@ -10,13 +10,14 @@ import { TargetPicture } from '../../playground/drawing/TargetPicture.tsx';
 import { revealAnswer } from '../../playground/question/store/document.ts';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { turnSlide } from '../../share/store/slideDeck.ts';
-import { ActionPanel } from '../ActionPanel.tsx';
+import { ActionControl, ClosingSentence } from '../ActionPanel.tsx';
 import { LessonActions } from '../LessonActions.tsx';
 import { PageHeading } from '../PageHeading.tsx';
 import { progressKey } from '../store/progress.ts';
 import { isGuessPending } from '../store/verdict.ts';
 import { type PlayerProps, useClicker, usePosition } from '../usePosition.ts';
-import { useStepAction } from '../useStepAction.ts';
+import { type ActionState, useStepAction } from '../useStepAction.ts';
+import { Ending, RealNote } from './TourAside.tsx';
 import { TourControl } from './TourControl.tsx';
 import { TourNav } from './TourNav.tsx';
 import { openStep, playStep, TourStage } from './TourStage.tsx';
@@ -36,6 +37,36 @@ function StepExtras({ controller, paths }: { controller: PlaygroundController; p
   );
 }
 
+/** One tap guesses and performs the action. The guess then stays beside the answer. */
+function Guess({ options, state }: { options: readonly string[]; state: ActionState }): ReactNode {
+  const [guess, setGuess] = useState<string>();
+  function choose(option: string): void {
+    if (!state.isDue) return;
+    setGuess(option);
+    state.perform();
+  }
+  return (
+    <div className="tour-guess" role="group" aria-label="Your guess" data-open={state.isDue}>
+      {options.map((option, index) => (
+        <button
+          key={index}
+          type="button"
+          className="button"
+          aria-disabled={!state.isDue}
+          aria-pressed={option === guess}
+          onClick={() => choose(option)}
+        >
+          {option}
+        </button>
+      ))}
+      <p aria-live="polite">
+        {guess && 'You guessed: '}
+        <strong>{guess}</strong>
+      </p>
+    </div>
+  );
+}
+
 /** Plays a lesson that is a tour: a card of large text with one control, beside the running system. */
 export function Tour(props: PlayerProps): ReactNode {
   const { id, lesson } = props;
@@ -45,7 +76,7 @@ export function Tour(props: PlayerProps): ReactNode {
   const [controllers] = useState(() => steps.map(() => new PlaygroundController()));
   const controller = controllers[index];
   const step = steps[index];
-  const { title, text = '', playground, action, controls = [] } = step;
+  const { title, text = '', playground, action, real, controls = [] } = step;
   const state = useStepAction(controller, step, index);
 
   const isLast = index === steps.length - 1;
@@ -53,7 +84,8 @@ export function Tour(props: PlayerProps): ReactNode {
   const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
   function next(): void {
     if (isGuessPending(controller.state)) revealAnswer(controller);
-    else if (state.isDue) state.perform();
+    else if (state.remaining === 'action') state.perform();
+    else if (state.remaining === 'effect') state.skipToEffect();
     else if (isLast) turnSlide('next');
     else goTo(index + 1);
   }
@@ -72,33 +104,42 @@ export function Tour(props: PlayerProps): ReactNode {
   const otherControls = controls.filter((path) => !(path in (action?.set ?? {})));
   return (
     <div className="tour">
-      <section key={index} className="tour-card" aria-label="Step">
-        <p className="tour-place">
-          <strong>{chapter}</strong> {index + 1} of {steps.length}
-        </p>
-        <PageHeading>{title}</PageHeading>
-        <p className="lesson-text">
-          <WithTerms text={text} />
-        </p>
-        <ActionPanel step={step} state={state}>
-          {action && playground && (
-            <TourControl {...{ controller, action, state }} document={playground} onUndo={startAgain} />
-          )}
-        </ActionPanel>
-        {playground && <StepExtras controller={controller} paths={otherControls} />}
-      </section>
-      <TourStage {...{ steps, controllers, index }} overview={state.overview} />
-      <div className="tour-foot">
-        <TourNav
-          {...{ steps, index }}
-          isFinished={isLast && !state.isDue}
-          isWaiting={state.isApplied && !state.hasEffect}
-          onBack={back}
-          onNext={next}
-          onGoTo={goTo}
-          onLeave={leave}
-        />
-        <LessonActions id={id} lesson={lesson} step={index + 1} />
+      <div className="tour-side">
+        <section key={index} className="tour-card" aria-label="Step">
+          <p className="tour-place">
+            <strong>{chapter}</strong> {index + 1} of {steps.length}
+          </p>
+          <PageHeading>{title}</PageHeading>
+          <div className="tour-words" data-outcome={action?.outcome}>
+            <p className="lesson-text">
+              <WithTerms text={text} />
+            </p>
+            <ClosingSentence step={step} state={state} />
+          </div>
+          {action?.guesses && <Guess options={action.guesses} state={state} />}
+          <ActionControl step={step} state={state}>
+            {action && playground && (
+              <TourControl {...{ controller, action, state }} document={playground} onUndo={startAgain} />
+            )}
+          </ActionControl>
+          {playground && <StepExtras controller={controller} paths={otherControls} />}
+        </section>
+        <div className="tour-foot">
+          <TourNav
+            {...{ steps, index }}
+            remaining={state.remaining}
+            onBack={back}
+            onNext={next}
+            onGoTo={goTo}
+            onLeave={leave}
+          />
+          <LessonActions id={id} lesson={lesson} step={index + 1} />
+        </div>
+      </div>
+      <TourStage {...{ steps, controllers, index }} overview={state.overview} onGoTo={goTo} />
+      <div className="tour-aside">
+        {real && <RealNote {...real} isShown={!action || state.hasEffect} />}
+        {isLast && !state.remaining && <Ending takeaway={lesson.takeaway} links={lesson.links} />}
       </div>
       <span className="visually-hidden" aria-live="polite">
         Step {index + 1}: {title}. {text}

@@ -1,12 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import type { StepAction } from '../../../content/lessons/lesson.ts';
+import { sliderOf, type StepAction } from '../../../content/lessons/lesson.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
 import { findParameter } from '../../playground/store/document/parameters.ts';
 import { currentSettings } from '../../playground/store/state.ts';
 import { ActionButton } from '../ActionPanel.tsx';
+import { listStops } from '../store/action.ts';
 import type { ActionState } from '../useStepAction.ts';
 
 interface TourControlProps {
@@ -24,26 +25,34 @@ interface TourControlProps {
  */
 export function TourControl({ controller, document, action, state, onUndo }: TourControlProps): ReactNode {
   const playground = useStore(controller.store);
-  const { catalog, opened, edits } = playground;
+  const { catalog, opened, edits, dragged } = playground;
   // While the worker applies a change, the switch shows the position that was asked for.
   const [isWanted, setWanted] = useState(false);
-  const values = Object.entries(action.set ?? {});
-  if (values.length === 0) return <ActionButton action={action} state={state} />;
+  if (action.crash) return <ActionButton action={action} state={state} />;
 
-  const [[path, target]] = values;
-  if (values.length === 1 && typeof target === 'number') {
+  const slider = sliderOf(action);
+  if (slider) {
+    const { path, target } = slider;
     const own = findParameter(catalog, document.scenario, path);
     if (own?.param.kind !== 'number') return null;
     const current = opened === document ? findParameter(catalog, currentSettings(playground), path) : own;
+    const release = (): void => {
+      const value = controller.state.dragged?.value;
+      if (value !== undefined) state.perform({ [path]: value });
+    };
     return (
       <Slider
         {...own.param}
         label={action.label}
         min={Math.min(Number(own.value), target)}
         max={Math.max(Number(own.value), target)}
-        value={Number(current?.value)}
-        commitOnRelease
-        onChange={(value) => state.perform({ [path]: value })}
+        stops={listStops(document, slider, Number(own.value))}
+        value={dragged?.path === path ? dragged.value : Number(current?.value)}
+        drag={{ move: (value) => controller.drag(path, value), release }}
+        onChange={(value) => {
+          controller.drag(path, value);
+          release();
+        }}
       />
     );
   }

@@ -1,37 +1,30 @@
 import type { ReactNode } from 'react';
 import type { Step } from '../../../content/lessons/lesson.ts';
-import { openHelp } from '../../common/store/dialogs.ts';
+import type { ActionState } from '../useStepAction.ts';
 
 interface TourNavProps {
   steps: readonly Step[];
   index: number;
-  /** The last step has nothing left to do, so links take the place of Next. */
-  isFinished: boolean;
-  /** The action's effect has yet to show. */
-  isWaiting: boolean;
+  remaining: ActionState['remaining'];
   onBack(): void;
   onNext(): void;
   onGoTo(index: number): void;
   onLeave(): void;
 }
 
+/** What Next will do. */
+function nameNext({ steps, index, remaining }: TourNavProps): string {
+  if (remaining === 'effect') return 'Skip to result';
+  if (remaining === 'action') return steps[index].action?.guesses ? 'Show answer' : 'Do it for me';
+  return index < steps.length - 1 ? 'Next step' : 'The end';
+}
+
 /** A dot per step, grouped by chapter, and the ways back, onward and out. */
 export function TourNav(props: TourNavProps): ReactNode {
-  const { steps, index, isFinished } = props;
+  const { steps, index, remaining } = props;
+  const isFinished = index === steps.length - 1 && !remaining;
   return (
     <nav className="tour-nav" aria-label="Tour">
-      {isFinished && (
-        <div className="tour-onward">
-          <a href="#playground?example=hidden-picture">Draw your own picture</a>
-          <a href="#lessons">Go deeper: the lessons</a>
-          <button
-            type="button"
-            onClick={() => openHelp({ page: 'introduction', anchor: 'how-far-to-trust-it' })}
-          >
-            How far can you trust this?
-          </button>
-        </div>
-      )}
       <div className="tour-dots">
         {steps.map(({ title, chapter }, at) => (
           <button
@@ -56,12 +49,12 @@ export function TourNav(props: TourNavProps): ReactNode {
       </button>
       <button
         type="button"
-        className={props.isWaiting || isFinished ? 'button' : 'button primary'}
+        className={remaining || isFinished ? 'button' : 'button primary'}
         title="Next (Page Down)"
         disabled={isFinished}
         onClick={props.onNext}
       >
-        Next
+        {nameNext(props)}
       </button>
       <button type="button" className="link tour-leave" aria-label="Leave the tour" onClick={props.onLeave}>
         Leave <span>the tour</span>

@@ -2,6 +2,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { viewNames } from '../../../content/documents/document.ts';
+import shippedCurves from '../../../content/lessons/curves.json';
 import type { Step } from '../../../content/lessons/lesson.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { showError } from '../../common/store/errors.ts';
@@ -10,11 +11,16 @@ import type { OverviewSettings } from '../../overview/Systems.tsx';
 import { ChartOverridesContext } from '../../playground/context.ts';
 import { Playground } from '../../playground/Playground.tsx';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
+import type { ShippedCurves } from '../../results/shipped.ts';
+import { resultStore } from '../../results/workers.ts';
 import { StepOverview } from '../OverviewStep.tsx';
 import { timeBeforeAction } from '../store/action.ts';
 
 /** The step on screen has the worker to itself for this long. */
 const PREPARE_DELAY_MS = 400;
+
+// Points are known by what they simulate, so an edited copy of a built-in tour finds them too.
+resultStore.addShipped(shippedCurves as unknown as ShippedCurves);
 
 /** Opens a step's run, paused. With reduced motion, it is at the moment that the text describes. */
 export function openStep(controller: PlaygroundController, { playground, action }: Step): void {
@@ -36,7 +42,7 @@ interface RunProps {
 }
 
 function Run({ controller, step, isCurrent, isUpcoming }: RunProps): ReactNode {
-  const { playground, views, actions } = step;
+  const { playground, views, actions, curve } = step;
   useLayoutEffect(() => {
     // A step that was prepared is already open. One that Back has left must start afresh.
     if (isUpcoming || !controller.state.session) openStep(controller, step);
@@ -47,7 +53,11 @@ function Run({ controller, step, isCurrent, isUpcoming }: RunProps): ReactNode {
   );
   useLayoutEffect(() => () => controller.close(), [controller]);
   const ranges = playground?.view.ranges;
-  const overrides = useMemo(() => ({ presetRanges: ranges }), [ranges]);
+  const overrides = useMemo(() => ({ presetRanges: ranges, revealsCurve: curve }), [ranges, curve]);
+  // The Scaling tab would show the whole curve.
+  const offered = viewNames.filter(
+    (view) => (views?.includes(view) ?? true) && !(curve && view === 'scaling'),
+  );
   return (
     <ChartOverridesContext value={overrides}>
       <Playground
@@ -55,7 +65,7 @@ function Run({ controller, step, isCurrent, isUpcoming }: RunProps): ReactNode {
         isBesideText
         isInBackground={!isCurrent}
         sidebar={null}
-        views={viewNames.filter((view) => views?.includes(view) ?? true)}
+        views={offered}
         controls={[]}
         actions={actions !== false}
         shortcuts={isCurrent}
@@ -71,9 +81,10 @@ interface TourStageProps {
   index: number;
   /** Those of the current step, if it shows the Overview. */
   overview: OverviewSettings;
+  onGoTo(index: number): void;
 }
 
-export function TourStage({ steps, controllers, index, overview }: TourStageProps): ReactNode {
+export function TourStage({ steps, controllers, index, overview, onGoTo }: TourStageProps): ReactNode {
   const { store, clock } = controllers[index];
   const isOpening = useStore(store, ({ session, edits }) => session === null && edits.length > 0);
   const isOpen = useStore(store, ({ session }) => session !== null);
@@ -92,6 +103,16 @@ export function TourStage({ steps, controllers, index, overview }: TourStageProp
     const timer = setTimeout(() => setPrepared(shown + 1), PREPARE_DELAY_MS);
     return () => clearTimeout(timer);
   }, [shown]);
+  function linkToCause(system: string): ReactNode {
+    const at = steps.findIndex(({ causes }) => causes?.includes(system));
+    return (
+      at >= 0 && (
+        <button type="button" className="link" onClick={() => onGoTo(at)}>
+          Step {at + 1}: {steps[at].title}
+        </button>
+      )
+    );
+  }
   const isMounted = (at: number): boolean =>
     at === shown || at === index || (at === prepared && at === index + 1);
   return steps.map(
@@ -101,6 +122,7 @@ export function TourStage({ steps, controllers, index, overview }: TourStageProp
           <ErrorBoundary name="This step">
             {step.overview ? (
               <StepOverview
+                recall={linkToCause}
                 settings={
                   at === index ? overview : { ...step.overview, showsRemedies: false, isPaused: true }
                 }

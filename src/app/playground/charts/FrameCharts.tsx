@@ -23,14 +23,18 @@ interface FrameChartsProps extends Pick<Views, 'offered'> {
 
 /** False where a lesson or an embed withholds the scaling curves. */
 export function useAllowsCurve(offered: Readonly<Views['offered']>): boolean {
-  const { hidesCurves } = use(ChartOverridesContext);
+  const { hidesCurves, revealsCurve = false } = use(ChartOverridesContext);
   // A challenge draws its goals on the live charts, so curves must not replace them.
   const hasGoals = use(ChartGoalsContext) !== null;
-  return offered.includes('scaling') && !hidesCurves && !hasGoals;
+  return (revealsCurve || offered.includes('scaling')) && !hidesCurves && !hasGoals;
 }
 
 export function useFramePlan(offered: Views['offered']): FramePlan {
-  return planFrame(usePlayground('catalog'), usePlayground('document'), useAllowsCurve(offered));
+  const document = usePlayground('document');
+  const plan = planFrame(usePlayground('catalog'), document, useAllowsCurve(offered));
+  // Beside a curve that the reader draws, only a learning curve is worth its room, and on a phone not even that.
+  const revealed = { live: document.scenario.learner ? 1 : 0, curves: 1, isSettled: true };
+  return use(ChartOverridesContext).revealsCurve ? revealed : plan;
 }
 
 /** Whether a scaling curve is the only chart beside the picture. A second one would plot the second chart's metric. */

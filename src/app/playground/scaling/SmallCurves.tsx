@@ -1,14 +1,14 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, use, useState } from 'react';
 import { useStore } from 'zustand';
 import { Chart } from '../../views/charts/Chart.tsx';
 import type { ChartPoint } from '../../views/charts/draw/types.ts';
-import { useController, usePlayground } from '../context.ts';
+import { ChartOverridesContext, useController, usePlayground } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { isStaged } from '../charts/store/frame.ts';
 import { isAgainstCost, isAgainstSteps, isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
 import { runPoint } from './runPoint.ts';
 import { describeMissing, type SimulatedCurve } from './store/reading.ts';
-import { hasCurve, plotOf } from './store/setup.ts';
+import { hasCurve, plotOf, type ScalingSetup } from './store/setup.ts';
 import { useAxisScrub } from './useAxisScrub.ts';
 import { type Scaling, useGhost, useScaling } from './useScaling.ts';
 import { useSmallCurves } from './useSmallCurves.ts';
@@ -27,6 +27,14 @@ function useEarlierCurves(measured: ReturnType<typeof useSmallCurves>): ReturnTy
     : undefined;
 }
 
+/** The axis value up to which the curves are drawn: the furthest that the reader has set, if they are revealed so. */
+function useReach({ parameter }: ScalingSetup): number {
+  const present = Number(parameter.value);
+  const [furthest, setFurthest] = useState(present);
+  if (present > furthest) setFurthest(present);
+  return use(ChartOverridesContext).revealsCurve ? furthest : Infinity;
+}
+
 /** One chart of the measure and, if `limit` allows, one of a cost. Each has a line and a dot per run. */
 function CurveCharts({
   measured,
@@ -43,6 +51,7 @@ function CurveCharts({
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
   const snapshot = useSnapshot(isBeyond || isAgainstSteps(setup));
   const scrub = useAxisScrub(setup.axis);
+  const reach = useReach(setup);
   const isBending = useStore(
     controller.store,
     ({ dragged }) => dragged !== null && dragged.path !== setup.axis.path,
@@ -57,7 +66,10 @@ function CurveCharts({
     const reason = describeMissing(setup, curves[0], curves.length > 1);
     if (reason) return <p className="playground-tile muted">There is no scaling curve. {reason}</p>;
   }
-  const charts = smallCurveCharts({ document, setup, curves, ghost, hasStage, snapshot }).slice(0, limit);
+  const charts = smallCurveCharts({ document, setup, curves, ghost, hasStage, snapshot, reach }).slice(
+    0,
+    limit,
+  );
   const settingMeaning = isBeyond
     ? 'this run alone'
     : `the present ${isAgainstSteps(setup) ? 'step' : 'setting'}`;
@@ -87,7 +99,8 @@ function CurveCharts({
         subtitle={isMeasuring ? 'Measuring…' : chart.subtitle}
         caption={`Lines: means of ${setup.seeds} complete simulated runs. Points: ${settingMeaning}.`}
         actions={
-          position === 0 && (
+          position === 0 &&
+          reach === Infinity && (
             <button type="button" className="link" onClick={askWhy}>
               Why?
             </button>

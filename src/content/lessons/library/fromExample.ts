@@ -15,6 +15,8 @@ interface Variation {
   label?: string;
   /** Replaces the example's pinned runs, by label. Without it they are kept only if the scenario is unchanged. */
   pinned?: Record<string, Changes>;
+  /** Keeps the example's pinned runs in spite of `changes`, which they get too. */
+  keepsPinned?: boolean;
   view?: ViewSettings;
   /** The tabs that the reader gets. The first is the main view. */
   views: readonly ViewName[];
@@ -61,8 +63,11 @@ export function fromExample(id: string, variation: Variation): Stage {
   const { changes, commands = [], views, controls, actions = false } = variation;
   const { document, title } = example;
   const scenario = withChanges({ ...document.scenario, title }, changes ?? {});
-  const keepsPinned = !changes && !variation.pinned;
-  const pinned = keepsPinned ? document.pinned : toPinnedRuns(scenario, variation.pinned);
+  const { keepsPinned = !changes && !variation.pinned } = variation;
+  const kept = changes
+    ? document.pinned.map((run) => ({ ...run, scenario: withChanges(run.scenario, changes) }))
+    : document.pinned;
+  const pinned = keepsPinned ? kept : toPinnedRuns(scenario, variation.pinned);
   const label = variation.label ?? (keepsPinned ? document.label : undefined);
   // A step chooses its own starting point, and its text describes a single seed.
   const { start: _start, seeds: _seeds, window: _window, ...inherited } = document.view;

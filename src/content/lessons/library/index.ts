@@ -11,10 +11,12 @@ import { services } from './services.ts';
 import { teams } from './teams.ts';
 import { tour } from './tour.ts';
 import { trust } from './trust.ts';
+import { whenAndWhy } from './whenAndWhy.ts';
 import { wholeSystem } from './wholeSystem.ts';
 
 /** In teaching order. `tests/content/lessons/results.slow.test.ts` checks every result that they state. */
 export const builtInLessons: readonly BuiltInLesson[] = [
+  whenAndWhy,
   tour,
   wholeSystem,
   attempts,
@@ -29,3 +31,5 @@ export const builtInLessons: readonly BuiltInLesson[] = [
   industries,
   programming,
 ];
+
+export const listedLessons = builtInLessons.filter(({ isUnlisted }) => !isUnlisted);

@@ -1,6 +1,5 @@
 import type { RunSpec } from '../../documents/document.ts';
 import type { BuiltInLesson, Stage, Step } from '../lesson.ts';
-import { TOUR_ID } from '../links.ts';
 import { fromExample, playableExample } from './fromExample.ts';
 import { firstAgentCrashes, liarsAppear, serverAndPeers, withFaults } from './hiddenPictureSteps.ts';
 
@@ -78,6 +77,7 @@ const steps: readonly Step[] = [
     action: {
       label: 'Crash rate',
       set: { 'architecture.crashing': 0.05 },
+      holdsFrom: 0.04,
       after: 12,
       outcome: 'Separate parts help: microservices lose mostly reviews, the monolith whole orders.',
     },
@@ -328,8 +328,10 @@ const steps: readonly Step[] = [
   },
 ];
 
+/** The first tour, which links and stored progress still name. */
 export const tour: BuiltInLesson = {
-  id: TOUR_ID,
+  id: 'tour',
+  isUnlisted: true,
   keywords: 'tour, introduction, start here, lecture, talk, keynote, presentation, slides, AI agents',
   lesson: {
     title: 'The tour: when and why agents scale',
@@ -340,6 +342,11 @@ export const tour: BuiltInLesson = {
       'As a talk it takes about 20 minutes. Press Present, then Page Down twice per step: once for the action and once to move on. Everything is simulated.',
     steps,
     takeaway: 'More agents help while each one adds more than it costs to coordinate.',
+    links: [
+      { label: 'Draw your own picture', url: '#playground?example=hidden-picture' },
+      { label: 'Go deeper: the lessons', url: '#lessons' },
+      { label: 'How far can you trust this?', url: 'help:introduction#how-far-to-trust-it' },
+    ],
     sources: [
       'Kim et al., Towards a Science of Scaling Agent Systems, arXiv:2512.08296v2.',
       'Lian et al., Can decentralized algorithms outperform centralized algorithms?, NeurIPS 2017.',

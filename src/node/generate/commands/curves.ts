@@ -1,10 +1,10 @@
 /**
  * `npm run curves -- [--all] [example…]` computes the missing and stale points that ship with the examples, or with
- * `--all` every one. `--changed` names the default.
+ * `--all` every one. `--changed` names the default. The id `lessons` stands for the curves of the lessons' steps.
  */
 import { parseArgs } from 'node:util';
 import { examples } from '../../../content/examples/index.ts';
-import { updateCurves } from '../exampleCurves.ts';
+import { lessonCurves, updateCurves } from '../exampleCurves.ts';
 import { selectById } from '../select.ts';
 
 const { values: options, positionals: ids } = parseArgs({
@@ -12,7 +12,7 @@ const { values: options, positionals: ids } = parseArgs({
   allowPositionals: true,
 });
 
-for (const example of selectById('example', examples, ids)) {
+for (const example of selectById('example', [...examples, lessonCurves], ids)) {
   const start = performance.now();
   const count = await updateCurves(example, options.all);
   console.log(`${example.id}: ${count} new points in ${((performance.now() - start) / 1000).toFixed(1)} s`);

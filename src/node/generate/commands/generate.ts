@@ -9,7 +9,7 @@ import { simulatedSystems } from '../../../content/overview/systems.ts';
 import { questions } from '../../../content/questions/index.ts';
 import { hashFolders } from '../../tools/build.mjs';
 import { areAnswersCurrent, updateAdvisor, updateAnswers, updateOverview } from '../answers.ts';
-import { CURVES_FOLDER, fileOf, updateCurves } from '../exampleCurves.ts';
+import { CURVES_FOLDER, fileOf, lessonCurves, updateCurves } from '../exampleCurves.ts';
 import { headlineOf, inputsOf, readHeadlines, writeHeadline, writeHeadlines } from '../headlines.ts';
 import { type Job, runOutdated } from '../jobs.ts';
 import { moduleReference } from '../moduleReference.ts';
@@ -95,6 +95,11 @@ const questionJobs = questions
   );
 
 const otherCurveJobs: Job[] = [
+  {
+    name: lessonCurves.id,
+    state: () => [simulator, playground, hashSources('content/lessons', 'content/examples')],
+    run: async () => void (await updateCurves(lessonCurves)),
+  },
   {
     name: 'overview',
     state: () => [

@@ -46,6 +46,8 @@ interface ChartInputs {
   hasStage: boolean;
   /** The live figures, for a run beyond the curve and for a learner's present step. */
   snapshot: Snapshot | undefined;
+  /** Nothing beyond this value of the swept parameter is drawn, or shapes the y-axis. */
+  reach?: number;
 }
 
 /** Something that an axis can show: the swept parameter, the measure or a cost. */
@@ -90,8 +92,18 @@ export const isAgainstCost = ({ variants, settings }: ScalingSetup): boolean =>
 /** The curves that choose between linear and logarithmic axes. The earlier ones do, so that the choice stays. */
 const shapingCurves = ({ ghost, curves }: ChartInputs): readonly SimulatedCurve[] => ghost?.curves ?? curves;
 
+function withinReach(inputs: ChartInputs): ChartInputs {
+  const { curves, ghost, reach = Infinity } = inputs;
+  const cut = <Curve extends SimulatedCurve>(curve: Curve): Curve => ({
+    ...curve,
+    points: curve.points.filter(({ n }) => n <= reach),
+  });
+  return { ...inputs, curves: curves.map(cut), ghost: ghost && { ...ghost, curves: ghost.curves.map(cut) } };
+}
+
 /** The chart of the measure, and then that of a cost if the setup plots one. */
-export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
+export function smallCurveCharts(whole: ChartInputs): ChartSpec[] {
+  const inputs = withinReach(whole);
   const { settings, measure, range, axis, variants, plottedCost, limits } = inputs.setup;
   const { axes } = presentationFor(settings, measure, range);
   const prefersLog = isLogX(axes) && axis.values[0] > 0;
@@ -158,13 +170,21 @@ function costQuantity(inputs: ChartInputs, { id, label, unit }: SweepMetric): Pl
 }
 
 /** The level that the first run's line approaches, if a formula gives it. */
-function listPlateau({ setup, curves, hasStage }: ChartInputs): Plotted['references'] {
+function listPlateau({ setup, curves, hasStage, reach = Infinity }: ChartInputs): Plotted['references'] {
   const { plateau } = setup.variants[0].along;
-  return plateau && hasStage && curves.length > 0 ? [plateau] : [];
+  return plateau && hasStage && curves.length > 0 && reach === Infinity ? [plateau] : [];
+}
+
+/** The textbook's line for a single curve. Between several, it would not be clear whose it is. */
+function findTextbook({ curves, hasStage, reach = Infinity }: ChartInputs): FormulaLine | undefined {
+  const hasRoom = hasStage || reach < Infinity;
+  const line = hasRoom && curves.length === 1 ? curves[0].variant.along.textbook : undefined;
+  const x = line?.x.filter((at) => at <= reach) ?? [];
+  return line && { ...line, x, y: line.y.slice(0, x.length) };
 }
 
 function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
-  const { setup, curves, hasStage } = inputs;
+  const { setup, curves } = inputs;
   // `subtractFrom` makes the measure the complement of its metric, such as 100 minus a success rate.
   const { label, unit, kind, metric, subtractFrom } = setup.measure;
   const { better, isNeutral } = subjectOf(setup);
@@ -174,8 +194,8 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
     return subtractFrom === undefined ? value : subtractFrom - value;
   }
 
-  // Between several lines, it would not be clear whose it is. It leaves no room for the plateau's label.
-  const textbook = hasStage && curves.length === 1 ? curves[0].variant.along.textbook : undefined;
+  const textbook = findTextbook(inputs);
+  // The textbook's line leaves no room for the plateau's label.
   const references = textbook ? [] : listPlateau(inputs);
   const common = {
     ofCurve,

@@ -5,7 +5,7 @@ import { single as singleModuleFamilies } from '../../../../engine/contract/scen
 import { examples } from '../../../../content/examples/index.ts';
 import type { Searchable } from '../../../../content/gallery/ranking.ts';
 import { searchableEntries } from '../../../../content/gallery/searchTerms.ts';
-import { builtInLessons } from '../../../../content/lessons/library/index.ts';
+import { listedLessons } from '../../../../content/lessons/library/index.ts';
 import { lessonLink } from '../../../../content/lessons/links.ts';
 import { glossary } from '../../../help/store/glossary.ts';
 import { anchorOf, splitSections } from '../../../help/store/manual.ts';
@@ -55,7 +55,7 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       description: title === question ? summary : `${summary} (${title})`,
       target: hash,
     })),
-    ...builtInLessons.map(
+    ...listedLessons.map(
       ({ id, keywords, lesson: { title, goal = '' } }): SearchItem => ({
         kind: 'Lesson',
         title,

@@ -1,0 +1,125 @@
+/** The fields that only a tour has. */
+import { Trash2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { type Link, MAX_LINKS, type Step, USUAL_GUESSES } from '../../../content/lessons/lesson.ts';
+import { overviewSystems } from '../../../content/overview/systems.ts';
+import { Checkbox } from '../../share/Checkbox.tsx';
+import { IconButton, LineField, TextField } from './fields.tsx';
+
+const emptyLink: Link = { label: '', url: '' };
+
+function LinkFields(props: { name: string; link: Link; onChange(link: Link): void }): ReactNode {
+  const { name, link, onChange } = props;
+  return (
+    <>
+      <LineField label={name} value={link.label} onChange={(label) => onChange({ ...link, label })} />
+      <LineField label={`${name}: address`} value={link.url} onChange={(url) => onChange({ ...link, url })} />
+    </>
+  );
+}
+
+export function EndingFields(props: { links?: readonly Link[]; onChange(links: Link[]): void }): ReactNode {
+  const { links = [], onChange } = props;
+  return (
+    <fieldset className="share-form lesson-editor-box">
+      <legend>Ending</legend>
+      <p className="muted">The last step ends with the takeaway and these links.</p>
+      {links.map((link, at) => (
+        <div key={at} className="share-row">
+          <LinkFields
+            name={`Link ${at + 1}`}
+            link={link}
+            onChange={(next) => onChange(links.with(at, next))}
+          />
+          <IconButton
+            icon={Trash2}
+            label={`Remove link ${at + 1}`}
+            onClick={() => onChange(links.toSpliced(at, 1))}
+          />
+        </div>
+      ))}
+      <div className="share-row">
+        <button
+          type="button"
+          className="button"
+          disabled={links.length >= MAX_LINKS}
+          onClick={() => onChange([...links, emptyLink])}
+        >
+          Add link
+        </button>
+      </div>
+    </fieldset>
+  );
+}
+
+export function TourStepFields(props: { step: Step; onChange(patch: Partial<Step>): void }): ReactNode {
+  const { step, onChange } = props;
+  const { action, real, causes = [] } = step;
+  const setGuesses = (guesses?: readonly string[]): void =>
+    onChange({ action: action && { ...action, guesses } });
+  return (
+    <fieldset className="share-form lesson-editor-box">
+      <legend>In the tour</legend>
+      <p className="muted">The preview leaves these out. Press Play to see them.</p>
+      <TextField
+        label="Starts a chapter named"
+        rows={1}
+        value={step.chapter}
+        onChange={(chapter) => onChange({ chapter: chapter || undefined })}
+      />
+      {step.playground && (
+        <Checkbox
+          label="Show the scaling curve as far as the reader has gone"
+          checked={step.curve === true}
+          onChange={(curve) => onChange({ curve: curve || undefined })}
+        />
+      )}
+      {action && (
+        <Checkbox
+          label="Ask for a guess before the action"
+          checked={action.guesses !== undefined}
+          onChange={(asks) => setGuesses(asks ? USUAL_GUESSES : undefined)}
+        />
+      )}
+      {action?.guesses && (
+        <TextField
+          label="Guesses, one per line"
+          value={action.guesses.join('\n')}
+          onChange={(text) => setGuesses(text.split('\n'))}
+        />
+      )}
+      <Checkbox
+        label="Add a finding about real systems"
+        checked={real !== undefined}
+        onChange={(has) => onChange({ real: has ? { text: '', source: emptyLink } : undefined })}
+      />
+      {real && (
+        <>
+          <LineField
+            label="Finding"
+            value={real.text}
+            onChange={(text) => onChange({ real: { ...real, text } })}
+          />
+          <LinkFields
+            name="Source"
+            link={real.source}
+            onChange={(source) => onChange({ real: { ...real, source } })}
+          />
+        </>
+      )}
+      <details>
+        <summary>The Overview links back here for…</summary>
+        {overviewSystems.map(({ id, cause }) => (
+          <Checkbox
+            key={id}
+            label={cause}
+            checked={causes.includes(id)}
+            onChange={(isOn) =>
+              onChange({ causes: isOn ? [...causes, id] : causes.filter((one) => one !== id) })
+            }
+          />
+        ))}
+      </details>
+    </fieldset>
+  );
+}

@@ -1,0 +1,41 @@
+/** What a tour says under its pictures: a finding about real systems, and its ending. */
+import type { ReactNode } from 'react';
+import type { Lesson, Link, RealFinding } from '../../../content/lessons/lesson.ts';
+import { openHelp } from '../../common/store/dialogs.ts';
+
+function LessonLink({ label, url, className }: Link & { className: string }): ReactNode {
+  const [, page, anchor] = /^help:([^#]+)(?:#(.+))?/.exec(url) ?? [];
+  if (page)
+    return (
+      <button type="button" className={className} onClick={() => openHelp({ page, anchor })}>
+        {label}
+      </button>
+    );
+  // Another site opens in a new tab, so that the tour keeps its place.
+  return (
+    <a href={url} className={className} target={url.startsWith('#') ? undefined : '_blank'} rel="noreferrer">
+      {label}
+    </a>
+  );
+}
+
+/** It has its room from the start, so that the picture keeps its size. */
+export function RealNote({ text, source, isShown }: RealFinding & { isShown: boolean }): ReactNode {
+  return (
+    <aside className="tour-real" aria-label="Measured, not simulated" inert={!isShown}>
+      <strong>Measured, not simulated.</strong> {text} <LessonLink {...source} className="link" />
+    </aside>
+  );
+}
+
+export function Ending({ takeaway, links = [] }: Pick<Lesson, 'takeaway' | 'links'>): ReactNode {
+  if (!takeaway && links.length === 0) return null;
+  return (
+    <section className="tour-ending" aria-label="Ending">
+      {takeaway && <p>{takeaway}</p>}
+      {links.map((link, index) => (
+        <LessonLink key={index} {...link} className={index === 0 ? 'button primary' : 'button'} />
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,451 @@
+import type { ScalingSettings } from '../../documents/document.ts';
+import { examples } from '../../examples/index.ts';
+import { hiddenPictureScenario, hiddenPictureTopologies } from '../../examples/hiddenPictureScenario.ts';
+import { relayScenario } from '../../examples/teamSettings.ts';
+import { type BuiltInLesson, type Step, USUAL_GUESSES } from '../lesson.ts';
+import { TOUR_ID } from '../links.ts';
+import { playableExample } from './fromExample.ts';
+import { withFaults } from './hiddenPictureSteps.ts';
+
+const MATCH = 'environment.match';
+const PICTURE_SIZES = [1, 2, 4, 8, 16, 24, 32, 48];
+/** The simulated seconds after which the picture shows its result, which is about two seconds of playback. */
+const PICTURE_SETTLES = 27;
+
+type Variation = Parameters<typeof playableExample>[1];
+
+interface Curve {
+  /** The points of its axis, which are also the slider's stops. */
+  sizes: readonly number[];
+  measure: string;
+  /** In plain words. */
+  label: string;
+  /** The top of the y-axis. */
+  limit: number;
+  scaling?: ScalingSettings;
+}
+
+/** An example with the curve against agents that the reader draws. */
+function withCurve(id: string, curve: Curve, { view, display, ...variation }: Variation): Partial<Step> {
+  const { sizes, measure, label, limit, scaling } = curve;
+  const own = examples.find((example) => example.id === id)?.document.display;
+  const stage = playableExample(id, {
+    ...variation,
+    view: { ...view, scaling: { tile: true, measure, axes: 'linear', ...scaling } },
+    display: {
+      ...display,
+      labels: { ...own?.labels, [measure]: label, ...display?.labels },
+      sliderStops: { ...own?.sliderStops, agents: sizes },
+      curveRanges: { [measure]: [0, limit] },
+    },
+  });
+  return { ...stage, curve: true };
+}
+
+/** The hidden picture. It stops after 30 s, where its curve is read. */
+function picture(variation: Omit<Variation, 'views'>, sizes = PICTURE_SIZES): Partial<Step> {
+  const label = 'Match with the picture';
+  return withCurve(
+    'hidden-picture',
+    { sizes, measure: 'match', label: 'Match after 30 seconds', limit: 100, scaling: { seeds: 12 } },
+    {
+      ...variation,
+      views: ['network', 'charts'],
+      view: { pace: 12, duration: 30, events: [], ranges: { [MATCH]: { y: [0, 100] } } },
+      display: {
+        alternatives: undefined,
+        labels: { [MATCH]: label },
+        tally: {
+          count: 'environment.have',
+          of: 'environment.honest',
+          text: 'have found the picture',
+          score: MATCH,
+        },
+      },
+    },
+  );
+}
+
+const occasionalSlowness = {
+  id: 'slow',
+  enabled: true,
+  law: 'random',
+  each: true,
+  betweenSeconds: 100,
+  lastsSeconds: 5,
+  times: 10,
+};
+const { faults = [], remedies = [] } = hiddenPictureScenario;
+const compared = ['compare', 'charts'] as const;
+const servers = { id: 'monolith', routing: 'shortest', choices: 16, coherency: 0 };
+
+/** `tests/content/lessons/whenAndWhy.slow.test.ts` checks each sentence and figure against the engine. */
+const steps: readonly Step[] = [
+  {
+    chapter: 'What each agent adds',
+    title: 'One agent is not enough',
+    text: 'An agent is a program that acts on its own: a chatbot, a server or a robot. This one must guess a hidden picture, but it can see only a few pixels. Give it some company.',
+    ...picture({ changes: { agents: 1 } }, [1, 2, 3, 4, 6, 8]),
+    action: {
+      label: 'Agents',
+      set: { agents: 8 },
+      after: PICTURE_SETTLES,
+      outcome:
+        'Each agent sees different pixels, and they trade guesses. Round by round, the faint guesses grow sharp. Together, eight agents find what none could find alone.',
+    },
+    notes:
+      'Each tile is one agent’s guess, and the pink dots are messages. The upper chart is the one to watch throughout: a result against the number of agents. The match is 14% with one agent and 90% with eight.',
+  },
+  {
+    title: 'So, more is better?',
+    text: 'Eight agents did far better than one. How do you think 48 will do?',
+    ...picture({ changes: { agents: 8 } }),
+    action: {
+      label: 'Agents',
+      set: { agents: 48 },
+      guesses: USUAL_GUESSES,
+      after: PICTURE_SETTLES,
+      outcome:
+        'About the same. Eight could already see every pixel between them, so the other forty bring nothing new. Remember those forty: we will need them later.',
+    },
+    notes: 'Ask for a show of hands before you press. The match goes from 90% to 91%.',
+  },
+  {
+    title: 'Copies of one mind',
+    causes: ['mistakes'],
+    text: 'Now the agents are copies of one language model. Each column is a science question that all answer, and the most common answer wins. How will 64 do, compared with eight?',
+    ...withCurve(
+      'votes-level-off',
+      { sizes: [1, 4, 8, 16, 32, 48, 64], measure: 'success', label: 'Correct answers', limit: 100 },
+      {
+        changes: { agents: 8 },
+        views: ['environment', 'charts'],
+        view: { panel: 'Votes', start: 40, pace: 1.5, duration: 200 },
+      },
+    ),
+    action: {
+      label: 'Agents',
+      set: { agents: 64 },
+      guesses: USUAL_GUESSES,
+      after: 1.5,
+      outcome:
+        'Hardly better, at eight times the price. A vote cancels out mistakes that differ, but copies of one model make the same mistakes.',
+    },
+    real: {
+      text: 'On a medical panel, nine language models were worth about 1.2 independent opinions.',
+      source: {
+        label: 'Consultation arithmetic',
+        url: 'https://github.com/hq0709/consultation-arithmetic/tree/ab8e6258',
+      },
+    },
+    notes:
+      'The vote gets 70% right with eight and 72% with 64. The dashed line shows what it would get if each made its own mistakes. The model is fitted to recorded answers of gpt-oss-20b to GPQA.',
+  },
+  {
+    title: 'Sharing discoveries',
+    causes: ['discoveries'],
+    text: 'These agents learn a maze by trial and error, which is slow. In one group they share what they learn, and in the other they keep it to themselves. How will 16 who share do, compared with one?',
+    ...withCurve(
+      'shared-q-learning',
+      {
+        sizes: [1, 2, 4, 8, 12, 16],
+        measure: 'steps-to-route',
+        label: 'Steps to learn the way',
+        limit: 6000,
+      },
+      {
+        changes: { agents: 1 },
+        keepsPinned: true,
+        views: compared,
+        view: { start: 50, pace: 12, duration: 150 },
+      },
+    ),
+    action: {
+      label: 'Agents',
+      set: { agents: 16 },
+      holdsFrom: 12,
+      guesses: USUAL_GUESSES,
+      after: 30,
+      outcome:
+        'Much better. They learn about five times sooner, because one agent’s lucky find teaches them all. A new agent helps when it brings something that the others lack.',
+    },
+    notes:
+      'This is reinforcement learning. An agent needs about 4,600 steps alone, and 840 among 16 who share. Beyond 16 the gain flattens.',
+  },
+  {
+    chapter: 'What teamwork costs',
+    title: 'Waiting in line',
+    causes: ['divides', 'resource'],
+    text: 'Two groups of servers answer requests. In one, each works alone. In the other, each must briefly hold one shared lock, like the only key to a room. How will that second group do with three times the servers?',
+    ...withCurve(
+      'how-far',
+      { sizes: [1, 4, 8, 12, 16, 24, 32, 48], measure: 'throughput', label: 'Requests answered', limit: 500 },
+      {
+        changes: { agents: 16, architecture: { ...servers, lockShare: 0 } },
+        label: 'Nothing shared',
+        pinned: { 'Shared lock': { architecture: { ...servers, lockShare: 0.1 } } },
+        views: compared,
+        view: { start: 3, window: 0 },
+        display: { labels: { 'environment.throughput': 'Requests answered' } },
+      },
+    ),
+    action: {
+      label: 'Servers',
+      set: { agents: 48 },
+      holdsFrom: 24,
+      guesses: USUAL_GUESSES,
+      after: 0.06,
+      outcome:
+        'No better, because the new servers only join the queue. Work that divides keeps speeding up. Anything that all must share sets a limit.',
+    },
+    notes:
+      'This is Amdahl’s law. A tenth of each request needs the lock, so ten busy servers are the limit: 98 requests a second with 16, and 99 with 48. Without the lock, 159 become 480.',
+  },
+  {
+    title: 'One program, or many small ones?',
+    text: 'A shop is flooded with orders. You can build it as one big program, a monolith, or as separate parts, called microservices. Buy more machines for both.',
+    ...withCurve(
+      'hot-service',
+      {
+        sizes: [3, 4, 5, 6, 7, 8],
+        measure: 'environment.missed',
+        label: 'Requests missed',
+        limit: 100,
+        scaling: { seeds: 12 },
+      },
+      { changes: { agents: 4 }, keepsPinned: true, views: compared, view: { start: 45, window: 0 } },
+    ),
+    action: {
+      label: 'Machines',
+      set: { agents: 8 },
+      holdsFrom: 7,
+      after: 2,
+      outcome:
+        'The microservices recover first, because you can copy just the busy part. Each copy of the monolith fills its machine’s memory with parts that it hardly needs.',
+    },
+    notes:
+      'Missed requests fall from 57% to 6% with microservices, and from 62% to 29% with the monolith. This assumes that memory is scarce: with twice as much, the monolith wins.',
+  },
+  {
+    title: 'Why not tell everyone?',
+    causes: ['talk'],
+    text: 'Back to the hidden picture. These eight agents each talk to everyone, and do even better than before. How will 48 do?',
+    ...picture({
+      changes: { agents: 8, topology: hiddenPictureTopologies.everyone },
+      label: 'Talk to everyone',
+      pinned: { 'Only to neighbours': { topology: hiddenPictureTopologies.neighbours } },
+    }),
+    action: {
+      label: 'Agents',
+      set: { agents: 48 },
+      guesses: USUAL_GUESSES,
+      after: PICTURE_SETTLES,
+      outcome:
+        'Worse. Six times the agents send forty times the messages. An agent can only talk so fast, so each round drags on and the guesses stay faint. Talking only to neighbours avoids that.',
+    },
+    real: {
+      text: 'Twenty language models with a few contacts each did almost as well as when all talked to all, for about a fifth of the tokens.',
+      source: { label: 'Agent topology', url: 'https://github.com/anna-spark/agent-topology/tree/17accbf1' },
+    },
+    notes:
+      'A round takes 8 × 7 = 56 messages, and then 48 × 47 = 2,256. Each agent can send 6 kB a second. The match falls from 96% to 58%.',
+  },
+  {
+    title: 'Gossip',
+    text: 'Sometimes everyone does need the news, and each message takes a moment to send. One agent can broadcast it to all, or whoever has heard it can pass it on, like gossip. In a small group, it makes little difference. Make it a crowd.',
+    ...withCurve(
+      'gossip',
+      { sizes: [8, 100, 250, 500, 750, 1000], measure: 'time', label: 'Time until all know', limit: 60 },
+      { changes: { agents: 8 }, keepsPinned: true, views: compared, view: { pace: 0.7 } },
+    ),
+    action: {
+      label: 'Agents',
+      set: { agents: 1000 },
+      after: 2,
+      outcome:
+        'Gossip needs under two seconds, because every listener becomes a teller. The lone sender needs fifty. The price is that many hear the news more than once.',
+    },
+    notes:
+      'Those who know multiply in each round, so the time grows with the logarithm of the crowd: from 0.5 s to 1.6 s. The lone sender’s grows in proportion, from 0.5 s to 50 s.',
+  },
+  {
+    title: 'Passing the work along',
+    causes: ['handoffs'],
+    text: 'Here each language model rewrites a document and hands it to the next, and nobody checks the result. Each row follows one piece of the content. Make the chain longer.',
+    ...withCurve(
+      'llm-relay',
+      { sizes: [1, 2, 3, 6, 9, 11], measure: 'intact', label: 'Content intact', limit: 100 },
+      {
+        changes: { agents: 2, architecture: relayScenario.architecture },
+        views: ['environment', 'charts'],
+        view: { start: 800, window: 0 },
+      },
+    ),
+    action: {
+      label: 'Agents',
+      set: { agents: 11 },
+      after: 10,
+      outcome:
+        'Almost half of the content is gone. Every handoff can lose something, so here each new agent makes the result worse.',
+    },
+    real: {
+      text: 'Thirteen language models lost between 19% and 90% of a document in twenty edits.',
+      source: { label: 'Laban et al.', url: 'https://arxiv.org/abs/2604.15597' },
+    },
+    notes:
+      'With two agents 89% survives, and with eleven 55%. The loss is fitted to recorded edits by GPT 5 Chat.',
+  },
+  {
+    chapter: 'What goes wrong',
+    title: 'Agents differ in speed',
+    text: 'Now and then an agent slows down, and the others wait for it. Among eight, that costs little. Add more.',
+    ...picture({
+      // Single runs of 48 differ widely. This seed's is the first that comes close to their mean.
+      changes: { agents: 8, seed: 2, faults: faults.with(0, occasionalSlowness) },
+      label: 'Wait for each other',
+      pinned: { 'Don’t wait': { learner: { waits: false } } },
+    }),
+    action: {
+      label: 'Agents',
+      set: { agents: 48 },
+      holdsFrom: 32,
+      after: PICTURE_SETTLES,
+      outcome:
+        'In a large group, someone is nearly always slow, so everyone is nearly always waiting. A group that does not wait keeps its speed.',
+    },
+    notes:
+      'This is synchronous against asynchronous training. A clock marks a slow agent. The match falls from 84% to 59%, and stays at 89% without waiting.',
+  },
+  {
+    title: 'Agents differ in goals',
+    text: 'Each boat learns for itself whether fishing pays, and every boat at sea leaves less for the rest. Only the second fleet must pay for that harm. Seven boats do well. Send out more.',
+    ...withCurve(
+      'commons',
+      {
+        sizes: [1, 4, 7, 8, 12, 16, 20, 24],
+        measure: 'environment.total',
+        label: 'Tonnes caught a day',
+        limit: 5,
+        scaling: { seeds: 4 },
+      },
+      { changes: { agents: 7 }, keepsPinned: true, views: compared, view: { start: 30 } },
+    ),
+    action: {
+      label: 'Boats',
+      set: { agents: 24 },
+      holdsFrom: 16,
+      after: 1,
+      outcome:
+        'The first fleet now catches far less, because each boat keeps its own catch while the others bear the harm. In the fleet that pays, the extra boats stay in port.',
+    },
+    notes:
+      'This is the tragedy of the commons. No boat is malicious. The catch falls from 3.6 to 0.6 tonnes a day, and stays at 3.5 in the fleet that pays.',
+  },
+  {
+    title: 'Agents differ in honesty',
+    text: 'Two of these agents lie, and their honest neighbours pass the lie on. Tell everyone to drop outliers: guesses that are very different from the others.',
+    ...picture(
+      { changes: withFaults('byzantine') },
+      PICTURE_SIZES.filter((n) => n > 2),
+    ),
+    action: {
+      label: 'Drop outliers',
+      set: { 'learner.screens': true },
+      after: PICTURE_SETTLES,
+      outcome:
+        'Now the true picture wins. Among many honest agents, two liars stand out. So size is on your side, as long as the agents you add are honest.',
+    },
+    notes:
+      'Honest agents compromise and liars never do, so two can sway dozens. Dropping outliers lifts the match from 47% to 89% with 48 agents, but only to 63% with eight. Ask when it must fail: an agent that hears mostly from liars takes them for normal.',
+  },
+  {
+    title: 'Someone is always down',
+    text: 'These agents must agree on each request, but each one crashes now and then. One group waits for everyone, and the other only for a majority. Add agents to both.',
+    ...withCurve(
+      'more-failures',
+      {
+        sizes: [3, 5, 10, 15, 25],
+        measure: 'environment.in-time',
+        label: 'Answered in time',
+        limit: 100,
+        scaling: { seconds: 45 },
+      },
+      { changes: { agents: 3 }, keepsPinned: true, views: compared, view: { start: 12, window: 0 } },
+    ),
+    action: {
+      label: 'Agents',
+      set: { agents: 25 },
+      holdsFrom: 10,
+      after: 1,
+      outcome:
+        'The more agents, the more often one is down. That is why methods for agreeing, such as Paxos and Raft, ask only for a majority.',
+    },
+    notes: 'Answers in time fall from 88% to 31% if all are needed, and from 94% to 93% with a majority.',
+  },
+  {
+    title: 'The forty spare agents',
+    text: 'Half of these eight agents have crashed, and some pixels were lost with them. Remember the forty who brought nothing new? Bring them back.',
+    ...picture(
+      {
+        changes: {
+          ...withFaults('crash'),
+          agents: 8,
+          remedies: remedies.map((remedy) => ({ ...remedy, enabled: remedy.id === 'heal' })),
+        },
+      },
+      PICTURE_SIZES.slice(1),
+    ),
+    action: {
+      label: 'Agents',
+      set: { agents: 48 },
+      holdsFrom: 32,
+      after: PICTURE_SETTLES,
+      outcome:
+        'Half still crash, but the survivors find new neighbours, and between them they see nearly every pixel. Agents that add nothing on a good day can save you on a bad one.',
+    },
+    notes:
+      'This is redundancy. New links restore only the paths: a pixel that no survivor sees stays unknown. The match is 54% with eight agents and 83% with 48.',
+  },
+  {
+    chapter: 'When and why',
+    title: 'Three questions',
+    text: 'You have now met three kinds of curve. Here they are side by side. Add agents one last time.',
+    overview: { agents: 1 },
+    action: {
+      label: 'Grow to 48 agents',
+      set: { agents: 48 },
+      holdsFrom: 24,
+      outcome:
+        'Before you add an agent, ask:\n1. What does it bring that is new?\n2. What must it share or wait for?\n3. What happens when it fails?',
+    },
+    notes:
+      'These systems are simpler than the tour’s, and each has one cause. Name a system that the room knows, and ask the three questions of it. Show what helps adds the remedies.',
+  },
+];
+
+export const whenAndWhy: BuiltInLesson = {
+  id: TOUR_ID,
+  keywords: 'tour, introduction, start here, lecture, talk, keynote, presentation, slides, AI agents',
+  lesson: {
+    title: 'The tour: when do more agents help?',
+    goal: 'Add agents again and again, guess what will happen, and learn why.',
+    minutes: 12,
+    tour: true,
+    notes:
+      'As a talk it takes about 25 minutes. Press Present, then Page Down twice per step: once for the action and, after the closing sentence, once to move on. In five steps, let the room guess first. Everything is simulated, except the three findings that are marked as measured.',
+    steps,
+    takeaway: 'More agents help while each one adds more than it costs.',
+    links: [
+      { label: 'Break it yourself', url: '#playground?example=hidden-picture' },
+      { label: 'See it in hospitals and factories', url: '#examples?from=doctors' },
+      { label: 'How far can you trust this?', url: 'help:introduction#how-far-to-trust-it' },
+    ],
+    sources: [
+      'hq0709/consultation-arithmetic on GitHub, commit ab8e6258 (the medical panel).',
+      'anna-spark/agent-topology on GitHub, commit 17accbf1 (twenty language models).',
+      'Laban, Schnabel and Neville, DELEGATE-52, arXiv:2604.15597.',
+      'Lian et al., Can decentralized algorithms outperform centralized algorithms?, NeurIPS 2017.',
+      'Demers et al., PODC 1987 (epidemic algorithms).',
+    ],
+  },
+};
