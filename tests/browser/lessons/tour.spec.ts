@@ -1,14 +1,15 @@
 import type { Page } from '@playwright/test';
-import { tour } from '../../../src/content/lessons/library/tour.ts';
+import { whenAndWhy } from '../../../src/content/lessons/library/whenAndWhy.ts';
 import { findings } from '../axe.ts';
 import { expect, sidewaysOverflow, test } from './fixture.ts';
 import { PROJECTOR } from './slide.ts';
 
-const { steps } = tour.lesson;
+const { steps } = whenAndWhy.lesson;
 const WALK_MS = 120_000;
 
 const controlOf = (page: Page) => page.getByRole('group', { name: 'Action' });
 const effectOf = (page: Page) => page.locator('.lesson-effect');
+const curveOf = (page: Page) => page.locator('.tour-stage:not([inert]) .small-curve');
 /** The smallest text of the step's card and buttons. */
 const fontSizeOf = (page: Page) =>
   page
@@ -29,32 +30,45 @@ async function walk(
   act: () => Promise<void>,
   moveOn: () => Promise<void>,
 ): Promise<void> {
-  for (const [index, { title, action }] of steps.entries()) {
+  for (const [index, { title, action, curve, real }] of steps.entries()) {
     if (index > 0) await moveOn();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
     await expect(controlOf(page)).toHaveAttribute('data-due', 'true');
     await expect(page.locator('.tour-stage:not([inert])')).toHaveAttribute('data-step', String(index + 1));
     await expect(effectOf(page)).toBeEmpty();
+    if (curve) await expect(curveOf(page)).toHaveAttribute('aria-busy', 'false');
+    await expect(page.getByRole('complementary', { name: /^Measured/ })).toBeHidden();
     const before = await page.evaluate(readStage);
     await act();
     await expect(effectOf(page)).toHaveText(action?.outcome ?? 'a closing sentence');
     await expect(effectOf(page), title).toBeInViewport({ ratio: 0.95 });
     await expect(controlOf(page)).toHaveAttribute('data-due', 'false');
     await expect.poll(() => page.evaluate(readStage), title).not.toBe(before);
+    if (real)
+      await expect(page.getByRole('link', { name: real.source.label })).toHaveAttribute(
+        'href',
+        real.source.url,
+      );
+    expect(
+      await page.locator('.tour-card').evaluate((card) => card.scrollHeight - card.clientHeight),
+      title,
+    ).toBe(0);
     expect(await sidewaysOverflow(page), title).toBe(0);
     expect(await fontSizeOf(page), title).toBeGreaterThanOrEqual(minFontSize);
   }
-  await expect(page.getByRole('link', { name: 'Draw your own picture' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Break it yourself' })).toBeVisible();
   await expect(page.getByRole('alert')).toHaveCount(0);
 }
 
 test('Page Down alone presents the tour', async ({ app, lab, page }) => {
   test.setTimeout(WALK_MS);
   await page.setViewportSize(PROJECTOR);
-  await lab.open('lessons/tour/1');
+  await lab.open('lessons/when-and-why/1');
   await app.press('Present');
   const press = () => page.keyboard.press('PageDown');
   await walk(page, 28, press, press);
+  await page.getByRole('button', { name: 'Step 3: Copies of one mind' }).last().click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Copies of one mind');
 });
 
 test.describe('on a phone', () => {
@@ -65,24 +79,70 @@ test.describe('on a phone', () => {
     await page.getByRole('link', { name: /^Take the tour/ }).tap();
     async function useControl(): Promise<void> {
       const slider = controlOf(page).getByRole('slider');
-      await controlOf(page).locator('input, button').first().waitFor();
-      if ((await slider.count()) === 0) return controlOf(page).locator('label, button').tap();
-      // The action's value is at the other end.
+      await controlOf(page).locator('input').first().waitFor();
+      if ((await slider.count()) === 0) return controlOf(page).locator('label').tap();
       const { width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
-      const x = (await slider.inputValue()) === '0' ? width - 1 : 1;
-      await slider.tap({ position: { x, y: height / 2 } });
+      await slider.tap({ position: { x: width - 1, y: height / 2 } });
     }
-    await walk(page, 20, useControl, () => playground.button('Next').tap());
+    await walk(page, 20, useControl, () => playground.button('Next step').tap());
   });
 });
 
-test('the closing sentence waits for the effect, and leaving keeps the system', async ({
+test('the curve grows under the finger, and a guess stays beside the answer', async ({ app, lab, page }) => {
+  await lab.open('lessons/when-and-why/5');
+  const lineEnd = () =>
+    curveOf(page)
+      .locator('.viz-layer path')
+      .evaluateAll((paths) => Math.max(...paths.map((path) => path.getBoundingClientRect().right)));
+  await expect(curveOf(page)).toContainText('159');
+  const start = await lineEnd();
+  const {
+    x = 0,
+    y = 0,
+    width = 0,
+    height = 0,
+  } = (await controlOf(page).getByRole('slider').boundingBox()) ?? {};
+  await page.mouse.move(x + 10, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 3 });
+  await expect(curveOf(page)).toContainText('320');
+  const halfway = await lineEnd();
+  expect(halfway).toBeGreaterThan(start + 50);
+  await page.mouse.up();
+  // The sentence is true before the slider's end.
+  await expect(effectOf(page)).toContainText('only join the queue');
+  await controlOf(page).getByRole('slider').fill('1000');
+  await expect.poll(lineEnd).toBeGreaterThan(halfway + 50);
+
+  await app.press('Step 2: So, more is better?');
+  await app.press('Much better');
+  await expect(effectOf(page)).toContainText('About the same.');
+  await expect(app.group('Your guess')).toContainText('You guessed: Much better');
+  expect(await findings(page)).toEqual([]);
+});
+
+test('Next says what it will do, and shows the closing sentence before it moves on', async ({
   app,
   lab,
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await lab.open(`lessons/tour/${steps.findIndex(({ title }) => title === 'Liars') + 1}`);
+  await lab.open('lessons/when-and-why/1');
+  await expect(app.button('Do it for me')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(effectOf(page)).toHaveText(steps[0].action?.outcome ?? 'a closing sentence');
+  await app.press('Next step');
+  await expect(app.button('Show answer')).toBeVisible();
+});
+
+test('in the first tour, the closing sentence waits for the effect, and leaving keeps the system', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await lab.open('lessons/tour/11');
   const remedy = page.getByRole('switch', { name: 'Drop outliers' });
   await remedy.click();
   await expect(remedy).toBeChecked();
@@ -99,30 +159,50 @@ test('the closing sentence waits for the effect, and leaving keeps the system', 
 });
 
 test('the tour runs offline from one file', async ({ app, lab, openOffline }) => {
-  await lab.open('lessons/tour/1');
+  await lab.open('lessons/when-and-why/1');
   await app.press('Share');
   const { page } = await openOffline(await app.save('Download HTML file'));
-  await page.getByRole('button', { name: 'Next' }).click();
+  await page.getByRole('button', { name: 'Do it for me' }).click();
   await expect(effectOf(page)).toHaveText(steps[0].action?.outcome ?? 'a closing sentence');
-  await page.getByRole('button', { name: /^Step 16/ }).click();
-  await expect(page.locator('.overview-system[data-agents]')).toHaveCount(6);
+  await page.getByRole('button', { name: /^Step 15/ }).click();
+  await expect(page.locator('.overview-curve')).toHaveCount(6);
 });
 
-test('a teacher writes a tour with an action and the Overview', async ({ app, lab, page }) => {
+test('a teacher writes a tour with a guess, a finding, the Overview and an ending', async ({
+  app,
+  lab,
+  page,
+}) => {
   await lab.open('lessons');
   await app.press('New lesson');
   await page.getByLabel(/^A tour/).check();
+  await app.input('Takeaway').fill('Leaders can be replaced.');
+  await app.press('Add link');
+  await app.input('Link 1').fill('Homework');
+  await app.input('Link 1: address').fill('#lessons/consensus');
   await app.input('Add a step from an example').selectOption('overview');
   await app.input('Add a step from an example').selectOption({ label: 'Raft leader election' });
   await app.press('Add action');
   await app.input('Change').selectOption('leader');
   await app.input('No earlier than (simulated seconds)').fill('0.5');
   await app.input('Closing sentence').fill('The leader is down.');
+  await app.input('Ask for a guess before the action').check();
+  await app.input('Guesses, one per line').fill('It stops\nIt goes on');
+  await app.input('Add a finding about real systems').check();
+  await app.input('Finding').fill('Ours recovered.');
+  await app.input('Source').fill('Our report');
+  await app.input('Source: address').fill('#evidence');
+  await page.getByText('The Overview links back here').click();
+  await app.input('the work divides').check();
   await page.locator('.lesson-page-heading').getByRole('button', { name: 'Play' }).click();
-  await page.locator('.tour').getByRole('button', { name: 'Crash the leader' }).click();
+  await page.locator('.tour').getByRole('button', { name: 'It goes on' }).click();
   await expect(effectOf(page)).toHaveText('The leader is down.');
+  await expect(page.locator('.tour-card').getByRole('slider')).toHaveCount(0);
+  await expect(page.locator('.tour-real')).toContainText('Ours recovered. Our report');
+  await expect(page.getByRole('region', { name: 'Ending' })).toHaveText('Leaders can be replaced.Homework');
   await page.keyboard.press('PageUp');
   await expect(page.locator('.overview-system')).toHaveCount(6);
+  await expect(page.locator('.overview-system').first()).toContainText('Step 2: Raft');
 });
 
 test('in Present, Page Down shows a remedy after the answer, and a solution that counts as seen', async ({

@@ -15,6 +15,7 @@ const goal = { label: 'Term', kind: 'metric', id: 'protocol.term', atLeast: 2 };
 const withGoal = (changes: object, solution?: object) => ({
   challenge: { seconds: 3, goals: [{ ...goal, ...changes }], solution },
 });
+const grow = { label: 'Agents', set: { agents: 9 } };
 const question = (link: string) => ({ playground: undefined, question: link });
 const open = (content: BlobPart) => loadLessonFile(new File([content], 'week1.json'));
 
@@ -39,6 +40,18 @@ it.each<[object, string]>([
     'action: changes nothing',
   ],
   [{ action: { label: 'Go', crash: [0] }, ...withGoal({}) }, 'action: found beside a challenge'],
+  [{ action: { ...grow, guesses: ['Better'] } }, 'action.guesses: ["Better"]; expected a list of 2 to 6'],
+  [{ action: { ...grow, guesses: ['Better', ''] } }, 'action.guesses.1: ""'],
+  [{ action: { ...grow, holdsFrom: 5 } }, 'action.holdsFrom: 5; expected a value past 5, as far as 9'],
+  [{ action: { ...grow, holdsFrom: 10 } }, 'action.holdsFrom: 10'],
+  [{ action: { label: 'Go', crash: [0], holdsFrom: 1 } }, 'action.holdsFrom: 1; expected none, unless'],
+  [{ causes: ['luck'] }, 'causes: ["luck"]; expected a list of some of divides'],
+  [{ ...question('gossip'), curve: true }, 'curve: found without a playground'],
+  [{ real: { text: 'It works.' } }, 'real.source: '],
+  [
+    { real: { text: 'It works.', source: { label: 'Paper', url: 'example.org' } } },
+    'real.source.url: "example.org"; expected an address that starts with https://',
+  ],
   [{ playground: 'rafting' }, 'playground: link: "rafting"'],
   [{ playground: { ...examples[0].document.scenario, agents: -1 } }, 'playground: agents: -1'],
   [{ views: ['curve'] }, 'views: "curve"; expected one of network'],
@@ -73,6 +86,10 @@ it.each([
   ['name,age', 'not a lesson'],
   ['{"format":"murmuration-playground"}', 'format: "murmuration-playground"'],
   [JSON.stringify({ ...valid, version: 2 }), 'version: 2; expected 1'],
+  [
+    JSON.stringify({ ...valid, links: [{ label: 'On', url: 'javascript:0' }] }),
+    'links.0.url: "javascript:0"',
+  ],
   [JSON.stringify({ ...valid, steps: [] }), 'steps: '],
   [JSON.stringify({ ...valid, steps: Array.from({ length: 101 }, () => step) }), 'steps: '],
 ])('refuses a file that is not a lesson (%#)', async (text, message) => {

@@ -5,7 +5,7 @@ import { followCommands } from '../../../src/app/playground/store/document/linke
 import { applySettings } from '../../../src/app/playground/store/document/presentation.ts';
 import { reviseDocument } from '../../../src/app/playground/store/document/revise.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
-import type { StepAction } from '../../../src/content/lessons/lesson.ts';
+import { sliderOf, type StepAction } from '../../../src/content/lessons/lesson.ts';
 import { tour } from '../../../src/content/lessons/library/tour.ts';
 import { overviewSystems } from '../../../src/content/overview/systems.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
@@ -187,6 +187,13 @@ describe.each(simulated)('$title', ({ title, playground, action }) => {
     const end = time + after < duration ? duration : 2 * duration;
     expectThroughout(withAction(playground, action, time), time + after, end, claims[title].after);
   });
+
+  if (action.holdsFrom !== undefined)
+    it('holds from the first value at which it is said', () => {
+      const set = { [String(sliderOf(action)?.path)]: Number(action.holdsFrom) };
+      const changed = withAction(playground, { ...action, set }, earliest);
+      expectThroughout(changed, earliest + after, duration, claims[title].after);
+    });
 
   it('shows its effect within 8 s of playback', () => {
     expect(after / pace).toBeLessThanOrEqual(8);

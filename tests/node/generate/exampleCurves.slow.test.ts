@@ -6,6 +6,7 @@ import { sampled } from '../../helpers/sample.ts';
 import {
   CURVES_FOLDER,
   findStale,
+  lessonCurves,
   planCurves,
   readCurves,
 } from '../../../src/node/generate/exampleCurves.ts';
@@ -16,9 +17,10 @@ it('has one file for each example', () => {
   expect(readdirSync(CURVES_FOLDER).sort(), REMEDY).toEqual(examples.map(({ id }) => `${id}.json`).sort());
 });
 
-const refresh = (id: string): string => `If not, run \`npm run generate -- ${id}\`.`;
+const refresh = (id: string): string =>
+  `If not, run \`npm run ${id === lessonCurves.id ? 'curves' : 'generate'} -- ${id}\`.`;
 
-it.each(examples)('$id ships the points that the page asks for', async (example) => {
+it.each([...examples, lessonCurves])('$id ships the points that the page asks for', async (example) => {
   const shipped = readCurves(example);
   const planned = await planCurves(example, shipped.targets);
   expect([...indexPoints(shipped).keys()].sort(), refresh(example.id)).toEqual(
@@ -29,11 +31,13 @@ it.each(examples)('$id ships the points that the page asks for', async (example)
 
 const withCurves = examples.filter((example) => readCurves(example).points.length > 0);
 
-it.each(sampled(withCurves, ({ id }) => id, 6))('$id ships what the engine computes', async (example) => {
+const checked = [...sampled(withCurves, ({ id }) => id, 6), lessonCurves];
+
+it.each(checked)('$id ships what the engine computes', async (example) => {
   const shipped = readCurves(example);
   const { points, targets } = await planCurves(example);
   expect(targets, refresh(example.id)).toEqual(shipped.targets);
-  const count = example.document.display?.sliderStops ? 12 : 2;
+  const count = !('document' in example) || example.document.display?.sliderStops ? 12 : 2;
   expect(findStale(points, indexPoints(shipped), count), refresh(example.id)).toEqual([]);
 });
 

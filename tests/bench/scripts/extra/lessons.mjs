@@ -49,7 +49,7 @@ const browser = await chromium.launch({ executablePath: chromiumOrInstall(), arg
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' });
   await page.goto(`${server.address}#lessons`);
-  const titles = page.locator('.lesson-card h2 a:not([href*="/tour"])');
+  const titles = page.locator('.lesson-card h2 a:not([href*="/when-and-why"])');
   await titles.first().waitFor();
   const links = await titles.evaluateAll((anchors) => anchors.map((anchor) => anchor.getAttribute('href')));
   /** @type {{ ms: number, step: string }[]} */
