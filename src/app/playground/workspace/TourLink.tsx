@@ -8,7 +8,7 @@ export function TourLink({ example }: { example?: string }): ReactNode {
   if (example !== defaultExample.id || isEmbedded()) return null;
   return (
     <a className="button primary playground-tour" href={TOUR_HASH}>
-      <strong>Take the tour</strong> · 10 min
+      <strong>Take the tour</strong> · 12 min
     </a>
   );
 }
