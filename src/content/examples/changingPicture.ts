@@ -1,10 +1,48 @@
+import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
+import { type Contest, wordChange, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { hiddenPictureScenario, hiddenPictureTopologies } from './hiddenPictureScenario.ts';
-import { conclude, relationOf, unlessMissing } from './resultPhrases.ts';
+import { count } from './resultPhrases.ts';
 
 const TRACKING = 'environment.tracking';
-/** The mean match, in percent, from which the group counts as keeping up. */
-const KEEPING_UP = 50;
+const SEEN = 'environment.seen';
+const CLUES = 'environment.clues';
+const INTERVAL = 'environment.changeSeconds';
+/** A group keeps up if its mean match is at least this share of the pixels that its agents see between them. */
+const KEEPING_UP = 0.5;
+
+function wordTracking(finding: Finding): Wording {
+  const { designs, winner, hasOtherSettings } = finding;
+  const [sharing, alone] = designs;
+  const seen = sharing.now.metric(SEEN);
+  const seesMore = !hasOtherSettings && seen > (100 * Number(alone.setting(CLUES))) / PIXEL_COUNT;
+  const contest: Contest = {
+    sides: [
+      {
+        name: 'sharing',
+        cause: seesMore && `together the agents see ${seen === 100 ? 'every pixel' : 'more of the picture'}`,
+      },
+      { name: 'guessing alone' },
+    ],
+    onAxis: (at) => `With ${count(at, 'agent')}`,
+    onAssumption: (clues) =>
+      `If each sees ${clues === PIXEL_COUNT ? 'the whole picture' : count(clues, 'pixel')}`,
+  };
+  if (winner === sharing && seesMore && sharing.now.mean < KEEPING_UP * seen)
+    return say`${named(sharing, 'Sharing')} wins, but the picture changes before the guesses have spread.${wordChange(finding, contest)}`;
+  return wordContest(finding, contest);
+}
+
+function explainPixels({ designs: [sharing], at }: Finding): Evidence {
+  const clues = Number(sharing.setting(CLUES));
+  const seen = Math.round((sharing.now.metric(SEEN) * PIXEL_COUNT) / 100);
+  const together = at > 1 && `, and ${at} agents see ${seen} between them`;
+  return {
+    phrase: say`One agent sees ${clues} of the ${PIXEL_COUNT} pixels${together}. Once every pixel is seen, more agents bring no new ones. After a change, guesses take time to spread.`,
+    metric: SEEN,
+  };
+}
 
 export const changingPictureExamples = defineExamples([
   {
@@ -17,19 +55,23 @@ export const changingPictureExamples = defineExamples([
     summary:
       'Neighbours who share their guesses catch up with each change, unless the next one comes too soon.',
     answer: {
-      source: 'point',
-      state: unlessMissing(TRACKING, 'The picture does not change', (sharing, alone) => {
-        const gain = sharing.value(TRACKING) >= KEEPING_UP ? 'Yes' : 'Only partly';
-        const verdict = relationOf(TRACKING, sharing, alone) === 'ahead' ? gain : 'Sharing does not help';
-        const facts = `on average, agents get ${sharing.text(TRACKING)} of the picture right together, and ${alone.text(TRACKING)} alone`;
-        return conclude(sharing, TRACKING, verdict, facts);
-      }),
+      word: wordTracking,
+      why: explainPixels,
+      assumption: CLUES,
+      metrics: [SEEN],
+      inThisRun: (sharing, alone) =>
+        `On average, agents get ${sharing.text(TRACKING)} of the picture right together, and ${alone.text(TRACKING)} alone.`,
     },
     suggestion: 'lower Time between changes to 5 s.',
-    action: { set: { 'environment.changeSeconds': 5 } },
+    action: { set: { [INTERVAL]: 5 } },
     drawing: 'environment.drawing',
-    labels: { [TRACKING]: 'Average match', 'environment.clues': 'Pixels that each sees' },
-    sliderRanges: { agents: [1, 64], 'environment.changeSeconds': [5, 60] },
+    labels: { [TRACKING]: 'Average match', [CLUES]: 'Pixels that each sees' },
+    sliderStops: {
+      agents: [1, 2, 4, 8, 15, 32],
+      [INTERVAL]: [5, 10, 20, 30, 60],
+      [CLUES]: [3, 7, 15, 25, 35, 49],
+    },
+    curveRanges: { [TRACKING]: [0, 100] },
     stillAt: 59,
     keywords: 'adaptation, changing environment, non-stationary, concept drift, tracking, continual learning',
     scenario: {
@@ -44,13 +86,13 @@ export const changingPictureExamples = defineExamples([
     pinned: { Alone: { topology: hiddenPictureTopologies.nobody } },
     view: {
       charts: ['environment.match'],
-      controls: ['environment.changeSeconds', 'agents', 'environment.clues'],
-      scaling: { measure: TRACKING, from: 1, to: 32, steps: 6, seeds: 4, axes: 'log-x' },
+      controls: [INTERVAL, 'agents', CLUES],
+      scaling: { measure: TRACKING, seeds: 4, axes: 'log-x' },
       events: ['picture'],
       colour: 'guess',
       size: 'none',
       smoothing: 3,
-      start: 14,
+      start: 24,
       pace: 2.5,
       duration: 180,
     },

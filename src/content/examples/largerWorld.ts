@@ -1,24 +1,58 @@
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, roughly, sortBySetting, unlessMissing, YES_IF_HIGHER } from './resultPhrases.ts';
+import { type DesignPoint, type Evidence, type Finding, say, type Wording } from './finding.ts';
+import { count, numberOf, roughly, sortBySetting } from './resultPhrases.ts';
 
 const STEPS = 'environment.stepsToKnow';
+const TRIPS = 'environment.walksToKnow';
 const SIDE = 'environment.side';
+const REPLAYS = 'learner.planning';
+/** From this multiple of the smallest grid's steps on, a grid counts as slower to learn. */
+const SLOWER = 1.5;
 
 const room = { id: 'grid-world', board: 'room', ends: 'known' };
 
 const nameGrid = (setting: Reading['setting']): string => `${setting(SIDE)} × ${setting(SIDE)} grid`;
+const nameSize = (side: number): string => `${side}\u00a0×\u00a0${side}`;
+const routeLength = ({ at }: DesignPoint): number => 2 * (at - 1);
 
-const describeSteps = (run: Reading): string => run.text(STEPS, roughly(run.value(STEPS)));
-const describeSize = ({ setting }: Reading): string => `${setting(SIDE)}\u00a0×\u00a0${setting(SIDE)}`;
+/** The smallest grid, and the present one or else the largest. */
+function chooseGrids({ current: { points, now } }: Finding): DesignPoint[] {
+  return [points[0], now.at === points[0].at ? points[points.length - 1] : now];
+}
 
-const compareSteps = contrast(
-  STEPS,
-  YES_IF_HIGHER,
-  (_texts, [large, small]) =>
-    `learning the way takes ${describeSteps(large)} on a ${describeSize(large)} grid, and ${describeSteps(small)} on ${describeSize(small)}`,
-);
+function wordGrowth(finding: Finding): Wording | undefined {
+  const { current, hasOtherSettings } = finding;
+  const [small, large] = chooseGrids(finding);
+  const factor = roughly(large.mean / small.mean);
+  if (factor < SLOWER) return undefined;
+  const growth = `learning ${nameSize(large.at)} cells takes ${factor} times as long as ${nameSize(small.at)}`;
+  if (hasOtherSettings) return say`Yes: ${growth}.`;
+  const trips = large.metric(TRIPS) * Number(current.setting('agents'));
+  const needsTripPerCell = trips >= routeLength(large);
+  if (current.setting(REPLAYS) === 0)
+    return say`Yes: ${growth}${needsTripPerCell && ', because each trip carries news of the goal back only about one cell'}.`;
+  return say`${needsTripPerCell ? 'Even with replays,' : 'Replays carry news of the goal further on each trip, but'} ${growth}.`;
+}
+
+function explainTrips(finding: Finding): Evidence {
+  const [small, large] = chooseGrids(finding).map(
+    (grid) =>
+      `${nameSize(grid.at)}, the route has ${routeLength(grid)} steps, and an agent makes ${count(grid.metric(TRIPS), 'trip')} of about ${count(roughly(grid.mean / grid.metric(TRIPS)), 'step')}`,
+  );
+  return {
+    phrase: say`An agent wanders until it meets news of the goal. On ${small}. On ${large}.`,
+    metric: TRIPS,
+  };
+}
+
+function describeSteps(...runs: Reading[]): string {
+  const [small, large] = sortBySetting(SIDE, runs).map(
+    (run) => `${run.text(STEPS, roughly(run.value(STEPS)))} on ${nameSize(numberOf(run, SIDE))}`,
+  );
+  return `An agent spends ${large} learning the way, and ${small}.`;
+}
 
 export const largerWorldExamples: Example[] = defineExamples([
   {
@@ -27,20 +61,22 @@ export const largerWorldExamples: Example[] = defineExamples([
     title: 'Q-learning in a larger grid',
     question: 'Does trial and error get slow in a larger world?',
     description:
-      'An agent wanders until it finds the goal. Each trip then carries the news back one cell. Several agents share trips.',
-    summary: 'Yes: a route that is five times as long takes over a hundred times the steps to learn.',
-    answer: {
-      source: 'point',
-      state: unlessMissing(STEPS, 'The agents do not settle on a short route', (...runs) => {
-        const [small, large] = sortBySetting(SIDE, runs);
-        return small.setting(SIDE) === large.setting(SIDE) ? undefined : compareSteps(large, small);
-      }),
-    },
-    suggestion: 'halve Grid size to 8.',
-    action: { set: { [SIDE]: 8 } },
+      'An agent wanders until it finds the goal, and only the goal pays. It may also replay steps that it remembers.',
+    summary:
+      'Yes: a route that is five times as long takes over a hundred times the steps to learn. Replaying past steps saves most of them.',
+    answer: { word: wordGrowth, why: explainTrips, metrics: [TRIPS], inThisRun: describeSteps },
+    suggestion: 'raise Replays per step to 10.',
+    action: { set: { [REPLAYS]: 10 }, from: 30 },
     mainFigure: STEPS,
-    sliderRanges: { [SIDE]: [5, 16], agents: [1, 4], 'learner.epsilon': [0.01, 0.2] },
-    labels: { [STEPS]: 'Spent learning', 'environment.routed': 'Cells with a known way' },
+    sliderStops: { [SIDE]: [4, 6, 8, 10, 12, 14, 16], [REPLAYS]: [0, 1, 2, 5, 10], agents: [1, 2, 3, 4, 6] },
+    curveRanges: { 'steps-to-route': [0, 30_000] },
+    labels: {
+      agents: 'Agents that share trips',
+      [REPLAYS]: 'Replays per step',
+      [STEPS]: 'Spent learning',
+      [TRIPS]: 'Trips per agent',
+      'environment.routed': 'Cells with a known way',
+    },
     nameRun: nameGrid,
     stillAt: 600,
     slidersReplayFrom: 0,
@@ -52,7 +88,9 @@ export const largerWorldExamples: Example[] = defineExamples([
       protocol: { id: 'broadcast' },
       environment: { ...room, side: 16 },
       learner: {
-        id: 'q-learning',
+        // Without planning, Dyna-Q is Q-learning.
+        id: 'dyna-q',
+        planning: 0,
         alpha: 0.5,
         epsilon: 0.1,
         gamma: 0.95,
@@ -66,8 +104,8 @@ export const largerWorldExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Learned route',
       charts: ['environment.routed'],
-      scaling: { against: SIDE, from: 4, to: 16, steps: 7, spacing: 'linear', axes: 'linear', seeds: 8 },
-      controls: [SIDE, 'agents', 'learner.epsilon'],
+      scaling: { against: SIDE, axes: 'linear', seeds: 8 },
+      controls: [SIDE, REPLAYS, 'agents'],
       pace: 5,
       fastForward: [30, 3000],
       duration: 4000,

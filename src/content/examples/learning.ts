@@ -10,23 +10,12 @@ import {
   relationOf,
   unlessMissing,
   YES_IF_HIGHER,
-  YES_IF_LOWER,
 } from './resultPhrases.ts';
+import { sharedLearningExamples } from './sharedLearning.ts';
+import { maze, qLearning, sharedQLearningExamples } from './sharedQLearning.ts';
 
-const maze = { id: 'grid-world', board: 'maze' };
-/**
- * The same maze with a cost per step. If only the goal pays, the learning rate scales the values but barely
- * changes the policy.
- */
-const stepCostMaze = {
-  id: 'grid-world',
-  board: 'own',
-  // Rows are separated by "/". S is the start, G the goal and # a wall. `step` and `goal` are rewards.
-  map: '.......#G/..#....#./S.#....#./..#....../.....#.../.........',
-  step: -1,
-  goal: -1,
-};
-const qLearning = { id: 'q-learning', alpha: 0.5, epsilon: 0.1, gamma: 0.95, roundSeconds: 0.1 };
+/** If only the goal pays, the learning rate scales the values but barely changes the policy. */
+const stepCostMaze = { ...maze, step: -1, goal: -1 };
 const teamLearning = { alpha: 0.1, epsilon: 1, gamma: 0.99, roundSeconds: 0.1 };
 const clientData = {
   id: 'dataset',
@@ -46,7 +35,6 @@ const FEW_CLASSES_ALPHA = 0.3;
 const EVEN_ALPHA = 10;
 
 const STEPS_TO_LEARN = 'environment.stepsToKnow';
-const KNOWING = 'environment.knowing';
 const ACCURACY = 'learner.accuracy';
 /** A model that loses more points of accuracy than this counts as ruined. */
 const RUINOUS_POINTS = 20;
@@ -54,70 +42,7 @@ const RUINOUS_POINTS = 20;
 const describePoisoning = (median: Reading, mean: Reading): string =>
   `accuracy with ${count(numberOf(mean, 'faults.0.liars') || 0, 'attacker')} is ${mean.text(ACCURACY)} if updates are averaged, and ${median.text(ACCURACY)} with a median`;
 
-function describeKnowing(...runs: Reading[]): string {
-  const [sharing, lone] = runs.map(
-    (run) => ({ 0: 'none', 100: 'all' })[run.value(KNOWING)] ?? run.text(KNOWING),
-  );
-  return `${sharing} of the sharing agents know the way, and ${lone} of the lone ones do${lone === 'none' ? ' yet' : ''}`;
-}
-
-/** Compares the groups once all who share know the way in every seed, or else at the end. */
-function compareKnowing(together: Reading, alone: Reading): string | undefined {
-  const latest = Math.max(...together.when(KNOWING, { atLeast: 100 }).bySeed('world.seconds'));
-  const seconds = latest > 0 ? Math.min(10 * Math.ceil(latest / 10), together.duration) : together.duration;
-  const time = together.text('world.seconds', seconds);
-  const compare = contrast(KNOWING, YES_IF_HIGHER, (_, runs) => `after ${time}, ${describeKnowing(...runs)}`);
-  return compare(together.during(0, seconds), alone.during(0, seconds));
-}
-
-export const learningExamples: Example[] = defineExamples([
-  {
-    id: 'shared-learning',
-    listing: { chapter: 'learning', card: 3, lesson: 'learning' },
-    title: 'Learning together on a small-world graph',
-    question: 'Does sharing speed up learning?',
-    description:
-      'Each agent looks for the best option by trial and error. Only one of the two groups shares its results.',
-    summary:
-      'Agents search for the best of five options in a multi-armed bandit and share estimates with their neighbours.',
-    answer: {
-      source: 'point',
-      metrics: ['environment.optimal'],
-      state: contrast('environment.regret', YES_IF_LOWER, (_, runs) => {
-        const [together, alone] = runs.map((run) => run.text('environment.optimal'));
-        return `over ${runs[0].time}, agents that share pick the best option ${together} of the time, and lone ones ${alone}`;
-      }),
-    },
-    suggestion: 'raise Packet loss to 90%.',
-    action: { set: { 'network.loss': 0.9 }, from: 8 },
-    labels: { 'environment.optimal': 'Best option picked', regret: 'Reward missed per agent' },
-    sliderRanges: { agents: [6, 300], 'network.meanSeconds': [0.1, 10] },
-    stillAt: 20,
-    slidersReplayFrom: 12,
-    keywords: 'cooperative bandit, UCB, distributed learning, multi-agent learning, regret, try options',
-    scenario: {
-      agents: 36,
-      topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.15 },
-      network: { id: 'uniform', meanSeconds: 0.6 },
-      protocol: { id: 'broadcast' },
-      environment: { id: 'bandit', arms: [[0.3, 0.45, 0.4, 0.55, 0.7]] },
-      learner: { id: 'coop-ucb' },
-    },
-    label: 'Sharing',
-    pinned: { 'No communication': { topology: { id: 'gnp', by: 'probability', probability: 0 } } },
-    view: {
-      main: 'environment',
-      panel: 'Agents on each arm',
-      charts: ['environment.optimal'],
-      scaling: { tile: true },
-      controls: ['agents', 'network.meanSeconds', 'network.loss'],
-      colour: 'choice',
-      pace: 1.5,
-      duration: 60,
-      // In the first five rounds, every agent tries each option once.
-      start: 8,
-    },
-  },
+const otherExamples = defineExamples([
   {
     id: 'q-learning',
     listing: { chapter: 'learning', more: 1, lesson: 'learning' },
@@ -159,46 +84,6 @@ export const learningExamples: Example[] = defineExamples([
       pace: 0.6,
       fastForward: [0, 500],
       duration: 800,
-    },
-  },
-  {
-    id: 'shared-q-learning',
-    listing: { chapter: 'learning', card: 2, lesson: 'learning' },
-    title: 'Q-learning with shared Q-values',
-    question: 'Do agents learn a maze faster together?',
-    description:
-      'Each agent explores its own copy of a maze. In one group, neighbours on a ring average what they have learned.',
-    summary: 'Agents explore copies of a maze and exchange Q-values, so each needs fewer steps to learn it.',
-    answer: { seeds: 4, state: compareKnowing, inThisRun: (...runs) => asSentence(describeKnowing(...runs)) },
-    suggestion: 'raise Sharing interval to 1,000 steps.',
-    action: { set: { 'learner.shareEvery': 1000 } },
-    menu: 'learner',
-    sliderRanges: { agents: [3, 64], 'learner.shareEvery': [5, 1000] },
-    stillAt: 62,
-    slidersReplayFrom: 0,
-    replayAt: 92,
-    keywords: 'multi-agent reinforcement learning, distributed reinforcement learning, policy sharing',
-    scenario: {
-      agents: 16,
-      topology: { id: 'ring' },
-      network: { id: 'constant', meanSeconds: 1 },
-      protocol: { id: 'flooding' },
-      environment: maze,
-      learner: { ...qLearning, shares: 'policy', shareEvery: 20 },
-    },
-    label: 'Sharing',
-    pinned: { 'No sharing': { learner: qLearning } },
-    view: {
-      main: 'environment',
-      panel: 'Learned route',
-      charts: [KNOWING, 'environment.episodes'],
-      scaling: { from: 1, to: 64, steps: 7, axes: 'log-x' },
-      controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
-      pace: 0.6,
-      // The first agents that share are about to know the way.
-      start: 58,
-      fastForward: [0, 80],
-      duration: 200,
     },
   },
   {
@@ -387,3 +272,9 @@ export const learningExamples: Example[] = defineExamples([
     },
   },
 ]);
+
+export const learningExamples: Example[] = [
+  ...sharedLearningExamples,
+  ...sharedQLearningExamples,
+  ...otherExamples,
+];

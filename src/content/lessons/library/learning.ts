@@ -1,5 +1,8 @@
+import { qLearning } from '../../examples/sharedQLearning.ts';
 import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
+
+const maze = { id: 'grid-world', board: 'maze' };
 
 export const learning: BuiltInLesson = {
   id: 'learning',
@@ -33,9 +36,12 @@ export const learning: BuiltInLesson = {
         title: 'Sixteen agents compare notes',
         text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal. One group shares its Q-values every 20 steps. Without sharing, each agent reaches the goal fewer than six times in 200 s.',
         ...fromExample('shared-q-learning', {
+          changes: { environment: maze },
+          label: 'Sharing',
+          pinned: { 'No sharing': { learner: qLearning } },
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['agents'],
-          view: { charts: ['environment.episodes'], pace: 10 },
+          view: { charts: ['environment.episodes'], pace: 10, duration: 200 },
         }),
         prediction: {
           prompt: 'How often does each reach it with sharing?',
@@ -52,10 +58,10 @@ export const learning: BuiltInLesson = {
         title: 'Talk less, learn as much',
         text: 'Sharing costs messages. Set “Sharing interval” so that the agents learn the maze within 200 s on a small fraction of the traffic.',
         ...fromExample('shared-q-learning', {
-          pinned: {},
+          changes: { environment: maze },
           views: ['environment', 'network', 'charts'],
           controls: ['learner.shareEvery'],
-          view: { charts: ['environment.routed'], pace: 15 },
+          view: { charts: ['environment.routed'], pace: 15, duration: 200 },
         }),
         challenge: {
           seconds: 200,

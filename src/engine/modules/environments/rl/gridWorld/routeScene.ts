@@ -99,6 +99,7 @@ function describeGroup(map: GridMap, host: Host, routes: readonly (number[] | nu
     titles: [{ text, colour: knowing > 0 ? 'blue' : 'grey' }],
     values: describePolicy(map, host).values,
     valueLabel: 'Value to one agent',
+    showsMessages: true,
     agentStyles: routes.map((route) => (route ? KNOWING : SEARCHING)),
   };
 }

@@ -1,0 +1,96 @@
+import { wordContest } from './contest.ts';
+import { defineExamples } from './define.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
+
+const BEST = 'environment.optimal';
+const MISLED = 'environment.laterRegret';
+const MESSAGES = 'world.sent';
+const NOISE = 'environment.deviation';
+
+function wordPooling(finding: Finding): Wording | undefined {
+  const [sharing, alone] = finding.designs;
+  if (alone.now.metric(MESSAGES) > 0) return undefined;
+  const isMisled = !finding.hasOtherSettings && alone.now.metric(MISLED) > sharing.now.metric(MISLED);
+  return wordContest(finding, {
+    sides: [
+      { name: 'sharing', cause: isMisled && 'many tries average out the noise that misleads a lone agent' },
+      { name: 'learning alone' },
+    ],
+    onAxis: (at) => `With ${count(at, 'agent')}`,
+    onAssumption: (noise) => (noise === 0 ? 'Without noise' : `If the noise is ${noise}`),
+  });
+}
+
+function explainMistakes({ designs: [sharing, alone] }: Finding): Evidence {
+  const [together, apart] = [sharing, alone].map(({ now }) => now.metric(MISLED).toFixed(1));
+  const luck =
+    sharing.setting(NOISE) === 0
+      ? 'Without noise, one try tells an agent what an option pays.'
+      : 'One unlucky try can make the best option look bad.';
+  return {
+    phrase: say`${luck} By going back to worse options, an agent loses a reward of ${together} with ${named(sharing, 'sharing')}, and ${apart} ${named(alone, 'alone')}.`,
+    metric: MISLED,
+  };
+}
+
+export const sharedLearningExamples = defineExamples([
+  {
+    id: 'shared-learning',
+    listing: { chapter: 'learning', card: 3, lesson: 'learning' },
+    title: 'Learning together on a small-world graph',
+    question: 'Does sharing speed up learning?',
+    description:
+      'All agents try the same five options, and one group shares its results. Noise makes a single try lucky or unlucky.',
+    summary:
+      'Agents that pool their tries in a multi-armed bandit are seldom misled by luck. Without noise, sharing adds nothing.',
+    answer: {
+      word: wordPooling,
+      why: explainMistakes,
+      assumption: NOISE,
+      metrics: [MISLED, MESSAGES],
+      inThisRun: (sharing, alone) =>
+        `Agents that share pick the best option ${sharing.text(BEST)} of the time, and lone ones ${alone.text(BEST)}.`,
+    },
+    suggestion: 'lower Noise in each try to 0.',
+    action: { set: { [NOISE]: 0 } },
+    labels: {
+      [BEST]: 'Best option picked',
+      [NOISE]: 'Noise in each try',
+      [MISLED]: 'Lost on worse options',
+      regret: 'Reward missed per agent',
+    },
+    sliderStops: {
+      agents: [1, 2, 4, 8, 16, 36],
+      [NOISE]: [0, 0.1, 0.25, 0.5, 0.75, 1],
+      'network.loss': [0, 0.5, 0.75, 0.9, 0.95],
+    },
+    curveRanges: { [BEST]: [0, 100] },
+    stillAt: 20,
+    slidersReplayFrom: 0,
+    keywords: 'cooperative bandit, UCB, distributed learning, multi-agent learning, regret, try options',
+    scenario: {
+      agents: 36,
+      topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.15 },
+      network: { id: 'uniform', meanSeconds: 0.6 },
+      protocol: { id: 'broadcast' },
+      environment: { id: 'bandit', arms: [[0.3, 0.45, 0.4, 0.55, 0.7]], reward: 'gaussian', deviation: 0.5 },
+      // With only 60 tries, the usual bonus would make a lone agent explore far too much.
+      learner: { id: 'coop-ucb', deviation: 0.03 },
+    },
+    label: 'Sharing',
+    pinned: { 'No communication': { topology: { id: 'gnp', by: 'probability', probability: 0 } } },
+    view: {
+      main: 'environment',
+      panel: 'Agents on each arm',
+      charts: [BEST],
+      scaling: { measure: BEST, axes: 'log-x', seeds: 24 },
+      controls: [NOISE, 'agents', 'network.loss'],
+      colour: 'choice',
+      pace: 1.5,
+      duration: 60,
+      // In the first five rounds, every agent tries each option once.
+      start: 5,
+    },
+  },
+]);
