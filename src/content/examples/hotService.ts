@@ -35,7 +35,7 @@ function describeContest({ designs: [split, whole], hasOtherSettings }: Finding)
       { name: 'the monolith', cause: !hasOtherSettings && !lacksMemory(whole) && pooling },
     ],
     onAxis: (at) => `With ${at} machines`,
-    onAssumption: (memory) => `With ${memory} GB`,
+    onAssumption: (memory) => `With ${memory}\u00a0GB`,
   };
 }
 

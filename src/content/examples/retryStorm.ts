@@ -105,6 +105,10 @@ export const retryStormExamples: Example[] = defineExamples([
       const budget = formatShare(Number(setting(BUDGET)), 2);
       return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;
     },
+    runNotes: {
+      'No retry budget': 'Any failed call is tried again',
+      'Retry budget of 10%': 'One retry is allowed for ten calls',
+    },
     stillAt: 30,
     slidersReplayFrom: 12,
     replayAt: 51,
@@ -127,7 +131,7 @@ export const retryStormExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Retry loop',
-      charts: ['environment.missed', 'rate:architecture.retried'],
+      charts: ['environment.availability', 'rate:architecture.retried'],
       events: ['spike'],
       controls: ['agents', CAPACITY, SPIKE],
       scaling: { measure: RECOVERED, seconds: 38, seeds: 10, axes: 'linear' },

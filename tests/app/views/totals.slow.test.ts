@@ -114,7 +114,7 @@ describe('the loop of a retry storm', () => {
     expect([storm, calm].map(({ labels }) => labels.includes('budget'))).toEqual([false, true]);
   });
 
-  it('shows late requests from their deadline on, as the large figure does', () => {
+  it('shows late requests from their deadline on, as the share of missed requests does', () => {
     const { labels, missed } = readLoop(14.5, 0);
     expect(missed).toBeGreaterThan(20);
     expect(labels).toContain('failed or late');

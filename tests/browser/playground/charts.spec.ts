@@ -20,7 +20,6 @@ test('a rate shows the present up to the playhead, or the mean since the start',
 test('an outage and a recovery show in full', async ({ playground }) => {
   await playground.openExample('retry-storm');
   await playground.seek(0.6);
-  await playground.choose('Add chart', 'environment.availability');
   expect(await playground.lastValue('Availability')).toBeLessThan(5);
   expect(await playground.lastValue('Availability', 'Retry budget')).toBeGreaterThan(90);
   await playground.choose('Add chart', 'environment.p99');
@@ -40,10 +39,10 @@ test('a baseline plays in a pane of its own colour, and Try leaves the old run i
   expect(second?.height).toBeCloseTo(first?.height ?? 0, 0);
   const name = 'Retry budget of 10%';
   const colour = await panes.getByRole('button', { name }).evaluate((one) => getComputedStyle(one).color);
-  await expect(playground.chart('Failed or late').getByText(name, { exact: true })).toHaveCSS('fill', colour);
+  await expect(playground.chart('Availability').getByText(name, { exact: true })).toHaveCSS('fill', colour);
   await expect(panes.getByRole('list', { name: 'Legend' })).toHaveCount(0);
   await expect(page.locator('.playground-legend').getByRole('listitem').first()).toBeVisible();
-  await expect(playground.chart('Failed or late')).toBeInViewport({ ratio: 0.99 });
+  await expect(playground.chart('Availability')).toBeInViewport({ ratio: 0.99 });
 
   await playground.click(/^Try:/);
   await expect(playground.field('Longest queue')).toHaveValue('3');

@@ -31,8 +31,8 @@ it('hot-service names the design that misses fewer requests, and blames memory o
     [/fit in memory/, fits],
     [/With (\d+) machines, microservices/, ({ mean }, size) => mean(0, size) < mean(1, size)],
     [/With (\d+) machines, the monolith/, ({ mean }, size) => mean(1, size) < mean(0, size)],
-    [/With (\d+) GB, microservices/, (said, memory) => leadWith(said, { [MEMORY]: memory }) < 0],
-    [/With (\d+) GB, the monolith/, (said, memory) => leadWith(said, { [MEMORY]: memory }) > 0],
+    [/With (\d+)\sGB, microservices/, (said, memory) => leadWith(said, { [MEMORY]: memory }) < 0],
+    [/With (\d+)\sGB, the monolith/, (said, memory) => leadWith(said, { [MEMORY]: memory }) > 0],
     [
       /copy only the busy/,
       ({ metric }) => metric(0, 'architecture.workers') > metric(1, 'architecture.workers'),

@@ -23,7 +23,7 @@ const [MAX_MACHINES, MAX_WORKERS] = [24, 8];
 const MEMORY = { bottom: 0.1, height: 0.31 };
 const WORKERS = { bottom: 0.43, height: 0.19 };
 /** `usual` is the band's height at the usual request rate. */
-const TRAFFIC = { y: 0.73, usual: 0.03, max: 0.16 };
+const TRAFFIC = { y: 0.705, usual: 0.025, max: 0.14 };
 const [NAMES_Y, CALLOUT_Y] = [0.04, 0.97];
 const MACHINE_WIDTH = 0.84;
 const COPY = { width: 0.7, fill: 0.93 };
