@@ -70,6 +70,7 @@ export const findingAndChoosingExamples = defineExamples([
       'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap, tests accept wrong patches',
     ...customModelOptions,
     slidersReplayFrom: 0,
+    stillAt: 729.4,
     scenario: {
       agents: 4,
       network: teamNetwork,

@@ -54,10 +54,11 @@ function explainTeam(finding: Finding): Evidence {
     lost: Math.round(now.metric(STATE_LOST)),
     wrong: Math.round(now.metric(WRONG)),
   }));
+  const gapIn = (failure: string): number => Math.abs(group.now.metric(failure) - single.now.metric(failure));
   const handoffs = ofTeam.lost > 0 && ` Handoffs cost the team another ${ofTeam.lost}%.`;
   return {
     phrase: say`A team misses a part only if all its agents do. The ${named(single, 'single agent')} fails ${ofSingle.overlooked}% of tasks that way, and the ${named(group, 'team')} ${ofTeam.overlooked}%. Wrong parts cost them ${ofSingle.wrong}% and ${ofTeam.wrong}%.${handoffs}`,
-    metric: ofTeam.lost > ofSingle.overlooked ? STATE_LOST : OVERLOOKED,
+    metric: [OVERLOOKED, STATE_LOST, WRONG].toSorted((a, b) => gapIn(b) - gapIn(a))[0],
   };
 }
 

@@ -76,14 +76,16 @@ export const votesLevelOffExamples = defineExamples([
     summary:
       'Eight voters get most of a vote’s gain, because copies of one model share their mistakes. With independent errors, it would approach 100%.',
     answer: { word: wordVotes, why: explainVotes, assumption: TOGETHER, metrics: [SHARED, FOUND] },
-    suggestion: 'set Tendency to err together to 0×.',
+    suggestion: 'set Shared errors to 0×.',
     action: { set: { [TOGETHER]: 0 } },
+    labels: { [TOGETHER]: 'Shared errors' },
     sliderStops: { agents: ATTEMPT_STOPS, [TOGETHER]: [0, 0.25, 0.5, 0.75, 1, 1.25, 1.5] },
     curveRanges: { success: [50, 100] },
     keywords:
       'self-consistency, majority vote, number of samples, voters, plateau, correlated errors, early stopping, GPQA',
     ...customModelOptions,
     slidersReplayFrom: 0,
+    stillAt: 749.4,
     scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
     label: 'Vote',
     view: { ...attemptView, controls: ['agents', TOGETHER, 'environment.preset'] },
