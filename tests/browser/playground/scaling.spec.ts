@@ -53,12 +53,12 @@ test('a vote is drawn beside its recorded curve, and can be plotted against cost
   await playground.show('Scaling');
   await expect(answer).toContainText('About 8 votes are enough');
   await expect(playground.view).not.toContainText('Formula for a vote');
-  await expect(playground.view).toContainText('Vote, real answers');
+  await expect(playground.view).toContainText('Real answers');
   await expect(playground.view).not.toContainText('Predicted for');
   await playground.click('Why?');
   await expect(playground.view).toContainText('Predicted for');
   await expect(playground.view).toContainText('Formula for a vote');
-  await expect(playground.view).toContainText('is still lost to “Found but outvoted or rejected”');
+  await expect(playground.view).toContainText('a shared mistake wins');
   await expect(playground.view).toContainText('gpt-oss-20b, vote');
   await playground.choose('Against', 'Cost per task');
   await expect(answer).toContainText('One cheap way to come within 2 points');

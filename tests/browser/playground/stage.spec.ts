@@ -28,6 +28,6 @@ test('the stage replays a failed task, steps, and keeps its example across desig
 
   await playground.click('Decentralized');
   await expect(stage.getByRole('region', { name: 'Team' })).toContainText('Decentralized, 4 agents');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Where does a team gain/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/When does a team beat one agent/);
   await expect(stage.getByRole('region', { name: 'Single agent' })).toContainText('solved');
 });

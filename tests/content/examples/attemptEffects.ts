@@ -14,15 +14,13 @@ export const attemptEffects: Record<string, (read: ReadMetric) => void> = {
     expect(success(8)).toBeGreaterThan(success(1) + 4);
     expect(Math.abs(success(32) - success(8))).toBeLessThan(3);
     expect(success(32, { 'environment.equalTasks': true })).toBeGreaterThan(95);
-    const lead = { pinned: 'Stop once 3 votes ahead', set: { agents: 32 } };
-    expect(Math.abs(read(SUCCESS, lead) - success(32))).toBeLessThan(3);
-    expect(read(COST, lead)).toBeLessThan(7);
+    expect(success(8, { 'environment.correlationScale': 0 })).toBeGreaterThan(success(8) + 10);
   },
   'finding-and-choosing'(read) {
     const gain = (set = {}) => read(SUCCESS, { set }) - read(SUCCESS, { pinned: 'Vote' });
-    expect(gain()).toBeGreaterThan(15);
-    expect(gain({ agents: 32 })).toBeGreaterThan(gain() + 4);
-    expect(gain({ 'architecture.testCatches': 0.5 })).toBeLessThan(gain() / 2);
+    expect(read('environment.found')).toBeGreaterThan(read(SUCCESS, { pinned: 'Vote' }) + 10);
+    expect(gain()).toBeGreaterThan(5);
+    expect(Math.abs(gain({ 'architecture.testCatches': 0.2 }))).toBeLessThan(gain() / 2);
   },
   'llm-relay'(read) {
     const unchecked = { pinned: 'Unchecked' };

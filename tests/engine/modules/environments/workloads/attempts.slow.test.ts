@@ -69,6 +69,19 @@ test.each(recordedModels)(
   },
 );
 
+test('scales the correlation of two attempts, and keeps their accuracy', () => {
+  const model = { preset: 'custom', accuracy: 0.6, correlation: 0.5 };
+  for (const [correlationScale, correlation] of [
+    [0, 0],
+    [0.5, 0.25],
+    [2, 0.99],
+  ]) {
+    const bothWrong = 0.4 ** 2 + correlation * 0.6 * 0.4;
+    expect(Math.abs(run(2, { ...model, correlationScale }).found - 100 * (1 - bothWrong))).toBeLessThan(2.5);
+    expect(Math.abs(run(1, { ...model, correlationScale }).success - 60)).toBeLessThan(2.5);
+  }
+});
+
 describe('strategies', () => {
   test('a perfect checker submits whatever was found, and a poor one lies between that and a vote', () => {
     const [vote, perfect] = ['vote', 'checker'].map((strategy) => run(16, {}, { strategy }));
