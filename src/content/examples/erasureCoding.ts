@@ -33,7 +33,7 @@ function wordCode(finding: Finding): Wording | undefined {
   let verdict = wordVerdict(finding, contest);
   if (plain.now.mean === 100 && coded.now.mean === 100)
     verdict = say`Everyone gets the message either way, so ${named(coded, 'erasure coding')} only costs ${price}.`;
-  else if (winner === coded && coded.now.metric(MENDED) > 0)
+  else if (winner === coded && coded.now.metric(ARRIVED) > plain.now.metric(ARRIVED))
     verdict =
       coded.now.mean < 50
         ? say`${named(coded)} wins, but it has too few spares to reach most agents.`
@@ -43,10 +43,12 @@ function wordCode(finding: Finding): Wording | undefined {
 
 function explainDelivery({ designs: [coded, plain] }: Finding): Evidence {
   const [parts, spares] = [PARTS, SPARES].map((path) => Number(coded.setting(path)));
-  const [ofCoded, ofPlain] = [coded, plain].map(({ now }) => Math.round(now.metric(ARRIVED)));
+  // The mean of the runs' delivery rates would be too low, since a run with early losses sends few messages.
+  const allArrive = formatShare((1 - Number(plain.setting(LOSS))) ** parts, 2);
+  const rebuilt = count(coded.now.metric(MENDED), 'agent');
   return {
-    phrase: say`A ${named(plain, 'plain message')} needs all ${parts} of its packets, and crosses a link ${ofPlain}% of the time. A ${named(coded, 'coded one')} needs any ${parts} of ${parts + spares}, and crosses ${ofCoded}% of the time. A link that fails cuts off every agent below it.`,
-    metric: ARRIVED,
+    phrase: say`A ${named(plain, 'plain message')} needs all ${parts} of its packets, so it crosses a link ${allArrive} of the time, and a link that fails cuts off every agent below it. A ${named(coded, 'coded one')} needs any ${parts} of ${parts + spares}, and ${rebuilt} rebuilt it with a spare.`,
+    metric: MENDED,
   };
 }
 

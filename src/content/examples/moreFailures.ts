@@ -47,7 +47,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
     title: 'Needing everyone, or a majority',
     question: 'Do failures become likelier as a system grows?',
     description:
-      'Agents must agree on a request within a second. Each crashes now and then, independently, and takes time to restart.',
+      'Agents have one second to agree on a request. Each crashes at random, and takes time to restart.',
     summary: 'Yes, if all are needed: the more agents, the more often one is down. A majority carries on.',
     answer: {
       word: wordQuorums,
@@ -70,7 +70,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
       [BETWEEN]: [15, 30, 60, 120, 240],
     },
     curveRanges: { [IN_TIME]: [0, 100] },
-    stillAt: 28,
+    stillAt: 40,
     slidersReplayFrom: 0,
     keywords:
       'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size, bigger cluster breaks more often uptime broken odds chance hundreds machines nodes die',
@@ -84,15 +84,17 @@ export const moreFailuresExamples: Example[] = defineExamples([
       faults: [{ id: 'crash', each: true, betweenSeconds: 30, lastsSeconds: 2 }],
     },
     label: 'All needed',
-    pinned: { 'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0, heartbeatSeconds: 0.1 } } },
+    pinned: {
+      'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0, heartbeatSeconds: 0.1 } },
+    },
     view: {
       main: 'environment',
       panel: 'Outages',
       charts: [IN_TIME],
-      scaling: { measure: IN_TIME, axes: 'linear', seconds: 45 },
+      scaling: { measure: IN_TIME, axes: 'linear', seconds: 45, seeds: 10 },
       controls: ['agents', RESTART, BETWEEN],
       pace: 1,
-      start: 20,
+      start: 28,
       duration: 90,
       window: 30,
     },

@@ -49,8 +49,7 @@ export const selfHealingExamples: Example[] = defineExamples([
     listing: { chapter: 'robustness', card: 4, lesson: 'robustness' },
     title: 'A network that heals itself',
     question: 'Can a network survive the loss of its hubs?',
-    description:
-      'An attack removes the hubs. To heal, survivors link to others that they can find within a few hops of the old network.',
+    description: 'An attack removes the hubs. Survivors can search only a few hops for new neighbours.',
     summary:
       'An attack on the hubs shatters a scale-free graph, unless the survivors can find each other and form new links.',
     answer: {
@@ -62,7 +61,7 @@ export const selfHealingExamples: Example[] = defineExamples([
         `${healing.text(CONNECTED)} of the survivors are connected with healing, and ${none.text(CONNECTED)} without.`,
     },
     suggestion: 'lower Links per new agent to 1.',
-    action: { set: { [LINKS]: 1 }, from: 4, effect: 'the network is a tree' },
+    action: { set: { [LINKS]: 1 }, from: 4 },
     labels: {
       [ATTACKED]: 'Share of agents attacked',
       [CONNECTED]: 'Survivors connected',

@@ -3,7 +3,7 @@ import { expect, test } from '../playground/fixture.ts';
 test('chosen voters are made weak and dishonest, and the vote gets worse', async ({ playground }) => {
   const finalAccuracy = async (): Promise<number> => {
     await playground.seek(1);
-    const accuracy = await playground.lastValue('Correct answers', 'Independent');
+    const accuracy = await playground.lastValue('Correct answers', 'Vote');
     await playground.seek(0.25);
     return accuracy;
   };

@@ -70,7 +70,10 @@ it('erasure-coding never loses to a message of as many packets, and only costs w
     [/(\d+)% more packets/, ({ setting }, percent) => percent === 25 * Number(setting('remedies.0.spares'))],
     [/^Everyone gets the message/, ({ mean }) => mean(0) === 100 && mean(1) === 100],
     [/no packet is lost, neither/, (said) => leadOf(said, { [LOSS]: 0 }) === 0],
-    [/(\d+)% packet loss, erasure coding wins/, (said, percent) => leadOf(said, { [LOSS]: percent / 100 }) > 0],
+    [
+      /(\d+)% packet loss, erasure coding wins/,
+      (said, percent) => leadOf(said, { [LOSS]: percent / 100 }) > 0,
+    ],
   ]);
   expectNoWinner(all, LOSS, 0);
 });
@@ -96,11 +99,8 @@ it.each<[string, RegExp]>([
   // Up for 30 s and down for 2 s: 30/32 for one agent, and its ninth power for all.
   ['more-failures', /up 9[34](\.\d)?% of the time, so all 9 are up together about 5\d%/],
   ['majority-vote', /^One answer is right (69|7[0-3])% .* On 25% of questions .* costs 7 answers/],
-  // 0.85⁴ is 52%, and at least four of seven packets arrive 99% of the time.
-  [
-    'erasure-coding',
-    /all 4 of its packets, and crosses a link (4[6-9]|5\d)% .* any 4 of 7, and crosses 9[89]%/,
-  ],
+  // 0.85⁴ is 52%, so about half of the 30 agents below the root need a spare.
+  ['erasure-coding', /all 4 of its packets, so it crosses a link 52% .* any 4 of 7, and 1[3-5] agents/],
   ['self-healing', /1\d% of the survivors stay connected.* uses \d+ new links, and connects 100%/],
 ])('“Why?” on %s gives the figures of its cause', async (id, cause) => {
   expect(await explainCard(id)).toMatch(cause);

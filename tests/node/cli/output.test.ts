@@ -34,8 +34,11 @@ it('warns when an override contradicts a label', () => {
 });
 
 it('sets a parameter only in the runs that have its module', () => {
-  const { outcome, runs } = runWithReport('erasure-coding', { set: { 'remedies.0.spares': 3 }, seconds: 1 });
-  expect(runs.map(({ scenario }) => scenario.remedies?.[0]?.spares)).toEqual([3, undefined]);
+  const { outcome, runs } = runWithReport('self-healing', {
+    set: { 'remedies.0.searchHops': 3 },
+    seconds: 1,
+  });
+  expect(runs.map(({ scenario }) => scenario.remedies?.[0]?.searchHops)).toEqual([3, undefined]);
   expect(outcome.warnings).toBeUndefined();
   expect(() => runWithReport('trust', { set: { 'remedies.1.below': 0.05 } })).toThrow('remedies.1.id');
 });
