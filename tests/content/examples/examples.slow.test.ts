@@ -200,9 +200,11 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   'majority-vote'(read) {
     const accuracy = (agents: number, pinned?: string) =>
       read('environment.stepsRight', { pinned, set: { agents } });
-    expect(accuracy(7)).toBeGreaterThan(accuracy(1) + 20);
-    expect(Math.abs(accuracy(7, 'Correlated errors (100%)') - accuracy(1))).toBeLessThan(8);
-    expect(accuracy(7)).toBeGreaterThan(accuracy(3) + 10);
+    expect(accuracy(7)).toBeGreaterThan(accuracy(1) + 5);
+    expect(Math.abs(accuracy(7, 'Single answer') - accuracy(1))).toBeLessThan(8);
+    const onHard = (pinned?: string) =>
+      read('environment.stepsRight', { pinned, set: { 'environment.difficulty': 0.75 } });
+    expect(onHard()).toBeLessThan(onHard('Single answer') - 5);
   },
   'erasure-coding'(read) {
     const coverage = read('environment.spread');

@@ -54,7 +54,7 @@ describe('a headline', () => {
       withCommands('erasure-coding', { time: 2, do: 'set', path: 'network.loss', value: 0 }),
     );
     expect(live).toEqual(await headlineOf(tweak(document, 'network.loss', 0)));
-    expect(live.text).toMatch(/100%.*100%/);
+    expect(live.text).toMatch(/^Everyone gets the message either way/);
   });
 
   it('counts a switch and its action as a setting, but not that action alone', () => {

@@ -116,8 +116,10 @@ describe('the laws and the cause of an example', () => {
     expect(Math.max(...twoPhase.means)).toBe(0);
   });
 
-  it('self-healing: new links keep the survivors connected, however many hubs are lost', async () => {
-    const [healing, plain] = await read(documentOf('self-healing', { seeds: 3 }));
+  it('self-healing: an unlimited search keeps the survivors connected, however many hubs are lost', async () => {
+    const document = documentOf('self-healing', { seeds: 3 });
+    const remedies = [{ id: 'heal', noticeSeconds: 3 }];
+    const [healing, plain] = await read({ ...document, scenario: { ...document.scenario, remedies } });
     expect([Math.min(...healing.means), healing.cause]).toEqual([100, expect.stringMatching(/new links/)]);
     expect(plain.means.at(-1)).toBeLessThan(10);
   });
