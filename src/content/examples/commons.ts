@@ -74,7 +74,7 @@ export const commonsExamples = defineExamples([
     title: 'The tragedy of the commons',
     question: 'Do more boats catch more fish?',
     description:
-      'Each boat learns whether fishing pays. Alone it catches a tonne a day, and every other boat at sea lowers that.',
+      'Each boat learns whether fishing pays. Alone it catches a tonne a day. Every other boat lowers that.',
     summary:
       'Selfish boats go out until fishing hardly pays. A fee equal to the harm that each does keeps the catch at its best.',
     answer: {
@@ -103,7 +103,7 @@ export const commonsExamples = defineExamples([
       [HARM]: [0.02, 0.04, 0.06, 0.08, 0.12, 0.16],
       [FEE]: [0, 0.25, 0.5, 0.75, 1],
     },
-    curveRanges: { [CATCH]: [0, 8] },
+    curveRanges: { [CATCH]: [0, 5] },
     stillAt: 10,
     keywords:
       'competition, shared resource, congestion, overfishing, externality, Pigouvian tax, price of anarchy, tragedy of the commons selfish greedy overuse shared resource grab hog fight compete jam',

@@ -33,7 +33,7 @@ function wordTeams(finding: Finding): Wording {
         {
           name: 'specialists',
           isPlural: true,
-          cause: hasCause && lead > 0 && 'most parts reach an expert in them',
+          cause: hasCause && lead > 0 && 'most parts reach the right expert',
         },
         { name: 'generalists', isPlural: true, cause: hasCause && lead < 0 && mismatch },
       ],
@@ -72,7 +72,7 @@ export const specialistExamples = defineExamples([
     },
     suggestion: 'raise Routing errors to 50%.',
     action: { set: { [MISROUTING]: 0.5 } },
-    runNotes: { Specialists: 'each excels at one skill', Generalists: 'each is even in all four' },
+    runNotes: { Specialists: 'each excels at one skill', Generalists: 'each is equal in all four' },
     labels: { [SOLVED]: 'Tasks solved', success: 'Tasks solved', [PARTS_RIGHT]: 'Parts right' },
     sliderStops: {
       agents: [2, 3, 5, 7, 9, 13, 17],

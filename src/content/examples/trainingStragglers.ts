@@ -77,7 +77,8 @@ export const stragglerExamples = defineExamples([
       [RATE]: [0.1, 0.15, 0.2, 0.3, 0.5, 0.8],
       [SLOWDOWN]: [1, 2, 3, 5, 10],
     },
-    curveRanges: { [ERROR]: [0, 1] },
+    curveRanges: { [ERROR]: [0, 0.6] },
+    stillAt: 12,
     slidersReplayFrom: 0,
     keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
     scenario: {
@@ -99,7 +100,8 @@ export const stragglerExamples = defineExamples([
       window: 10,
       pace: 1.5,
       duration: 20,
-      start: 3,
+      // The first worker is about to slow down.
+      start: 2,
     },
   },
 ]);

@@ -1,3 +1,4 @@
+import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
 import { formatFixed, formatShare } from '../../engine/contract/format.ts';
 import { type Contest, wordChange, wordVerdict } from './contest.ts';
 import { defineExamples } from './define.ts';
@@ -33,7 +34,7 @@ const contest: Contest = {
 };
 
 /** Who wins and why, if the trust scores or the votes bear out a cause. */
-function wordCause({ designs: [guarded, open], winner, isTie, at }: Finding): Wording | undefined {
+function wordCause({ designs: [guarded, open], winner, at }: Finding): Wording | undefined {
   const quarantine = named(guarded, 'Quarantine');
   const checked = Number(guarded.setting(CHECKED));
   const gap = guarded.now.metric(TRUST_IN_HONEST) - guarded.now.metric(TRUST_IN_LIARS);
@@ -47,7 +48,7 @@ function wordCause({ designs: [guarded, open], winner, isTie, at }: Finding): Wo
   }
   if (winner) return undefined;
   if (at === 0) return say`Nobody lies, so ${named(guarded, 'quarantine')} has nobody to find.`;
-  if (!isTie) return undefined;
+  if (Math.abs(guarded.now.mean - open.now.mean) > PERCENT_MARGIN) return undefined;
   if (isMinority) return say`${quarantine} changes little, because the liars are a minority anyway.`;
   if (gap < -CLEAR_GAP && checked < 1)
     return say`${quarantine} fails: the liars win the vote, so they earn the trust.`;
@@ -125,11 +126,10 @@ export const trustExamples = defineExamples([
       colour: 'standing',
       controls: [CHECKED, DISHONEST, 'population.skill'],
       pace: 6,
-      // The first task has been graded, and the quarantines are about to begin.
-      start: 9,
+      // Two tasks have been graded, and the quarantines are about to begin.
+      start: 18,
       duration: 300,
       window: 0,
-      seeds: 12,
     },
   },
 ]);
