@@ -22,7 +22,7 @@ test('a screen reader hears the user’s actions, and no event during playback',
   });
   await playground.click('Play');
   await expect(page.locator('.transport-note')).toContainText('is elected leader');
-  await expect(region).toContainText(/wins a majority/);
+  await expect(region).toContainText(/(gets|wins) a majority/);
   expect((await heard.jsonValue()).join()).not.toContain('is elected leader');
 });
 
@@ -39,7 +39,7 @@ test('a screen reader hears the result after a change and on pause, and Ctrl+S s
 
   const sentence = page.locator('.playground-result');
   await playground.click('Play');
-  await expect(region).toContainText(/wins a majority/);
+  await expect(region).toContainText(/(gets|wins) a majority/);
   await playground.click('Pause');
   await expect
     .poll(async () => (await region.innerText()) === `Paused. ${await sentence.innerText()}`)

@@ -56,13 +56,13 @@ test('a term explains itself on focus, and the Playground survives a visit to an
   await lab.open('playground?example=raft');
   await page.locator('.term').getByText('heartbeat', { exact: true }).focus();
   await expect(page.getByRole('tooltip')).toContainText('periodic message');
-  const loss = page.getByRole('textbox', { name: 'Packet loss value' });
-  await loss.fill('12%');
-  await loss.press('Enter');
+  const latency = page.getByRole('textbox', { name: 'Latency value' });
+  await latency.fill('12 ms');
+  await latency.press('Enter');
   await page.getByRole('link', { name: 'Examples', exact: true }).click();
   await expect(lab.headline).toHaveText('Examples');
   await page.getByRole('link', { name: 'Playground', exact: true }).click();
-  await expect(loss).toHaveValue('12%');
+  await expect(latency).toHaveValue('12 ms');
 });
 
 for (const [kind, key] of [
@@ -71,7 +71,7 @@ for (const [kind, key] of [
 ])
   for (const answer of ['while the user is away', 'after the user has returned'])
     test(`${kind} is kept when the worker accepts it ${answer}`, async ({ lab, page }) => {
-      await lab.open('playground?example=raft');
+      await lab.open('playground?example=pbft');
       const loss = page.getByRole('textbox', { name: 'Packet loss value' });
       await expect(loss).toHaveValue('0%');
       await page.getByRole('slider', { name: 'Time', exact: true }).press(key);

@@ -54,7 +54,7 @@ const isStranded = (run: Reading): boolean =>
   run.value('world.alive') < numberOf(run, 'agents') &&
   numberOf(run, 'network.loss') === 0 &&
   run.value(COVERAGE) < 90 &&
-  run.during(Math.max(0, run.duration - 2), run.duration).bySeed('rate:world.delivered')[0] === 0;
+  !(run.during(Math.max(0, run.duration - 2), run.duration).bySeed('rate:world.delivered')[0] > 0);
 
 export const gossipAndBroadcastExamples = defineExamples([
   {
@@ -63,7 +63,7 @@ export const gossipAndBroadcastExamples = defineExamples([
     title: 'Gossip and broadcast',
     question: 'Is gossip faster than broadcast?',
     description:
-      'One agent tells everyone, or all who know keep telling random peers. A message is 1 kB, and each can send only so fast.',
+      'One agent tells everyone, or all who know keep telling random peers. Each sends its 1 kB messages at a limited rate.',
     summary:
       'Yes, if one sender is too slow: gossip reaches 1,000 agents in under 2 s instead of 50 s, for over ten times the messages.',
     answer: {

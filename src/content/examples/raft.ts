@@ -23,13 +23,13 @@ function wordElection({ current: { now, points, setting }, hasOtherSettings }: F
   if (Number(setting(LONGEST)) <= Number(setting('protocol.electionTimeoutMin')))
     return now.mean < SECONDS / 2
       ? undefined
-      : say`No agent wins a majority, because equal timeouts make all of them stand at once and vote for themselves.`;
+      : say`No agent gets a majority, because equal timeouts make all of them stand at once and vote for themselves.`;
   if (isFirstWon(now)) {
     const crowd = points.at(points.findLastIndex(isFirstWon) + 1);
     const limit = crowd
       ? `From ${crowd.at} agents on, votes often split`
       : 'Equal timeouts would split the vote';
-    return say`The first candidate usually wins a majority, because random timeouts give it a head start. ${limit}.`;
+    return say`The first candidate usually gets a majority, because random timeouts give it a head start. ${limit}.`;
   }
   const outcome = now.mean < SECONDS / 2 ? 'Elections often have to be repeated' : 'Elections keep failing';
   const cause =

@@ -21,7 +21,7 @@ function wordShortcuts(finding: Finding): Wording | undefined {
       { name: 'the plain ring' },
     ],
     onAxis: (at) => `With ${formatNumber(at)} agents`,
-    onAssumption: (share) => `With ${share === 0 ? 'no' : `${formatNumber(100 * share)}%`} shortcuts`,
+    onAssumption: (share) => `With ${formatNumber(100 * share)}% shortcuts`,
   };
   if (hasShortcuts) return wordContest(finding, contest);
   return finding.isTie

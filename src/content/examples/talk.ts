@@ -70,7 +70,7 @@ export const talkExamples = defineExamples([
     title: 'All-to-all, a hub and gossip',
     question: 'How fast does communication grow?',
     description:
-      'Agents have news for everyone. A bundle counts as one message, and gossip is assumed to stop once all know.',
+      'A hub collects everyone’s news. A bundle counts as one message, and gossip is assumed to stop once all know.',
     summary:
       'With the square of the group, if all talk to all: 16 agents send 240 messages. A hub that bundles their news needs 30.',
     answer: {
@@ -83,19 +83,18 @@ export const talkExamples = defineExamples([
     suggestion: 'let the hub wait only 1 ms.',
     action: { set: { [BUNDLING]: 0.001 } },
     mainFigure: SENT,
-    figures: [BYTES, BUSIEST],
+    figures: [BYTES],
     labels: {
-      [BUNDLING]: 'Hub waits for more news',
+      [BUNDLING]: 'Hub’s waiting time',
       [SOURCES]: 'Agents with news',
       [BYTES]: 'Data',
-      [BUSIEST]: 'Busiest agent sent',
     },
     sliderStops: {
-      agents: [4, 8, 16, 24, 32, 48, 64],
-      [BUNDLING]: [0.001, 0.01, 0.03, 0.1, 0.3, 0.6],
+      agents: [4, 8, 12, 16, 20, 24, 28, 32],
+      [BUNDLING]: [0.001, 0.005, 0.01, 0.03, 0.1, 0.3, 0.6],
       [SOURCES]: [0.1, 0.25, 0.5, 0.75, 1],
     },
-    curveRanges: { messages: [0, 2000] },
+    curveRanges: { messages: [0, 1000] },
     stillAt: 5,
     slidersReplayFrom: 0,
     keywords:
@@ -120,7 +119,7 @@ export const talkExamples = defineExamples([
       main: 'environment',
       panel: 'Who told whom',
       charts: [SENT],
-      scaling: { measure: 'messages', cost: BYTES, axes: 'linear', seeds: 8 },
+      scaling: { measure: 'messages', cost: BYTES, axes: 'linear', seeds: 12 },
       controls: ['agents', BUNDLING, SOURCES],
       pace: 0.4,
       duration: 9,

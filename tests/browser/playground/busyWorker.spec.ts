@@ -6,7 +6,7 @@ import { expect, type PlaygroundDriver, test } from './fixture.ts';
 /** Changes packet loss in the middle of a run, and presses a shortcut before the worker has accepted the change. */
 async function pressDuringChange(playground: PlaygroundDriver, shortcut: string): Promise<void> {
   const loss = playground.field('Packet loss');
-  await playground.openExample('raft');
+  await playground.openExample('pbft');
   await playground.seek(0.2);
   const release = await holdWorkerMessages(playground.page);
   await loss.fill('12%');

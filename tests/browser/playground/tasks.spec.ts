@@ -155,7 +155,7 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   page,
 }) => {
   await playground.openExample('raft');
-  await playground.picker('Protocol').selectOption('PBFT');
+  await playground.choose('Protocol', 'PBFT');
   await expect(playground.title).toContainText('PBFT');
   await playground.click('Undo');
   await expect(playground.title).toHaveText('How do agents agree on a leader?');

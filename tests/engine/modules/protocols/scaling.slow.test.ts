@@ -62,12 +62,17 @@ describe('the law of a demo', () => {
 describe('the laws and the cause of an example', () => {
   it.each([
     ['scale-free-gossip', ['power'], /wait for a hub/, {}],
-    ['small-world-gossip', ['log', 'linear'], /keep doubling/, {}],
+    ['small-world-gossip', ['log', 'linear'], /keep doubling/, { from: 64, to: 1024, steps: 5, seeds: 6 }],
     ['large-gossip', ['log'], /keep doubling/, {}],
     ['sir-epidemic', ['formula'], /more than one contact/, {}],
     ['plumtree', ['linear', 'linear'], /only ids/, { to: 98, seeds: 3 }],
     ['swim', ['constant'], /probes just one other/, { to: 32 }],
-    ['raft', ['none'], /^“Heartbeat traffic” makes up 5\d%/, {}],
+    [
+      'raft',
+      ['none'],
+      /^“Heartbeat traffic” makes up 5\d%/,
+      { measure: 'messages-per-commit', from: 3, to: 33, seeds: 6 },
+    ],
     ['pbft', ['quadratic'], /^“All-to-all Prepare and Commit”/, { to: 19 }],
     ['quorums', ['formula', 'formula'], /fixed size/, {}],
     [
