@@ -72,17 +72,17 @@ it('drops the headline if another document is opened while it is hidden', async 
 });
 
 it('dims the headline during a drag, computes only the last value, and remembers it', async () => {
-  const { controller, shown, settled, finish } = await watch('raft');
+  const { controller, shown, settled, finish } = await watch('pbft');
   const [{ headline: original }] = shown;
-  await Promise.all([7, 4, 3].map((agents) => controller.setParameter('agents', agents)));
+  await Promise.all([10, 5, 7].map((agents) => controller.setParameter('agents', agents)));
   expect(shown.at(-1)).toEqual({ headline: original, isStale: true });
   const headline = await settled();
-  expect(headline).toEqual(await headlineOf(tweak(findExample('raft').document, 'agents', 3)));
-  await controller.setParameter('agents', 5);
+  expect(headline).toEqual(await headlineOf(tweak(findExample('pbft').document, 'agents', 7)));
+  await controller.setParameter('agents', 4);
   expect(await settled()).toBe(original);
-  await controller.setParameter('agents', 3);
+  await controller.setParameter('agents', 7);
   expect(await settled()).toBe(headline);
-  expect(finish.mock.calls.map(([{ scenario }]) => scenario.agents)).toEqual(Array(headline?.seeds).fill(3));
+  expect(finish.mock.calls.map(([{ scenario }]) => scenario.agents)).toEqual(Array(headline?.seeds).fill(7));
 });
 
 it('states this run after a manual action, until Reset', async () => {
@@ -94,7 +94,7 @@ it('states this run after a manual action, until Reset', async () => {
   await controller.clock.seek(2.5);
   expect(await settled()).toBe(headline);
   await controller.reset();
-  expect(await settled()).toBe(shown[0].headline);
+  expect((await settled())?.text).toBe(shown[0].headline?.text);
 });
 
 it('after a crash, states no figure beside the live ones, whose means go on', async () => {
@@ -121,25 +121,25 @@ it('follows the live figures after a live change, if the large figure is a total
 });
 
 it('gives a slow machine the same headline later, and shows its progress', async () => {
-  const { controller, shown, settled, finish } = await watch('raft');
+  const { controller, shown, settled, finish } = await watch('pbft');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
   onTestFinished(() => void vi.useRealTimers());
   finish.mockImplementationOnce(async (...args) => {
     await vi.advanceTimersByTimeAsync(600_000);
     return controller.background.finish(...args);
   });
-  await controller.setParameter('agents', 3);
-  expect(await settled()).toEqual(await headlineOf(tweak(findExample('raft').document, 'agents', 3)));
+  await controller.setParameter('agents', 7);
+  expect(await settled()).toEqual(await headlineOf(tweak(findExample('pbft').document, 'agents', 7)));
   expect(shown.map(({ progress }) => progress)).toContain(0.5);
 });
 
 it('states this run if further seeds would be too much work', async () => {
-  const { controller, settled, finish } = await watch('raft');
+  const { controller, settled, finish } = await watch('pbft');
   finish.mockImplementationOnce(async (run, seconds, signal) => ({
     ...(await controller.background.finish(run, seconds, signal)),
     work: 1e9,
   }));
-  await controller.setParameter('agents', 3);
+  await controller.setParameter('agents', 7);
   expect((await settled())?.text).toMatch(/^By the end of this run, /);
 });
 

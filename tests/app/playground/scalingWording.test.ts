@@ -25,7 +25,14 @@ it.each([
   ['raft', 2, 'a safety property is violated'],
   ['quorums', 0, 'no read finishes'],
 ])('%s with %d violations says why runs have no result', async (name, violated, reason) => {
-  const setup = await setUp(name);
+  const document = tweakNamed(name);
+  // The workload's own measure, which a run can lack.
+  const setup = await setUpScaling(
+    scenarioService,
+    catalog,
+    { ...document, view: { ...document.view, scaling: {} } },
+    1,
+  );
   const samples = [{ design: '0', at: 5, outcomes: [null, 1, null], means: {}, violated }];
   const [curve] = simulatedCurves(
     setup,

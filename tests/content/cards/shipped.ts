@@ -95,7 +95,7 @@ const describeSaid = ({ text, at, values }: Said): string => `${at} ${JSON.strin
 /** Each claim must be made somewhere, and hold wherever it is made. `number` is the first group of its pattern. */
 export function expectClaims(all: Said[], claims: [RegExp, (said: Said, number: number) => boolean][]): void {
   const isBroken = ({ text }: Said) =>
-    !/^[A-Z].*\.$/.test(text) || /NaN|undefined|\bfalse[.,]|(?<![\d.,])1 \w+[^s]s\b/.test(text);
+    !/^[A-Z].*\.$/.test(text) || /NaN|undefined|\bfalse[.,]|(?<![\d.,])1 \w+[^s/]s\b/.test(text);
   expect(all.filter(isBroken).map(describeSaid)).toEqual([]);
   for (const [pattern, holds] of claims) {
     const making = all.filter(({ text }) => pattern.test(text));

@@ -31,7 +31,7 @@ it.each([
 });
 
 it.each<[string, string, Value, RegExp]>([
-  ['raft', 'network.meanSeconds', 0.13, /^Elections keep timing out/],
+  ['raft', 'network.meanSeconds', 0.13, /^Elections keep failing/],
   ['retry-storm', 'environment.spikeFactor', 2.6, /every run with a budget, and in \d0% of runs without/],
   ['retry-storm', 'environment.spikeFactor', 6, /^Only the system with a budget recovers/],
   ['retry-storm', 'environment.spikeFactor', 1.5, /^Both systems recover/],
@@ -54,7 +54,7 @@ it.each([
   ['raft', [0, 1, 2], /no agent can win an election/],
   ['raft', [0], /majority is still running/],
   ['gossip', [0], /roadcast stops when its one sender crashes/],
-  ['talk', [0], /hub and gossip keep sending/],
+  ['talk', [0], /ossip keeps sending/],
   ['sequential-task', [2], /skips a crashed agent, which leaves fewer handoffs/],
   ['pbft', [1, 2], /quorum is lost/],
   ['quorums', [1], /ask a crashed replica time out/],

@@ -6,14 +6,16 @@ const SENT = 'world.sent';
 /** What the examples that share a question's id claim, and where that changes. */
 export const questionEffects: Record<string, (read: ReadMetric) => void> = {
   talk(read) {
-    expect([8, 256].map((agents) => read(SENT, { set: { agents } }))).toEqual([56, 65_280]);
-    const set = { agents: 32 };
-    for (const pinned of ['Hub', 'Gossip']) {
+    const all = { pinned: 'All-to-all', set: { agents: 32 } };
+    expect([8, 256].map((agents) => read(SENT, { ...all, set: { agents } }))).toEqual([56, 65_280]);
+    expect(read(SENT)).toBe(30);
+    const { set } = all;
+    for (const pinned of [undefined, 'Gossip']) {
       expect(read('environment.complete', { pinned, set })).toBe(32);
-      expect(read(SENT, { pinned, set })).toBeLessThan(read(SENT, { set }) / 2);
-      expect(read('world.bytes', { pinned, set })).toBeGreaterThan(read('world.bytes', { set }));
+      expect(read(SENT, { pinned, set })).toBeLessThan(read(SENT, all) / 2);
+      expect(read('world.bytes', { pinned, set })).toBeGreaterThan(read('world.bytes', all));
     }
-    expect(read('world.busiest', { pinned: 'Hub', set })).toBeGreaterThan(read('world.busiest', { set }));
+    expect(read('world.busiest', { set })).toBe(read(SENT, { set }) / 2);
   },
   gossip(read) {
     const time = (pinned?: string, set = {}) => read('environment.allKnow', { pinned, set });
