@@ -185,7 +185,7 @@ const steps: readonly Step[] = [
       set: { 'learner.shareEvery': 1000 },
       after: 60,
       outcome:
-        'Until they first share, at 100 s, both mazes are identical. Only sharing makes groups faster.',
+        'Until they first share, at 100 s, they do no better than the others. Only sharing makes groups faster.',
     },
     notes:
       'This is reinforcement learning. The slow part is finding the goal by chance, and sixteen agents have sixteen chances, provided that they tell each other.',
