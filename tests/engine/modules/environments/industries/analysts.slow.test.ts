@@ -7,7 +7,7 @@ import { expectedSquaredError } from '../../../../helpers/theory/opinions.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
 import { layerState } from '../../../../../src/evidence/layerState.ts';
 
-type Values = Record<string, string | number>;
+type Values = Record<string, string | number | boolean>;
 
 const scenario = (values: Values, rest: Partial<Scenario> = {}): Scenario => ({
   version: 1,
@@ -77,7 +77,36 @@ describe('analysts who forecast in sequence', () => {
   });
 });
 
+describe('analysts who disclose their signals', () => {
+  const run = (values: Values) => runToCompletion({ tie: 'own', limit: 500, ...values }, { agents: 15 });
+
+  it('decide exactly as a majority vote does if all disclose', () => {
+    expect(run({ disclosure: 1 })).toMatchObject({
+      correctDecisions: run({ order: 'at-once' }).correctDecisions,
+      signalsUsed: 15 * 500,
+      cascades: 0,
+    });
+  });
+
+  it('use more signals, and are right more often, the more of them disclose', () => {
+    const [none, half, all] = [0, 0.5, 1].map((disclosure) => run({ disclosure }));
+    expect(half.signalsUsed).toBeGreaterThan(7 * 500);
+    expect(half.correctDecisions).toBeGreaterThan(none.correctDecisions);
+    expect(half.correctDecisions).toBeLessThan(all.correctDecisions);
+  });
+});
+
 describe('aggregating independent reports', () => {
+  it.each([
+    [false, 0.15],
+    [true, 1 - 0.85 ** 6],
+  ])('with 85%% loss and resending %s, hears a share of %f', (resendsReports, share) => {
+    const network = { id: 'constant', meanSeconds: 0.01, loss: 0.85 };
+    const { signalsUsed } = runToCompletion({ order: 'at-once', resendsReports, limit: 500 }, { network });
+    // The aggregator's own report needs no message.
+    expect((signalsUsed / 500 - 1) / 19).toBeCloseTo(share, 1);
+  });
+
   it('is little better than one analyst when the signals are highly correlated', () => {
     const independent = runToCompletion({ precision: 0.65, order: 'at-once', shared: 0 });
     const correlated = runToCompletion({ precision: 0.65, order: 'at-once', shared: 0.9 });

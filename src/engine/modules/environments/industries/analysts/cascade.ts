@@ -42,6 +42,7 @@ export function updatePublicBelief(state: AnalystsState, values: Values, forecas
   const givenBadSignal = probabilityOfGood(state.publicLogOdds - strength, -1, tie);
   if (givenGoodSignal === givenBadSignal) {
     if (state.cascadeStart < 0) state.cascadeStart = state.turn;
+    state.lostSignals += 1;
     return;
   }
   const givenGoodStock = accuracy * givenGoodSignal + (1 - accuracy) * givenBadSignal;
@@ -53,11 +54,25 @@ export function updatePublicBelief(state: AnalystsState, values: Values, forecas
   state.publicLogOdds += isConclusive ? CERTAIN_LOG_ODDS * forecast : log(likelihoodRatio);
 }
 
+/** Whether the speaker whose turn it is announces its signal too. */
+export const isDisclosing = ({ turn }: AnalystsState, { disclosure }: Values): boolean =>
+  Math.floor((turn + 1) * disclosure) > Math.floor(turn * disclosure);
+
+const outweighsSignal = ({ publicLogOdds }: AnalystsState, values: Values): boolean =>
+  Math.abs(publicLogOdds) > signalLogOdds(values) + TIE_TOLERANCE;
+
+/** An announced signal counts in full, so it can end a cascade. */
+export function discloseSignal(state: AnalystsState, values: Values, agent: number, signal: number): void {
+  state.hasDisclosed[agent] = 1;
+  state.publicLogOdds += signal * signalLogOdds(values);
+  if (!outweighsSignal(state, values)) state.cascadeStart = -1;
+}
+
 /**
  * Whether a cascade is under way, or the last forecast has started one that the next analyst would follow.
  */
 export function endsInCascade(state: AnalystsState, values: Values): boolean {
   if (state.cascadeStart >= 0) return true;
-  const canCascade = values.order === 'sequence' && values.evidence === 'binary';
-  return canCascade && Math.abs(state.publicLogOdds) > signalLogOdds(values) + TIE_TOLERANCE;
+  const canCascade = values.order === 'sequence' && values.evidence === 'binary' && values.disclosure < 1;
+  return canCascade && outweighsSignal(state, values);
 }

@@ -88,6 +88,22 @@ export const params = {
     step: 0.05,
     live: true,
   }),
+  disclosure: number({
+    label: 'Signals disclosed',
+    help: 'Share of speakers, evenly spaced, who announce their binary signal as well as their forecast.',
+    default: 0,
+    min: 0,
+    max: 1,
+    percent: true,
+    step: 0.05,
+    live: true,
+    when: { key: 'order', is: ['sequence'] },
+  }),
+  resendsReports: toggle({
+    label: 'Resend lost reports',
+    help: 'Retransmits a lost independent report up to five times, as a sequence does with its forecasts.',
+    default: false,
+  }),
   combine: choice({
     label: 'Aggregation rule',
     help: 'How independent reports are combined.',

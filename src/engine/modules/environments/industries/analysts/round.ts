@@ -8,7 +8,13 @@
  */
 import { type Host, NO_AGENT, SILENT as SENDS_NOTHING } from '../../../../contract/host.ts';
 import { addReport, forecastGaussian, groupForecast } from './aggregation.ts';
-import { endsInCascade, forecastBinary, updatePublicBelief } from './cascade.ts';
+import {
+  discloseSignal,
+  endsInCascade,
+  forecastBinary,
+  isDisclosing,
+  updatePublicBelief,
+} from './cascade.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
 import { rememberDecision } from './scenes.ts';
@@ -52,8 +58,10 @@ export function startRound(state: AnalystsState, host: Host, values: Values): vo
 function clearForecasts(state: AnalystsState): void {
   state.forecast.fill(SILENT);
   state.overruledSignal.fill(0);
+  state.hasDisclosed.fill(0);
   state.publicLogOdds = 0;
   state.cascadeStart = -1;
+  state.lostSignals = 0;
   state.turn = 0;
   state.timeouts = 0;
   state.weightedSum = 0;
@@ -99,10 +107,12 @@ function forecastInTurn(state: AnalystsState, host: Host, values: Values, agent:
     values.evidence === 'binary'
       ? forecastBinary(state, host, values, agent)
       : forecastGaussian(state, host, values, agent);
-  const forecast = decidesToLie(host, agent) ? -belief : belief;
+  const sign = decidesToLie(host, agent) ? -1 : 1;
+  const forecast = sign * belief;
   // The others hear what it says, not what it believes.
-  if (values.evidence === 'binary') updatePublicBelief(state, values, forecast);
-  else state.weightedSum = forecast;
+  if (values.evidence !== 'binary') state.weightedSum = forecast;
+  else if (isDisclosing(state, values)) discloseSignal(state, values, agent, sign * state.signal[agent]);
+  else updatePublicBelief(state, values, forecast);
   recordForecast(state, agent, forecast);
   const isInCascade = state.cascadeStart >= 0;
   host.log?.followed(agent, isInCascade ? RULES.copy : RULES.weigh);
@@ -176,19 +186,35 @@ export function onReport(
   if (state.reports.length >= state.sequence.length) finishRound(state, host, values);
 }
 
+/** Sends again each report that has not reached the aggregator. Returns false if nobody can. */
+function resendReports(state: AnalystsState, host: Host, values: Values): boolean {
+  const { sequence, forecast, hasReported, aggregator, signal, round } = state;
+  const unheard = sequence.filter(
+    (agent) => host.alive[agent] && forecast[agent] !== SILENT && !hasReported[agent],
+  );
+  if (unheard.length === 0 || !host.alive[aggregator]) return false;
+  for (const agent of unheard) {
+    const report = state.overruledSignal[agent] ? -signal[agent] : signal[agent];
+    host.route(agent, aggregator, REPORT, report, round, MESSAGE_BYTES);
+  }
+  resetTimeout(host, values);
+  return true;
+}
+
 /**
- * Independent reports are aggregated without the missing ones. In a sequence, the earlier forecasts are
+ * Independent reports are resent, or aggregated without the missing ones. In a sequence, the earlier forecasts are
  * retransmitted, or the analyst is skipped if it has crashed or does not answer.
  */
 export function onTimeout(state: AnalystsState, host: Host, values: Values): void {
   if (!state.isOpen) return;
+  state.timeouts += 1;
+  const mayResend = state.timeouts <= MAX_RETRANSMISSIONS;
   if (values.order === 'at-once') {
-    finishRound(state, host, values);
+    const hasResent = values.resendsReports && mayResend && resendReports(state, host, values);
+    if (!hasResent) finishRound(state, host, values);
     return;
   }
-  const agent = state.sequence[state.turn];
-  state.timeouts += 1;
-  if (host.alive[agent] && state.timeouts <= MAX_RETRANSMISSIONS)
+  if (host.alive[state.sequence[state.turn]] && mayResend)
     sendEarlierForecasts(state, host, values, MESSAGE_BYTES);
   else passTurn(state, host, values);
 }
@@ -219,13 +245,10 @@ function finishRound(state: AnalystsState, host: Host, values: Values): void {
 
 /** In a sequence, the signals of the analysts in a cascade have no effect on the decision. */
 function countSignalsUsed(
-  { reports, cascadeStart, turn, sequence, forecast }: AnalystsState,
+  { reports, lostSignals, forecast }: AnalystsState,
   { order, combine }: Values,
 ): number {
-  if (order === 'sequence')
-    return sequence
-      .slice(0, cascadeStart < 0 ? turn : cascadeStart)
-      .filter((agent) => forecast[agent] !== SILENT).length;
+  if (order === 'sequence') return forecast.filter((one) => one !== SILENT).length - lostSignals;
   return combine === 'best' ? Math.min(1, reports.length) : reports.length;
 }
 

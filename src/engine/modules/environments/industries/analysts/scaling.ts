@@ -39,6 +39,7 @@ function findFormula(values: Values, { faults = [], population, network }: Scena
   const isIdeal = faults.length === 0 && !population && !network.loss;
   const areSignalsCorrelated = values.shared > 0;
   if (!isIdeal || values.evidence !== 'binary' || areSignalsCorrelated) return null;
+  if (values.order === 'sequence' && values.disclosure > 0) return null;
   if (values.order === 'sequence')
     return { label: 'the cascade formula', at: (n) => 100 * cascadeAccuracy(n, values) };
   if (values.combine === 'best') return null;
@@ -75,10 +76,14 @@ const CASCADE_MECHANISMS: Mechanism[] = [
   { ...CASCADE, explains: 'rises' },
 ];
 
+/** Each run makes this many decisions. In a fixed time, a slow group would make too few for a percentage. */
+const DECISIONS = 200;
+const MAX_SECONDS = 1e9;
+
 export function analystsScaling(values: Values, scenario: Scenario): Scaling {
   if (scenario.architecture) return {};
   const formula = findFormula(values, scenario);
-  const canCascade = values.order === 'sequence' && values.evidence === 'binary';
+  const canCascade = values.order === 'sequence' && values.evidence === 'binary' && values.disclosure === 0;
   // Independent signals lead to certainty, so a fitted curve with a limit below 100% would be false.
   const approachesCertainty = !canCascade && values.shared === 0;
   return {
@@ -89,7 +94,11 @@ export function analystsScaling(values: Values, scenario: Scenario): Scaling {
     refine: {
       'environment.right': {
         ...(approachesCertainty && { laws: ['constant'] }),
-        missing: 'the group reaches no decision',
+        help: 'Every run makes the same number of decisions, however long they take.',
+        set: { 'environment.limit': values.limit || DECISIONS },
+        until: 'verdict',
+        maxSeconds: MAX_SECONDS,
+        missing: 'the group does not reach all its decisions',
         mechanisms: canCascade ? CASCADE_MECHANISMS : [POOLING],
       },
     },

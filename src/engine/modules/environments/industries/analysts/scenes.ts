@@ -31,6 +31,8 @@ const OVERRULED_CORRECT: SceneStyle = {
   glyph: '!',
 };
 const OVERRULED_WRONG: SceneStyle = { label: 'Against own clue', colour: 'wrong', glyph: '!' };
+const DISCLOSED_CORRECT: SceneStyle = { ...OVERRULED_CORRECT, label: 'Shows its clue', glyph: '●' };
+const DISCLOSED_WRONG: SceneStyle = { ...OVERRULED_WRONG, label: 'Shows its clue', glyph: '●' };
 const CORRECT: SceneStyle = { label: 'Correct forecast', colour: 'blue', pale: true };
 const GROUP_CORRECT: SceneStyle = { label: 'Group correct', colour: 'blue' };
 const WRONG: SceneStyle = { label: 'Wrong forecast', colour: 'wrong' };
@@ -49,9 +51,11 @@ function forecastStyle(forecast: number, truth: number): SceneStyle | undefined 
   return forecast === GOOD ? WRONG_RISE : WRONG_FALL;
 }
 
-/** Marks a forecast that goes against the analyst's own signal. */
-function reportStyle(forecast: number, truth: number, isOverruled: boolean): SceneStyle | undefined {
-  if (forecast === SILENT || !isOverruled) return forecastStyle(forecast, truth);
+/** Marks a forecast that comes with the analyst's own signal, or goes against it. */
+function reportStyle(state: AnalystsState, agent: number, truth: number): SceneStyle | undefined {
+  const forecast = state.forecast[agent];
+  if (state.hasDisclosed[agent]) return forecast === truth ? DISCLOSED_CORRECT : DISCLOSED_WRONG;
+  if (forecast === SILENT || !state.overruledSignal[agent]) return forecastStyle(forecast, truth);
   return forecast === truth ? OVERRULED_CORRECT : OVERRULED_WRONG;
 }
 
@@ -104,7 +108,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
   const speakers = state.sequence.slice(0, MAX_ROW_ANALYSTS).map((agent) => ({
     name: `Analyst ${agent}`,
     above: forecastStyle(toForecast(state.signal[agent]), truth),
-    below: reportStyle(state.forecast[agent], truth, state.overruledSignal[agent] === 1),
+    below: reportStyle(state, agent, truth),
     agent,
   }));
   // Those who were down when the round began stand at the end.

@@ -33,6 +33,8 @@ export interface AnalystsState {
   signal: Float64Array;
   forecast: Uint8Array;
   overruledSignal: Uint8Array;
+  /** Per agent: 1 if it has announced its signal with its forecast. */
+  hasDisclosed: Uint8Array;
 
   /** The agents that take part in this round, in random order, and the index of the one whose turn it is. */
   sequence: number[];
@@ -43,8 +45,10 @@ export interface AnalystsState {
   aggregator: number;
   /** Log-odds that the stock is good, given the public forecasts so far. */
   publicLogOdds: number;
-  /** The first turn at which a forecast did not depend on the private signal, or -1. */
+  /** The turn from which forecasts have not depended on the private signal, or -1. */
   cascadeStart: number;
+  /** The speakers in this round whose signal the others never learned. */
+  lostSignals: number;
 
   /** Σ weight × value and Σ weight over the signals or reports combined so far. */
   weightedSum: number;
@@ -85,12 +89,14 @@ export const createState = (n: number): AnalystsState => ({
   signal: new Float64Array(n),
   forecast: new Uint8Array(n),
   overruledSignal: new Uint8Array(n),
+  hasDisclosed: new Uint8Array(n),
   sequence: [],
   turn: 0,
   timeouts: 0,
   aggregator: 0,
   publicLogOdds: 0,
   cascadeStart: -1,
+  lostSignals: 0,
   weightedSum: 0,
   totalWeight: 0,
   reports: [],
