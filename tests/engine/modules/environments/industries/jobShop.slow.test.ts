@@ -31,6 +31,22 @@ function runToCompletion(values: Record<string, string | number>, rest?: Partial
   return world;
 }
 
+it('gives a random shop a machine for each agent if Machines is 0', () => {
+  const [perAgent, given] = [0, 9].map((machines) =>
+    metricValues(runToCompletion({ shop: 'random', machines }, { agents: 9 })),
+  );
+  expect(perAgent).toEqual(given);
+});
+
+it('reports the delay of ft06 beyond its optimum, and machines that wait only under a plan', () => {
+  const [local, plan] = ['shortest', 'plan'].map((rule) =>
+    metricValues(runToCompletion({ rule, transport: 'at-once', unitSeconds: 60 })),
+  );
+  expect(local).toMatchObject({ 'environment.delay': 88 - 55, 'environment.held': 0 });
+  expect(plan['environment.delay']).toBe(0);
+  expect(plan['environment.held']).toBeGreaterThan(0);
+});
+
 describe('dispatching rules', () => {
   it.each(['first', 'shortest', 'most-work-left'] as const)(
     '%s gives the same makespan in the simulation as in the offline scheduler',

@@ -84,8 +84,17 @@ function dispatch(state: JobShopState, host: Host, values: Values): void {
     if (job !== NO_JOB) {
       host.log?.followed(agent, values.rule === 'plan' ? RULES.followPlan : RULES.dispatch);
       startOperation(state, host, values, machine, job);
-    } else if (state.queues[machine].length > 0) host.log?.followed(agent, RULES.hold);
+    } else if (state.queues[machine].length > 0) {
+      host.log?.followed(agent, RULES.hold);
+      if (state.heldSince[machine] < 0) state.heldSince[machine] = host.now;
+    }
   }
+}
+
+export function endHold({ heldSince, pastHolds }: JobShopState, host: Host, machine: number): void {
+  if (heldSince[machine] < 0) return;
+  pastHolds.push(Object.freeze({ machine, from: heldSince[machine], to: host.now }));
+  heldSince[machine] = -1;
 }
 
 /** The next job in the machine's schedule, or NO_JOB until both the schedule and that job have arrived. */
@@ -127,6 +136,7 @@ function startOperation(state: JobShopState, host: Host, values: Values, machine
       'Machine exclusivity',
       `job ${job + 1} starts on machine ${machine + 1}, which is busy or the wrong machine`,
     );
+  endHold(state, host, machine);
   const { queues } = state;
   queues[machine].splice(queues[machine].indexOf(job), 1);
   state.currentJob[machine] = job;

@@ -12,6 +12,7 @@ import { planByAnnealing } from './annealing.ts';
 import { channels } from './channels.ts';
 import {
   abortOperations,
+  endHold,
   enqueueAtNextMachine,
   handleDueEvents,
   onJobTransfer,
@@ -93,7 +94,7 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
   scaling: jobShopScaling,
 
   init(host, values) {
-    const state = createState(loadShop(forRun(values, host.seed)));
+    const state = createState(loadShop(forRun(values, host)));
     assignMachineSkills(host, state.shop.machines);
     return state;
   },
@@ -126,7 +127,10 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
 
   crash(state, host, _values, agent) {
     abortOperations(state, host, agent);
-    for (const machine of agentMachines(state, host, agent)) state.downSince[machine] = host.now;
+    for (const machine of agentMachines(state, host, agent)) {
+      endHold(state, host, machine);
+      state.downSince[machine] = host.now;
+    }
     state.breakdowns.push({ agent, from: host.now, to: Infinity });
     if (state.breakdowns.length > MAX_BREAKDOWNS) state.breakdowns.shift();
   },
@@ -159,7 +163,7 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
   },
 
   warnings(host, values) {
-    const { machines } = loadShop(values);
+    const { machines } = loadShop(forRun(values, host));
     const warnings: string[] = [];
     if (host.n < machines)
       warnings.push(`There are fewer agents than the ${machines} machines, so an agent runs several.`);
@@ -168,7 +172,11 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
     return warnings;
   },
 
-  paceSeconds: (values) => values.unitSeconds * Math.max(1, referenceMakespan(values).units / 40),
+  paceSeconds(values) {
+    // The number of agents is not known here.
+    const { units } = referenceMakespan({ ...values, machines: values.machines || params.machines.default });
+    return values.unitSeconds * Math.max(1, units / 40);
+  },
 });
 
 /** Each machine becomes a skill, so that even under an architecture only its own agent can operate it. */
@@ -187,7 +195,7 @@ function assignMachineSkills({ traits, n }: Host, machines: number): void {
 /** Compares the makespan with the optimum, or with a lower bound if the optimum is unknown. */
 function describeFinishedRun(state: JobShopState, host: Host, values: Values): string {
   const finished = `All ${state.shop.jobs.length} jobs finished`;
-  const { units: reference, isOptimum } = referenceMakespan(forRun(values, host.seed));
+  const { units: reference, isOptimum } = referenceMakespan(forRun(values, host));
   const makespan = state.finishedAt / values.unitSeconds;
   if (makespan < reference - ROUNDING_TOLERANCE)
     return `${finished} sooner than a job shop can, because team workers are not tied to machines.`;

@@ -1,9 +1,10 @@
 /** The job shop instance of a run: a classic benchmark, a random instance or the user's own. */
+import type { Host } from '../../../../contract/host.ts';
 import { atOnce } from '../../../../contract/resumable.ts';
 import { Chance } from '../../../../math/chance.ts';
 import { makespanLowerBound } from '../../../tasks/jobShop.ts';
 import { givenShops, type JobShop, type Operation } from '../../../tasks/read/jobShop.ts';
-import type { Values } from './params.ts';
+import { params, type Values } from './params.ts';
 
 /** Each row is one job, given as alternating machines and durations. */
 const shopFromRows = (rows: readonly (readonly number[])[], machines: number): JobShop =>
@@ -73,9 +74,12 @@ function buildShop({ shop: source, instance, jobs, machines, draw: seed }: Value
   return source === 'ft06' ? ft06 : createRandomShop(jobs, machines, seed);
 }
 
-/** The values that select the instance of the run with this seed. */
-export const forRun = (values: Values, seed: number): Values =>
-  values.redraws ? { ...values, draw: values.draw + seed } : values;
+/** The values that select the instance of the run with this seed and number of agents. */
+export const forRun = (values: Values, { seed, n }: Pick<Host, 'seed' | 'n'>): Values => ({
+  ...values,
+  draw: values.redraws ? values.draw + seed : values.draw,
+  machines: values.machines || Math.min(n, params.machines.max),
+});
 
 export const loadShop = (values: Values): JobShop => loadInstance(values).shop;
 

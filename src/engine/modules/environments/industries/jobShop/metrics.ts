@@ -1,9 +1,10 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
+import { sum } from '../../../../math/sum.ts';
 import { forRun, referenceMakespan } from './instances.ts';
 import type { Values } from './params.ts';
-import { type JobShopState, machineAgent } from './state.ts';
+import { type JobShopState, listHolds, machineAgent } from './state.ts';
 
 export const metrics: readonly Metric<JobShopState, Values>[] = [
   {
@@ -37,7 +38,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     help: 'Jobs queued at machines.',
     better: 'less',
     primary: true,
-    read: ({ queues }) => queues.reduce((sum, { length }) => sum + length, 0),
+    read: ({ queues }) => queues.reduce((total, { length }) => total + length, 0),
   },
   {
     id: 'busy',
@@ -81,7 +82,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     label: 'Lower bound',
     unit: 'units',
     help: 'A makespan that no schedule can beat: the optimum if it is known.',
-    read: (_state, { seed }, values) => referenceMakespan(forRun(values, seed)).units,
+    read: (_state, host, values) => referenceMakespan(forRun(values, host)).units,
   },
   {
     id: 'last-work',
@@ -100,13 +101,33 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     better: 'less',
     read: (state, _host, { unitSeconds }) => Math.max(0, state.finishedAt / unitSeconds - lastJobWork(state)),
   },
+  {
+    id: 'delay',
+    label: 'Delay beyond the lower bound',
+    short: 'Delay',
+    unit: 'min',
+    help: 'How much later the last job finishes than an ideal that no schedule can beat. While jobs remain, it is the delay that is already certain.',
+    better: 'less',
+    read(state, host, values) {
+      const idealSeconds = referenceMakespan(forRun(values, host)).units * values.unitSeconds;
+      return Math.max(0, earliestFinish(state, host.now, values.unitSeconds) - idealSeconds) / 60;
+    },
+  },
+  {
+    id: 'held',
+    label: 'Idle for the plan',
+    unit: 'min',
+    help: 'Time in which the mean machine had a job in its queue, but waited for the planned one.',
+    read: (state, { now }) =>
+      sum(listHolds(state, now).map(({ from, to }) => to - from)) / state.shop.machines / 60,
+  },
 ];
 
 const secondsTaken = ({ jobsDone, shop, finishedAt }: JobShopState, { now }: Host): number =>
   jobsDone === shop.jobs.length ? finishedAt : now;
 
 const lastJobWork = ({ shop, lastJob }: JobShopState): number =>
-  (shop.jobs[lastJob] ?? []).reduce((sum, { duration }) => sum + duration, 0);
+  (shop.jobs[lastJob] ?? []).reduce((total, { duration }) => total + duration, 0);
 
 /**
  * When the last job would finish if no job had to wait again. Under an architecture, the progress of a job is
@@ -141,4 +162,4 @@ const runningSeconds = ({ downSeconds, downSince }: JobShopState, host: Host, ma
   (host.alive[machineAgent(host, machine)] ? host.now : downSince[machine]) - downSeconds[machine];
 
 const sumOverMachines = (state: JobShopState, host: Host, seconds: typeof busySeconds): number =>
-  state.queues.reduce((sum, _, machine) => sum + seconds(state, host, machine), 0);
+  state.queues.reduce((total, _, machine) => total + seconds(state, host, machine), 0);

@@ -22,9 +22,10 @@ export const params = {
   }),
   machines: integer({
     label: 'Machines',
-    help: 'Number of machines in the random instance. Each job visits all of them.',
+    help: 'Number of machines in the random instance. Each job visits all of them. 0 means one per agent.',
+    zeroLabel: 'One per agent',
     default: 6,
-    min: 1,
+    min: 0,
     max: 100,
     when: { key: 'shop', is: ['random'] },
   }),

@@ -6,8 +6,8 @@ import type { Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import { params, type Values } from './params.ts';
 
-/** A curve needs about a hundred schedules, so each gets fewer annealing moves than a single run. */
-const MAX_MOVES = 2000;
+/** A curve needs about a hundred schedules, which limits the annealing moves of each. */
+const MAX_MOVES = 10_000;
 
 const MAKESPAN: ScalingMeasure = {
   id: 'makespan',
@@ -24,13 +24,14 @@ const makespanRatio = ({ moves }: Values): ScalingMeasure => ({
   id: 'makespan-ratio',
   label: 'Finish time ÷ lower bound, random shops',
   unit: '',
-  help: `Each run draws a random shop. A central schedule gets at most ${MAX_MOVES} annealing moves.`,
+  help: `Each run draws a random shop with a machine for each agent. A central schedule gets at most ${MAX_MOVES} annealing moves.`,
   kind: 'cost',
   metric: 'environment.makespan',
   per: 'environment.bound',
   set: {
     'environment.shop': 'random',
     'environment.redraws': true,
+    'environment.machines': 0,
     'environment.moves': Math.min(moves, MAX_MOVES),
   },
   until: 'verdict',
@@ -48,12 +49,9 @@ export const jobShopScaling = (values: Values, { architecture }: Scenario): Scal
   fixed: {
     label: 'one machine and one job per agent',
     measures: ['makespan-ratio'],
-    at: (n) => ({
-      'environment.shop': 'random',
-      'environment.machines': Math.min(n, params.machines.max),
-      'environment.jobs': Math.min(n, params.jobs.max),
-    }),
+    at: (n) => ({ 'environment.shop': 'random', 'environment.jobs': Math.min(n, params.jobs.max) }),
   },
+  refine: { 'environment.delay': { until: 'verdict', laws: [] } },
   breakdowns: [
     {
       id: 'last-job',

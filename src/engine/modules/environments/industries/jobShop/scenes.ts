@@ -17,7 +17,7 @@ import type {
 import { sum } from '../../../../math/sum.ts';
 import { makespanLowerBound } from '../../../tasks/jobShop.ts';
 import type { Values } from './params.ts';
-import { agentMachines, type JobShopState, machineAgent } from './state.ts';
+import { agentMachines, type JobShopState, listHolds, machineAgent } from './state.ts';
 
 type Bar = Schedule['bars'][number];
 type Operation = JobShopState['pastOperations'][number];
@@ -30,6 +30,8 @@ const MAX_NUMBERED_JOBS = 8;
 const HORIZON_FACTOR = 1.5;
 const WORKING: SceneStyle = { label: 'Working', colour: 'blue' };
 const IDLE: SceneStyle = { label: 'Idle', colour: 'grey', pale: true };
+const LAST_JOB: SceneStyle = { label: 'Last job to finish', colour: 'ink' };
+const HELD: SceneStyle = { label: 'Waits for its planned job', colour: 'ochre' };
 const TO_DO: SceneStyle = { label: 'Still to do', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'ink', glyph: '×', isMissing: true };
@@ -80,15 +82,19 @@ function listOperations({ pastOperations, currentJob, startedAt }: JobShopState,
 }
 
 /** Each operation, and the time that each machine stood idle between them, up to the time `end`. */
-function listMachineBars({ shop }: JobShopState, operations: readonly Operation[], end: number): Bar[] {
+function listMachineBars(state: JobShopState, operations: readonly Operation[], end: number): Bar[] {
+  const { shop, jobsDone, lastJob } = state;
+  const styleOf = (job: number): SceneStyle =>
+    jobsDone === shop.jobs.length && job === lastJob ? LAST_JOB : WORKING;
   const freeSince = new Float64Array(shop.machines);
   const bars = operations.flatMap(({ machine: lane, job, from, to }): Bar[] => {
     const idle = { lane, from: freeSince[lane], to: from, style: IDLE };
     const text = shop.jobs.length <= MAX_NUMBERED_JOBS ? `Job ${job + 1}` : undefined;
     freeSince[lane] = to;
-    return [idle, { lane, from, to, style: WORKING, text }];
+    return [idle, { lane, from, to, style: styleOf(job), text }];
   });
   for (const [lane, from] of freeSince.entries()) bars.push({ lane, from, to: end, style: IDLE });
+  for (const { machine: lane, from, to } of listHolds(state, end)) bars.push({ lane, from, to, style: HELD });
   return bars.filter(({ from, to }) => to > from).slice(-MAX_BARS);
 }
 

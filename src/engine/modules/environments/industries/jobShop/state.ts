@@ -6,6 +6,13 @@ import type { Host } from '../../../../contract/host.ts';
 import { createTimeQueue, type TimeQueue } from '../../../../math/timeQueue.ts';
 import type { JobShop, Operation } from '../../../tasks/read/jobShop.ts';
 
+/** A time in which a machine could work, but waits for its planned job. */
+export interface Hold {
+  machine: number;
+  from: number;
+  to: number;
+}
+
 /** Times are in simulated seconds. Amounts of work are in the instance's time units. */
 export interface JobShopState {
   /** Frozen, so that snapshots can share it. */
@@ -37,6 +44,9 @@ export interface JobShopState {
   plannedOrders: number[][];
   hasSchedule: Uint8Array;
   schedulePosition: Int32Array;
+  /** Per machine: since when it has left queued jobs waiting for the sake of the plan, or -1. */
+  heldSince: Float64Array;
+  pastHolds: Readonly<Hold>[];
   /** At index m × machines + k: the work queued at machine k, as last reported to machine m. */
   reportedWork: Float64Array;
 
@@ -82,6 +92,8 @@ export function createState(shop: JobShop): JobShopState {
     plannedOrders: [],
     hasSchedule: new Uint8Array(machines),
     schedulePosition: new Int32Array(machines),
+    heldSince: new Float64Array(machines).fill(-1),
+    pastHolds: [],
     reportedWork: new Float64Array(machines * machines),
     startTimes: new Float64Array(jobs.length * maxOperations).fill(-1),
     maxOperations,
@@ -108,6 +120,11 @@ export const machineAgent = (host: Pick<Host, 'n'>, machine: number): number => 
 
 export const agentMachines = ({ shop }: JobShopState, host: Host, agent: number): number[] =>
   Array.from({ length: Math.ceil((shop.machines - agent) / host.n) }, (_, i) => agent + i * host.n);
+
+export const listHolds = ({ pastHolds, heldSince }: JobShopState, now: number): Hold[] => [
+  ...pastHolds,
+  ...[...heldSince].flatMap((from, machine) => (from < 0 ? [] : { machine, from, to: now })),
+];
 
 /** The total duration of the operations waiting at a machine. */
 export function queuedWork(state: JobShopState, machine: number): number {
