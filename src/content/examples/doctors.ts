@@ -1,4 +1,5 @@
 import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
+import { wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
@@ -7,6 +8,7 @@ import { count } from './resultPhrases.ts';
 const HOUR = 3600;
 const HELPED = 'environment.helped';
 const OPINIONS = 'environment.readers';
+const OPINION_MINUTES = 'environment.readMinutes';
 const IN_TIME = 'environment.in-time';
 const CORRECT = 'environment.correct';
 
@@ -18,24 +20,22 @@ const nameOpinions = (opinions: number): string =>
   `${NUMBERS[opinions - 1]} opinion${opinions === 1 ? '' : 's'}`;
 
 const opinionsOf = ({ setting }: DesignResult): number => Number(setting(OPINIONS));
-const wins = (design: DesignResult): string => (opinionsOf(design) === 1 ? 'wins' : 'win');
 
-function wordOpinions({ designs, winner, isTie, at, change }: Finding): Wording | undefined {
-  const [few, many] = designs.toSorted((a, b) => opinionsOf(a) - opinionsOf(b));
+function wordOpinions(finding: Finding): Wording | undefined {
+  const [few, many] = finding.designs.toSorted((a, b) => opinionsOf(a) - opinionsOf(b));
   if (opinionsOf(few) === opinionsOf(many)) return undefined;
-  const inText = (design: DesignResult): Wording => named(design, nameOpinions(opinionsOf(design)));
-  const elsewhere =
-    change?.winner &&
-    say` With ${change.at < at && 'only '}${count(change.at, 'clinician')}, ${inText(change.winner)} ${wins(change.winner)}.`;
-  if (!winner)
-    return say`${named(few)} and ${inText(many)} ${isTie ? 'help equally' : 'are too close to call'}.${elsewhere}`;
   const gain = (metric: string): number => many.now.metric(metric) - few.now.metric(metric);
-  const cause =
-    winner === few
-      ? gain(IN_TIME) < -PERCENT_MARGIN && ': extra opinions keep patients waiting'
-      : gain(CORRECT) > PERCENT_MARGIN && ': together they make fewer mistakes';
-  const ending = change && ` From ${change.at} clinicians on, neither leads.`;
-  return say`${named(winner)} ${wins(winner)}${cause}.${elsewhere ?? ending}`;
+  const forFew = gain(IN_TIME) < -PERCENT_MARGIN && 'extra opinions keep patients waiting';
+  const forMany = gain(CORRECT) > PERCENT_MARGIN && 'together they make fewer mistakes';
+  return wordContest(finding, {
+    sides: finding.designs.map((design) => ({
+      name: nameOpinions(opinionsOf(design)),
+      isPlural: opinionsOf(design) > 1,
+      cause: design === few ? forFew : forMany,
+    })),
+    onAxis: (at) => `With ${at < finding.at ? 'only ' : ''}${count(at, 'clinician')}`,
+    onAssumption: (minutes) => `If an extra opinion takes ${count(minutes, 'minute')}`,
+  });
 }
 
 function explainOpinions({ designs, at }: Finding): Evidence {
@@ -61,19 +61,30 @@ export const doctorExamples: Example[] = defineExamples([
     description:
       'A diagnosis helps if it is correct and in time. Extra opinions take time, and are assumed to be independent.',
     summary: 'With 8 clinicians one opinion wins, because five fill the waiting room. With 16, five win.',
-    answer: { word: wordOpinions, why: explainOpinions, metrics: [IN_TIME, CORRECT] },
+    answer: {
+      word: wordOpinions,
+      why: explainOpinions,
+      assumption: OPINION_MINUTES,
+      metrics: [IN_TIME, CORRECT],
+    },
     suggestion: 'raise Clinicians to 16.',
     action: { set: { agents: 16 } },
     sliderStops: {
       agents: [6, 8, 10, 12, 14, 16, 18, 20],
-      [OPINIONS]: [2, 3, 4, 5, 6],
+      [OPINION_MINUTES]: [1, 3, 6, 9, 12, 15],
       'environment.perHour': [6, 9, 12, 15, 18, 21, 24],
     },
     curveRanges: { [HELPED]: [0, 100] },
-    labels: { agents: 'Clinicians', [HELPED]: 'Patients helped', [IN_TIME]: 'Seen in time' },
+    labels: {
+      agents: 'Clinicians',
+      [OPINION_MINUTES]: 'Time per extra opinion',
+      [HELPED]: 'Patients helped',
+      [IN_TIME]: 'Seen in time',
+    },
     nameRun: (setting) =>
       nameOpinions(Number(setting(OPINIONS))).replace(/^./, (first) => first.toUpperCase()),
     slidersReplayFrom: 0,
+    stillAt: 20 * HOUR,
     keywords: 'healthcare, hospital, second opinion, diagnosis, queueing, medicine, panel, clinic, nurse',
     scenario: {
       agents: 8,
@@ -88,9 +99,10 @@ export const doctorExamples: Example[] = defineExamples([
       panel: 'Opinions',
       charts: [HELPED, IN_TIME],
       scaling: { measure: HELPED, axes: 'linear', seeds: 12 },
-      controls: ['agents', 'environment.perHour', OPINIONS],
-      pace: 180,
-      start: 20 * HOUR,
+      controls: ['agents', OPINION_MINUTES, 'environment.perHour'],
+      pace: 600,
+      // The queue for five opinions has begun to grow.
+      start: 12 * HOUR,
       duration: 24 * HOUR,
       window: 0,
     },

@@ -1,35 +1,53 @@
+import { wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
-import { contrast, numberOf } from './resultPhrases.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
 
 const FAVOURITE = 'environment.optimal';
+const CLICKS_LOST = 'environment.regret';
 const TASTES = 'environment.spread';
 
 const learner = { id: 'ucb1', width: 0.1, untried: 'at random', roundSeconds: 0.1, rounds: 100 };
+
+function wordSharing(finding: Finding): Wording {
+  const [sharing, alone] = finding.designs;
+  const tastes = Number(sharing.setting(TASTES));
+  const saved = alone.now.metric(CLICKS_LOST) - sharing.now.metric(CLICKS_LOST);
+  const isPlain = !finding.hasOtherSettings;
+  if (finding.at === 1 && !finding.winner) return say`A single recommender has nobody to share with.`;
+  return wordContest(finding, {
+    sides: [
+      { name: 'sharing', cause: isPlain && saved > 0 && 'each learns from the others’ tries' },
+      {
+        name: 'learning alone',
+        cause: isPlain && tastes > 0 && saved < 0 && 'other audiences’ clicks mislead',
+      },
+    ],
+    onAxis: (at) => `With ${count(at, 'recommender')}`,
+    onAssumption: (spread) => (spread === 0 ? 'If tastes are the same' : `If tastes differ by ${spread}`),
+  });
+}
+
+function explainSharing({ designs: [sharing, alone], at }: Finding): Evidence | undefined {
+  if (at === 1) return undefined;
+  const [shared, own] = [sharing, alone].map(({ now }) => now.metric(CLICKS_LOST).toFixed(1));
+  const bias = Number(sharing.setting(TASTES)) > 0 && ', but other audiences have other tastes';
+  return {
+    phrase: say`With ${named(sharing, 'sharing')}, a recommender sees ${at} times as many tries${bias}. It loses ${shared} clicks by picking other shows than the favourite, against ${own} ${named(alone, 'alone')}.`,
+    metric: CLICKS_LOST,
+  };
+}
 
 export const recommenderExamples = defineExamples([
   {
     id: 'recommenders',
     listing: { chapter: 'industries', card: 4, lesson: 'industries' },
     title: 'Recommenders that share clicks',
-    question: 'Should recommenders share what their audiences like?',
+    question: 'Should recommenders pool their clicks?',
     description:
-      'Each dot is a recommender that tries shows on its own audience, and learns the favourite from the clicks.',
+      'Each dot tries shows on its own audience to find its favourite. If they share, all audiences’ clicks count alike.',
     summary: 'Shared clicks find the favourite show sooner if tastes are alike, and mislead if they differ.',
-    answer: {
-      source: 'point',
-      state(...runs) {
-        const differ = numberOf(runs[0], TASTES) > 0;
-        return contrast(
-          FAVOURITE,
-          {
-            ahead: differ ? 'Yes, at these tastes' : 'Yes, if tastes are alike',
-            behind: differ ? 'Not if tastes differ this much' : 'No',
-          },
-          ([sharing, alone]) =>
-            `recommenders pick the favourite ${sharing} of the time if they share, and ${alone} alone`,
-        )(...runs);
-      },
-    },
+    answer: { word: wordSharing, why: explainSharing, assumption: TASTES, metrics: [CLICKS_LOST] },
     suggestion: 'raise Difference in tastes to 0.3.',
     action: { set: { [TASTES]: 0.3 } },
     runNotes: {
@@ -41,16 +59,22 @@ export const recommenderExamples = defineExamples([
       [TASTES]: 'Difference in tastes',
       'learner.rounds': 'Tries each',
       [FAVOURITE]: 'Favourite picked',
+      [CLICKS_LOST]: 'Clicks lost',
     },
-    sliderRanges: { agents: [1, 48], [TASTES]: [0, 0.5], 'learner.rounds': [10, 100] },
+    sliderStops: {
+      agents: [1, 2, 4, 8, 12, 16, 24],
+      [TASTES]: [0, 0.05, 0.1, 0.15, 0.2, 0.3],
+      'learner.rounds': [10, 25, 50, 75, 100],
+    },
+    curveRanges: { [FAVOURITE]: [0, 100] },
     slidersReplayFrom: 0,
     stillAt: 4,
     keywords: 'entertainment, streaming, recommendation, personalization, collaborative filtering, bandit',
     scenario: {
-      agents: 24,
+      agents: 16,
       network: { id: 'constant', meanSeconds: 0.05 },
       protocol: { id: 'broadcast' },
-      environment: { id: 'bandit', subject: 'shows', arms: [[0.3, 0.35, 0.25, 0.55, 0.4, 0.2]], spread: 0 },
+      environment: { id: 'bandit', subject: 'shows', arms: [[0.3, 0.35, 0.25, 0.55, 0.4, 0.2]], spread: 0.1 },
       learner: { ...learner, shares: 'experience' },
     },
     label: 'Sharing clicks',
@@ -60,9 +84,9 @@ export const recommenderExamples = defineExamples([
       panel: 'Recommended shows',
       charts: [FAVOURITE],
       controls: [TASTES, 'agents', 'learner.rounds'],
-      scaling: { measure: FAVOURITE, from: 1, to: 32, steps: 6, seeds: 12, axes: 'log-x' },
+      scaling: { measure: FAVOURITE, seeds: 16, axes: 'linear' },
       window: 0,
-      pace: 0.5,
+      pace: 0.3,
       duration: 10,
     },
   },

@@ -1,0 +1,100 @@
+import { wordContest } from './contest.ts';
+import { defineExamples } from './define.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
+
+const RIGHT = 'environment.right';
+const CLUES_USED = 'environment.signals-used';
+const DISCLOSURE = 'environment.disclosure';
+const ONE_SOURCE = 'environment.shared';
+
+// The timetable and a tie rule without a coin give both groups the same stock and the same clues at the same time.
+const analysts = {
+  id: 'analysts',
+  thinkSeconds: 0.15,
+  pauseSeconds: 5,
+  tie: 'own',
+  timetable: true,
+  resendsReports: true,
+};
+/** By the timetable, with 15 analysts. */
+const PROBLEM_SECONDS = 8.75;
+
+function wordHerding(finding: Finding): Wording {
+  const [hearing, independent] = finding.designs;
+  const losesClues = hearing.now.metric(CLUES_USED) < independent.now.metric(CLUES_USED);
+  const copies = losesClues && !finding.hasOtherSettings;
+  const repeatsSource = copies && Number(hearing.setting(ONE_SOURCE)) > 0;
+  return wordContest(finding, {
+    sides: [
+      { name: 'hearing others', cause: repeatsSource && 'a vote counts one source many times' },
+      { name: 'independence', cause: copies && say`analysts who ${named(hearing, 'hear others')} copy them` },
+    ],
+    onAxis: (at) => `With ${count(at, 'analyst')}`,
+    onAssumption: (share) => `If ${share === 1 ? 'all' : `${Math.round(100 * share)}%`} show their clues`,
+  });
+}
+
+function explainHerding({ designs: [hearing, independent], at }: Finding): Evidence {
+  const [heard, pooled] = [hearing, independent].map(({ now }) => Number(now.metric(CLUES_USED).toFixed(1)));
+  const alike =
+    Number(hearing.setting(ONE_SOURCE)) > 0 && ' Clues from one source add nothing to each other.';
+  return {
+    phrase: say`Once one side leads by two, it is rational to copy it, and a copied forecast reveals no clue. Of ${at} clues, the group uses ${heard} ${named(hearing, 'in sequence')}, and ${pooled} if it forecasts ${named(independent, 'independently')}.${alike}`,
+    metric: CLUES_USED,
+  };
+}
+
+export const herdingExamples = defineExamples([
+  {
+    id: 'herding',
+    listing: { chapter: 'industries', card: 2, lesson: 'industries' },
+    title: 'Finance: herding among analysts',
+    question: 'Does hearing others improve a forecast?',
+    description:
+      'Both groups get the same private clues. In one, each analyst hears earlier forecasts, but no clue unless shown.',
+    summary:
+      'Analysts who hear earlier forecasts copy them, which costs accuracy unless they show their clues.',
+    answer: { word: wordHerding, why: explainHerding, assumption: DISCLOSURE, metrics: [CLUES_USED] },
+    suggestion: 'let all show their clues.',
+    action: { set: { [DISCLOSURE]: 1 } },
+    labels: {
+      agents: 'Analysts',
+      [DISCLOSURE]: 'Clues shown to others',
+      [ONE_SOURCE]: 'Clues from one source',
+      [CLUES_USED]: 'Clues used per decision',
+      'environment.precision': 'Accuracy of a clue',
+    },
+    sliderStops: {
+      agents: [3, 5, 9, 15, 25, 35, 49],
+      [DISCLOSURE]: [0, 0.25, 0.5, 0.75, 1],
+      [ONE_SOURCE]: [0, 0.1, 0.2, 0.3, 0.5],
+    },
+    curveRanges: { [RIGHT]: [50, 100] },
+    stillAt: 176 * PROBLEM_SECONDS + 8,
+    slidersReplayFrom: 0,
+    keywords: 'information cascade, wisdom of crowds, markets, groupthink, sycophancy, yes men',
+    scenario: {
+      agents: 15,
+      network: { id: 'constant', meanSeconds: 0.1 },
+      protocol: { id: 'broadcast' },
+      environment: analysts,
+    },
+    label: 'Forecasts in sequence',
+    // An independent forecast is the analyst's clue, so the slider does not apply to it.
+    pinned: { 'Independent forecasts': { environment: { ...analysts, order: 'at-once', disclosure: 1 } } },
+    summaryView: { panel: 'Recent decisions' },
+    view: {
+      main: 'environment',
+      panel: 'Analysts',
+      charts: [RIGHT],
+      controls: [DISCLOSURE, 'agents', ONE_SOURCE],
+      scaling: { measure: RIGHT, seeds: 12, axes: 'linear' },
+      pace: 1.5,
+      duration: 1800,
+      // The next problem ends in a wrong cascade, as three of the next ten do. The totals so far are typical.
+      start: 176 * PROBLEM_SECONDS,
+      window: 0,
+    },
+  },
+]);

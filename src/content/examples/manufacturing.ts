@@ -1,0 +1,116 @@
+import { wordContest } from './contest.ts';
+import { defineExamples } from './define.ts';
+import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
+
+const HOUR = 3600;
+const DELAY = 'environment.delay';
+const LAST_WAIT = 'environment.last-wait';
+const HELD = 'environment.held';
+const RULE = 'environment.rule';
+const BETWEEN_BREAKDOWNS = 'faults.0.betweenSeconds';
+
+// Every seed draws another shop, with a machine for each agent. Most work left is the best of the local rules here.
+const jobShop = {
+  id: 'job-shop',
+  shop: 'random',
+  jobs: 12,
+  machines: 0,
+  redraws: true,
+  rule: 'most-work-left',
+  moves: 10_000,
+  unitSeconds: 6,
+  transport: 'at-once',
+};
+
+function nameInterval(seconds: number): string {
+  if (seconds % HOUR !== 0) return count(seconds / 60, 'minute');
+  return seconds === HOUR ? 'hour' : count(seconds / HOUR, 'hour');
+}
+
+function wordPlanning(finding: Finding): Wording | undefined {
+  const [local, plan] = finding.designs;
+  if (local.setting(RULE) === 'plan' || plan.setting(RULE) !== 'plan') return undefined;
+  const isPlain = !finding.hasOtherSettings;
+  const waitsLess = plan.now.metric(LAST_WAIT) < local.now.metric(LAST_WAIT);
+  const holds = plan.now.metric(HELD) > 0;
+  return wordContest(finding, {
+    sides: [
+      {
+        name: 'the local rule',
+        cause: isPlain && holds && say`the ${named(plan, 'plan')} keeps machines waiting for late jobs`,
+      },
+      { name: 'the plan', cause: isPlain && waitsLess && 'its last job queues less' },
+    ],
+    onAxis: (at) => `With ${count(at, 'machine')}`,
+    onAssumption: (seconds) => `If a machine breaks down every ${nameInterval(seconds)}`,
+  });
+}
+
+function explainPlanning({ designs: [local, plan] }: Finding): Evidence {
+  const [byRule, byPlan] = [local, plan].map(({ now }) =>
+    count((now.metric(LAST_WAIT) * jobShop.unitSeconds) / 60, 'minute'),
+  );
+  return {
+    phrase: say`The ${named(plan, 'plan')} looks ahead, but a machine must wait for its planned job even if another is ready: ${count(plan.now.metric(HELD), 'minute')} on average. The last job waits ${byPlan} with it, and ${byRule} with the ${named(local, 'local rule')}.`,
+    metric: local.beats(plan) ? HELD : LAST_WAIT,
+  };
+}
+
+export const manufacturingExamples = defineExamples([
+  {
+    id: 'manufacturing',
+    listing: { chapter: 'industries', card: 3, lesson: 'industries' },
+    title: 'Manufacturing: job-shop scheduling',
+    question: 'Do machines need a central plan?',
+    description:
+      'Each job visits every machine. Machines choose for themselves, or follow a plan that no breakdown changes.',
+    summary:
+      'A central plan beats the best local rule, unless machines often break down and it is not revised.',
+    answer: {
+      word: wordPlanning,
+      why: explainPlanning,
+      assumption: BETWEEN_BREAKDOWNS,
+      metrics: [LAST_WAIT, HELD],
+    },
+    suggestion: 'let each break down every hour.',
+    action: { set: { [BETWEEN_BREAKDOWNS]: HOUR } },
+    figures: ['environment.operations'],
+    labels: {
+      agents: 'Machines',
+      [BETWEEN_BREAKDOWNS]: 'Time to a breakdown',
+      [RULE]: 'Which job goes next',
+      [DELAY]: 'Delay beyond the ideal',
+      'environment.operations': 'Work done',
+      'makespan-ratio': 'Finish time ÷ ideal time',
+    },
+    sliderStops: {
+      agents: [2, 4, 6, 8, 10, 12],
+      [BETWEEN_BREAKDOWNS]: [1, 2, 4, 8, 24].map((hours) => hours * HOUR),
+      'environment.jobs': [4, 6, 8, 12, 16],
+    },
+    curveRanges: { [DELAY]: [0, 160] },
+    nameRun: (setting) => (setting(RULE) === 'plan' ? 'Central plan' : 'Local rule'),
+    stillAt: 2.2 * HOUR,
+    replayAt: 2.8 * HOUR,
+    slidersReplayFrom: 0,
+    keywords: 'factory, production, makespan, Gantt chart, breakdown, ft06',
+    scenario: {
+      agents: 12,
+      environment: jobShop,
+      faults: [{ id: 'crash', each: true, betweenSeconds: 24 * HOUR, lastsSeconds: 600 }],
+    },
+    label: 'Local rule',
+    pinned: { 'Central plan': { environment: { ...jobShop, rule: 'plan' } } },
+    view: {
+      main: 'environment',
+      panel: 'Schedule',
+      charts: [DELAY],
+      controls: [BETWEEN_BREAKDOWNS, 'agents', 'environment.jobs'],
+      scaling: { measure: DELAY, seeds: 12, axes: 'linear' },
+      pace: 600,
+      start: 0.25 * HOUR,
+      duration: 6 * HOUR,
+    },
+  },
+]);
