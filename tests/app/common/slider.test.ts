@@ -35,6 +35,16 @@ describe('typed values', () => {
     expect(parseQuantity('30', minutes, typed[0])).toBe(0.5);
   });
 
+  it('show half hours in hours, and read a bare number in that unit', () => {
+    const long = { min: 0, max: 1e6, unit: 's' };
+    expect([1800, 2400, 86_400].map((value) => formatSetting(value, long))).toEqual([
+      '0.5 h',
+      '2,400 s',
+      '24 h',
+    ]);
+    expect(['3', '90 s'].map((text) => parseQuantity(text, long, 86_400))).toEqual([10_800, 90]);
+  });
+
   const count = { min: 1, max: 100_000, integer: true };
 
   it.each([

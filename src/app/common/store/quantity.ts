@@ -21,9 +21,10 @@ const secondsPerUnit = new Map([
 /** Removes binary rounding noise: 0.1 × 3 becomes 0.3. */
 export const roundNoise = (value: number): number => Number(value.toPrecision(12));
 
-/** The smaller unit of time in which a value reads better, if any: 200 ms, or 10 s for a sixth of a minute. */
-function findSubunit(value: number, unit?: string): { unit: string; perUnit: number } | undefined {
+/** Another unit of time in which a value reads better, if any: 200 ms, 8 h, or 10 s for a sixth of a minute. */
+function findShownUnit(value: number, unit?: string): { unit: string; perUnit: number } | undefined {
   if (unit === 's' && value > 0 && value < 1) return { unit: 'ms', perUnit: 1000 };
+  if (unit === 's' && value > 0 && value % 1800 === 0) return { unit: 'h', perUnit: 1 / 3600 };
   // A value such as 0.1666… has more than six significant digits.
   const isRecurring = roundNoise(value) !== Number(value.toPrecision(6));
   return unit === 'min' && isRecurring ? { unit: 's', perUnit: 60 } : undefined;
@@ -33,7 +34,7 @@ function findSubunit(value: number, unit?: string): { unit: string; perUnit: num
 export function formatSetting(value: number, { unit, percent, zeroLabel }: Unit): string {
   if (value === 0 && zeroLabel) return zeroLabel;
   if (percent) return `${numberFormat.format(value * 100)}%`;
-  const subunit = findSubunit(value, unit);
+  const subunit = findShownUnit(value, unit);
   if (subunit) return `${numberFormat.format(value * subunit.perUnit)} ${subunit.unit}`;
   const digits = numberFormat.format(value);
   if (!unit) return digits;
@@ -45,7 +46,7 @@ export function formatSetting(value: number, { unit, percent, zeroLabel }: Unit)
 /** The factor that a typed suffix stands for, or NaN. No suffix means the unit in which `current` is shown. */
 function suffixFactor(suffix: string, { unit = '', percent }: Unit, current: number): number {
   if (percent) return suffix === '' || suffix === '%' ? 0.01 : NaN;
-  if (suffix === '') return 1 / (findSubunit(current, unit)?.perUnit ?? 1);
+  if (suffix === '') return 1 / (findShownUnit(current, unit)?.perUnit ?? 1);
   if (suffix === unit || suffix === singularOf(unit)) return 1;
   // "/s" may be typed for "1/s", and "x" for "×".
   if (`1${suffix}` === unit || (suffix === 'x' && unit === '×')) return 1;
