@@ -20,6 +20,11 @@ const analysts = {
 /** By the timetable, with 15 analysts. */
 const PROBLEM_SECONDS = 8.75;
 
+function nameShare(share: number): string {
+  if (share === 0) return 'no';
+  return share === 1 ? 'all' : `${Math.round(100 * share)}% of`;
+}
+
 function wordHerding(finding: Finding): Wording {
   const [hearing, independent] = finding.designs;
   const losesClues = hearing.now.metric(CLUES_USED) < independent.now.metric(CLUES_USED);
@@ -27,11 +32,14 @@ function wordHerding(finding: Finding): Wording {
   const repeatsSource = copies && Number(hearing.setting(ONE_SOURCE)) > 0;
   return wordContest(finding, {
     sides: [
-      { name: 'hearing others', cause: repeatsSource && 'a vote counts one source many times' },
-      { name: 'independence', cause: copies && say`analysts who ${named(hearing, 'hear others')} copy them` },
+      { name: 'the sequence', cause: repeatsSource && 'a vote counts one source many times' },
+      {
+        name: 'the independent vote',
+        cause: copies && say`analysts ${named(hearing, 'in sequence')} copy earlier forecasts`,
+      },
     ],
     onAxis: (at) => `With ${count(at, 'analyst')}`,
-    onAssumption: (share) => `If ${share === 1 ? 'all' : `${Math.round(100 * share)}%`} show their clues`,
+    onAssumption: (share) => `If ${nameShare(share)} clues are shown`,
   });
 }
 

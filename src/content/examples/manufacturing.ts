@@ -73,8 +73,8 @@ export const manufacturingExamples = defineExamples([
       assumption: BETWEEN_BREAKDOWNS,
       metrics: [LAST_WAIT, HELD],
     },
-    suggestion: 'let each break down every hour.',
-    action: { set: { [BETWEEN_BREAKDOWNS]: HOUR } },
+    suggestion: 'let each break down every 30 minutes.',
+    action: { set: { [BETWEEN_BREAKDOWNS]: HOUR / 2 } },
     figures: ['environment.operations'],
     labels: {
       agents: 'Machines',
@@ -86,10 +86,10 @@ export const manufacturingExamples = defineExamples([
     },
     sliderStops: {
       agents: [2, 4, 6, 8, 10, 12],
-      [BETWEEN_BREAKDOWNS]: [1, 2, 4, 8, 24].map((hours) => hours * HOUR),
+      [BETWEEN_BREAKDOWNS]: [0.5, 1, 2, 4, 8, 24].map((hours) => hours * HOUR),
       'environment.jobs': [4, 6, 8, 12, 16],
     },
-    curveRanges: { [DELAY]: [0, 160] },
+    curveRanges: { [DELAY]: [0, 200] },
     nameRun: (setting) => (setting(RULE) === 'plan' ? 'Central plan' : 'Local rule'),
     stillAt: 2.2 * HOUR,
     replayAt: 2.8 * HOUR,

@@ -1,5 +1,5 @@
 /** The pictures of the industry examples show what their simulations did. */
-import { pairs, range } from 'd3';
+import { pairs, range, sum } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
@@ -20,6 +20,7 @@ const isInOrderOfArrival = (items: readonly QueueItem[] = []): boolean =>
 const withFt06 = (scenario: Scenario, run: number): Scenario => ({
   ...scenario,
   agents: 6,
+  faults: [],
   network: { id: 'constant', meanSeconds: 2 },
   environment: { id: 'job-shop', rule: run === MAIN ? 'shortest' : 'plan', unitSeconds: 60 },
 });
@@ -99,7 +100,7 @@ describe('analysts, who forecast in sequence or independently', () => {
     const [heard, alone] = BOTH_RUNS.map((run) => open('herding', run));
     const { start = 0 } = industryExamples.find(({ id }) => id === 'herding')?.document.view ?? {};
     // Just before each of the first ten problems ends.
-    const times = range(10).map((problem) => start + 11.25 * problem + 11);
+    const times = range(10).map((problem) => start + 8.75 * problem + 8.6);
     const verdicts = times.map((time) => {
       const [first, second] = [heard, alone].map(({ sceneAt }) => sceneAt('row', time));
       expect(first.items.map(({ above }) => above)).toEqual(second.items.map(({ above }) => above));
@@ -111,11 +112,17 @@ describe('analysts, who forecast in sequence or independently', () => {
     expect(verdicts.filter((verdict) => verdict === 'Wrong cascade').length).toBeOneOf([2, 3]);
   });
 
+  it('marks the speakers who show their clue', () => {
+    const change: Command = { time: 0, do: 'set', path: 'environment.disclosure', value: 0.25 };
+    const { items } = open('herding', MAIN, [change]).sceneAt('row', 8.6);
+    expect(range(15).filter((i) => items[i].below?.label === 'Shows its clue')).toEqual([3, 7, 11]);
+  });
+
   it('shows no decision of the old order after a live change', () => {
     const change: Command = { time: 165, do: 'set', path: 'environment.order', value: 'at-once' };
     const { rows } = open('herding', MAIN, [change]).sceneAt('matrix', 195);
-    // Problems begin at 168.75 s, 180 s and 191.25 s, and one may have been open at the change.
-    expect(rows[0].cells.filter(Boolean).length).toBeOneOf([3, 4]);
+    // Problems begin at 166.25 s, 175 s, 183.75 s and 192.5 s, and one may have been open at the change.
+    expect(rows[0].cells.filter(Boolean).length).toBeOneOf([4, 5]);
   });
 });
 
@@ -197,6 +204,7 @@ describe('a job shop, with local dispatching or a plan', () => {
   const JOBS = 6;
   const MACHINES = 6;
   const OPERATIONS_PER_JOB = 6;
+  const HELD = 'Waits for its planned job';
 
   it('ticks off as many operations on the routes as are complete', () => {
     const { data, sceneAt } = open('manufacturing');
@@ -221,7 +229,7 @@ describe('a job shop, with local dispatching or a plan', () => {
     const [slow, fast] = BOTH_RUNS.map((run) => {
       const [{ bars, finish = NaN }] = open('manufacturing', run).sceneAt('schedule', 6000).schedules;
       for (const lane of range(MACHINES + 1)) {
-        const own = bars.filter((bar) => bar.lane === lane);
+        const own = bars.filter((bar) => bar.lane === lane && bar.style.label !== HELD);
         expect(own.map(({ from }) => from)).toEqual([0, ...own.slice(0, -1).map(({ to }) => to)]);
         expect(own.at(-1)?.to).toBe(finish);
       }
@@ -244,6 +252,17 @@ describe('a job shop, with local dispatching or a plan', () => {
     expect(data.metricAt('environment.earliest-finish', 6000)).toBe(finish);
     expect(data.metricAt('environment.time-taken', 6000)).toBe(finish);
     expect(bound).toBeLessThanOrEqual(finish);
+  });
+
+  it('draws the waits for the plan that the metric reports, and the job that finished last', () => {
+    const { data, sceneAt } = open('manufacturing', BASELINE);
+    const [{ bars, finish }] = sceneAt('schedule', 6000).schedules;
+    const withLabel = (label: string) => bars.filter(({ style }) => style.label === label);
+    const heldMinutes = sum(withLabel(HELD), ({ from, to }) => to - from) / 60 / MACHINES;
+    expect(heldMinutes).toBeGreaterThan(0);
+    expect(heldMinutes).toBeCloseTo(data.metricAt('environment.held', 6000));
+    expect(withLabel('Last job to finish')).toHaveLength(OPERATIONS_PER_JOB);
+    expect(withLabel('Last job to finish').at(-1)?.to).toBe(finish);
   });
 
   it('draws a breakdown in the lane of its machine', () => {

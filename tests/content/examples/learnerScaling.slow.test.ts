@@ -150,9 +150,9 @@ describe('industries', () => {
     ['sequence', 'own'],
     ['at-once', 'coin'],
   ])('analysts (%s, %s) match their formula', async (order, tie) => {
-    const environment = { id: 'analysts', order, tie, thinkSeconds: 0.01, pauseSeconds: 0.01 };
+    const environment = { id: 'analysts', order, tie, thinkSeconds: 0.01, pauseSeconds: 0.01, limit: 1000 };
     const network = { id: 'constant', meanSeconds: 0.001 };
-    const { curve } = await read('herding', { to: 9, steps: 3, seconds: 100 }, { environment, network });
+    const { curve } = await read('herding', { to: 9, steps: 3 }, { environment, network });
     const formula = curve.formula;
     expect(curve.points).toHaveLength(3);
     for (const { n, mean } of curve.points)
@@ -170,13 +170,14 @@ describe('industries', () => {
     ['manufacturing', 'Waiting for busy machines'],
   ])('the parts of %s add up, and the queue is the cause', async (id, part) => {
     const design = Number(id !== 'manufacturing');
-    const { breakdown, cause } = await read(id, { steps: 3, seeds: design ? 3 : 8 }, {}, design);
+    const settings = design ? { seeds: 3 } : { seeds: 8, measure: 'makespan-ratio' };
+    const { breakdown, cause } = await read(id, { steps: 3, ...settings }, {}, design);
     expect(breakdown?.sum).toBe('measure');
     expect(cause).toContain(part);
   });
 
   it('the makespan of the given instance does not grow the shop', async () => {
-    const ft06 = { environment: { id: 'job-shop', rule: 'shortest', unitSeconds: 60 } };
+    const ft06 = { environment: { id: 'job-shop', rule: 'shortest', unitSeconds: 60 }, faults: [] };
     const { means } = await read(
       'manufacturing',
       { measure: 'makespan', from: 1, to: 6, steps: 2, seeds: 2 },
