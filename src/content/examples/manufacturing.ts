@@ -75,7 +75,6 @@ export const manufacturingExamples = defineExamples([
     },
     suggestion: 'let each break down every 30 minutes.',
     action: { set: { [BETWEEN_BREAKDOWNS]: HOUR / 2 } },
-    figures: ['environment.operations'],
     labels: {
       agents: 'Machines',
       [BETWEEN_BREAKDOWNS]: 'Time to a breakdown',
@@ -89,7 +88,7 @@ export const manufacturingExamples = defineExamples([
       [BETWEEN_BREAKDOWNS]: [0.5, 1, 2, 4, 8, 24].map((hours) => hours * HOUR),
       'environment.jobs': [4, 6, 8, 12, 16],
     },
-    curveRanges: { [DELAY]: [0, 200] },
+    curveRanges: { [DELAY]: [0, 240] },
     nameRun: (setting) => (setting(RULE) === 'plan' ? 'Central plan' : 'Local rule'),
     stillAt: 2.2 * HOUR,
     replayAt: 2.8 * HOUR,

@@ -44,8 +44,7 @@ export const recommenderExamples = defineExamples([
     listing: { chapter: 'industries', card: 4, lesson: 'industries' },
     title: 'Recommenders that share clicks',
     question: 'Should recommenders pool their clicks?',
-    description:
-      'Each dot tries shows on its own audience to find its favourite. If they share, all audiences’ clicks count alike.',
+    description: 'Each dot tries shows on its own audience. Shared clicks count as much as its own.',
     summary: 'Shared clicks find the favourite show sooner if tastes are alike, and mislead if they differ.',
     answer: { word: wordSharing, why: explainSharing, assumption: TASTES, metrics: [CLICKS_LOST] },
     suggestion: 'raise Difference in tastes to 0.3.',

@@ -125,8 +125,11 @@ it.each<[string, ByPath, RegExp]>([
   ['recommenders', {}, /^Sharing wins, because/],
   ['recommenders', { [TASTES]: 0.3 }, /^Learning alone wins, because/],
 ])('%s with %o has the verdict that its summary promises', async (id, values, verdict) => {
-  const { setup, headlineOf } = await openCard(id);
-  expect(headlineOf(withShownControls(setup, values))?.text).toMatch(verdict);
+  const { runner, setup, headlineOf } = await openCard(id);
+  const dragged = withShownControls(setup, values);
+  // On release the experiment is planned anew, and must find the same shipped points.
+  const released = await runner.setUp(dragged.document);
+  for (const one of [dragged, released]) expect(headlineOf(one)?.text).toMatch(verdict);
 });
 
 it.each<[string, RegExp]>([

@@ -83,9 +83,9 @@ const MAX_SECONDS = 1e9;
 export function analystsScaling(values: Values, scenario: Scenario): Scaling {
   if (scenario.architecture) return {};
   const formula = findFormula(values, scenario);
-  const canCascade = values.order === 'sequence' && values.evidence === 'binary' && values.disclosure === 0;
+  const canCascade = values.order === 'sequence' && values.evidence === 'binary';
   // Independent signals lead to certainty, so a fitted curve with a limit below 100% would be false.
-  const approachesCertainty = !canCascade && values.shared === 0;
+  const approachesCertainty = (!canCascade || values.disclosure > 0) && values.shared === 0;
   return {
     sizes: [3, 49],
     // Odd sizes only, so that a vote cannot tie.
