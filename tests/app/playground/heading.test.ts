@@ -8,8 +8,11 @@ it('offers every example’s Try', () => {
     expect(headingOf(catalog, document).action, id).toBe(action);
 });
 
-it('offers no Try for a parameter that an earlier file lacks', () => {
+it.each([
+  ['lacks', []],
+  ['has switched off', [{ id: 'crash', enabled: false }]],
+])('offers no Try for a fault that an earlier file %s', (_, faults) => {
   const { document, question } = findExample('manufacturing');
-  const earlier = { ...document, scenario: { ...document.scenario, faults: [] } };
+  const earlier = { ...document, scenario: { ...document.scenario, faults } };
   expect(headingOf(catalog, earlier)).toMatchObject({ question, suggestion: undefined, action: undefined });
 });

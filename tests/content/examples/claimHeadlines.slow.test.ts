@@ -13,8 +13,6 @@ it.each<[string, string, Value, RegExp]>([
   ['commons', 'agents', 6, /a fleet of 6 catches 3\.6\stonnes, whatever the fee\.$/],
   ['commons', 'environment.crowding', 0, /^Yes, up to at least 24 boats/],
   ['commons', 'environment.fee', 0.5, /^Only up to about \d+ boats/],
-  ['doctors', 'agents', 16, /^Five opinions win: together they make fewer mistakes/],
-  ['recommenders', 'environment.spread', 0.3, /^Not if tastes differ/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
 });

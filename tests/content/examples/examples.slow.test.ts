@@ -276,7 +276,7 @@ it('with breakdowns, the local rule beats a fixed plan in the mean over twelve s
   timeout: 60_000,
 }, () => {
   const [example] = examples.filter(({ id }) => id === 'manufacturing');
-  const set = { 'faults.0.enabled': true };
+  const set = { 'faults.0.betweenSeconds': 2400 };
   const meanMakespan = (pinned?: string): number =>
     mean(range(101, 113), (seed) => experiment(example, seed)('environment.makespan', { pinned, set })) ??
     NaN;

@@ -190,10 +190,14 @@ const describeFamily = (
 ): ScenarioModule['description'] | undefined =>
   modulesOf(catalog, scenario).find(({ path }) => path === family)?.description;
 
-/** A file of an earlier release may lack the parameter that Try sets, and then gets no Try. */
+/** A file of an earlier release gets no Try if it lacks the parameter that Try sets, or has its module switched off. */
 function withUsableAction(catalog: Catalog, scenario: Scenario, example: Example): Heading {
-  const isUsable = Object.keys(example.action?.set ?? {}).every(
-    (path) => !ownerOf(path) || findParameter(catalog, scenario, path),
+  const paths = Object.keys(example.action?.set ?? {});
+  const staysOff = (path: string): boolean =>
+    !paths.includes(path) && findParameter(catalog, scenario, path)?.value === false;
+  const isUsable = paths.every(
+    (path) =>
+      !ownerOf(path) || (findParameter(catalog, scenario, path) && !staysOff(`${ownerOf(path)}.enabled`)),
   );
   return isUsable ? example : { ...example, suggestion: undefined, action: undefined };
 }
