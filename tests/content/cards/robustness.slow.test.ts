@@ -100,7 +100,7 @@ it.each<[string, RegExp]>([
   ['more-failures', /up 9[34](\.\d)?% of the time, so all 9 are up together about 5\d%/],
   ['majority-vote', /^One answer is right (69|7[0-3])% .* On 25% of questions .* costs 7 answers/],
   // 0.85⁴ is 52%, so about half of the 30 agents below the root need a spare.
-  ['erasure-coding', /all 4 of its packets, so it crosses a link 52% .* any 4 of 7, and 1[3-5] agents/],
+  ['erasure-coding', /all 4 of its packets, so it crosses a link 52\.2% .* any 4 of 7, and 1[3-5] agents/],
   ['self-healing', /1\d% of the survivors stay connected.* uses \d+ new links, and connects 100%/],
 ])('“Why?” on %s gives the figures of its cause', async (id, cause) => {
   expect(await explainCard(id)).toMatch(cause);
