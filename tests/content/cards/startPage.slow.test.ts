@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
-import { expectClaims, explainCard, listHeadlines } from './shipped.ts';
+import { tweak } from '../../app/playground/tweaks.ts';
+import { expectClaims, explainCard, listHeadlines, openCard } from './shipped.ts';
 
 it('the start page says whether the picture is found, with any switches', async () => {
   expectClaims(await listHeadlines('hidden-picture'), [
@@ -17,8 +18,17 @@ it('the start page says whether the picture is found, with any switches', async 
 });
 
 it.each<[ByPath, RegExp]>([
-  [{}, /30 rounds with their neighbours, and only \d with everyone/],
+  [{}, /only 6 kB a second, 48 agents complete 30 rounds with their neighbours, and only \d with everyone/],
   [{ agents: 8 }, /round by round\.$/],
 ])('“Why?” on hidden-picture with %o gives the cause that applies', async (values, cause) => {
   expect(await explainCard('hidden-picture', values)).toMatch(cause);
+});
+
+it.each([
+  [6000, /everyone finds only part .* only 6 kB a second\. Sharing with neighbours does better\.$/],
+  [0, /everyone finds the picture.* Without a sending limit, sharing with everyone wins\.$/],
+])('ships the result of Everyone with a sending limit of %i', async (limit, headline) => {
+  const { runner, setup, headlineOf } = await openCard('hidden-picture');
+  const everyone = tweak(setup.document, 'topology.links', 'all');
+  expect(headlineOf(await runner.setUp(tweak(everyone, 'network.bandwidth', limit)))?.text).toMatch(headline);
 });
