@@ -64,6 +64,7 @@ export const changingPictureExamples = defineExamples([
     },
     suggestion: 'lower Time between changes to 5 s.',
     action: { set: { [INTERVAL]: 5 } },
+    mainFigure: TRACKING,
     drawing: 'environment.drawing',
     labels: { [TRACKING]: 'Average match', [CLUES]: 'Pixels that each sees' },
     sliderStops: {

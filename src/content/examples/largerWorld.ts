@@ -73,7 +73,7 @@ export const largerWorldExamples: Example[] = defineExamples([
     labels: {
       agents: 'Agents that share trips',
       [REPLAYS]: 'Replays per step',
-      [STEPS]: 'Spent learning',
+      [STEPS]: 'Learning effort',
       [TRIPS]: 'Trips per agent',
       'environment.routed': 'Cells with a known way',
     },
