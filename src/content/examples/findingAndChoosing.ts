@@ -17,6 +17,9 @@ const CORRECTED = 'architecture.votesCorrected';
 const SPOILED = 'architecture.votesSpoiled';
 const FOUND = 'environment.found';
 
+/** The vote ignores it. With its default of 100%, it would start to follow the slider only once that had been there. */
+const detection = { testCatches: 0.8 };
+
 function wordChecker(finding: Finding): Wording {
   const [{ now, setting }] = finding.designs;
   const gain = now.metric(CORRECTED) - now.metric(SPOILED);
@@ -75,10 +78,10 @@ export const findingAndChoosingExamples = defineExamples([
       agents: 4,
       network: teamNetwork,
       environment: benchmark,
-      architecture: { ...vote, strategy: 'checker', sameAnswers: true, testCatches: 0.8, testAlarms: 0.2 },
+      architecture: { ...vote, strategy: 'checker', sameAnswers: true, ...detection, testAlarms: 0.2 },
     },
     label: 'Checker',
-    pinned: { Vote: { architecture: vote } },
+    pinned: { Vote: { architecture: { ...vote, ...detection } } },
     view: { ...attemptView, controls: ['agents', CATCHES, 'environment.preset'] },
   },
 ]);
