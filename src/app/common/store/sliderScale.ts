@@ -69,7 +69,8 @@ export function createStopScale(stops: readonly number[], value: number): Slider
   const min = Math.min(value, ...stops);
   const max = Math.max(value, ...stops);
   const isCrowded = stops.slice(1).some((stop, i) => stop - stops[i] < MIN_STOP_GAP * (max - min));
-  const track = createSliderScale({ min, max, scale: isCrowded ? 'log' : 'linear' });
+  const doubles = stops.length > 5 && stops.slice(1).every((stop, i) => stop === 2 * stops[i]);
+  const track = createSliderScale({ min, max, scale: isCrowded || doubles ? 'log' : 'linear' });
   return {
     ...track,
     valueAt(position) {

@@ -143,7 +143,9 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   // Among ghosts, it would not be clear whose peak is named.
   const peak = (isBrief || isPlain) && !earlier && show === 'value' ? findPeak(chosen, subject) : undefined;
   const recorded = drawn.map(({ label, variant: { along } }) =>
-    isPlain && along.recorded ? { ...along.recorded, label: `${label}, real answers` } : along.recorded,
+    isPlain && along.recorded
+      ? { ...along.recorded, label: curves.length > 1 ? `${label}, real answers` : 'Real answers' }
+      : along.recorded,
   );
   const recordedCount = recorded.filter(Boolean).length;
   // "Simulated" says something only beside real data.

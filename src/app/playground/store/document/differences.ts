@@ -94,6 +94,7 @@ export function changesBeyondControls(
   const amounts = display?.obstacles?.map(({ amount }) => amount?.path) ?? [];
   const named = [display?.drawing, display?.alternatives?.limit?.path, ...amounts];
   const own = ['seed', ...named, ...(view.controls ?? []), ...switchPaths(display)];
+  if (display?.designs?.includes(scenario.architecture?.id ?? '')) own.push('architecture');
   return scenarioDifferences(catalog, scenario, original.scenario).filter(({ path }) => !own.includes(path));
 }
 
