@@ -16,8 +16,6 @@ interface ExampleSpec extends Omit<Example, 'document'>, Omit<DisplaySettings, '
   pinned?: Readonly<Record<string, Partial<Scenario> & Pick<ExampleSpec, 'commands'>>>;
   /** With pinned runs, a picture in `main` opens side by side. The scaling curve is shown unless `scaling.tile` is false. */
   view: ViewSettings;
-  /** Shows the first run alone, where the pinned ones are only there for Scaling. */
-  opensAlone?: boolean;
   /** Offers the opening picture as Live, and the Environment view as Summary. If both are its panels, name the summary's. */
   summaryView?: { panel?: string };
 }
@@ -37,16 +35,7 @@ const liveAndSummary = ({ compared, main, panel }: ViewSettings, summaryPanel = 
 function defineExample(spec: ExampleSpec): Example {
   const { id, listing, title, question, description, summary, keywords, ...behaviour } = spec;
   const { answer, suggestion, action, nameRun, ...content } = behaviour;
-  const {
-    scenario: overrides,
-    commands = [],
-    label,
-    pinned = {},
-    view,
-    opensAlone,
-    summaryView,
-    ...display
-  } = content;
+  const { scenario: overrides, commands = [], label, pinned = {}, view, summaryView, ...display } = content;
   const scenario: Scenario = { ...plainScenario, ...overrides };
   const pinnedRuns = Object.entries(pinned).map(([runLabel, { commands: runCommands, ...changes }]) => ({
     label: runLabel,
@@ -64,7 +53,7 @@ function defineExample(spec: ExampleSpec): Example {
       scenario,
       commands,
       pinned: pinnedRuns,
-      view: pinnedRuns.length > 0 && !opensAlone ? sideBySide(viewWithCurve) : viewWithCurve,
+      view: pinnedRuns.length > 0 ? sideBySide(viewWithCurve) : viewWithCurve,
       display: { ...display, ...(summaryView && { pictures: liveAndSummary(view, summaryView.panel) }) },
       ...(label && { label }),
     },

@@ -3,6 +3,7 @@ import { listAssumptions, listCaveats } from '../../../src/app/playground/worksp
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog } from '../../helpers/demos.ts';
 import { tweakNamed } from '../../tweaks/tweaks.ts';
+import { tweak } from './tweaks.ts';
 
 it('the team model’s caveat stands only under the examples that rank designs', () => {
   const marked = examples.filter(({ document }) => listCaveats(catalog, document).length > 0);
@@ -19,11 +20,17 @@ it('the team model’s caveat stands only under the examples that rank designs',
   expect(listCaveats(catalog, { ...tweakNamed('trust'), example: undefined })).toHaveLength(1);
 });
 
+const perfect = tweak(
+  tweakNamed('finding-and-choosing architecture.testCatches=1'),
+  'architecture.testAlarms',
+  0,
+);
+
 it.each([
-  ['finding-and-choosing', ['The checker is assumed to be perfect and free.']],
-  ['finding-and-choosing architecture.testAlarms=0.1', ['The checker is assumed to be free.']],
-  ['finding-and-choosing architecture.checkCost=0.5', ['The checker is assumed to be perfect.']],
-  ['votes-level-off', []],
-])('%s assumes %j', (name, texts) => {
-  expect(listAssumptions(catalog, tweakNamed(name))).toEqual(texts);
+  [['The checker is assumed to be perfect and free.'], perfect],
+  [['The checker is assumed to be free.'], tweakNamed('finding-and-choosing')],
+  [['The checker is assumed to be perfect.'], tweak(perfect, 'architecture.checkCost', 0.5)],
+  [[], tweakNamed('votes-level-off')],
+])('lists the assumptions %j where they apply', (texts, document) => {
+  expect(listAssumptions(catalog, document)).toEqual(texts);
 });

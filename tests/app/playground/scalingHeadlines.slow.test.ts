@@ -102,20 +102,16 @@ it.each(['how-far', 'commons'])('%s names the peak that its chart marks', async 
   expect(peak?.label).toBe(`Peak near ${/eyond (?:about )?(\d+ \w+)/.exec(headline)?.[1]}`);
 });
 
-it('marks the points that the headline quotes, and no others', async () => {
-  const { setup, curves, headline } = await open('votes-level-off');
-  const marked = findQuoted(curves, subjectOf(setup), headline);
-  expect(marked.map(({ n }) => n)).toEqual([
-    Number(/About (\d+)/.exec(headline)?.[1]),
-    setup.axis.values.at(-1),
-  ]);
+it('marks the points that a headline quotes, and no others', async () => {
+  const { setup, curves } = await open('votes-level-off');
+  const headline = 'About 8 votes are enough: they solve 70% of tasks. Even 64 solve only 72%.';
+  expect(findQuoted(curves, subjectOf(setup), headline).map(({ n }) => n)).toEqual([8, 64]);
 });
 
 it('marks a quoted value once, though several points have it', async () => {
-  const { setup, curves, headline } = await open('votes-level-off');
-  expect(findQuoted(curves, subjectOf(setup), headline).map(({ label }) => label)).toEqual(
-    headline.match(/\d+%/g),
-  );
+  const { setup, curves } = await open('votes-level-off');
+  const marked = findQuoted(curves, subjectOf(setup), 'Both 1 and 2 votes solve 64% of tasks.');
+  expect(marked.map(({ label }) => label)).toEqual(['64%']);
 });
 
 it('keeps the colour of each alternative, whichever is running', () => {

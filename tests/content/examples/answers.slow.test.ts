@@ -42,7 +42,7 @@ it.each<[string, string, Value, RegExp]>([
   ['paxos-duel', 'protocol.timeoutMin', 2, /^Not with these timeouts/],
   ['two-phase-commit', 'faults.0.atSeconds', 1.68, /nobody is blocked/],
   ['healthcare', 'agents', 6, /milder cases pile up/],
-  ['votes-level-off', 'agents', 32, /^About 8 votes are enough: they solve .* 32 votes solve /],
+  ['votes-level-off', 'agents', 32, /^About 8 votes are enough\. More add little, because/],
   ['how-far', 'architecture.lockShare', 0.3, /a lock caps it, and updates make it fall beyond 8 servers/],
   ['sir-epidemic', 'protocol.contactRate', 0.1, /^Yes: at the peak.*, 3\.\d% are infected with fewer/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {

@@ -77,8 +77,8 @@ describe('a headline', () => {
     expect((await headlineOf({ ...document, pinned })).text).toMatch(/^Coverage: \d+% in both runs\.$/);
   });
 
-  it('gives the range of several teams, as in a link of release 0.4', async () => {
-    expect((await thisRunOf(fiveDesigns, 600)).text).toMatch(/\d+% to \d+%.*one agent/);
+  it('compares several teams in general words, as in a link of release 0.4', async () => {
+    expect((await thisRunOf(fiveDesigns, 600)).text).toMatch(/^Task success rate.*(does|clearly) best\.$/);
   });
 });
 

@@ -31,9 +31,8 @@ interface Framing {
 const framings: Record<string, Framing> = {
   // Moments at which the task on stage shows the example's mechanism.
   'team-designs': { time: 255.1 },
-  'sequential-task': { time: 114.1, isAlone: true },
-  'votes-level-off': { time: 31.3, isAlone: true, isTried: true },
-  'finding-and-choosing': { time: 18.9, isAlone: true },
+  'sequential-task': { isAlone: true },
+  'finding-and-choosing': { isAlone: true },
   'cheap-or-strong': { width: 540, time: 45.1 },
   'debate-or-vote': { time: 31.1 },
   specialists: { width: 540, time: 39.1 },
