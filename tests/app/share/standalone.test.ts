@@ -6,7 +6,7 @@ import { stubBrowser } from '../fakeBrowser.ts';
 stubBrowser();
 const { buildStandaloneHtml } = await import('../../../src/app/share/store/standalone.ts');
 
-const manifest = JSON.stringify({ launcher: 'launch.js', files: ['app.js', 'launch.js'] });
+const manifest = JSON.stringify({ launcher: 'launch.js', files: ['app.js', 'launch.js'], curves: {} });
 
 function serveBuild(app?: string): void {
   const files: Record<string, string | undefined> = {
@@ -33,7 +33,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 it.each(['w', 'wx', 'wxy', 'wxyz'])('packs the app "%s" so that it unpacks whole', async (app) => {
   serveBuild(app);
-  const html = await buildStandaloneHtml('<b>', '#</script>');
+  const html = await buildStandaloneHtml('<b>', '#</script>', []);
   const { start, sizes, digits, length, data } = JSON.parse(/id="archive">([^<]*)</.exec(html)?.[1] ?? '');
   expect(gunzipSync(decodeBase85(data, digits).subarray(0, length)).toString()).toBe(
     `${manifest}${app}launch();`,
@@ -56,5 +56,5 @@ it.each([
 ])('refuses with $reason', async ({ isDev, length, reason }) => {
   serveBuild();
   vi.stubEnv('DEV', isDev);
-  await expect(buildStandaloneHtml('', '#'.repeat(length))).rejects.toThrow(reason);
+  await expect(buildStandaloneHtml('', '#'.repeat(length), [])).rejects.toThrow(reason);
 });

@@ -3,8 +3,8 @@ import { type Contest, wordContest } from '../../../src/content/examples/contest
 import { type DesignResult, type Finding, plainText } from '../../../src/content/examples/finding.ts';
 import { partial } from '../../helpers/partial.ts';
 
-const [gossip, relays, slow] = [0, 1, 2].map((colourIndex) =>
-  partial<DesignResult>({ colourIndex, beats: (other: DesignResult) => colourIndex < 2 && other === slow }),
+const [gossip, relays, slow]: DesignResult[] = [0, 1, 2].map((colourIndex) =>
+  partial<DesignResult>({ colourIndex, beats: (other: DesignResult): boolean => colourIndex < 2 && other === slow }),
 );
 
 const contest: Contest = {
