@@ -17,7 +17,7 @@ const LONG_WAIT = 25;
  */
 const parameterServer = {
   id: 'parameter-server',
-  rate: 0.2,
+  rate: 0.15,
   localSteps: 1,
   stepSeconds: 0.5,
   unsteadiness: 0.05,
@@ -77,12 +77,12 @@ export const stragglerExamples = defineExamples([
       [RATE]: [0.1, 0.15, 0.2, 0.3, 0.5, 0.8],
       [SLOWDOWN]: [1, 2, 3, 5, 10],
     },
-    curveRanges: { [ERROR]: [0, 0.6] },
+    curveRanges: { [ERROR]: [0, 0.8] },
     stillAt: 12,
     slidersReplayFrom: 0,
     keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
     scenario: {
-      agents: 12,
+      agents: 8,
       topology: { id: 'star' },
       network: { id: 'constant', meanSeconds: 0.01 },
       protocol: { id: 'broadcast' },
@@ -100,8 +100,7 @@ export const stragglerExamples = defineExamples([
       window: 10,
       pace: 1.5,
       duration: 20,
-      // The first worker is about to slow down.
-      start: 2,
+      start: 3,
     },
   },
 ]);

@@ -64,6 +64,8 @@ export interface ParameterServerState extends ModelState {
   usefulSeconds: number;
   /** For the timeline scene: the latest computations of the first workers. */
   computeSpans: ComputeSpan[][];
+  /** For the timeline scene: the global model's latest losses on the server's data, about one per computation. */
+  losses: { at: number; loss: number }[];
   /** For the trace: when the global model last changed. */
   versionAt: number;
 }
@@ -86,5 +88,6 @@ export const createParameterServerState = (host: Host, models: ModelState): Para
   computeSeconds: 0,
   usefulSeconds: 0,
   computeSpans: [],
+  losses: [],
   versionAt: 0,
 });

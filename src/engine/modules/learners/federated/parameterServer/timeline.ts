@@ -17,10 +17,14 @@ const WINDOW_COMPUTATIONS = 20;
 const MAX_SPANS = 100;
 /** A computation that takes this many times the normal time is drawn as straggling. */
 const STRAGGLER_RATIO = 2;
+/** A loss that changes by less than this factor is drawn as unchanged. */
+const LOSS_RATIO = 1.15;
 
 const COMPUTING: SceneStyle = { label: 'Computing an update', colour: 'blue' };
 const STRAGGLING: SceneStyle = { label: 'Straggler: computing slowly', colour: 'wrong' };
 const WAITING: SceneStyle = { label: 'Idle, waiting for the server', colour: 'grey', pale: true };
+const IMPROVING: SceneStyle = { label: 'Loss falls', colour: 'green' };
+const WORSENING: SceneStyle = { label: 'Loss rises', colour: 'ochre' };
 
 const normalSeconds = ({ stepSeconds, localSteps }: ServerValues): number => stepSeconds * localSteps;
 
@@ -81,6 +85,22 @@ function listBars(spans: readonly ComputeSpan[], lane: number, start: number, no
     .filter(({ from, to }) => to > from);
 }
 
+/** A bar for each clear change of the loss, which ends when the model changed. */
+function listLossBars(
+  { losses }: ParameterServerState,
+  values: ServerValues,
+  lane: number,
+  start: number,
+): Schedule['bars'] {
+  return losses.slice(1).flatMap(({ at, loss }, index) => {
+    const previous = losses[index];
+    const from = Math.max(start, previous.at, at - normalSeconds(values));
+    const isClear = Math.max(loss, previous.loss) > LOSS_RATIO * Math.min(loss, previous.loss);
+    const [style, text] = loss < previous.loss ? [IMPROVING, '↓'] : [WORSENING, '↑'];
+    return isClear && at > from ? [{ lane, from, to: at, style, text }] : [];
+  });
+}
+
 function describeSynchronization({ pace, bound }: ServerValues): string {
   if (pace === 'together') return 'each round waits for the slowest running worker';
   return pace === 'bounded'
@@ -88,7 +108,7 @@ function describeSynchronization({ pace, bound }: ServerValues): string {
     : 'no worker waits for another';
 }
 
-/** When each worker computed and waited, up to the present. */
+/** When each worker computed and waited, and what that did to the model, up to the present. */
 export function timelineScene(state: ParameterServerState, host: Host, values: ServerValues): ScheduleScene {
   const seconds = WINDOW_COMPUTATIONS * normalSeconds(values);
   const start = Math.max(0, host.now - seconds);
@@ -104,7 +124,13 @@ export function timelineScene(state: ParameterServerState, host: Host, values: S
     label: lanes.length < host.n ? `First ${lanes.length} workers` : 'Workers',
     caption: describeSynchronization(values),
     main: true,
-    schedules: [{ label: 'Workers', lanes, bars }],
+    schedules: [
+      {
+        label: 'Workers',
+        lanes: [...lanes, { name: 'Model’s loss' }],
+        bars: [...bars, ...listLossBars(state, values, lanes.length, start)],
+      },
+    ],
     start,
     horizon: start + seconds,
   };
@@ -118,14 +144,30 @@ const TRACE_NAMES: TraceNames = {
 /** The trace is as long as this many computations at normal speed. */
 const TRACE_COMPUTATIONS = 5;
 
+function recordLoss(state: ParameterServerState, { now, training }: Host, values: ServerValues): void {
+  const { losses } = state;
+  const latest = losses.at(-1);
+  // A synchronous round can be a little shorter than a normal computation.
+  if (!training || (latest && now - latest.at < 0.9 * normalSeconds(values))) return;
+  losses.push({ at: latest ? now : 0, loss: training.loss(SERVER, agentModel(state, SERVER)) });
+  if (losses.length > 2 * WINDOW_COMPUTATIONS) losses.shift();
+}
+
 /** Call it before the global model changes. The observer is absent in studies. */
 export function observeServer(
   state: ParameterServerState,
   host: Host,
+  values: ServerValues,
 ): { aggregated(updates: ParameterServerState['buffered']): void } | undefined {
   if (!host.log) return undefined;
   const [before] = agentModel(state, SERVER);
-  return { aggregated: (updates) => traceVersion(state, host, updates, before) };
+  if (state.losses.length === 0) recordLoss(state, host, values);
+  return {
+    aggregated(updates) {
+      traceVersion(state, host, updates, before);
+      recordLoss(state, host, values);
+    },
+  };
 }
 
 /**
