@@ -77,7 +77,7 @@ export function describeViolations(
 ): string {
   const violated = samples.filter((sample) => sample.violated);
   return violated.length > 0
-    ? `Runs with ${list(violated)} stopped early because a safety property was violated.`
+    ? `Runs with ${list(violated)} stopped early because a model diverged or a safety property was violated.`
     : '';
 }
 

@@ -129,6 +129,11 @@ export function describeStop({ catalog, document, results, seeds }: Evidence): s
   const isAlone = document.pinned.length === 0;
   for (const [run, label] of runLabels(catalog, document).entries()) {
     const violations = Math.round((seeds * results[run].read(SAFETY_VIOLATED).value) / 100);
+    // The engine stops a model that diverges in the same way as a protocol that is unsafe.
+    if (violations > 0 && [document, ...document.pinned][run].scenario.learner) {
+      const stopped = seeds > 1 ? `${violations} of ${seeds} runs` : 'the run';
+      return `Divergence or another failed check stopped ${stopped}${isAlone ? '' : ` of “${label}”`}.`;
+    }
     if (violations > 0)
       return seeds > 1
         ? `Safety was violated in ${violations} of ${seeds} runs${isAlone ? '' : ` of “${label}”`}.`
