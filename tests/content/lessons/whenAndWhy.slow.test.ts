@@ -40,7 +40,7 @@ const ROUNDS = 'learner.rounds';
 const COST = 'environment.cost';
 const RATE = 'environment.throughput';
 const MISSED = 'environment.missed';
-const CATCH = 'environment.total';
+const CATCH = 'environment.yield';
 const IN_TIME = 'environment.in-time';
 
 const above = (value: number, bound: number): void => expect(value).toBeGreaterThan(bound);

@@ -301,7 +301,7 @@ const steps: readonly Step[] = [
     text: 'Five opinions catch more mistakes than one. But 8 clinicians fall behind, and patients left waiting too long count as not helped. Try 16.',
     ...playableExample('doctors', {
       views: ['compare'],
-      view: { start: 20 * HOUR, duration: 30 * HOUR, window: 0 },
+      view: { start: 20 * HOUR, pace: 180, duration: 30 * HOUR, window: 0 },
     }),
     action: {
       label: 'Clinicians',

@@ -8,6 +8,7 @@ import { playableExample } from './fromExample.ts';
 import { withFaults } from './hiddenPictureSteps.ts';
 
 const MATCH = 'environment.match';
+const CATCH = 'environment.yield';
 const PICTURE_SIZES = [1, 2, 4, 8, 16, 24, 32, 48];
 /** The simulated seconds after which the picture shows its result, which is about two seconds of playback. */
 const PICTURE_SETTLES = 27;
@@ -323,12 +324,12 @@ const steps: readonly Step[] = [
       'commons',
       {
         sizes: [1, 4, 7, 8, 12, 16, 20, 24],
-        measure: 'environment.total',
+        measure: CATCH,
         label: 'Tonnes caught a day',
         limit: 5,
         scaling: { seeds: 4 },
       },
-      { changes: { agents: 7 }, keepsPinned: true, views: compared, view: { start: 30 } },
+      { changes: { agents: 7 }, keepsPinned: true, views: compared, view: { charts: [CATCH], start: 30 } },
     ),
     action: {
       label: 'Boats',
@@ -339,7 +340,7 @@ const steps: readonly Step[] = [
         'The first fleet now catches far less, because each boat keeps its own catch while the others bear the harm. In the fleet that pays, the extra boats stay in port.',
     },
     notes:
-      'This is the tragedy of the commons. No boat is malicious. The catch falls from 3.6 to 0.6 tonnes a day, and stays at 3.5 in the fleet that pays.',
+      'This is the tragedy of the commons. No boat is malicious. The catch falls from 3.6 to 0.8 tonnes a day, and stays at 3.5 in the fleet that pays.',
   },
   {
     title: 'Agents differ in honesty',
