@@ -100,7 +100,7 @@ export const doctorExamples: Example[] = defineExamples([
       charts: [HELPED, IN_TIME],
       scaling: { measure: HELPED, axes: 'linear', seeds: 12 },
       controls: ['agents', OPINION_MINUTES, 'environment.perHour'],
-      pace: 600,
+      pace: 180,
       // The queue for five opinions has begun to grow.
       start: 12 * HOUR,
       duration: 24 * HOUR,

@@ -167,13 +167,18 @@ describe('industries', () => {
   it.each([
     ['finance', 'Unreviewed fraud'],
     ['entertainment', 'Views in the queue'],
-    ['manufacturing', 'Waiting for busy machines'],
   ])('the parts of %s add up, and the queue is the cause', async (id, part) => {
-    const design = Number(id !== 'manufacturing');
-    const settings = design ? { seeds: 3 } : { seeds: 8, measure: 'makespan-ratio' };
-    const { breakdown, cause } = await read(id, { steps: 3, ...settings }, {}, design);
+    const { breakdown, cause } = await read(id, { steps: 3, seeds: 3 }, {}, 1);
     expect(breakdown?.sum).toBe('measure');
     expect(cause).toContain(part);
+  });
+
+  it('the parts of a growing job shop add up, and the queue is the cause', async () => {
+    // The slider of `manufacturing` holds the number of jobs, so another example lends its view.
+    const environment = { id: 'job-shop', transport: 'at-once' };
+    const { breakdown, cause } = await read('finance', { steps: 3, seeds: 8 }, { environment });
+    expect(breakdown?.sum).toBe('measure');
+    expect(cause).toContain('Waiting for busy machines');
   });
 
   it('the makespan of the given instance does not grow the shop', async () => {

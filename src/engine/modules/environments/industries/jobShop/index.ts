@@ -163,7 +163,8 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
   },
 
   warnings(host, values) {
-    const { machines } = loadShop(forRun(values, host));
+    // Every seed's shop has the same number of machines.
+    const { machines } = loadShop(forRun(values, { n: host.n, seed: 0 }));
     const warnings: string[] = [];
     if (host.n < machines)
       warnings.push(`There are fewer agents than the ${machines} machines, so an agent runs several.`);
