@@ -23,6 +23,7 @@ it.each([
   ],
   ['raft network.loss=0.6', 0, 'the servers do not finish their commands'],
   ['raft', 2, 'a safety property is violated'],
+  ['fedavg', 2, 'the model diverges'],
   ['quorums', 0, 'no read finishes'],
 ])('%s with %d violations says why runs have no result', async (name, violated, reason) => {
   const document = tweakNamed(name);

@@ -34,11 +34,12 @@ export function explainMissing(
   measure: ScalingMeasure,
   samples: readonly MeasuredSample[],
   path: string,
+  isLearner: boolean,
 ): string {
   const { missing, missingCause, until, search } = measure;
   const unfinished = samples.filter((sample) => !isFinished(sample));
   if (unfinished.every((sample) => sample.violated === countMissing(sample)))
-    return 'a safety property is violated';
+    return isLearner ? 'the model diverges' : 'a safety property is violated';
   if (missing) return missingCause && path === 'agents' ? `${missingCause}, so ${missing}` : missing;
   if (search) return 'even the lightest load misses the target';
   if (typeof until === 'object') return 'the target is not reached in time';

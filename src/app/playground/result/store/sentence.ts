@@ -129,15 +129,12 @@ export function describeStop({ catalog, document, results, seeds }: Evidence): s
   const isAlone = document.pinned.length === 0;
   for (const [run, label] of runLabels(catalog, document).entries()) {
     const violations = Math.round((seeds * results[run].read(SAFETY_VIOLATED).value) / 100);
-    // The engine stops a model that diverges in the same way as a protocol that is unsafe.
-    if (violations > 0 && [document, ...document.pinned][run].scenario.learner) {
-      const stopped = seeds > 1 ? `${violations} of ${seeds} runs` : 'the run';
-      return `Divergence or another failed check stopped ${stopped}${isAlone ? '' : ` of “${label}”`}.`;
-    }
+    // The engine stops a model that diverges as it stops a protocol that is unsafe.
+    const event = runsOf(document)[run].scenario.learner ? 'The model diverged' : 'Safety was violated';
     if (violations > 0)
       return seeds > 1
-        ? `Safety was violated in ${violations} of ${seeds} runs${isAlone ? '' : ` of “${label}”`}.`
-        : `Safety was violated${isAlone ? '' : ` in “${label}”`}, which stopped the run.`;
+        ? `${event} in ${violations} of ${seeds} runs${isAlone ? '' : ` of “${label}”`}.`
+        : `${event}${isAlone ? '' : ` in “${label}”`}, which stopped the run.`;
     if (results[run].hasFailed)
       return isAlone ? 'The run stopped early.' : `“${label}” stopped early, so the runs cannot be compared.`;
   }

@@ -248,7 +248,12 @@ export const withDesignName = (label: string, sentence: string): string =>
 export function describeMissing(setup: ScalingSetup, curve: SimulatedCurve, isNamed: boolean): string {
   const { measure } = curve.variant;
   const shortfalls = findShortfalls(measure, curve.samples);
-  const reason = explainMissing(measure, curve.samples, setup.axis.path);
+  const reason = explainMissing(
+    measure,
+    curve.samples,
+    setup.axis.path,
+    Boolean(curve.variant.scenario.learner),
+  );
   const text = describeShortfalls(
     shortfalls,
     setup.axis.values,
