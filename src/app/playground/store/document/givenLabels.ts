@@ -7,7 +7,7 @@
 import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import type { Example, ReadSetting } from '../../../../content/examples/example.ts';
 import { examples } from '../../../../content/examples/index.ts';
-import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { type Scenario, single } from '../../../../engine/contract/scenario.ts';
 import { designOf, designsOf, isNamedByExample } from './designs.ts';
 import { scenarioDifferences, summarizeDifferences } from './differences.ts';
 import { type Catalog, findParameter, withLiveValues } from './parameters.ts';
@@ -65,10 +65,11 @@ export function contrastOf(catalog: Catalog, document: PlaygroundDocument, run: 
   return differingPaths(catalog, designsOf(document), design, designOf(document, document));
 }
 
-/** Reads a run's settings by path, with the changes that were made during the run. */
+/** Reads a run's settings by path, with the changes that were made during the run. "topology.id" is a module's id. */
 export function settingsOf(catalog: Catalog, { scenario, commands }: RunSpec): ReadSetting {
   const settings = withLiveValues(scenario, commands);
-  return (path) => findParameter(catalog, settings, path)?.value;
+  const ids = new Map(single.map((family) => [`${family}.id`, settings[family]?.id]));
+  return (path) => findParameter(catalog, settings, path)?.value ?? ids.get(path);
 }
 
 /** The label of `original` if it still describes `run`, and otherwise a summary of what the user has changed. */
