@@ -68,8 +68,10 @@ export function contrastOf(catalog: Catalog, document: PlaygroundDocument, run: 
 /** Reads a run's settings by path, with the changes that were made during the run. "topology.id" is a module's id. */
 export function settingsOf(catalog: Catalog, { scenario, commands }: RunSpec): ReadSetting {
   const settings = withLiveValues(scenario, commands);
-  const ids = new Map(single.map((family) => [`${family}.id`, settings[family]?.id]));
-  return (path) => findParameter(catalog, settings, path)?.value ?? ids.get(path);
+  return (path) => {
+    const family = path.endsWith('.id') && single.find((one) => path === `${one}.id`);
+    return family ? settings[family]?.id : findParameter(catalog, settings, path)?.value;
+  };
 }
 
 /** The label of `original` if it still describes `run`, and otherwise a summary of what the user has changed. */
