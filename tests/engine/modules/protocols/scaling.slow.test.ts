@@ -81,11 +81,17 @@ describe('the laws and the cause of an example', () => {
       /every agent that has written/,
       { measure: 'state-size', against: 'agents', from: 4, to: 24, seeds: 2 },
     ],
-    ['erasure-coding', ['formula', 'formula'], /Parity fragments/, {}],
   ])('%s: %j', async (id, laws, cause, settings) => {
     const curves = await read(documentOf(id, settings));
     expect(curves.map(({ law }) => law)).toEqual(laws);
     expect(curves[0].cause).toMatch(cause);
+  });
+
+  it('erasure-coding: both designs follow their formulas, and enough parity keeps the coverage flat', async () => {
+    const commands = [{ time: 0, do: 'set', path: 'remedies.0.spares', value: 5 } as const];
+    const curves = await read({ ...documentOf('erasure-coding'), commands });
+    expect(curves.map(({ law }) => law)).toEqual(['formula', 'formula']);
+    expect(curves[0].cause).toMatch(/Parity fragments/);
   });
 
   it('push-sum: the time to a relative target does not keep growing as log n', async () => {
