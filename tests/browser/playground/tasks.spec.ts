@@ -272,7 +272,7 @@ test('the curves of an epidemic are marked at the peaks that its panes state', {
 
 test('10. trust in the dishonest agents falls over time', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('trust');
-  await expect(playground.field('Dishonest agents')).toHaveValue('40%');
+  await expect(playground.field('Dishonest agents')).toHaveValue('60%');
   await playground.choose('Add chart', 'remedies.0.trust-untrustworthy');
   await playground.choose('Add chart', 'remedies.0.trust-honest');
   await playground.seek(0.02);

@@ -10,9 +10,9 @@ it.each<[string, string, Value, RegExp]>([
   ['hot-service', 'architecture.machineMemory', 32, /^The monolith wins, because all its workers fit/],
   ['hot-service', 'agents', 3, /^Neither design copes/],
   ['larger-tasks', 'environment.chainSteps', 10, /^The growing chain allows larger tasks/],
-  ['commons', 'agents', 6, /a fleet of 6 catches 3\.6\stonnes, whatever the fee\.$/],
-  ['commons', 'environment.crowding', 0, /^Yes, up to at least 24 boats/],
-  ['commons', 'environment.fee', 0.5, /^Only up to about \d+ boats/],
+  ['commons', 'agents', 6, /^There is room for 6 boats, so a fee changes the catch little/],
+  ['commons', 'environment.crowding', 0.01, /^There is room for 24 boats/],
+  ['commons', 'environment.fee', 0.25, /each boat pays for only part of its harm/],
 ])('%s with %s = %s says %s', { timeout: 60_000 }, async (id, path, value, sentence) => {
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
 });

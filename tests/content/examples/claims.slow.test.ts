@@ -43,7 +43,7 @@ const claims: Record<string, (read: ReadMetric) => Record<string, boolean>> = {
   },
   commons(read) {
     const total = (agents: number, pinned?: string): number =>
-      read('environment.total', { pinned, set: { agents } });
+      read('environment.yield', { pinned, set: { agents } });
     return {
       'seven boats catch more than five or nine': total(7) > Math.max(total(5), total(9)),
       '24 selfish boats catch little': total(24) < 1,

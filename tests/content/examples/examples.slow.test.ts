@@ -171,12 +171,13 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     );
   },
   specialists(read) {
-    expect(read('environment.stepsRight')).toBeGreaterThan(
-      read('environment.stepsRight', { pinned: 'Generalists' }) + 30,
-    );
-    expect(read('environment.stepsRight')).toBeGreaterThan(
-      read('environment.stepsRight', { set: { 'architecture.giving': 'turn' } }) + 30,
-    );
+    const generalists = read('environment.allRight', { pinned: 'Generalists' });
+    expect(read('environment.allRight')).toBeGreaterThan(generalists + 10);
+    for (const [path, value] of Object.entries({
+      'architecture.giving': 'turn',
+      'architecture.misrouting': 0.5,
+    }))
+      expect(read('environment.allRight', { set: { [path]: value } })).toBeLessThan(generalists - 20);
   },
   incentives(read) {
     expect(read('architecture.effort', { pinned: 'Own reward' })).toBeGreaterThan(

@@ -137,7 +137,8 @@ describe('learners', () => {
   });
 
   it('synchronous training falls to the pace of a straggler', async () => {
-    const { means, cause, breakdown } = await read('training-stragglers', { steps: 3, seeds: 3 });
+    const range = { measure: 'efficiency', from: 2, to: 32, steps: 3, seconds: 60 };
+    const { means, cause, breakdown } = await read('training-stragglers', { ...range, seeds: 3 });
     expect(Math.abs(means[2] - 100 / 5)).toBeLessThan(2);
     expect(breakdown?.sum).toBe('complement');
     expect(cause).toContain('Waiting for the slowest worker');

@@ -69,9 +69,10 @@ export const learningEffects: Record<string, (read: ReadMetric) => void> = {
   'training-stragglers'(read) {
     const pinned = 'Asynchronous training';
     const lead = (set = {}) =>
-      read('learner.throughput', { pinned, set }) / read('learner.throughput', { set });
+      read('learner.throughput', { pinned, set, at: 60 }) / read('learner.throughput', { set, at: 60 });
     expect(lead()).toBeGreaterThan(2);
     expect(lead({ 'faults.0.times': 1 })).toBeLessThan(1.15);
+    expect(read('learner.off-optimum', { pinned })).toBeLessThan(read('learner.off-optimum'));
     expect(read('learner.staleness')).toBe(0);
     expect(read('learner.staleness', { pinned })).toBeGreaterThan(5);
   },

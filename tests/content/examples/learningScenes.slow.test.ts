@@ -188,7 +188,9 @@ it('stops the results of quarantined agents at a fence, and lets those of the ot
     ({ points }) => points.find(({ name }) => name.endsWith('were lies'))?.room?.[0] ?? 0,
   );
   expect(many).toBeGreaterThan(2 * few);
-  expect(open.landmarks?.map(({ text }) => text)).toContain('4 still at work');
+  expect(open.landmarks?.map(({ text }) => text)).toContain('6 still at work');
+  expect(guarded.caption).toBe('an answer key grades every vote');
+  expect(guarded.points.map(({ text }) => text)).toContain('Key');
 });
 
 it('shows requests that are late during an outage if all agents are needed, and in time with a majority', () => {
