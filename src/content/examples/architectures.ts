@@ -1,8 +1,5 @@
-import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast, count, inRuns, NOTABLE_FAILURES, numberOf, unlessMissing } from './resultPhrases.ts';
-import { sequentialTaskExamples } from './sequentialTask.ts';
-import { teamDesignExamples } from './teamDesigns.ts';
 import { handoffReview, relayScenario, teamView } from './teamSettings.ts';
 
 const compareLatency = unlessMissing(
@@ -15,7 +12,7 @@ const compareLatency = unlessMissing(
   ),
 );
 
-const furtherExamples = defineExamples([
+export const architectureExamples: Example[] = defineExamples([
   {
     id: 'llm-relay',
     listing: { chapter: 'teams', more: 1, lesson: 'more-agents' },
@@ -117,9 +114,3 @@ const furtherExamples = defineExamples([
     },
   },
 ]);
-
-export const architectureExamples: Example[] = [
-  ...teamDesignExamples,
-  ...sequentialTaskExamples,
-  ...furtherExamples,
-];

@@ -1,6 +1,5 @@
 /** Examples in which LLMs make several attempts at each task of a benchmark, and a strategy picks one answer. */
 import type { ResultStatement } from './answer.ts';
-import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast, count, numberOf, unlessMissing } from './resultPhrases.ts';
 import {
@@ -12,8 +11,6 @@ import {
   vote,
   VOTE_NOTE,
 } from './teamSettings.ts';
-import { findingAndChoosingExamples } from './findingAndChoosing.ts';
-import { votesLevelOffExamples } from './votesLevelOff.ts';
 
 const codeBenchmark = { ...benchmark, preset: 'cruxeval' };
 const sliderRanges = { agents: [1, 128], 'environment.price': [0.01, 100] } as const;
@@ -25,7 +22,7 @@ const COST = 'environment.cost';
 const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
   unlessMissing(SUCCESS, 'Tasks do not finish', statement);
 
-const furtherExamples = defineExamples([
+export const attemptExamples: Example[] = defineExamples([
   {
     id: 'cheap-or-strong',
     listing: { chapter: 'teams', more: 2, lesson: 'attempts' },
@@ -121,9 +118,3 @@ const furtherExamples = defineExamples([
     },
   },
 ]);
-
-export const attemptExamples: Example[] = [
-  ...votesLevelOffExamples,
-  ...findingAndChoosingExamples,
-  ...furtherExamples,
-];

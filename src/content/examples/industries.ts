@@ -1,8 +1,5 @@
 /** Examples from industries, each of which compares two policies. */
-import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { herdingExamples } from './herding.ts';
-import { manufacturingExamples } from './manufacturing.ts';
 import { contrast, numberOf, unlessMissing } from './resultPhrases.ts';
 
 const HOUR = 3600;
@@ -28,7 +25,7 @@ const moderation = {
   reviewSeconds: 5,
 };
 
-const queueExamples = defineExamples([
+export const industryExamples: Example[] = defineExamples([
   {
     id: 'healthcare',
     listing: { chapter: 'industries', more: 1, lesson: 'industries' },
@@ -151,5 +148,3 @@ const queueExamples = defineExamples([
     },
   },
 ]);
-
-export const industryExamples: Example[] = [...queueExamples, ...herdingExamples, ...manufacturingExamples];

@@ -1,5 +1,4 @@
 import type { Reading } from './answer.ts';
-import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import {
   asSentence,
@@ -11,8 +10,7 @@ import {
   unlessMissing,
   YES_IF_HIGHER,
 } from './resultPhrases.ts';
-import { sharedLearningExamples } from './sharedLearning.ts';
-import { maze, qLearning, sharedQLearningExamples } from './sharedQLearning.ts';
+import { maze, qLearning } from './sharedQLearning.ts';
 
 /** If only the goal pays, the learning rate scales the values but barely changes the policy. */
 const stepCostMaze = { ...maze, step: -1, goal: -1 };
@@ -42,7 +40,7 @@ const RUINOUS_POINTS = 20;
 const describePoisoning = (median: Reading, mean: Reading): string =>
   `accuracy with ${count(numberOf(mean, 'faults.0.liars') || 0, 'attacker')} is ${mean.text(ACCURACY)} if updates are averaged, and ${median.text(ACCURACY)} with a median`;
 
-const otherExamples = defineExamples([
+export const learningExamples: Example[] = defineExamples([
   {
     id: 'q-learning',
     listing: { chapter: 'learning', more: 1, lesson: 'learning' },
@@ -272,9 +270,3 @@ const otherExamples = defineExamples([
     },
   },
 ]);
-
-export const learningExamples: Example[] = [
-  ...sharedLearningExamples,
-  ...sharedQLearningExamples,
-  ...otherExamples,
-];

@@ -2,7 +2,6 @@
  * Textbook results of learning. A learner's `alpha` is its learning rate, `epsilon` its exploration rate and `gamma`
  * its discount. In `view`, times are simulated seconds, and `pace` is how many of them play in a real second.
  */
-import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import {
   conclude,
@@ -15,7 +14,6 @@ import {
   unlessMissing,
   YES_IF_LOWER,
 } from './resultPhrases.ts';
-import { stragglerExamples } from './trainingStragglers.ts';
 
 const cliffLearning = { alpha: 0.4, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
 const banditSteps = { roundSeconds: 0.1 };
@@ -29,7 +27,7 @@ const hunting = {
   roundSeconds: 0.1,
 };
 
-const textbookExamples = defineExamples([
+export const classicLearningExamples: Example[] = defineExamples([
   {
     id: 'cliff',
     listing: { chapter: 'learning', more: 2, lesson: 'learning' },
@@ -277,5 +275,3 @@ const textbookExamples = defineExamples([
     },
   },
 ]);
-
-export const classicLearningExamples: Example[] = [...textbookExamples, ...stragglerExamples];

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { expect, it } from 'vitest';
 import { record } from '../../../src/engine/open.ts';
-import { learningExamples } from '../../../src/content/examples/learning.ts';
+import { sharedLearningExamples } from '../../../src/content/examples/sharedLearning.ts';
 import { type SampledRun, windowedSeries } from '../../../src/app/session/trailingWindow.ts';
 
 /** A run that observes a batch of values in each second, and reports their mean or a percentile since time 0. */
@@ -64,7 +64,7 @@ it('widens a window that has too few samples, but leaves a gap rather than show 
 });
 
 it('recovers the share of optimal choices in each interval from a real recording', () => {
-  const [sharedLearning] = learningExamples;
+  const [sharedLearning] = sharedLearningExamples;
   const run = record(sharedLearning.document.scenario, [], 60);
   const recent = windowedSeries(run, 'environment.optimal', { seconds: 5 })?.values.at(-1) ?? NaN;
   const overall = windowedSeries(run, 'environment.optimal', { seconds: 0 })?.values.at(-1) ?? NaN;

@@ -4,7 +4,10 @@ import { type DesignResult, type Finding, plainText } from '../../../src/content
 import { partial } from '../../helpers/partial.ts';
 
 const [gossip, relays, slow]: DesignResult[] = [0, 1, 2].map((colourIndex) =>
-  partial<DesignResult>({ colourIndex, beats: (other: DesignResult): boolean => colourIndex < 2 && other === slow }),
+  partial<DesignResult>({
+    colourIndex,
+    beats: (other: DesignResult): boolean => colourIndex < 2 && other === slow,
+  }),
 );
 
 const contest: Contest = {

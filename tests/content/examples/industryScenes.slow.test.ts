@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { MatrixScene, QueueItem, Scene } from '../../../src/engine/contract/scene.ts';
-import { industryExamples } from '../../../src/content/examples/industries.ts';
+import { examples } from '../../../src/content/examples/index.ts';
 import { drive } from '../../app/session/helpers.ts';
 
 /** An example's own run, and the pinned one that it is compared with. */
@@ -27,7 +27,7 @@ const withFt06 = (scenario: Scenario, run: number): Scenario => ({
 
 /** Plays one of an example's runs. `sceneAt` seeks to a time, and gives the first scene of a kind. */
 function open(id: string, run = MAIN, commands: Command[] = []) {
-  const example = industryExamples.find((one) => one.id === id);
+  const example = examples.find((one) => one.id === id);
   if (!example) throw new Error(`There is no example "${id}".`);
   const { scenario } = [example.document, ...example.document.pinned][run];
   const { data, seek } = drive(id === 'manufacturing' ? withFt06(scenario, run) : scenario, commands);
@@ -98,7 +98,7 @@ describe('analysts, who forecast in sequence or independently', () => {
 
   it('gives both groups of analysts the same stock and clues, and opens on a wrong cascade', () => {
     const [heard, alone] = BOTH_RUNS.map((run) => open('herding', run));
-    const { start = 0 } = industryExamples.find(({ id }) => id === 'herding')?.document.view ?? {};
+    const { start = 0 } = examples.find(({ id }) => id === 'herding')?.document.view ?? {};
     // Just before each of the first ten problems ends.
     const times = range(10).map((problem) => start + 8.75 * problem + 8.6);
     const verdicts = times.map((time) => {

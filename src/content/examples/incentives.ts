@@ -1,15 +1,11 @@
-/** Examples of teams whose members differ in skill, motive or honesty. */
-import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast } from './resultPhrases.ts';
-import { specialistExamples } from './specialists.ts';
 import { taskStream, teamNetwork } from './teamSettings.ts';
-import { trustExamples } from './trust.ts';
 
 /** One unchecked attempt per step, so that the results show each worker's own effort. */
 const paidTeam = { id: 'centralized', tests: false, tries: 'once', budget: 100, effortCost: 0.2 };
 
-const incentiveExamples = defineExamples([
+export const incentiveExamples: Example[] = defineExamples([
   {
     id: 'incentives',
     listing: { chapter: 'heterogeneity', more: 1, lesson: 'trust' },
@@ -58,9 +54,3 @@ const incentiveExamples = defineExamples([
     },
   },
 ]);
-
-export const heterogeneityExamples: Example[] = [
-  ...specialistExamples,
-  ...incentiveExamples,
-  ...trustExamples,
-];
