@@ -43,7 +43,7 @@ it('shared-learning names sharing where it picks the best option more often, whi
     [/^Sharing wins/, (said) => gap(said) > 0],
     [/equally well/, (said) => Math.abs(gap(said)) <= 2],
     [/misleads/, ({ metric, setting }) => setting(NOISE) !== 0 && metric(0, lost) < metric(1, lost)],
-    [/neither leads/, ({ text }) => text.includes('Without noise')],
+    [/noise is ([\d.]+), neither/, (said, noise) => Math.abs(gap(said, { [NOISE]: noise })) <= 2],
     [/Without noise, neither/, (said) => Math.abs(gap(said, { [NOISE]: 0 })) <= 2],
     [/noise is ([\d.]+), sharing/, (said, noise) => gap(said, { [NOISE]: noise }) > 0],
     [/(\d+) agents, sharing/, ({ mean }, size) => mean(0, size) > mean(1, size)],
