@@ -1,3 +1,4 @@
+import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast, count, inRuns, NOTABLE_FAILURES, numberOf, unlessMissing } from './resultPhrases.ts';
 import { handoffReview, relayScenario, teamView } from './teamSettings.ts';

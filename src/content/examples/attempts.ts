@@ -1,5 +1,6 @@
 /** Examples in which LLMs make several attempts at each task of a benchmark, and a strategy picks one answer. */
 import type { ResultStatement } from './answer.ts';
+import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast, count, numberOf, unlessMissing } from './resultPhrases.ts';
 import {

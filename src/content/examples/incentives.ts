@@ -1,3 +1,4 @@
+import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast } from './resultPhrases.ts';
 import { taskStream, teamNetwork } from './teamSettings.ts';

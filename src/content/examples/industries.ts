@@ -1,4 +1,5 @@
 /** Examples from industries, each of which compares two policies. */
+import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { contrast, numberOf, unlessMissing } from './resultPhrases.ts';
 

@@ -1,4 +1,5 @@
 import type { Reading } from './answer.ts';
+import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import {
   asSentence,

@@ -2,6 +2,7 @@
  * Textbook results of learning. A learner's `alpha` is its learning rate, `epsilon` its exploration rate and `gamma`
  * its discount. In `view`, times are simulated seconds, and `pace` is how many of them play in a real second.
  */
+import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import {
   conclude,
