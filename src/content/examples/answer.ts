@@ -34,13 +34,8 @@ export interface Reading {
    * then the time taken. A seed that never gets there has no values.
    */
   when(metric: string, level: { atLeast?: number; atMost?: number; from?: number }): Reading;
-  /** Present if the reading comes from the curve's experiment. */
-  curve?: {
-    /** The level at which its runs end, if the measure has one. */
-    target?: number;
-    /** The run at each value of the axis, in order. Empty unless the answer's source is "curve". */
-    points: readonly { at: number; run: Reading }[];
-  };
+  /** Present if the reading comes from the curve's experiment. `target` is the level at which its runs end, if any. */
+  curve?: { target?: number };
 }
 
 /** Takes the example's own run and then each pinned run. Undefined leaves the sentence to the general wording. */
@@ -63,10 +58,9 @@ export interface Answer {
    * - "runs": the runs on screen, to the end of their timeline, over several seeds.
    * - "point": the scaling curve's experiment and seeds, at the user's settings. The measure's metric has its raw
    *   value in each seed. Others have only a mean, and `during` and `when` find nothing.
-   * - "curve": the same, and all points of the curve.
    * - "script": only the seed on screen, which the example's commands were written for.
    */
-  source?: 'runs' | 'point' | 'curve' | 'script';
+  source?: 'runs' | 'point' | 'script';
   /** For "runs". Default: `view.seeds`, and at least 6. */
   seeds?: number;
   /** The metrics that the answer reads besides the curve's measure. Every point of the curve records them. */

@@ -105,27 +105,3 @@ export function range(metric: string, runs: readonly Reading[]): string {
   const texts = runs.toSorted((a, b) => a.value(metric) - b.value(metric)).map((run) => run.text(metric));
   return [...new Set([texts[0], texts.at(-1)])].join(' to ');
 }
-
-/** The points whose value is within a tie's margin of the highest. */
-export function nearHighest<Point extends { value: number }>(
-  points: readonly Point[],
-  isPercent: boolean,
-): Point[] {
-  const highest = Math.max(...points.map(({ value }) => value));
-  // Stored points are rounded, which must not push a gap of exactly the margin beyond it.
-  return points.filter(
-    ({ value }) => Number((highest - value).toPrecision(4)) <= defaultMargin(highest, highest, isPercent),
-  );
-}
-
-/** The values of the curve's axis whose result is near its highest, and the axis's last value. */
-export function findTop(
-  run: Reading,
-  metric: string,
-): { from: number; to: number; last: number } | undefined {
-  const points = run.curve?.points ?? [];
-  if (points.length === 0 || !points.every((point) => point.run.has(metric))) return undefined;
-  const values = points.map((point) => ({ at: point.at, value: point.run.value(metric) }));
-  const top = nearHighest(values, run.unit(metric) === '%');
-  return { from: top[0].at, to: top[top.length - 1].at, last: points[points.length - 1].at };
-}

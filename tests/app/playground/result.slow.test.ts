@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { patched } from '../../../src/analysis/studies/patched.ts';
 import { statePlayhead } from '../../../src/app/playground/result/store/sentence.ts';
 import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
-import { blankDocument } from '../../../src/app/playground/store/document/presentation.ts';
+import { applySettings, blankDocument } from '../../../src/app/playground/store/document/presentation.ts';
 import { switchPaths } from '../../../src/app/playground/store/document/switches.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -63,7 +62,9 @@ describe('the sentence after a crash', () => {
     const { document } = findExample('larger-tasks');
     const [growing] = document.pinned;
     const scenarioOf = (size: number) =>
-      patched(growing.scenario, { agents: size, 'environment.steps': 6, 'environment.parallelShare': 0.9 });
+      applySettings(growing.scenario, {
+        set: { agents: size, 'environment.steps': 6, 'environment.parallelShare': 0.9 },
+      });
     const pinned = [4, 1].map((size) => ({ ...growing, label: undefined, scenario: scenarioOf(size) }));
     return { ...document, scenario: scenarioOf(agents), commands: [{ time, do: 'crash', agent: 1 }], pinned };
   }

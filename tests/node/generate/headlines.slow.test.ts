@@ -6,7 +6,6 @@ import { resultsOfSeries } from '../../../src/app/playground/result/store/result
 import { scalingStudies } from '../../../src/app/playground/scaling/store/setup.ts';
 import { followCommands } from '../../../src/app/playground/store/document/linkedRuns.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
-import type { Answer } from '../../../src/content/examples/answer.ts';
 import shipped from '../../../src/content/examples/headlines.json';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
@@ -84,14 +83,13 @@ describe('a headline', () => {
 
 describe('the curve’s experiment', () => {
   const { document } = findExample('small-world-gossip');
-  const answer: Answer = { source: 'point', state: () => '' };
 
   it('gives the curve’s own point', async () => {
     const runner = runnerFor(document);
     const [study] = scalingStudies(await runner.setUp(document));
     const [{ samples }] = await runner.measure([study], 'curve');
     const there = tweak(document, 'agents', Number(samples[1].at));
-    const found = await measurePoints(runner, there, runsOf(there), answer);
+    const found = await measurePoints(runner, there, runsOf(there));
     expect(found?.results[0].read(study.measure[0]).bySeed).toEqual(samples[1].outcomes);
   });
 
@@ -107,7 +105,7 @@ describe('the curve’s experiment', () => {
 
   it('is not used where it would override a setting of the user', async () => {
     const changed = tweak(document, 'environment.limit', 3);
-    expect(await measurePoints(runnerFor(changed), changed, runsOf(changed), answer)).toBeUndefined();
+    expect(await measurePoints(runnerFor(changed), changed, runsOf(changed))).toBeUndefined();
   });
 });
 

@@ -116,8 +116,8 @@ export async function stateSettings(
   const runs = [...runsOf(document), ...baselines];
   const extent = { seconds, seeds: answer?.seeds ?? Math.max(MIN_SEEDS, document.view.seeds ?? 1) };
   const measured =
-    answer?.source === 'point' || answer?.source === 'curve'
-      ? await measurePoints(runner, document, runs, answer)
+    answer?.source === 'point'
+      ? await measurePoints(runner, document, runs)
       : { ...extent, results: await finishRuns(runner, document, runs, extent) };
   if (!measured?.results) return undefined;
   const evidence = { catalog, document, runs, ...measured, results: measured.results };

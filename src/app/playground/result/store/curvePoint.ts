@@ -4,7 +4,6 @@ import { recordedName } from '../../../../analysis/studies/scaling/quantity.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
 import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
-import type { Answer } from '../../../../content/examples/answer.ts';
 import type { StoredResult } from '../../../results/measurement.ts';
 import type { Priority } from '../../../results/store.ts';
 import {
@@ -74,27 +73,21 @@ async function measurePoint(
   runner: StudyRunner,
   setup: ScalingSetup,
   point: PlannedPoint,
-  { source }: Answer,
 ): Promise<SeedResults> {
   const { at } = point;
   // The first variant supplies the seed.
   const pair = { ...setup, variants: [setup.variants[0], point] };
-  const [, curveStudy] = scalingStudies(pair);
   const [, pointStudy] = scalingStudies(pair, at === null ? undefined : [at]);
-  async function measure(study: Study, priority: Priority): Promise<readonly Sample[]> {
-    const [{ samples, error }] = await runner.measure([study], priority);
+  async function measure(study: Study): Promise<readonly Sample[]> {
+    const [{ samples, error }] = await runner.measure([study], 'point');
     if (error) throw new Error(error);
     return samples;
   }
-  let [sample] = await measure(pointStudy, 'point');
+  let [sample] = await measure(pointStudy);
   // A curve gives up after one unfinished run, which is too few to report a breakdown.
   if (sample.outcomes.length < setup.seeds)
-    [sample] = await measure({ ...pointStudy, skipsUnfinished: false }, 'point');
-  const curveSamples = source === 'curve' ? await measure(curveStudy, 'curve') : [];
-  const points = curveSamples
-    .flatMap((one) => (one.at === null ? [] : { at: one.at, results: resultsOfSample(point, one) }))
-    .sort((a, b) => a.at - b.at);
-  return { ...resultsOfSample(point, sample), curve: { target: setup.target, points } };
+    [sample] = await measure({ ...pointStudy, skipsUnfinished: false });
+  return { ...resultsOfSample(point, sample), curve: { target: setup.target } };
 }
 
 /** Whether the experiment can be run, and overrides none of the user's settings. */
@@ -114,7 +107,6 @@ export async function measurePoints(
   runner: StudyRunner,
   document: PlaygroundDocument,
   runs: readonly RunSpec[],
-  answer: Answer,
 ): Promise<{ results: SeedResults[]; seeds: number; seconds: number } | undefined> {
   const setup = await runner.setUp(document);
   const { catalog, measure, seeds } = setup;
@@ -124,6 +116,6 @@ export async function measurePoints(
     runs.map((run, i) => planPoint(runner.service, setup, run, variants.at(i)?.design ?? String(i))),
   );
   if (!points.every((point) => point !== undefined)) return undefined;
-  const results = await Promise.all(points.map((point) => measurePoint(runner, setup, point, answer)));
+  const results = await Promise.all(points.map((point) => measurePoint(runner, setup, point)));
   return { results, seeds, seconds: typeof measure.until === 'number' ? measure.until : setup.seconds };
 }

@@ -13,7 +13,7 @@ export interface SeedResults {
   describe(chart: string): { label: string; unit: string; better?: 'more' | 'less' } | undefined;
   during?(from: number, to: number): SeedResults;
   when?(...args: Parameters<Reading['when']>): SeedResults;
-  curve?: { target?: number; points: readonly { at: number; results: SeedResults }[] };
+  curve?: { target?: number };
   hasFailed?: boolean;
 }
 

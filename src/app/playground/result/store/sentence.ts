@@ -145,7 +145,6 @@ export function describeStop({ catalog, document, results, seeds }: Evidence): s
 function createReading(evidence: Evidence, run: number, results: SeedResults, quoted: Figure[]): Reading {
   const { catalog, document, seconds } = evidence;
   const spec = evidence.runs[run];
-  const { curve } = results;
   const read = (chart: string): Figure => results.read(chartOfRun(document, run, chart));
   const unit = (chart: string): string | undefined =>
     results.describe(chartOfRun(document, run, chart))?.unit;
@@ -182,10 +181,7 @@ function createReading(evidence: Evidence, run: number, results: SeedResults, qu
     },
     during: (from, to) => derive(results.during?.(from, to)),
     when: (metric, level) => derive(results.when?.(metric, level)),
-    curve: curve && {
-      ...curve,
-      points: curve.points.map((one) => ({ at: one.at, run: derive(one.results) })),
-    },
+    curve: results.curve,
   };
 }
 
