@@ -126,8 +126,10 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     expect(read('environment.optimal')).toBeGreaterThan(
       read('environment.optimal', { pinned: 'No communication' }) + 20,
     );
-    expect(read('environment.regret', { set: { 'network.loss': 0.9 } })).toBeGreaterThan(
-      read('environment.regret') * 1.3,
+    const set = { 'environment.deviation': 0 };
+    expect(read('environment.optimal', { set, pinned: 'No communication' })).toBeCloseTo(
+      read('environment.optimal', { set }),
+      0,
     );
   },
   'q-learning'(read) {

@@ -61,7 +61,10 @@ describe('the number of agents', () => {
 
 describe('learners', () => {
   it('sharing lowers regret, but not that of the first pulls', async () => {
-    const { cause, breakdowns } = await read('shared-learning', { to: 32, steps: 4, seeds: 4 });
+    const environment = { id: 'bandit', arms: [[0.3, 0.45, 0.4, 0.55, 0.7]] };
+    const settings = { measure: 'regret', from: 2, to: 32, steps: 4, seeds: 4 };
+    const textbook = { environment, learner: { id: 'coop-ucb' } };
+    const { cause, breakdowns } = await read('shared-learning', settings, textbook);
     expect(cause).toMatch(/^Agents share the search/);
     const gaps = 0.4 + 0.25 + 0.3 + 0.15;
     expect(breakdowns[0].parts[0].amounts).toEqual(Array(4).fill(expect.closeTo(gaps, 3)));
