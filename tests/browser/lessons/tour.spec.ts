@@ -92,7 +92,7 @@ test('the curve grows under the finger, and a guess stays beside the answer', as
   await lab.open('lessons/when-and-why/5');
   const lineEnd = () =>
     curveOf(page)
-      .locator('.viz-layer path')
+      .locator('.viz-layer > svg > path')
       .evaluateAll((paths) => Math.max(...paths.map((path) => path.getBoundingClientRect().right)));
   await expect(curveOf(page)).toContainText('159');
   const start = await lineEnd();

@@ -48,11 +48,17 @@ function picture(variation: Omit<Variation, 'views'>, sizes = PICTURE_SIZES): Pa
   const label = 'Match with the picture';
   return withCurve(
     'hidden-picture',
-    { sizes, measure: 'match', label: 'Match after 30 seconds', limit: 100, scaling: { seeds: 12 } },
+    {
+      sizes,
+      measure: 'match',
+      label: 'Match after 30 seconds',
+      limit: 100,
+      scaling: { seeds: 12, seconds: 30 },
+    },
     {
       ...variation,
       views: ['network', 'charts'],
-      view: { pace: 12, duration: 30, events: [], ranges: { [MATCH]: { y: [0, 100] } } },
+      view: { pace: 12, duration: 30, events: [], ranges: { [MATCH]: { y: [0, 100] } }, ...variation.view },
       display: {
         alternatives: undefined,
         labels: { [MATCH]: label },
@@ -159,6 +165,7 @@ const steps: readonly Step[] = [
         keepsPinned: true,
         views: compared,
         view: { start: 50, pace: 12, duration: 150 },
+        display: { mainFigure: undefined },
       },
     ),
     action: {
@@ -304,6 +311,8 @@ const steps: readonly Step[] = [
       // Single runs of 48 differ widely. This seed's is the first that comes close to their mean.
       changes: { agents: 8, seed: 2, faults: faults.with(0, occasionalSlowness) },
       label: 'Wait for each other',
+      // It stops while an agent is slow.
+      view: { duration: PICTURE_SETTLES },
       pinned: { 'Don’t wait': { learner: { waits: false } } },
     }),
     action: {
@@ -329,13 +338,13 @@ const steps: readonly Step[] = [
         limit: 5,
         scaling: { seeds: 4 },
       },
-      { changes: { agents: 7 }, keepsPinned: true, views: compared, view: { charts: [CATCH], start: 30 } },
+      { changes: { agents: 7 }, keepsPinned: true, views: compared, view: { charts: [CATCH], start: 20 } },
     ),
     action: {
       label: 'Boats',
       set: { agents: 24 },
       holdsFrom: 16,
-      after: 1,
+      after: 0.5,
       outcome:
         'The first fleet now catches far less, because each boat keeps its own catch while the others bear the harm. In the fleet that pays, the extra boats stay in port.',
     },
