@@ -100,7 +100,7 @@ export const stragglerExamples = defineExamples([
       window: 10,
       pace: 1.5,
       duration: 20,
-      start: 3,
+      start: 6,
     },
   },
 ]);

@@ -12,7 +12,7 @@ import { type Ends, planningEnd } from './trays.ts';
 /** What an agent did, where that was more than a plain error. */
 const ORIGINS: Partial<Record<CauseKind, string>> = {
   lie: 'lied',
-  stateLost: 'input lost at the handoff',
+  stateLost: 'lost at the handoff',
   misreadInput: 'misread its input',
   missingFact: 'was not told a fact',
 };

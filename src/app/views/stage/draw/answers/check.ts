@@ -123,5 +123,5 @@ function addVerdictNotes(
   else if (passed.length === 0 && rejected.length > 0)
     addNote(draft, 'none passed: most common wins', 'ink', answeredAt, above);
   else if (passed.length > 0 && caughtCount > passed.length)
-    addNote(draft, 'one right answer is enough', 'right', answeredAt, above);
+    addNote(draft, 'one right answer wins', 'right', answeredAt, above);
 }
