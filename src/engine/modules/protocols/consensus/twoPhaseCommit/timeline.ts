@@ -17,8 +17,13 @@ const BLOCKED: Activity = { style: { label: 'Blocked', colour: 'wrong' }, text: 
 const MISSING_VOTE: Activity = { ...WAITING, text: 'a vote is missing' };
 const RELEASED: Activity = { style: { label: 'Free after an abort', colour: 'green' }, text: 'aborts' };
 
-function readActivity({ participants, active }: State, host: Host, agent: number): Activity {
-  const { n, alive, links } = host;
+function readActivity(
+  { participants, active }: State,
+  host: Host,
+  agent: number,
+  reachesAll: boolean,
+): Activity {
+  const { alive, links } = host;
   const { prepared, hasJustAborted } = participants[agent];
   if (!alive[agent]) return agent === COORDINATOR ? SILENT : CRASHED;
   if (!alive[COORDINATOR] && prepared.size > 0) return BLOCKED;
@@ -29,11 +34,12 @@ function readActivity({ participants, active }: State, host: Host, agent: number
   // This participant is still prepared, so it goes on waiting until the abort reaches it.
   const isAbortOnItsWay = participants[COORDINATOR].hasJustAborted;
   if (!isCollectingVotes && !isAbortOnItsWay) return WAITING;
-  return countReachable(host, COORDINATOR, n) < n ? MISSING_VOTE : WAITING;
+  return reachesAll ? WAITING : MISSING_VOTE;
 }
 
 /** Call it after every event. */
 export function recordTimeline(state: State, host: Host): void {
+  const reachesAll = countReachable(host, COORDINATOR, host.n) >= host.n;
   for (const [agent, lane] of state.timeline.entries())
-    extendLane(lane, host, readActivity(state, host, agent), state.participants[agent].applied);
+    extendLane(lane, host, readActivity(state, host, agent, reachesAll), state.participants[agent].applied);
 }
