@@ -41,6 +41,7 @@ const COST = 'environment.cost';
 const RATE = 'environment.throughput';
 const MISSED = 'environment.missed';
 const CATCH = 'environment.yield';
+const AT_SEA = 'environment.crowd';
 const IN_TIME = 'environment.in-time';
 
 const above = (value: number, bound: number): void => expect(value).toBeGreaterThan(bound);
@@ -73,7 +74,7 @@ const claims: Record<string, Claim> = {
     },
     shows: (sharing, alone) => above(sharing['environment.knowing'], alone['environment.knowing'] + 75),
   },
-  'Waiting in line': {
+  'Dividing the work': {
     holds([free, locked], [moreFree, moreLocked]) {
       near(moreLocked.value / locked.value, 1, 0.05);
       above(moreFree.value, 1.4 * free.value);
@@ -88,7 +89,7 @@ const claims: Record<string, Claim> = {
     },
     shows: (services, monolith) => below(2 * services[MISSED], monolith[MISSED]),
   },
-  'Why not tell everyone?': {
+  'Talking to everyone': {
     metrics: [SENT, ROUNDS],
     holds([few, fewNeighbours], [many, manyNeighbours]) {
       above(few.value, fewNeighbours.value + 3);
@@ -131,7 +132,9 @@ const claims: Record<string, Claim> = {
     shows: (waiting, free) => below(waiting[MATCH], free[MATCH] - 15),
   },
   'Agents differ in goals': {
+    metrics: [AT_SEA],
     holds([few], [selfish, paying]) {
+      above(selfish[AT_SEA], 1.5 * paying[AT_SEA]);
       below(selfish.value, few.value / 2);
       above(paying.value, 0.9 * few.value);
     },
@@ -144,7 +147,7 @@ const claims: Record<string, Claim> = {
     },
     shows: (run) => above(run[HAVE], 40),
   },
-  'Someone is always down': {
+  'Agents crash': {
     holds([few], [all, majority]) {
       below(all.value, few.value - 15);
       above(majority.value, 85);

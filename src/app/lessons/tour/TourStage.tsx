@@ -118,7 +118,7 @@ export function TourStage({ steps, controllers, index, overview, onGoTo }: TourS
   return steps.map(
     (step, at) =>
       isMounted(at) && (
-        <div key={at} className="tour-stage" data-step={at + 1} inert={at !== shown}>
+        <div key={at} className="tour-stage" data-step={at + 1} data-curve={step.curve} inert={at !== shown}>
           <ErrorBoundary name="This step">
             {step.overview ? (
               <StepOverview

@@ -65,7 +65,7 @@ function picture(variation: Omit<Variation, 'views'>, sizes = PICTURE_SIZES): Pa
         tally: {
           count: 'environment.have',
           of: 'environment.honest',
-          text: 'have found the picture',
+          text: 'have a sharp picture',
           score: MATCH,
         },
       },
@@ -139,19 +139,19 @@ const steps: readonly Step[] = [
         'Hardly better, at eight times the price. A vote cancels out mistakes that differ, but copies of one model make the same mistakes.',
     },
     real: {
-      text: 'On a medical panel, nine language models were worth about 1.2 independent opinions.',
+      text: 'Asked medical questions, nine language models made such similar mistakes that together they were worth little more than one.',
       source: {
         label: 'Consultation arithmetic',
         url: 'https://github.com/hq0709/consultation-arithmetic/tree/ab8e6258',
       },
     },
     notes:
-      'The vote gets 70% right with eight and 72% with 64. The dashed line shows what it would get if each made its own mistakes. The model is fitted to recorded answers of gpt-oss-20b to GPQA.',
+      'The vote gets 70% right with eight and 72% with 64. The nine medical models were worth 1.2 independent opinions. The dashed line shows what it would get if each made its own mistakes. The model is fitted to recorded answers of gpt-oss-20b to GPQA.',
   },
   {
     title: 'Sharing discoveries',
     causes: ['discoveries'],
-    text: 'These agents learn a maze by trial and error, which is slow. In one group they share what they learn, and in the other they keep it to themselves. How will 16 who share do, compared with one?',
+    text: 'Two groups learn a maze by trial and error, which is slow. One group shares what it learns, and the other does not. Each has just one agent so far. How will the sharing group do with 16 agents?',
     ...withCurve(
       'shared-q-learning',
       {
@@ -182,7 +182,7 @@ const steps: readonly Step[] = [
   },
   {
     chapter: 'What teamwork costs',
-    title: 'Waiting in line',
+    title: 'Dividing the work',
     causes: ['divides', 'resource'],
     text: 'Two groups of servers answer requests. In one, each works alone. In the other, each must briefly hold one shared lock, like the only key to a room. How will that second group do with three times the servers?',
     ...withCurve(
@@ -194,7 +194,7 @@ const steps: readonly Step[] = [
         pinned: { 'Shared lock': { architecture: { ...servers, lockShare: 0.1 } } },
         views: compared,
         view: { start: 3, window: 0 },
-        display: { labels: { 'environment.throughput': 'Requests answered' } },
+        display: { runNotes: {} },
       },
     ),
     action: {
@@ -204,7 +204,7 @@ const steps: readonly Step[] = [
       guesses: USUAL_GUESSES,
       after: 0.06,
       outcome:
-        'No better, because the new servers only join the queue. Work that divides keeps speeding up. Anything that all must share sets a limit.',
+        'No better. They all need the same lock, so the new servers only join the queue. The group without a lock keeps getting faster, because its work divides among the servers.',
     },
     notes:
       'This is Amdahl’s law. A tenth of each request needs the lock, so ten busy servers are the limit: 98 requests a second with 16, and 99 with 48. Without the lock, 159 become 480.',
@@ -229,13 +229,13 @@ const steps: readonly Step[] = [
       holdsFrom: 7,
       after: 2,
       outcome:
-        'The microservices recover first, because you can copy just the busy part. Each copy of the monolith fills its machine’s memory with parts that it hardly needs.',
+        'The microservices now miss far fewer requests, because you can copy just the busy part. Each copy of the monolith fills its machine’s memory with parts that it hardly needs.',
     },
     notes:
       'Missed requests fall from 57% to 6% with microservices, and from 62% to 29% with the monolith. This assumes that memory is scarce: with twice as much, the monolith wins.',
   },
   {
-    title: 'Why not tell everyone?',
+    title: 'Talking to everyone',
     causes: ['talk'],
     text: 'Back to the hidden picture. These eight agents each talk to everyone, and do even better than before. How will 48 do?',
     ...picture({
@@ -249,10 +249,10 @@ const steps: readonly Step[] = [
       guesses: USUAL_GUESSES,
       after: PICTURE_SETTLES,
       outcome:
-        'Worse. Six times the agents send forty times the messages. An agent can only talk so fast, so each round drags on and the guesses stay faint. Talking only to neighbours avoids that.',
+        'Worse. Each round now takes forty times as many messages. An agent can only talk so fast, so rounds drag on and the guesses stay faint. Talking only to neighbours avoids that.',
     },
     real: {
-      text: 'Twenty language models with a few contacts each did almost as well as when all talked to all, for about a fifth of the tokens.',
+      text: 'In a team of twenty language models, talking to a few others worked almost as well as talking to everyone, at about a fifth of the cost.',
       source: { label: 'Agent topology', url: 'https://github.com/anna-spark/agent-topology/tree/17accbf1' },
     },
     notes:
@@ -271,7 +271,7 @@ const steps: readonly Step[] = [
       set: { agents: 1000 },
       after: 2,
       outcome:
-        'Gossip needs under two seconds, because every listener becomes a teller. The lone sender needs fifty. The price is that many hear the news more than once.',
+        'Gossip takes under two seconds, because every listener becomes a teller. Broadcast takes fifty seconds, because one agent does all the talking. But gossip wastes messages on those who already know.',
     },
     notes:
       'Those who know multiply in each round, so the time grows with the logarithm of the crowd: from 0.5 s to 1.6 s. The lone sender’s grows in proportion, from 0.5 s to 50 s.',
@@ -328,7 +328,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'Agents differ in goals',
-    text: 'Each boat learns for itself whether fishing pays, and every boat at sea leaves less for the rest. Only the second fleet must pay for that harm. Seven boats do well. Send out more.',
+    text: 'Here are two fishing fleets. Every boat at sea leaves less fish for the rest, and in one fleet it pays a fee for that harm. Each boat learns for itself whether to go out. Seven boats do well. Add more.',
     ...withCurve(
       'commons',
       {
@@ -346,7 +346,7 @@ const steps: readonly Step[] = [
       holdsFrom: 16,
       after: 0.5,
       outcome:
-        'The first fleet now catches far less, because each boat keeps its own catch while the others bear the harm. In the fleet that pays, the extra boats stay in port.',
+        'Without the fee, too many boats go out, because each one thinks only of its own catch. So the whole fleet catches far less. With the fee, fewer boats go out, and the catch stays high.',
     },
     notes:
       'This is the tragedy of the commons. No boat is malicious. The catch falls from 3.6 to 0.8 tonnes a day, and stays at 3.5 in the fleet that pays.',
@@ -369,7 +369,7 @@ const steps: readonly Step[] = [
       'Honest agents compromise and liars never do, so two can sway dozens. Dropping outliers lifts the match from 47% to 89% with 48 agents, but only to 63% with eight. Ask when it must fail: an agent that hears mostly from liars takes them for normal.',
   },
   {
-    title: 'Someone is always down',
+    title: 'Agents crash',
     text: 'These agents must agree on each request, but each one crashes now and then. One group waits for everyone, and the other only for a majority. Add agents to both.',
     ...withCurve(
       'more-failures',
@@ -380,7 +380,18 @@ const steps: readonly Step[] = [
         limit: 100,
         scaling: { seconds: 45 },
       },
-      { changes: { agents: 3 }, keepsPinned: true, views: compared, view: { start: 12, window: 0 } },
+      {
+        changes: { agents: 3 },
+        keepsPinned: true,
+        views: compared,
+        view: { start: 7, window: 0 },
+        display: {
+          runNotes: {
+            'All needed': 'Waits for every agent',
+            'Majority needed': 'Waits for more than half of them',
+          },
+        },
+      },
     ),
     action: {
       label: 'Agents',
@@ -411,10 +422,10 @@ const steps: readonly Step[] = [
       holdsFrom: 32,
       after: PICTURE_SETTLES,
       outcome:
-        'Half still crash, but the survivors find new neighbours, and between them they see nearly every pixel. Agents that add nothing on a good day can save you on a bad one.',
+        'Half still crash, but now there are enough survivors to see nearly every pixel between them. Agents that add nothing on a good day can save you on a bad one.',
     },
     notes:
-      'This is redundancy. New links restore only the paths: a pixel that no survivor sees stays unknown. The match is 54% with eight agents and 83% with 48.',
+      'This is redundancy. The survivors also link up across the gaps, but that restores only the paths: a pixel that no survivor sees stays unknown. The match is 54% with eight agents and 83% with 48.',
   },
   {
     chapter: 'When and why',

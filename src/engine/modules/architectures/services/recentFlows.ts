@@ -55,6 +55,6 @@ export function drawFlow(
   positions: PlotPosition[],
 ): PlotFlow {
   const stride = sampleStride(host);
-  const label = stride > 1 ? `1 in ${formatNumber(stride)} requests` : 'Request';
+  const label = stride > 1 ? `Request (1 in ${formatNumber(stride)} shown)` : 'Request';
   return { positions, departures: state.flowSamples[flow]?.times ?? [], style: { label, colour: 'pink' } };
 }
