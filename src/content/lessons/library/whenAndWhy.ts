@@ -164,16 +164,15 @@ const steps: readonly Step[] = [
         changes: { agents: 1 },
         keepsPinned: true,
         views: compared,
-        view: { start: 50, pace: 12, duration: 150 },
+        view: { start: 54, pace: 6, duration: 150 },
         display: { mainFigure: undefined },
       },
     ),
     action: {
       label: 'Agents',
       set: { agents: 16 },
-      holdsFrom: 12,
       guesses: USUAL_GUESSES,
-      after: 30,
+      after: 10,
       outcome:
         'Much better. They learn about five times sooner, because one agent’s lucky find teaches them all. A new agent helps when it brings something that the others lack.',
     },

@@ -179,7 +179,9 @@ function listPlateau({ setup, curves, hasStage, reach = Infinity }: ChartInputs)
 function findTextbook({ setup, curves, hasStage, reach = Infinity }: ChartInputs): FormulaLine | undefined {
   // Part of a revealed curve is a question, whose answer the line would hint at.
   const isShown = reach === Infinity ? hasStage : setup.axis.values.every((at) => at <= reach);
-  return isShown && curves.length === 1 ? curves[0].variant.along.textbook : undefined;
+  const line = isShown && curves.length === 1 ? curves[0].variant.along.textbook : undefined;
+  const x = line?.x.filter((at) => at <= reach) ?? [];
+  return line && { ...line, x, y: line.y.slice(0, x.length) };
 }
 
 function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
