@@ -39,6 +39,8 @@ export class StudyPool {
   private readonly start: () => Worker;
   private readonly size: number;
   private runningStudies = 0;
+  /** How often the pool has terminated its workers because of a cancelled study. */
+  private forcedStops = 0;
   private idleTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(start: () => Worker, size: number) {
@@ -57,16 +59,15 @@ export class StudyPool {
     const count = isBackground ? Math.ceil(this.size / 2) : this.size;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const closeIfStuck = (): void => {
-      timer = setTimeout(() => this.close(), CANCEL_TIMEOUT_MS);
+      timer = setTimeout(() => {
+        this.forcedStops += 1;
+        this.close();
+      }, CANCEL_TIMEOUT_MS);
     };
     signal.addEventListener('abort', closeIfStuck);
     this.runningStudies += 1;
     try {
-      await this.attempt(study, options, count).catch((error: unknown) => {
-        // Another study may have caused the workers to stop, so this one gets a second attempt.
-        if (!(error instanceof WorkerStoppedError) || signal.aborted) throw error;
-        return this.attempt(study, options, count);
-      });
+      await this.attemptTwice(study, options, count);
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {
@@ -87,6 +88,20 @@ export class StudyPool {
   private restartIdleTimer(): void {
     clearTimeout(this.idleTimer);
     if (this.runningStudies === 0) this.idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS);
+  }
+
+  /** Another study may have crashed a worker, so this one gets a second attempt. A forced stop uses up neither. */
+  private async attemptTwice(study: Study, options: RunStudyOptions, count: number): Promise<void> {
+    for (let attemptsLeft = 2; ; ) {
+      const { forcedStops } = this;
+      try {
+        return await this.attempt(study, options, count);
+      } catch (error) {
+        if (forcedStops === this.forcedStops) attemptsLeft -= 1;
+        if (!(error instanceof WorkerStoppedError) || options.signal?.aborted || attemptsLeft === 0)
+          throw error;
+      }
+    }
   }
 
   private async attempt(study: Study, options: RunStudyOptions, count: number): Promise<void> {

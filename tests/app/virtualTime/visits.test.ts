@@ -67,12 +67,17 @@ const tourActions: ActionName[] = [
   'changeTourStep',
 ];
 
+/** The pool stops its slow workers for a cancelled study, and then one of the next workers fails. */
+const TWO_STOPS_SEED = 307;
+
 function listSeeds(): number[] {
-  const range = process.env.MURMURATION_SEEDS ?? `1-${trialCount(2, 27)}`;
+  const chosen = process.env.MURMURATION_SEEDS;
+  const range = chosen ?? `1-${trialCount(2, 27)}`;
   const [first, last = first] = range.split('-').map(Number);
   if (!/^\d+(-\d+)?$/.test(range) || last < first)
     throw new RangeError(`MURMURATION_SEEDS: "${range}"; expected a seed or a range, such as 1-500`);
-  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  return chosen ? seeds : [...seeds, TWO_STOPS_SEED];
 }
 
 stubWorkerGlobals();
