@@ -156,7 +156,8 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
       unmarked.at(0) ??
       places.at(0));
   // A marker's line is hidden where it would run through the name.
-  if (best) placer.write(text, best.x, best.y, style, unmarked.length > 0 ? undefined : style.halo);
+  const isClear = best && unmarked.length > 0 && avoidsSetting(best);
+  if (best) placer.write(text, best.x, best.y, style, isClear ? undefined : style.halo);
   return best !== undefined;
 }
 
