@@ -120,7 +120,7 @@ const steps: readonly Step[] = [
   {
     title: 'Copies of one mind',
     causes: ['mistakes'],
-    text: 'Now the agents are copies of one language model. Each column is a science question that all answer, and the most common answer wins. How will 64 do, compared with eight?',
+    text: 'Now the agents are copies of one language model. They vote on science questions, one in each column. How will 64 do, compared with eight?',
     ...withCurve(
       'votes-level-off',
       { sizes: [1, 4, 8, 16, 32, 48, 64], measure: 'success', label: 'Correct answers', limit: 100 },
@@ -139,9 +139,9 @@ const steps: readonly Step[] = [
         'Hardly better, at eight times the price. A vote cancels out mistakes that differ, but copies of one model make the same mistakes.',
     },
     real: {
-      text: 'Asked medical questions, nine language models made such similar mistakes that together they were worth little more than one.',
+      text: 'Nine language models made very similar mistakes on medical questions. Together they were worth little more than a single model.',
       source: {
-        label: 'Consultation arithmetic',
+        label: 'Read the study',
         url: 'https://github.com/hq0709/consultation-arithmetic/tree/ab8e6258',
       },
     },
@@ -151,7 +151,7 @@ const steps: readonly Step[] = [
   {
     title: 'Sharing discoveries',
     causes: ['discoveries'],
-    text: 'Two groups learn a maze by trial and error, which is slow. One group shares what it learns, and the other does not. Each has just one agent so far. How will the sharing group do with 16 agents?',
+    text: 'A lone agent learns a maze by trial and error, which is slow. Agents in the first maze will share what they learn, and those in the second will not. How will the first maze go with 16 agents?',
     ...withCurve(
       'shared-q-learning',
       {
@@ -228,7 +228,7 @@ const steps: readonly Step[] = [
       holdsFrom: 7,
       after: 2,
       outcome:
-        'The microservices now miss far fewer requests, because you can copy just the busy part. Each copy of the monolith fills its machine’s memory with parts that it hardly needs.',
+        'The microservices now miss far fewer requests, because you can copy just the busy part. The monolith must be copied whole, so fewer copies fit in a machine’s memory.',
     },
     notes:
       'Missed requests fall from 57% to 6% with microservices, and from 62% to 29% with the monolith. This assumes that memory is scarce: with twice as much, the monolith wins.',
@@ -248,18 +248,18 @@ const steps: readonly Step[] = [
       guesses: USUAL_GUESSES,
       after: PICTURE_SETTLES,
       outcome:
-        'Worse. Each round now takes forty times as many messages. An agent can only talk so fast, so rounds drag on and the guesses stay faint. Talking only to neighbours avoids that.',
+        'Worse. A round took 56 messages, and now takes over 2,000. An agent can only talk so fast, so rounds drag on and the guesses stay faint. Talking only to neighbours avoids that.',
     },
     real: {
-      text: 'In a team of twenty language models, talking to a few others worked almost as well as talking to everyone, at about a fifth of the cost.',
-      source: { label: 'Agent topology', url: 'https://github.com/anna-spark/agent-topology/tree/17accbf1' },
+      text: 'For twenty language models, talking to everyone cost almost five times as much as talking to a few, and was hardly better.',
+      source: { label: 'Read the study', url: 'https://github.com/anna-spark/agent-topology/tree/17accbf1' },
     },
     notes:
       'A round takes 8 × 7 = 56 messages, and then 48 × 47 = 2,256. Each agent can send 6 kB a second. The match falls from 96% to 58%.',
   },
   {
     title: 'Gossip',
-    text: 'Sometimes everyone does need the news, and each message takes a moment to send. One agent can broadcast it to all, or whoever has heard it can pass it on, like gossip. In a small group, it makes little difference. Make it a crowd.',
+    text: 'One agent has news that everyone needs. It can broadcast the news, telling each of them in turn. Or whoever has heard it can pass it on, like gossip. In a small group, both are fast. Make it a crowd.',
     ...withCurve(
       'gossip',
       { sizes: [8, 100, 250, 500, 750, 1000], measure: 'time', label: 'Time until all know', limit: 60 },
@@ -296,8 +296,8 @@ const steps: readonly Step[] = [
         'Almost half of the content is gone. Every handoff can lose something, so here each new agent makes the result worse.',
     },
     real: {
-      text: 'Thirteen language models lost between 19% and 90% of a document in twenty edits.',
-      source: { label: 'Laban et al.', url: 'https://arxiv.org/abs/2604.15597' },
+      text: 'Thirteen language models were each tested on twenty edits of a document. They lost between 19% and 90% of it.',
+      source: { label: 'Read the study', url: 'https://arxiv.org/abs/2604.15597' },
     },
     notes:
       'With two agents 89% survives, and with eleven 55%. The loss is fitted to recorded edits by GPT 5 Chat.',
@@ -327,7 +327,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'Agents differ in goals',
-    text: 'Here are two fishing fleets. Every boat at sea leaves less fish for the rest, and in one fleet it pays a fee for that harm. Each boat learns for itself whether to go out. Seven boats do well. Add more.',
+    text: 'Here are two fishing fleets. Every boat at sea leaves less fish for the rest. One fleet charges its boats a fee for that harm. Each boat learns for itself whether to go out. Seven boats do well. Add more.',
     ...withCurve(
       'commons',
       {
