@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { chartMetric, countedNoun } from '../charts/store/chartMetric.ts';
 import { hasAssumedKinds } from './store/customWorkflow.ts';
-import { exampleOfCharts, mainFigureOf } from '../store/document/presentation.ts';
+import { mainFigureOf } from '../store/document/presentation.ts';
 import type { Span } from '../../session/trailingWindow.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import { formatQuantity, formatReading, formatTime } from '../../common/format.ts';
@@ -63,17 +63,14 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const title = method.filter(Boolean).join(', ');
   const label = document.display?.labels?.[metric.id] ?? metric.short ?? metric.label;
   const value = <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>;
-  if (use(CurveFirstContext)) {
-    const isNamedByChart = exampleOfCharts(document) !== undefined && metric.id === charts[0];
+  if (use(CurveFirstContext))
     return (
       <p className="playground-own-number" title={title}>
-        <span className={isNamedByChart ? 'visually-hidden' : undefined}>{label} </span>
-        {value} in {figure && figure.seeds > 1 ? `${figure.seeds} runs` : 'this run'}
+        {label}: {value} in {figure && figure.seeds > 1 ? `${figure.seeds} runs` : 'this run'}
         {recent}
         {hasAssumedKinds(scenario) && ', assumed'}
       </p>
     );
-  }
   return (
     <p className="playground-number" title={title}>
       {value}{' '}
