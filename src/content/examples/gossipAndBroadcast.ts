@@ -82,7 +82,7 @@ export const gossipAndBroadcastExamples = defineExamples([
     figures: [COVERAGE],
     labels: {
       [BANDWIDTH]: 'Sending limit',
-      [ELAPSED]: 'Time taken',
+      [ELAPSED]: 'Time so far',
       [COVERAGE]: 'Agents reached',
       [SENT]: 'Messages sent or queued',
       [BUSIEST]: 'Busiest agent queued',

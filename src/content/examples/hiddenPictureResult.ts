@@ -127,8 +127,9 @@ function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording 
   const { text, helps = false } =
     explain({ setting: current.setting, hasOtherSettings }, obstacles, losesRounds) ?? {};
   const reason = text && `, ${isWhole === helps ? 'because' : 'although'} ${text}`;
+  const deadline = !isWhole && losesRounds && ' in time';
   const subject = at === 1 ? 'One agent' : say`Sharing with ${nameSharing(current)}`;
-  return say`${subject} ${isWhole ? 'finds' : part} the picture${reason}.${wordAlternative(finding)}`;
+  return say`${subject} ${isWhole ? 'finds' : part} the picture${deadline}${reason}.${wordAlternative(finding)}`;
 }
 
 function explainSharing(

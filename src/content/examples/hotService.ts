@@ -79,8 +79,8 @@ export const hotServiceExamples = defineExamples([
     suggestion: 'double Memory per machine to 32 GB.',
     action: { set: { [MEMORY]: 32 } },
     runNotes: {
-      Microservices: 'Each service is copied on its own',
-      Monolith: 'Each copy holds every service',
+      Microservices: 'Each service is copied on its own. New copies take seconds to start',
+      Monolith: 'Copied as a whole',
     },
     labels: {
       agents: 'Machines',

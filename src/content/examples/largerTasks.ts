@@ -56,7 +56,7 @@ export const largerTasksExamples = defineExamples([
     title: 'Larger tasks for larger teams',
     question: 'How large a task can a team finish in time?',
     description:
-      'Some steps form a chain, which must be done in order. Its length is fixed, or it grows with the task.',
+      'A task has parallel steps, and after them a chain of steps that must be done one at a time.',
     summary:
       'If the steps that must go in order are fixed, the task can grow with the team. If they grow too, they soon fill the time.',
     answer: { word: wordChains, why: explainChains, assumption: CHAIN, metrics: [IDLE] },
@@ -69,14 +69,14 @@ export const largerTasksExamples = defineExamples([
       return hasFixedChain({ setting }) ? 'Fixed chain' : 'Growing chain';
     },
     runNotes: {
-      'Fixed chain': 'A larger task has only more parallel steps',
-      'Growing chain': 'A larger task has a longer chain too',
+      'Fixed chain': 'The chain keeps its length, however large the task',
+      'Growing chain': 'The chain is a share of the task, so it grows with it',
     },
     mainFigure: LARGEST,
     labels: {
       [CHAIN]: 'Steps in the fixed chain',
       [PARALLEL]: 'Parallel steps, if it grows',
-      [LARGEST]: 'Largest task',
+      [LARGEST]: 'Largest finished',
     },
     // With more agents or a shorter chain, tasks would reach the 200 steps that can be generated.
     sliderStops: {

@@ -23,7 +23,7 @@ function wordElection({ current: { now, points, setting }, hasOtherSettings }: F
   if (Number(setting(LONGEST)) <= Number(setting('protocol.electionTimeoutMin')))
     return now.mean < SECONDS / 2
       ? undefined
-      : say`No agent gets a majority, because equal timeouts make all of them stand at once and vote for themselves.`;
+      : say`No agent gets a majority, because the timers are equal and assumed to start together, so all stand at once and vote for themselves.`;
   if (isFirstWon(now)) {
     const crowd = points.at(points.findLastIndex(isFirstWon) + 1);
     const limit = crowd
@@ -50,6 +50,8 @@ function describeRun(run: Reading): string {
   if (2 * alive <= numberOf(run, 'agents'))
     return 'Without a majority running, no agent can win an election.';
   if (run.value(ELECTIONS) === 0) return `No agent calls an election in ${run.time}.`;
+  if (run.value(LEADERLESS) > 0.999 * run.duration)
+    return 'Elections keep timing out: there is no leader in the whole run.';
   if (run.value(LEADERLESS) > run.duration / 2)
     return `Elections keep timing out: there is no leader for ${run.text(LEADERLESS)} of the ${run.time}.`;
   if (run.value(TERM) >= MANY_TERMS)

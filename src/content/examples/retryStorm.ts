@@ -100,13 +100,13 @@ export const retryStormExamples: Example[] = defineExamples([
       [SPIKE]: [2, 3, 4, 6, 10],
     },
     curveRanges: { [RECOVERED]: [0, 100] },
-    labels: { agents: 'Servers', [CAPACITY]: 'Longest queue', [RECOVERED]: 'Runs that recover' },
+    labels: { agents: 'Servers', [CAPACITY]: 'Queue per server', [RECOVERED]: 'Runs that recover' },
     nameRun(setting) {
       const budget = formatShare(Number(setting(BUDGET)), 2);
       return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;
     },
     runNotes: {
-      'No retry budget': 'Any failed call is tried again',
+      'No retry budget': 'A failed call gets up to 3 retries, with backoff from 0.1\u00a0s',
       'Retry budget of 10%': 'One retry is allowed for ten calls',
     },
     stillAt: 30,
@@ -136,8 +136,8 @@ export const retryStormExamples: Example[] = defineExamples([
       controls: ['agents', CAPACITY, SPIKE],
       scaling: { measure: RECOVERED, seconds: 38, seeds: 10, axes: 'linear' },
       // The spike begins at 10 s.
-      start: 8,
-      pace: 2,
+      start: 9,
+      pace: 3,
       duration: 60,
     },
   },

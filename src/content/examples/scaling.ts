@@ -52,6 +52,7 @@ export const scalingExamples: Example[] = defineExamples([
       agents: 'Servers',
       'architecture.lockShare': 'Work under the lock',
       'architecture.coherency': 'Cost of an update',
+      throughput: 'Request throughput',
     },
     sliderStops: {
       agents: [1, 2, 4, 6, 8, 12, 16, 24, 32, 48, 64],
@@ -65,7 +66,7 @@ export const scalingExamples: Example[] = defineExamples([
       return hasLock ? 'Lock and updates' : 'Updates only';
     },
     runNotes: {
-      'Lock and updates': 'each server slows all the others',
+      'Lock and updates': 'each update costs a share of a request',
       'Nothing shared': 'no waiting, but no common data',
       'Shared lock': 'servers queue for the lock',
     },

@@ -1,5 +1,5 @@
 import type { ResultStatement } from './answer.ts';
-import { type Contest, wordContest } from './contest.ts';
+import { type Contest, wordContest, wordVerdict } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { count, numberOf } from './resultPhrases.ts';
@@ -10,12 +10,15 @@ const STEPS = 'environment.steps';
 const STATE_LOST = 'architecture.failedByStateLost';
 const WRONG = 'architecture.failedByError';
 const READ = 'architecture.inputTokens';
+/** With reliable handoffs, each of these teams beats one agent on a task of this many parts. */
+const LONG_TASK = 30;
+const TEAM_SIZES = [2, 3, 4, 5, 6];
 
 /** The loss of state is the only harm that a handoff does, so that one slider decides. */
 const oneLoss = { handoffLoss: 0 };
 
 function wordHandoffs(finding: Finding): Wording {
-  const { designs, hasOtherSettings } = finding;
+  const { designs, hasOtherSettings, at, turn, change } = finding;
   const [group, single] = designs.map(({ now }) => now);
   // A kind of failure is named only if it amounts to most of the gap.
   const explains = (failure: string): boolean =>
@@ -30,7 +33,11 @@ function wordHandoffs(finding: Finding): Wording {
     onAssumption: (share) =>
       share === 0 ? 'If handoffs lose nothing' : `If ${Math.round(100 * share)}% of handoffs fail`,
   };
-  return wordContest(finding, contest);
+  const endsLead = turn?.at === 0 && !turn.winner && !change?.winner;
+  const isShort = !hasOtherSettings && Number(designs[0].setting(STEPS)) < LONG_TASK;
+  return endsLead && isShort && TEAM_SIZES.includes(at)
+    ? say`${wordVerdict(finding, contest)} If handoffs lose nothing, ${named(designs[0], 'the team')} needs a longer task to win.`
+    : wordContest(finding, contest);
 }
 
 function explainHandoffs({ designs: [group, single] }: Finding): Evidence {
@@ -47,8 +54,9 @@ function explainHandoffs({ designs: [group, single] }: Finding): Evidence {
 
 const describeCrash: ResultStatement = (group) => {
   const alive = group.value('world.alive');
+  const risk = numberOf(group, LOSS) > 0 ? ' at which to lose track' : '';
   return group.architecture === 'chain' && alive > 0 && alive < numberOf(group, 'agents')
-    ? 'Each new task skips a crashed agent, which leaves fewer handoffs at which to lose track.'
+    ? `Each new task skips a crashed agent, which leaves fewer handoffs${risk}.`
     : undefined;
 };
 
@@ -74,9 +82,9 @@ export const sequentialTaskExamples = defineExamples([
     labels: { [LOSS]: 'Handoffs that fail', [STEPS]: 'Parts of the task' },
     runNotes: { 'Single agent': 'no handoffs' },
     sliderStops: {
-      agents: [1, 2, 3, 4, 5, 6],
+      agents: [1, ...TEAM_SIZES],
       [LOSS]: [0, 0.05, 0.1, 0.2, 0.28, 0.4],
-      [STEPS]: [6, 12, 18, 24, 30],
+      [STEPS]: [6, 12, 18, 24, LONG_TASK],
     },
     curveRanges: { success: [0, 100] },
     slidersReplayFrom: 0,

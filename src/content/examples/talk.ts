@@ -13,11 +13,6 @@ const SOURCES = 'environment.own';
 
 /** Growth counts as quadratic if its exponent is this close to 2. */
 const EXPONENT_MARGIN = 0.2;
-/** From this mean number of updates in a message on, a design is said to bundle them. */
-const BUNDLED = 1.2;
-
-const isBundling = ({ now, setting }: DesignResult): boolean =>
-  now.metric(BYTES) / now.mean >= BUNDLED * Number(setting('environment.bytes'));
 
 function isQuadratic({ points }: DesignResult): boolean {
   const last = points[points.length - 1];
@@ -26,19 +21,20 @@ function isQuadratic({ points }: DesignResult): boolean {
 }
 
 function wordMessages(finding: Finding): Wording {
-  const { designs, hasOtherSettings, turn, change } = finding;
+  const { designs, winner, hasOtherSettings, turn, change } = finding;
   const [, all] = designs;
-  const [byHub, , byGossip] = designs.map(
-    (one) => !hasOtherSettings && isBundling(one) && 'it bundles the news',
-  );
   const contest: Contest = {
-    sides: [{ name: 'the hub', cause: byHub }, { name: 'all-to-all' }, { name: 'gossip', cause: byGossip }],
+    sides: [{ name: 'the hub' }, { name: 'all-to-all' }, { name: 'gossip' }],
     onAxis: (at) => `With ${formatNumber(at)} agents`,
     onAssumption: (seconds) => `With a wait of ${formatQuantity(seconds, 's')}`,
   };
   const growth = isQuadratic(all) && say`${named(all)} talk grows with the square of the group. `;
   const elsewhere = wordChange({ ...finding, change: turn?.winner ? undefined : change }, contest);
-  return say`${growth}${wordVerdict(finding, contest)}${elsewhere}`;
+  if (!winner) return say`${growth}${wordVerdict(finding, contest)}${elsewhere}`;
+  const name = named(winner, ['The hub', 'All-to-all', 'Gossip'][designs.indexOf(winner)]);
+  // All-to-all needs one hop, and the others need more.
+  const price = growth && winner !== all && !hasOtherSettings && ', but is slower';
+  return say`${growth}${name} sends the fewest messages${price}.${elsewhere}`;
 }
 
 function explainMessages({ designs: [hub, all, gossip] }: Finding): Evidence {
@@ -60,7 +56,7 @@ function compareMessages(hub: Reading, all: Reading, gossip: Reading): string {
   if (!isSending)
     return `All-to-all sends ${messagesOf(all)} messages, the hub ${messagesOf(hub)} and gossip ${messagesOf(gossip)}.`;
   const isCutOff = hub.value('environment.spread') < 50 && all.value('environment.spread') >= 50;
-  return `${isCutOff ? 'The hub fails to pass the news on. ' : ''}Gossip keeps sending, because an agent still lacks some news.`;
+  return `${isCutOff ? 'The hub fails to pass the news on. ' : ''}Gossip keeps sending, because it stops only once every agent has all the news.`;
 }
 
 export const talkExamples = defineExamples([

@@ -40,7 +40,7 @@ function wordTeam(finding: Finding): Wording | undefined {
     ],
     onAxis: (size) => `With ${count(size, 'agent')}`,
     onAssumption: (share) =>
-      `If agents overlook ${share === 0 ? 'nothing' : `${Math.round(100 * share)}% of parts`}`,
+      `At this size, if agents overlook ${share === 0 ? 'nothing' : `${Math.round(100 * share)}% of parts`}`,
   };
   const ratio = tokenRatio(finding);
   const price = winner === group && ratio > 1.1 && ` It uses ${formatNumber(ratio, 2)} times the tokens.`;
@@ -69,7 +69,7 @@ export const teamDesignExamples = defineExamples([
     title: 'Five team designs on a divisible task',
     question: 'When does a team beat one agent?',
     description:
-      'Simulated LLMs split a task. One agent gets a single pass, and is assumed to overlook parts.',
+      'Simulated LLMs split a task. One agent is assumed to overlook parts, and a team to catch them.',
     summary:
       'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks. It does not say which design suits your task.',
     answer: {

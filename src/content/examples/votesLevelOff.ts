@@ -53,12 +53,16 @@ function wordVotes({ current }: Finding): Wording | undefined {
   return say`${verdict}. More add little${hasCause && `, because ${cause}`}.`;
 }
 
-function explainVotes({ current: { now } }: Finding): Evidence {
+function explainVotes({ current }: Finding): Evidence {
+  const { now } = current;
+  const mistake = hasIndependentErrors(current)
+    ? 'a mistake that several make by chance'
+    : 'a shared mistake';
   const [found, solved, shared] = [now.metric(FOUND), now.mean, now.metric(SHARED)].map(Math.round);
   const figures =
     now.at === 1
       ? `One agent solves ${solved}% of tasks.`
-      : `With ${count(now.at, 'agent')}, someone is right on ${found}% of tasks, and the vote on ${solved}%. On ${shared}%, a shared mistake wins.`;
+      : `With ${count(now.at, 'agent')}, someone is right on ${found}% of tasks, and the vote on ${solved}%. On ${shared}%, ${mistake} wins.`;
   return {
     phrase: say`A vote finds the model’s most common answer, whether it is right or wrong. ${figures}`,
     metric: SHARED,

@@ -77,7 +77,7 @@ it('a mistake is shared only if several voters make it', () => {
   const [one, two, many] = compare(...[1, 2, 41].map((agents) => attempts('vote', agents)));
   expect(one).toMatchObject({ labels: [], failed: 100 - one.solved });
   expect(Math.min(two.lost, two.failed)).toBeGreaterThan(0);
-  expect(many.labels).toEqual([`${100 - many.solved}% lost to a shared mistake`]);
+  expect(many.labels).toEqual([`${100 - many.solved}% lost to matching mistakes`]);
 });
 
 it('blames handoffs only where they lose state', () => {

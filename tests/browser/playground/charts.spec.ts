@@ -45,16 +45,16 @@ test('a baseline plays in a pane of its own colour, and Try leaves the old run i
   await expect(playground.chart('Availability')).toBeInViewport({ ratio: 0.99 });
 
   await playground.click(/^Try:/);
-  await expect(playground.field('Longest queue')).toHaveValue('3');
+  await expect(playground.field('Queue per server')).toHaveValue('3');
   await expect(page.getByRole('button', { name: /^Applied:/ })).toBeDisabled();
   await playground.seek(0.5);
   expect(await findings(page)).toEqual([]);
   await expect(playground.chart('Retries per second')).toBeHidden();
   await playground.show('Charts');
   await expect
-    .poll(() => playground.lastValue('Retries per second', 'Before: Longest queue = 20'))
+    .poll(() => playground.lastValue('Retries per second', 'Before: Queue per server = 20'))
     .toBeGreaterThan(50);
-  const before = await playground.lastValue('Retries per second', 'Before: Longest queue = 20');
+  const before = await playground.lastValue('Retries per second', 'Before: Queue per server = 20');
   expect(await playground.lastValue('Retries per second')).toBeLessThan(before / 2);
 });
 

@@ -55,14 +55,10 @@ it('gossip names the faster design, its cause, and the sending limit that revers
 
 it('talk names the design that sends the fewest messages, and how long the hub must wait', async () => {
   const all = await listHeadlines('talk');
-  const isBundled = ({ metric, mean }: Said, design: number) =>
-    metric(design, 'world.bytes') > 1100 * mean(design);
   expectClaims(all, [
     [/square of the group/, ({ mean }) => Math.abs(mean(1, 32) / mean(1, 16) - 4) < 0.3],
-    [/The hub wins/, (said) => isLowest(said, 0)],
-    [/Gossip wins/, (said) => isLowest(said, 2)],
-    [/The hub wins, because/, (said) => isBundled(said, 0)],
-    [/Gossip wins, because/, (said) => isBundled(said, 2)],
+    [/The hub sends the fewest/, (said) => isLowest(said, 0)],
+    [/Gossip sends the fewest/, (said) => isLowest(said, 2)],
     [/wait of (\d+) ms, gossip wins/, (said, ms) => isLowestWith(said, 2, { [BUNDLING]: ms / 1000 })],
     [/wait of (\d+) ms, the hub wins/, (said, ms) => isLowestWith(said, 0, { [BUNDLING]: ms / 1000 })],
     [/With (\d+) agents, the hub wins/, (said, size) => isLowest(said, 0, size)],
@@ -70,7 +66,7 @@ it('talk names the design that sends the fewest messages, and how long the hub m
   for (const { at, mean } of select(all, { [BUNDLING]: 0.6, 'environment.own': 1 }))
     expect([mean(0), mean(1)]).toEqual([2 * (at - 1), at * (at - 1)]);
   expect(select(all, { agents: 16, [BUNDLING]: 0.001, 'environment.own': 1 })[0].text).toContain(
-    'Gossip wins',
+    'Gossip sends the fewest messages, but is slower',
   );
   for (const { metric } of all)
     expect(metric(0, 'world.bytes')).toBeGreaterThanOrEqual(metric(1, 'world.bytes'));

@@ -24,7 +24,7 @@ const stopOf = (percent: number): number => (Number.isNaN(percent) ? 0 : percent
 
 /** The verdicts on two designs: here, at another size, and at another stop of the deciding slider. */
 function listVerdicts(first: string, second: string, path: string): Claims {
-  const condition = String.raw`If (?:\D*(\d+)%)?[^,]*`;
+  const condition = String.raw`[Ii]f (?:\D*(\d+)%)?[^,]*`;
   const along = (said: Said, percent: number) => gapWith(said, { [path]: stopOf(percent) });
   return [
     [new RegExp(`^The ${first} wins`), (said) => gap(said) > 0],
@@ -129,6 +129,8 @@ describe('sequential-task', () => {
     expectClaims(await listHeadlines('sequential-task'), [
       ...listVerdicts('team', 'single agent', LOSS),
       [/loses track/, explains(STATE_LOST)],
+      [/needs a longer task/, (said) => Math.abs(gapWith(said, { [LOSS]: 0 })) < CLEAR_GAP],
+      [/needs a longer task/, (said) => gapWith(said, { [LOSS]: 0, 'environment.steps': 30 }) > 5],
       [/keep in mind/, (said) => explains(WRONG)(said) && readsLess(said)],
     ]);
   });

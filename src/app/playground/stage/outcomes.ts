@@ -102,7 +102,7 @@ function explainVote(read: ReadMetric, runs: readonly ComparedRun[]): Reason | u
   if (rules.has('debate')) return undefined;
   if (rules.has('check') || Number.isNaN(read(SHARED)))
     return { label: 'right, but outvoted', percent: read(NOT_CHOSEN), outcome: 'notChosen' };
-  return { label: 'lost to a shared mistake', percent: read(SHARED), outcome: 'sharedMistake' };
+  return { label: 'lost to matching mistakes', percent: read(SHARED), outcome: 'sharedMistake' };
 }
 
 function splitAttempts({ read, team }: ComparedRun, runs: readonly ComparedRun[]): Outcomes {
@@ -117,7 +117,7 @@ function splitAttempts({ read, team }: ComparedRun, runs: readonly ComparedRun[]
       outcome: 'notChosen',
     });
   const saved: Reason = { label: `saved by ${overruler}`, percent: read(CORRECTED), outcome: 'saved' };
-  const spoiled: Reason = { label: 'spoiled', percent: read(SPOILED), outcome: 'spoiled' };
+  const spoiled: Reason = { label: `spoiled by ${overruler}`, percent: read(SPOILED), outcome: 'spoiled' };
   const offsetsGain = spoiled.percent >= MIN_SPOILED_SHARE * saved.percent;
   return { ...withRest(solved, offsetsGain ? spoiled : undefined), saved, solvedLabel: 'solved either way' };
 }

@@ -15,7 +15,7 @@ const LOADING: SceneStyle = { label: 'Starting', colour: 'blue', pale: true };
 const MISSED: SceneStyle = { label: 'Missed requests', colour: 'wrong', pale: true };
 const NO_ROOM: SceneStyle = { label: 'Cannot start', colour: 'wrong', isMissing: true };
 const OTHER_SERVICES: SceneStyle = { label: 'Other services', colour: 'green', pale: true };
-const IDLE: SceneStyle = { label: '', colour: 'grey' };
+const IDLE: SceneStyle = { label: 'Idle worker', colour: 'grey' };
 const FREE: SceneStyle = { label: '', colour: 'grey', pale: true };
 
 const [MAX_MACHINES, MAX_WORKERS] = [24, 8];
@@ -63,7 +63,7 @@ function drawMachine(deployment: Deployment, agent: number, column: number): Plo
     const hasCopy = worker < copies;
     const look = hasCopy ? (worker < state.stations[agent].running.length ? WORKING : waiting) : NO_ROOM;
     const at = [x + ((worker % 2) - 0.5) * width, WORKERS.bottom + Math.floor(worker / 2) * height] as const;
-    points.push(drawBlock(look.label || 'Idle worker', look, at, [0.84 * width, 0.84 * height]));
+    points.push(drawBlock(look.label, look, at, [0.84 * width, 0.84 * height]));
     if (!hasCopy) continue;
     const bottom = MEMORY.bottom + worker * copySize * heightPerGigabyte;
     const drawPart = (name: string, style: SceneStyle, size: number): PlotPoint =>
