@@ -6,6 +6,7 @@ import { hiddenPictureScenario, hiddenPictureTopologies } from './hiddenPictureS
 import { count } from './resultPhrases.ts';
 
 const TRACKING = 'environment.tracking';
+const MATCH = 'environment.match';
 const SEEN = 'environment.seen';
 const CLUES = 'environment.clues';
 const INTERVAL = 'environment.changeSeconds';
@@ -64,7 +65,7 @@ export const changingPictureExamples = defineExamples([
     },
     suggestion: 'lower Time between changes to 5 s.',
     action: { set: { [INTERVAL]: 5 } },
-    mainFigure: TRACKING,
+    mainFigure: MATCH,
     drawing: 'environment.drawing',
     labels: { [TRACKING]: 'Average match', [CLUES]: 'Pixels that each sees' },
     sliderStops: {
@@ -86,7 +87,7 @@ export const changingPictureExamples = defineExamples([
     label: 'With neighbours',
     pinned: { Alone: { topology: hiddenPictureTopologies.nobody } },
     view: {
-      charts: ['environment.match'],
+      charts: [MATCH],
       controls: [INTERVAL, 'agents', CLUES],
       scaling: { measure: TRACKING, seeds: 4, axes: 'log-x' },
       events: ['picture'],

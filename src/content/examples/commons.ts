@@ -93,17 +93,17 @@ export const commonsExamples = defineExamples([
     labels: {
       agents: 'Boats',
       [HARM]: 'Harm to each other boat',
-      [FEE]: 'Share of harm paid',
+      [FEE]: 'Harm paid by first fleet',
       [CATCH]: 'Tonnes caught per day',
       [AT_SEA]: 'Boats at sea',
       'environment.total': 'Profit per day',
     },
     sliderStops: {
       agents: [1, 4, 7, 10, 13, 16, 20, 24, 28],
-      [HARM]: [0.02, 0.04, 0.06, 0.08, 0.12, 0.16],
+      [HARM]: [0.04, 0.06, 0.08, 0.12, 0.16],
       [FEE]: [0, 0.25, 0.5, 0.75, 1],
     },
-    curveRanges: { [CATCH]: [0, 5] },
+    curveRanges: { [CATCH]: [0, 7] },
     stillAt: 10,
     keywords:
       'competition, shared resource, congestion, overfishing, externality, Pigouvian tax, price of anarchy, tragedy of the commons selfish greedy overuse shared resource grab hog fight compete jam',

@@ -59,7 +59,7 @@ export const doctorExamples: Example[] = defineExamples([
     title: 'Healthcare: second opinions',
     question: 'How many doctors should see each patient?',
     description:
-      'A diagnosis helps if it is correct and in time. Extra opinions take time, and are assumed to be independent.',
+      'Help must be correct and in time. A first opinion takes about 26 min. Extra ones are assumed independent.',
     summary: 'With 8 clinicians one opinion wins, because five fill the waiting room. With 16, five win.',
     answer: {
       word: wordOpinions,
@@ -101,8 +101,8 @@ export const doctorExamples: Example[] = defineExamples([
       scaling: { measure: HELPED, axes: 'linear', seeds: 12 },
       controls: ['agents', OPINION_MINUTES, 'environment.perHour'],
       pace: 180,
-      // The queue for five opinions has begun to grow.
-      start: 12 * HOUR,
+      // The queue for five opinions has grown for long enough to show in the totals.
+      start: 20 * HOUR,
       duration: 24 * HOUR,
       window: 0,
     },

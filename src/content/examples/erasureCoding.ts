@@ -59,7 +59,7 @@ export const erasureCodingExamples: Example[] = defineExamples([
     title: 'Error correction on a lossy network',
     question: 'Can a message survive lost packets?',
     description:
-      'A message of several packets travels down a tree. Packets are lost independently, and none is sent again.',
+      'A message of several packets travels down a tree. Packets are lost independently, and neither design resends.',
     summary:
       'A Reed–Solomon code adds spare packets that can replace any lost ones, at the price of more data.',
     answer: {
@@ -86,7 +86,7 @@ export const erasureCodingExamples: Example[] = defineExamples([
     labels: { [REACHED]: 'Agents reached', coverage: 'Agents reached', [SPARES]: 'Spare packets' },
     stillAt: 2.1,
     slidersReplayFrom: 0,
-    replayAt: 2.8,
+    replayAt: 3.3,
     keywords: 'forward error correction, FEC, erasure coding, robustness',
     scenario: {
       seed: 2,
@@ -103,6 +103,8 @@ export const erasureCodingExamples: Example[] = defineExamples([
       scaling: { measure: 'coverage', seeds: 48 },
       controls: ['agents', LOSS, SPARES],
       pace: 0.22,
+      // A lost packet has cut off one branch, and the next level is about to show it.
+      start: 1,
       duration: 3.5,
     },
   },

@@ -31,8 +31,9 @@ function wordGrowth(finding: Finding): Wording | undefined {
   if (hasOtherSettings) return say`Yes: ${growth}.`;
   const trips = large.metric(TRIPS) * Number(current.setting('agents'));
   const needsTripPerCell = trips >= routeLength(large);
+  const wanders = large.mean / large.metric(TRIPS) > small.mean / small.metric(TRIPS);
   if (current.setting(REPLAYS) === 0)
-    return say`Yes: ${growth}${needsTripPerCell && ', because each trip carries news of the goal back only about one cell'}.`;
+    return say`Yes: ${growth}${needsTripPerCell && wanders && ', because trips wander longer, and each teaches only about one cell'}.`;
   return say`${needsTripPerCell ? 'Even with replays,' : 'Replays carry news of the goal further on each trip, but'} ${growth}.`;
 }
 

@@ -85,7 +85,7 @@ export const manufacturingExamples = defineExamples([
     },
     sliderStops: {
       agents: [2, 4, 6, 8, 10, 12],
-      [BETWEEN_BREAKDOWNS]: [0.5, 1, 2, 4, 8, 24].map((hours) => hours * HOUR),
+      [BETWEEN_BREAKDOWNS]: [0.5, 2, 4, 8, 24].map((hours) => hours * HOUR),
       'environment.jobs': [4, 6, 8, 12, 16],
     },
     curveRanges: { [DELAY]: [0, 240] },
@@ -107,8 +107,9 @@ export const manufacturingExamples = defineExamples([
       charts: [DELAY],
       controls: [BETWEEN_BREAKDOWNS, 'agents', 'environment.jobs'],
       scaling: { measure: DELAY, seeds: 12, axes: 'linear' },
-      pace: 600,
-      start: 0.25 * HOUR,
+      pace: 450,
+      // Both shops are about to finish, which marks their last jobs.
+      start: 1.5 * HOUR,
       duration: 6 * HOUR,
     },
   },

@@ -59,7 +59,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
     },
     suggestion: 'cut Time to restart to 0.1 s.',
     action: { set: { [RESTART]: 0.1 } },
-    labels: { [BETWEEN]: 'Time between crashes', [RESTART]: 'Time to restart' },
+    labels: { [BETWEEN]: 'Each agent crashes every', [RESTART]: 'Time to restart' },
     runNotes: {
       'All needed': 'Waits while any agent is down',
       'Majority needed': 'Late if the agent asked, or the leader, is down',
@@ -70,7 +70,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
       [BETWEEN]: [15, 30, 60, 120, 240],
     },
     curveRanges: { [IN_TIME]: [0, 100] },
-    stillAt: 40,
+    stillAt: 48,
     slidersReplayFrom: 0,
     keywords:
       'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size, bigger cluster breaks more often uptime broken odds chance hundreds machines nodes die',
@@ -94,7 +94,8 @@ export const moreFailuresExamples: Example[] = defineExamples([
       scaling: { measure: IN_TIME, axes: 'linear', seconds: 45, seeds: 10 },
       controls: ['agents', RESTART, BETWEEN],
       pace: 1,
-      start: 28,
+      // A run of crashes is under way.
+      start: 42,
       duration: 90,
       window: 30,
     },

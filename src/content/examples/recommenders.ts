@@ -24,7 +24,10 @@ function wordSharing(finding: Finding): Wording {
       },
     ],
     onAxis: (at) => `With ${count(at, 'recommender')}`,
-    onAssumption: (spread) => (spread === 0 ? 'If tastes are the same' : `If tastes differ by ${spread}`),
+    onAssumption: (spread) =>
+      spread === 0
+        ? 'If tastes are the same'
+        : `If tastes shift click rates by ${Math.round(100 * spread)} points`,
   });
 }
 

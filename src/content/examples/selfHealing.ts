@@ -49,7 +49,8 @@ export const selfHealingExamples: Example[] = defineExamples([
     listing: { chapter: 'robustness', card: 4, lesson: 'robustness' },
     title: 'A network that heals itself',
     question: 'Can a network survive the loss of its hubs?',
-    description: 'An attack removes the hubs. Survivors can search only a few hops for new neighbours.',
+    description:
+      'An attack removes the hubs. Survivors know who was a few hops away, and can still call them.',
     summary:
       'An attack on the hubs shatters a scale-free graph, unless the survivors can find each other and form new links.',
     answer: {
@@ -74,9 +75,9 @@ export const selfHealingExamples: Example[] = defineExamples([
       [LINKS]: [1, 2, 3, 4, 5],
     },
     curveRanges: { [CONNECTED]: [0, 100] },
+    runNotes: { 'Self-healing': 'New links are green' },
     stillAt: 9,
     slidersReplayFrom: 5,
-    replayAt: 17,
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {
       agents: 100,
@@ -95,9 +96,9 @@ export const selfHealingExamples: Example[] = defineExamples([
       controls: [ATTACKED, HOPS, LINKS],
       colour: 'component',
       size: 'degree',
-      pace: 1.2,
-      // Long enough before the attack to see the hubs.
-      start: 2.5,
+      pace: 1.5,
+      // The hubs are seen just before the attack, and the repair soon follows.
+      start: 4.4,
       duration: 20,
     },
   },

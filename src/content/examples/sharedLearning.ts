@@ -94,8 +94,8 @@ export const sharedLearningExamples = defineExamples([
       colour: 'choice',
       pace: 1.5,
       duration: 60,
-      // In the first five rounds, every agent tries each option once.
-      start: 5,
+      // Every agent has tried each option, and the shared results begin to tell.
+      start: 9,
     },
   },
 ]);

@@ -1,5 +1,5 @@
 import type { Reading } from './answer.ts';
-import { wordContest } from './contest.ts';
+import { type Contest, wordChange, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { asSentence, count, roughly } from './resultPhrases.ts';
@@ -10,6 +10,8 @@ const KNOWING = 'environment.knowing';
 const MESSAGES = 'world.sent';
 const STEP_REWARD = 'environment.step';
 const INTERVAL = 'learner.shareEvery';
+/** A saving below this percentage of the steps is called small. */
+const SMALL_SAVING = 30;
 
 export const maze = {
   id: 'grid-world',
@@ -30,15 +32,18 @@ function wordSharing(finding: Finding): Wording | undefined {
   const [sharing, alone] = finding.designs;
   if (alone.now.metric(MESSAGES) > 0) return undefined;
   const savesTrips = !finding.hasOtherSettings && sharing.now.metric(TRIPS) < alone.now.metric(TRIPS);
-  const cause =
-    sharing.setting(STEP_REWARD) === 0
-      ? 'one agent’s lucky find teaches the others'
-      : 'each agent also learns from the others’ trips';
-  return wordContest(finding, {
+  const cause = sharing.setting(STEP_REWARD) === 0 && 'one agent’s lucky find teaches the others';
+  const contest: Contest = {
     sides: [{ name: 'sharing', cause: savesTrips && cause }, { name: 'learning alone' }],
     onAxis: (at) => `With ${count(at, 'agent')}`,
     onAssumption: wordStepReward,
-  });
+  };
+  const saving = Math.round(100 * (1 - sharing.now.mean / alone.now.mean));
+  const hasCost = Number(sharing.setting(STEP_REWARD)) < 0;
+  const isDecided = finding.isTie || finding.winner === sharing;
+  if (savesTrips && hasCost && isDecided && saving > 0 && saving < SMALL_SAVING)
+    return say`${named(sharing, 'Sharing')} saves only ${saving}% of the steps. Even a small step cost drives each agent to explore by itself.${finding.isTie && wordChange(finding, contest)}`;
+  return wordContest(finding, contest);
 }
 
 function explainTrips({ designs: [sharing, alone] }: Finding): Evidence {
@@ -46,7 +51,7 @@ function explainTrips({ designs: [sharing, alone] }: Finding): Evidence {
   const search =
     sharing.setting(STEP_REWARD) === 0
       ? 'An agent learns nothing until it, or one that it hears from, stumbles on the goal.'
-      : 'Even a lone agent now learns something from every step.';
+      : 'Even a lone agent now avoids the moves that it has paid for, and so tries new ones.';
   const price = count(roughly(sharing.now.metric(MESSAGES)), 'message');
   return {
     phrase: say`${search} Each agent needs ${together} with ${named(sharing, 'sharing')}, which sends ${price}, and ${apart} ${named(alone, 'alone')}.`,
@@ -70,7 +75,7 @@ export const sharedQLearningExamples = defineExamples([
     description:
       'Each agent explores its own copy of a maze. One group shares what it learns. Unless steps cost, only the goal pays.',
     summary:
-      'If only the goal pays, one agent’s lucky find teaches the rest. If every step has a cost, sharing gains far less.',
+      'If only the goal pays, one agent’s lucky find teaches the rest. Even a small cost per step removes most of that lead.',
     answer: {
       word: wordSharing,
       why: explainTrips,

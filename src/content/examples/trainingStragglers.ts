@@ -1,5 +1,5 @@
 import { formatNumber } from '../../engine/contract/format.ts';
-import { wordContest } from './contest.ts';
+import { type Contest, wordChange, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 
@@ -25,28 +25,31 @@ const parameterServer = {
 };
 
 function wordTraining(finding: Finding): Wording {
-  const { designs, hasOtherSettings, turn } = finding;
+  const { designs, winner, at, hasOtherSettings, turn } = finding;
   const [waiting, free] = designs;
   const isStale = !hasOtherSettings && free.now.metric(STALENESS) > 1;
-  const isHeldUp = !hasOtherSettings && waiting.now.metric(WAITING) > LONG_WAIT;
+  const isHeldUp = waiting.now.metric(WAITING) > LONG_WAIT;
+  // A round's updates have a total weight of 1. As many asynchronous ones have at least this.
+  const weight = at / free.now.metric(STALENESS);
   // Where the learning rate can reverse the lead, that matters more than the number of workers.
   const change = turn?.winner ? undefined : finding.change;
-  return wordContest(
-    { ...finding, change },
-    {
-      sides: [
-        { name: 'synchronous training', cause: isStale && 'none of its updates is stale' },
-        { name: 'asynchronous training', cause: isHeldUp && 'nobody waits for a slow worker' },
-      ],
-      onAxis: (workers) => `With ${workers} workers`,
-      onAssumption: (rate) => `At a learning rate of ${rate}`,
-    },
-  );
+  const contest: Contest = {
+    sides: [
+      { name: 'synchronous training', cause: isStale && 'none of its updates is stale' },
+      { name: 'asynchronous training' },
+    ],
+    onAxis: (workers) => `With ${workers} workers`,
+    onAssumption: (rate) => `At a learning rate of ${rate}`,
+  };
+  if (winner !== free || hasOtherSettings || !(weight > 1))
+    return wordContest({ ...finding, change }, contest);
+  const elsewhere = wordChange({ ...finding, change }, { ...contest, onAssumption: (rate) => `At ${rate}` });
+  return say`${named(free, 'Asynchronous training')} wins at this learning rate: ${isHeldUp && 'it never waits, and '}its steps add up to more.${elsewhere}`;
 }
 
 function explainTraining({ designs: [waiting, free] }: Finding): Evidence {
   return {
-    phrase: say`${named(waiting, 'Synchronous')} workers wait for ${Math.round(waiting.now.metric(WAITING))}% of their time. An ${named(free, 'asynchronous')} update comes from a model that is ${formatNumber(free.now.metric(STALENESS), 2)} versions old on average. Its weight is divided by its age, but large steps still overshoot.`,
+    phrase: say`${named(waiting, 'Synchronous')} workers wait for ${Math.round(waiting.now.metric(WAITING))}% of their time. An ${named(free, 'asynchronous')} update comes from a model that is ${formatNumber(free.now.metric(STALENESS), 2)} versions old on average. Its weight is divided by its age, so the first, fresh ones give a head start. Large steps overshoot.`,
     metric: WAITING,
   };
 }
@@ -98,9 +101,10 @@ export const stragglerExamples = defineExamples([
       controls: [RATE, 'agents', SLOWDOWN],
       scaling: { measure: ERROR, seeds: 8, axes: 'linear' },
       window: 10,
-      pace: 1.5,
+      pace: 1.2,
       duration: 20,
-      start: 6,
+      // A straggler is about to hold up the synchronous round.
+      start: 7.8,
     },
   },
 ]);

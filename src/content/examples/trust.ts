@@ -83,7 +83,7 @@ export const trustExamples = defineExamples([
     title: 'Trust and reputation',
     question: 'Can a team find its dishonest members?',
     description:
-      'An answer key grades each agent, or without one the team’s own vote does. A low trust score means quarantine.',
+      'Liars collude. After each vote, an answer key grades all, or else the vote does. A low trust score means quarantine.',
     summary:
       'A team can find a few liars by their disagreement. To find a lying majority, it needs an answer key.',
     answer: {
@@ -99,7 +99,7 @@ export const trustExamples = defineExamples([
     labels: { [SOLVED]: 'Tasks solved', success: 'Tasks solved' },
     sliderStops: {
       [DISHONEST]: [0, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8],
-      [CHECKED]: [0, 0.5, 0.7, 0.8, 0.9, 1],
+      [CHECKED]: [0, 0.5, 0.8, 0.9, 1],
       'population.skill': [0.6, 0.7, 0.8, 0.9, 1],
     },
     curveRanges: { success: [0, 100] },
@@ -126,8 +126,8 @@ export const trustExamples = defineExamples([
       colour: 'standing',
       controls: [CHECKED, DISHONEST, 'population.skill'],
       pace: 6,
-      // Two tasks have been graded, and the quarantines are about to begin.
-      start: 18,
+      // The quarantines are about to begin, and enough tasks for a score are nearly done.
+      start: 30,
       duration: 300,
       window: 0,
     },

@@ -9,6 +9,7 @@ it('commons catches no negative fish, and blames selfishness only where a fee ke
   const all = await listHeadlines('commons');
   const atSea = ({ metric }: Said, design: number) => metric(design, 'environment.crowd');
   expect(Math.min(...all.flatMap(({ mean }) => [mean(0), mean(1)]))).toBeGreaterThan(0);
+  expect(Math.max(...all.flatMap(({ mean }) => [mean(0), mean(1)]))).toBeLessThan(7);
   expectClaims(all, [
     [/because each boat/, (said) => said.mean(1) > said.mean(0) && atSea(said, 1) < atSea(said, 0)],
     [/ignores its harm/, (said) => numberOf(said, 'environment.fee') === 0],
@@ -85,8 +86,9 @@ it('training-stragglers names the design with the smaller error, and no run dive
     [/^Synchronous training wins/, ({ mean }) => mean(0) < mean(1)],
     [/^Asynchronous training wins/, ({ mean }) => mean(1) < mean(0)],
     [/is stale/, ({ metric }) => metric(0, 'learner.staleness') === 0 && metric(1, 'learner.staleness') > 1],
-    [/slow worker/, (said) => numberOf(said, 'faults.0.times') > 1 && said.metric(1, 'learner.waiting') < 5],
-    [/rate of ([\d.]+), synchronous/, (said, rate) => excessWith(said, rate) < 0],
+    [/add up to more/, ({ at, metric }) => at / metric(1, 'learner.staleness') > 1],
+    [/never waits/, (said) => numberOf(said, 'faults.0.times') > 1 && said.metric(1, 'learner.waiting') < 5],
+    [/At (?:a learning rate of )?([\d.]+), synchronous/, (said, rate) => excessWith(said, rate) < 0],
     [/rate of ([\d.]+), asynchronous/, (said, rate) => excessWith(said, rate) > 0],
   ]);
 });

@@ -25,15 +25,20 @@ it('shared-q-learning names sharing where it saves steps, which ends if steps co
   expectClaims(all, [
     [/^Sharing wins/, (said) => saving(said) > 0],
     [/equally well/, (said) => Math.abs(saving(said)) < 0.1 && !/^\w+ wins/.test(said.text)],
+    [
+      /saves only (\d+)%/,
+      (said, percent) => Math.abs(100 * saving(said) - percent) <= 0.5 && Number(said.setting(STEP)) < 0,
+    ],
     [/lucky find/, ({ metric, setting }) => setting(STEP) === 0 && metric(0, TRIPS) < metric(1, TRIPS)],
-    [/others’ trips/, ({ metric }) => metric(0, TRIPS) < metric(1, TRIPS)],
+    [/explore by itself/, ({ metric }) => metric(0, TRIPS) < metric(1, TRIPS)],
     [/costs ([\d.]+), neither/, (said, cost) => saving(said, { [STEP]: -cost }) < saving(said)],
     [/costs ([\d.]+), sharing/, (said, cost) => saving(said, { [STEP]: -cost }) > 0],
     [/only the goal pays, sharing/, (said) => saving(said, { [STEP]: 0 }) > 0],
     [/(\d+) agents, sharing/, ({ mean }, size) => mean(0, size) < mean(1, size)],
   ]);
   expect(findText(all, 16, { [STEP]: 0, 'learner.shareEvery': 20 })).toMatch(/lucky find.*neither leads/);
-  expect(findText(all, 16, { [STEP]: -1, 'learner.shareEvery': 20 })).toMatch(/equally well/);
+  expect(findText(all, 16, { [STEP]: -1, 'learner.shareEvery': 20 })).toMatch(/saves only 8%/);
+  expect(findText(all, 16, { [STEP]: -0.05, 'learner.shareEvery': 20 })).toMatch(/saves only 20%/);
 });
 
 it('shared-learning names sharing where it picks the best option more often, which needs noise', async () => {
@@ -69,6 +74,7 @@ it('larger-world states how much longer a larger grid takes, and the trips that 
   const sideOf = ({ at }: Said): number => (at === 4 ? 16 : at);
   const tripsPerCell = (said: Said): number =>
     (said.metric(0, TRIPS, sideOf(said)) * Number(said.setting('agents'))) / (2 * sideOf(said) - 2);
+  const tripLength = ({ mean, metric }: Said, side: number): number => mean(0, side) / metric(0, TRIPS, side);
   const hasReplays = ({ setting }: Said): boolean => setting('learner.planning') !== 0;
   expectClaims(await listHeadlines('larger-world'), [
     [/learning (\d+)/, (said, side) => side === sideOf(said)],
@@ -77,6 +83,7 @@ it('larger-world states how much longer a larger grid takes, and the trips that 
       (said, factor) => Math.abs(said.mean(0, sideOf(said)) / said.mean(0, 4) / factor - 1) < 0.05,
     ],
     [/about one cell/, (said) => !hasReplays(said) && tripsPerCell(said) >= 1],
+    [/wander longer/, (said) => tripLength(said, sideOf(said)) > tripLength(said, 4)],
     [/further on each trip/, (said) => hasReplays(said) && tripsPerCell(said) < 1],
     [/^Even with replays/, hasReplays],
   ]);

@@ -60,7 +60,9 @@ function readBars(
     const unit = metrics.find(({ id }) => parts.some(({ metric }) => metric === id))?.unit;
     return parts.map((part) => {
       const value = part.metric ? figures.read(run, part.metric).value : rest;
-      return { ...part, value, isStale, text: formatReading(value, unit) };
+      // A remainder rounds a half down, so that the texts add up to 100%.
+      const text = formatReading(part.metric ? value : value * (1 - 1e-12), unit);
+      return { ...part, value, isStale, text };
     });
   });
 }

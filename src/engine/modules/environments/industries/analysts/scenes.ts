@@ -121,7 +121,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
     label: 'Analysts',
     caption: isSequential
       ? `each speaks in turn and hears the earlier forecasts${ties}`
-      : 'none hears another; the reports are pooled',
+      : 'each forecasts alone, and sends that in to be pooled',
     aboveLabel: 'Own clue',
     belowLabel: 'Forecast',
     showsMessages: true,

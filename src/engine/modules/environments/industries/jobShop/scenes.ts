@@ -98,13 +98,18 @@ function listMachineBars(state: JobShopState, operations: readonly Operation[], 
   return bars.filter(({ from, to }) => to > from).slice(-MAX_BARS);
 }
 
-/** The mean machine's working time, followed by its idle time. */
-function listMeanBars({ shop }: JobShopState, operations: readonly Operation[], end: number): Bar[] {
+/** The mean machine's working time, followed by the time that it was idle or broken down. */
+function listMeanBars(
+  { shop, breakdowns }: JobShopState,
+  operations: readonly Operation[],
+  end: number,
+): Bar[] {
   const lane = shop.machines;
   const work = sum(operations.map(({ from, to }) => to - from)) / shop.machines;
+  const rest = breakdowns.some(({ from }) => from < end) ? 'idle or down' : 'idle';
   return [
     { lane, from: 0, to: work, style: WORKING, text: `works ${formatWork(work)}` },
-    { lane, from: work, to: end, style: IDLE, text: `idle ${formatWork(end - work)}` },
+    { lane, from: work, to: end, style: IDLE, text: `${rest} ${formatWork(end - work)}` },
   ].filter(({ from, to }) => to > from);
 }
 

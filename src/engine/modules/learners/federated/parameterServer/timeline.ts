@@ -23,8 +23,8 @@ const LOSS_RATIO = 1.15;
 const COMPUTING: SceneStyle = { label: 'Computing an update', colour: 'blue' };
 const STRAGGLING: SceneStyle = { label: 'Straggler: computing slowly', colour: 'wrong' };
 const WAITING: SceneStyle = { label: 'Idle, waiting for the server', colour: 'grey', pale: true };
-const IMPROVING: SceneStyle = { label: 'Loss falls', colour: 'green' };
-const WORSENING: SceneStyle = { label: 'Loss rises', colour: 'ochre' };
+const IMPROVING: SceneStyle = { label: 'Loss falls fast', colour: 'green' };
+const WORSENING: SceneStyle = { label: 'Loss rises fast', colour: 'ochre' };
 
 const normalSeconds = ({ stepSeconds, localSteps }: ServerValues): number => stepSeconds * localSteps;
 
