@@ -59,7 +59,7 @@ export const doctorExamples: Example[] = defineExamples([
     title: 'Healthcare: second opinions',
     question: 'How many doctors should see each patient?',
     description:
-      'Help must be correct and in time. A first opinion takes about 26 min. Extra ones are assumed independent.',
+      'Help must be correct and in time. A first opinion takes about 26 min. Opinions are assumed independent.',
     summary: 'With 8 clinicians one opinion wins, because five fill the waiting room. With 16, five win.',
     answer: {
       word: wordOpinions,

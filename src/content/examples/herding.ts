@@ -91,7 +91,10 @@ export const herdingExamples = defineExamples([
     label: 'Forecasts in sequence',
     // An independent forecast is the analyst's clue, so the slider does not apply to it.
     pinned: { 'Independent forecasts': { environment: { ...analysts, order: 'at-once', disclosure: 1 } } },
-    runNotes: { 'Independent forecasts': 'The majority decides' },
+    runNotes: {
+      'Forecasts in sequence': 'The last forecast decides',
+      'Independent forecasts': 'The majority decides',
+    },
     summaryView: { panel: 'Recent decisions' },
     view: {
       main: 'environment',

@@ -75,7 +75,6 @@ export const selfHealingExamples: Example[] = defineExamples([
       [LINKS]: [1, 2, 3, 4, 5],
     },
     curveRanges: { [CONNECTED]: [0, 100] },
-    runNotes: { 'Self-healing': 'New links are green' },
     stillAt: 9,
     slidersReplayFrom: 5,
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',

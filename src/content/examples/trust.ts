@@ -126,8 +126,8 @@ export const trustExamples = defineExamples([
       colour: 'standing',
       controls: [CHECKED, DISHONEST, 'population.skill'],
       pace: 6,
-      // The quarantines are about to begin, and enough tasks for a score are nearly done.
-      start: 30,
+      // Enough tasks are done for a score. The liars are held, and will soon be released and caught again.
+      start: 76,
       duration: 300,
       window: 0,
     },

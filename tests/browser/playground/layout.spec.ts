@@ -88,7 +88,7 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await playground.openExample('changing-picture');
   const curve = playground.chart('Match with the picture');
   await expect(curve).toBeInViewport(whole);
-  await expect(playground.view.getByText('Average match').first()).toBeVisible();
+  await expect(playground.view.getByText('Match with the picture').first()).toBeVisible();
   await expect(page.getByText('Browse examples')).toBeInViewport(whole);
   await expect(page.getByRole('tab', { name: 'Code' })).toBeInViewport(whole);
   for (const name of ['Time between changes', 'Agents'])
