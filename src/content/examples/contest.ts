@@ -43,7 +43,9 @@ export function wordVerdict(finding: Finding, contest: Contest): Wording {
     .filter((design) => !designs.some((other) => other.beats(design)))
     .map((design) => named(design, sideOf(finding, contest, design).name));
   if (!second || others.length > 0) return say`No design is clearly best.`;
-  return startSentence(say`${first} and ${second} ${isTie ? 'do equally well' : 'are too close to call'}.`);
+  return startSentence(
+    say`${first} and ${second} ${isTie ? 'do about equally well' : 'are too close to call'}.`,
+  );
 }
 
 /** A further sentence, with its leading space, on where another design wins, or else where the lead ends. */

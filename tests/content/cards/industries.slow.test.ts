@@ -119,7 +119,7 @@ it.each<[string, ByPath, RegExp]>([
   ['doctors', { agents: 16 }, /^Five opinions win, because/],
   ['doctors', { agents: 16, [MINUTES]: 15 }, /^One opinion wins, because/],
   ['herding', {}, /^The independent vote wins, because/],
-  ['herding', { [DISCLOSURE]: 1 }, /^The sequence and the independent vote do equally well\./],
+  ['herding', { [DISCLOSURE]: 1 }, /^The sequence and the independent vote do about equally well\./],
   ['manufacturing', {}, /^The plan wins, because/],
   ['manufacturing', { [BREAKDOWNS]: HOUR / 2 }, /^The local rule wins, because/],
   ['recommenders', {}, /^Sharing wins, because/],

@@ -6,7 +6,7 @@ import { findExample, tweak } from '../../app/playground/tweaks.ts';
 
 it.each<[string, string, Value, RegExp]>([
   ['changing-picture', 'environment.changeSeconds', 5, /the picture changes before the guesses have spread/],
-  ['changing-picture', 'agents', 1, /^Sharing and guessing alone do equally well/],
+  ['changing-picture', 'agents', 1, /^Sharing and guessing alone do about equally well/],
   ['hot-service', 'architecture.machineMemory', 32, /^The monolith wins, because all its workers fit/],
   ['hot-service', 'agents', 3, /^Neither design copes/],
   ['larger-tasks', 'environment.chainSteps', 10, /^The growing chain allows larger tasks/],

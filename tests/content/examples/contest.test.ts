@@ -28,9 +28,9 @@ const won = (at: number, winner?: DesignResult) => ({ at, winner, isTie: false }
 it.each<[Partial<Finding>, string]>([
   [{ winner: gossip }, 'Gossip wins, because every listener tells.'],
   [{ winner: relays }, 'The relays win.'],
-  [{ isTie: true }, 'Gossip and the relays do equally well.'],
+  [{ isTie: true }, 'Gossip and the relays do about equally well.'],
   [{}, 'Gossip and the relays are too close to call.'],
-  [{ designs: [gossip, relays, slow], isTie: true }, 'Gossip and the relays do equally well.'],
+  [{ designs: [gossip, relays, slow], isTie: true }, 'Gossip and the relays do about equally well.'],
   [
     { winner: relays, change: won(64, gossip), turn: won(5, gossip) },
     'The relays win. With 64 agents, gossip wins.',
