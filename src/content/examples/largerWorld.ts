@@ -74,6 +74,7 @@ export const largerWorldExamples: Example[] = defineExamples([
     labels: {
       agents: 'Agents that share trips',
       [REPLAYS]: 'Replays per step',
+      'steps-to-route': 'Steps to learn the route',
       [STEPS]: 'Learning effort',
       [TRIPS]: 'Trips per agent',
       'environment.routed': 'Cells with a known way',

@@ -86,7 +86,12 @@ export const sharedQLearningExamples = defineExamples([
     suggestion: 'lower Reward per step to −1.',
     action: { set: { [STEP_REWARD]: -1 }, from: 64 },
     mainFigure: STEPS,
-    labels: { [STEP_REWARD]: 'Reward per step', [STEPS]: 'Learning effort', [TRIPS]: 'Trips per agent' },
+    labels: {
+      'steps-to-route': 'Steps to learn the route',
+      [STEP_REWARD]: 'Reward per step',
+      [STEPS]: 'Learning effort',
+      [TRIPS]: 'Trips per agent',
+    },
     sliderStops: {
       agents: [1, 2, 4, 8, 16],
       [STEP_REWARD]: [-1, -0.5, -0.2, -0.05, 0],

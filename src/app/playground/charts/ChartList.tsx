@@ -76,7 +76,11 @@ export function ChartList({ from = 0, limit = Infinity, size }: ChartListProps):
           <Lazy
             key="metric"
             load={loadRunChart}
-            props={{ metric: { ...metric, label: display?.labels?.[chart] ?? metric.label }, actions: menu }}
+            props={{
+              metric: { ...metric, label: display?.labels?.[chart] ?? metric.label },
+              actions: menu,
+              isAlone: limit === 1,
+            }}
           />
         ) : (
           <Lazy load={loadAgentChart} props={{ channel, actions: menu }} />

@@ -44,12 +44,19 @@ function useChartGroup(metric: MetricInfo): string[] {
   return [metric.id, ...others];
 }
 
+interface RunChartProps {
+  metric: MetricInfo;
+  actions?: ReactNode;
+  /** No other live chart is on screen. */
+  isAlone?: boolean;
+}
+
 /** Says that lower is better, if a chart beside this one is better upwards. */
-function useDirectionNote({ better }: MetricInfo): string | false {
+function useDirectionNote({ better }: MetricInfo, isAlone: boolean): string | false {
   const { metrics } = useSession().data.recording;
   const charts = useCharts();
   const isMixed = better === 'less' && charts.some((chart) => chartMetric(metrics, chart)?.better === 'more');
-  return isMixed && 'lower is better';
+  return isMixed && !isAlone && 'lower is better';
 }
 
 /** A line per compared run. A grey one shows the run before the latest change, or the live seed beside a mean. */
@@ -135,7 +142,7 @@ const counterAxis = (
 });
 
 /** One metric up to the playhead: the current run, the pinned runs, and the run before the latest change. */
-export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: ReactNode }): ReactNode {
+export function RunChart({ metric, actions, isAlone = false }: RunChartProps): ReactNode {
   const { clock, background } = useController();
   const { data } = useSession();
   const document = usePlayground('document');
@@ -175,7 +182,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const hasLegendRoom = view.main === 'charts';
   const notes = [
     describeSpan(own.known, { horizon, counts: counter && countedNoun(counter) }) || metric.period,
-    useDirectionNote(metric),
+    useDirectionNote(metric, isAlone),
     !hasLegendRoom && series.some(({ low }) => low) && 'with 95% interval',
     isCutOff && 'early values off scale',
     wantsLog && !y.log && 'linear scale, as values are negative',
