@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { viewNames } from '../../content/documents/document.ts';
 import type { Step, StepAction } from '../../content/lessons/lesson.ts';
@@ -35,7 +35,8 @@ export interface ActionState {
 interface Visit {
   key: string | number;
   wasPerformed: boolean;
-  isPerforming: boolean;
+  /** Next or a guess has asked for the whole action. */
+  wasRequested: boolean;
   /** The run has reached the effect, or has failed to. */
   isSettled: boolean;
   overview: OverviewSettings;
@@ -50,7 +51,7 @@ export function useStepAction(
   const { action, playground, controls } = step ?? {};
   const agents = step?.overview?.agents ?? DEFAULT_AGENTS;
   const opening: OverviewSettings = { agents, showsRemedies: false, isPaused: prefersReducedMotion() };
-  const fresh: Visit = { key, wasPerformed: false, isPerforming: false, isSettled: false, overview: opening };
+  const fresh: Visit = { key, wasPerformed: false, wasRequested: false, isSettled: false, overview: opening };
   const [stored, setVisit] = useState(fresh);
   const visit = stored.key === key ? stored : fresh;
   if (stored.key !== key) setVisit(fresh);
@@ -58,6 +59,10 @@ export function useStepAction(
     setVisit((latest) => (latest.key === key ? { ...latest, ...patch } : latest));
   const { overview } = visit;
   const performing = useRef(Promise.resolve());
+  // A slider stops gliding when a later value replaces its own, or the step is left.
+  const gliding = useRef<AbortController>(undefined);
+  // oxlint-disable-next-line react/exhaustive-deps -- it aborts whichever glide is the latest
+  useEffect(() => () => gliding.current?.abort(), [key]);
 
   const since = useStore(controller.store, (state) =>
     action && playground ? findActionTime(state, playground, action) : undefined,
@@ -86,7 +91,9 @@ export function useStepAction(
     const offered = viewNames.filter((view) => step?.views?.includes(view) ?? true);
     if (document.view.main === 'scaling')
       controller.setView({ main: firstRunView(catalog, document, offered) });
-    await slideAndPerform(controller, playground, wanted);
+    gliding.current?.abort();
+    gliding.current = new AbortController();
+    await slideAndPerform(controller, playground, wanted, gliding.current.signal);
   }
   function reportFailure(error: unknown): void {
     const { opened, draft } = controller.state;
@@ -95,10 +102,8 @@ export function useStepAction(
   }
   function perform(otherValues?: StepAction['set']): void {
     if (!action) return;
-    if (!otherValues) update({ wasPerformed: true, isPerforming: true });
-    performing.current = change({ ...action, set: otherValues ?? action.set })
-      .catch(reportFailure)
-      .finally(() => update({ isPerforming: false }));
+    if (!otherValues) update({ wasPerformed: true, wasRequested: true });
+    performing.current = change({ ...action, set: otherValues ?? action.set }).catch(reportFailure);
   }
   async function skipToEffect(): Promise<void> {
     await performing.current;
@@ -109,7 +114,7 @@ export function useStepAction(
     update({ isSettled: true });
   }
   const isOver = !action || (action.outcome ? visit.isSettled : visit.wasPerformed);
-  const remaining = isApplied || visit.isPerforming ? 'effect' : 'action';
+  const remaining = isApplied || visit.wasRequested ? 'effect' : 'action';
   return {
     isDue: action !== undefined && !visit.wasPerformed,
     isApplied,

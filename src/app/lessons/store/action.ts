@@ -90,25 +90,32 @@ export function hasOtherChanges(
   return controls.some((path) => !(path in set) && isMoved(path));
 }
 
-/** Drags an action's slider over its stops, so that the curve grows, and then performs the action. */
+/** Drags an action's slider over its stops, so that the curve grows, and then performs it unless `signal` aborts. */
 export async function slideAndPerform(
   controller: PlaygroundController,
   document: PlaygroundDocument,
   action: StepAction,
+  signal: AbortSignal,
 ): Promise<void> {
   const slider = sliderOf(action);
   if (!slider) return performAction(controller, document, action);
   const { path, target } = slider;
   await new Promise<void>((resolve) => controller.afterEdits(resolve));
+  if (signal.aborted) return;
   const { catalog, dragged } = controller.state;
   const own = dragged?.value ?? findParameter(catalog, currentSettings(controller.state), path)?.value;
   const stops = listStops(document, slider, Number(own)) ?? [target];
+  let reached: number | undefined;
   try {
-    await glide(stops[0] === target ? stops.toReversed() : stops, (stop) => controller.drag(path, stop));
-    await performAction(controller, document, action);
+    await glide(stops[0] === target ? stops.toReversed() : stops, (stop) => {
+      if (signal.aborted) return;
+      reached = stop;
+      controller.drag(path, stop);
+    });
+    if (!signal.aborted) await performAction(controller, document, action);
   } finally {
     // The value stays dragged until its run is open, so that the thumb and the curve's dot do not jump back.
-    if (controller.state.dragged?.value === target) controller.store.setState({ dragged: null });
+    if (controller.state.dragged?.value === reached) controller.store.setState({ dragged: null });
   }
 }
 
