@@ -57,7 +57,9 @@ function Details({
         checked={lesson.tour === true}
         onChange={setTour}
       />
-      {lesson.tour && <EndingFields links={lesson.links} onChange={(links) => onChange({ links })} />}
+      {(lesson.tour || lesson.links !== undefined) && (
+        <EndingFields links={lesson.links} onChange={(links) => onChange({ links })} />
+      )}
     </div>
   );
 }

@@ -26,6 +26,8 @@ interface StepEditorProps {
 
 /** The form for one step of a draft: its text, views and controls, and any action, prediction, challenge or exercise. */
 export function StepEditor({ step, isTour, onChange }: StepEditorProps): ReactNode {
+  // They are still checked after a tour has become a lesson, so they must stay within reach.
+  const hasTourFields = (step.real ?? step.action?.guesses) !== undefined;
   const { playground, prediction, challenge, exercise, action, overview } = step;
   const hasRoomForTask = !action && !challenge && !exercise;
   const hasProgram = playground !== undefined && programsOf(playground.scenario).length === 1;
@@ -107,7 +109,7 @@ export function StepEditor({ step, isTour, onChange }: StepEditorProps): ReactNo
           </button>
         )}
       </div>
-      {isTour && <TourStepFields step={step} onChange={update} />}
+      {(isTour || hasTourFields) && <TourStepFields step={step} onChange={update} />}
       <TextField label="Teacher’s notes" value={step.notes} onChange={(notes) => update({ notes })} />
     </div>
   );
