@@ -39,6 +39,7 @@ function readActivity(
 
 /** Call it after every event. */
 export function recordTimeline(state: State, host: Host): void {
+  if (state.timeline.length === 0) return;
   const reachesAll = countReachable(host, COORDINATOR, host.n) >= host.n;
   for (const [agent, lane] of state.timeline.entries())
     extendLane(lane, host, readActivity(state, host, agent, reachesAll), state.participants[agent].applied);
