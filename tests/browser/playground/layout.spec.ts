@@ -93,7 +93,8 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await expect(page.getByRole('tab', { name: 'Code' })).toBeInViewport(whole);
   for (const name of ['Time between changes', 'Agents'])
     await expect(page.getByRole('slider', { name })).toBeInViewport(whole);
-  expect(await page.evaluate(countControls)).toBeLessThanOrEqual(22);
+  // One of them is the scaling curve’s “Why?”, under the learning curve.
+  expect(await page.evaluate(countControls)).toBeLessThanOrEqual(23);
   expect(await findings(page)).toEqual([]);
   await playground.showAlone();
   await expect(curve).toBeInViewport(whole);
@@ -193,8 +194,7 @@ test('an agent’s card is beside the picture, names its last rule, and shrinks 
 }) => {
   await playground.openExample('raft');
   await playground.seek(0.2);
-  const chart = page.getByRole('region', { name: 'Details' }).getByRole('figure').last();
-  await expect(chart).toHaveAccessibleName(/ against /);
+  const chart = page.getByRole('region', { name: 'Details' }).getByRole('figure', { name: / against / });
   const before = await chart.boundingBox();
   await playground.view.getByRole('img').press('ArrowRight');
   await expect(playground.inspector).toContainText(/Last rule: .*AppendEntries/);

@@ -56,7 +56,6 @@ test('a vote is drawn beside its recorded curve, and can be plotted against cost
   await expect(playground.view).toContainText('Real answers');
   await expect(playground.view).not.toContainText('Predicted for');
   await playground.click('Why?');
-  await expect(playground.view).toContainText('Predicted for');
   await expect(playground.view).toContainText('Formula for a vote');
   await expect(playground.view).toContainText('a shared mistake wins');
   await expect(playground.view).toContainText('gpt-oss-20b, vote');

@@ -85,7 +85,7 @@ test('a phone shows the curve while a slider is dragged', async ({ playground, p
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.openExample('doctors');
   await expect(curveOf(page)).toBeVisible();
-  await holdAt(sliderOf(page, 'Patients per hour'), 0.25);
+  await holdAt(sliderOf(page, 'Time per extra opinion'), 0.75);
   await expect(curveOf(page)).toBeInViewport(whole);
   await page.mouse.up();
   await expect(curveOf(page)).not.toBeInViewport(whole);

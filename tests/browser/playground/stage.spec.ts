@@ -21,6 +21,8 @@ test('the stage replays a failed task, steps, and keeps its example across desig
   await expect(picture).toHaveAccessibleName(
     new RegExp(`Single agent: .* at task ${task}: .* The task failed`),
   );
+  // Otherwise the rows move under the resting pointer, whose hover replaces the keyboard’s cursor.
+  await page.mouse.move(0, 0);
   await picture.press('Escape');
   await expect(stage).toContainText(`Task ${task}, an example of how “Single agent” fails`);
   await picture.press('ArrowRight');

@@ -59,7 +59,7 @@ test('Try shows one obstacle at a time, and ends at the tour', async ({ playgrou
     'switch on Reconnect',
   ])
     await playground.click(`Try: ${change}`);
-  await expect(page.getByRole('switch', { checked: true })).toHaveCount(2);
+  await expect(page.locator('.switches').getByRole('switch', { checked: true })).toHaveCount(2);
   await playground.click('Next: take the tour');
   await expect(playground.title).toHaveText('One agent is not enough');
 });
@@ -96,7 +96,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
   test('the agents, their curve and all switches fit, and a tap draws', async ({ playground, page, lab }) => {
     await playground.open();
-    await expect(page.getByRole('switch')).toHaveCount(8);
+    await expect(page.locator('.switches').getByRole('switch')).toHaveCount(8);
     for (const one of await page.getByRole('switch').all()) await expect(one).toBeInViewport();
     await expect(playground.chart('Match with the picture')).toBeInViewport({ ratio: 0.99 });
     expect((await playground.view.boundingBox())?.height).toBeGreaterThanOrEqual(280);
