@@ -17,6 +17,8 @@ export interface Contest {
   onAxis(at: number): string;
   /** Opens a sentence about another value of the answer's `assumption`: "If an opinion takes 15 minutes". */
   onAssumption?(value: number): string;
+  /** If both the axis and the assumption can reverse the lead, names the assumption. */
+  prefersAssumption?: boolean;
 }
 
 const startSentence = ([first, ...rest]: Wording): Wording => [
@@ -52,7 +54,8 @@ export function wordVerdict(finding: Finding, contest: Contest): Wording {
 export function wordChange(finding: Finding, contest: Contest): Wording | undefined {
   const { change, turn } = finding;
   const places: [Standing, string][] = [];
-  if (change) places.push([change, contest.onAxis(change.at)]);
+  if (change && !(contest.prefersAssumption && turn?.winner))
+    places.push([change, contest.onAxis(change.at)]);
   if (turn && contest.onAssumption) places.push([turn, contest.onAssumption(turn.at)]);
   const [standing, opening] = places.find(([{ winner }]) => winner) ?? places.at(-1) ?? [];
   if (!standing) return undefined;

@@ -18,7 +18,7 @@ const CONVERGED = 0.01;
 /** A smaller error would need an exponent. */
 const NEGLIGIBLE_ERROR = 1e-4;
 
-const describeReach = (run: Reading): string =>
+export const describeReach = (run: Reading): string =>
   run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `${run.text(COVERAGE)} in ${run.time}`;
 
 export const gossipExamples: Example[] = defineExamples([

@@ -18,7 +18,7 @@ const rateOf = ({ setting }: DesignResult): number =>
   Number(setting(BANDWIDTH)) / Number(setting('environment.bytes'));
 
 function wordSpread(finding: Finding): Wording {
-  const { designs, hasOtherSettings, turn, change } = finding;
+  const { designs, hasOtherSettings } = finding;
   const [gossip, broadcast] = designs;
   const rate = rateOf(broadcast);
   const isQueueing = rate > 0 && broadcast.now.metric(BUSIEST) / rate > broadcast.now.mean / 2;
@@ -33,9 +33,9 @@ function wordSpread(finding: Finding): Wording {
     ],
     onAxis: (at) => `With ${formatNumber(at)} agents`,
     onAssumption: (bandwidth) => `At ${formatQuantity(bandwidth, 'B/s')}`,
+    prefersAssumption: true,
   };
-  // The sending limit is the less obvious way to reverse the result, so it is named first.
-  return wordContest({ ...finding, change: turn?.winner ? undefined : change }, contest);
+  return wordContest(finding, contest);
 }
 
 function explainSpread({ designs: [gossip, broadcast] }: Finding): Evidence {

@@ -31,7 +31,9 @@ function wordHandoffs(finding: Finding): Wording {
     ],
     onAxis: (size) => `With ${count(size, 'agent')}`,
     onAssumption: (share) =>
-      share === 0 ? 'If handoffs lose nothing' : `If ${Math.round(100 * share)}% of handoffs fail`,
+      share === 0 && !hasOtherSettings
+        ? 'If handoffs lose nothing'
+        : `If ${Math.round(100 * share)}% of handoffs fail`,
   };
   const endsLead = turn?.at === 0 && !turn.winner && !change?.winner;
   const isShort = !hasOtherSettings && Number(designs[0].setting(STEPS)) < LONG_TASK;

@@ -1,12 +1,11 @@
 import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
-import type { Reading } from './answer.ts';
 import { type Contest, wordChange, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { describeReach } from './gossip.ts';
 
 const REWIRED = 'topology.rewired';
 const DOUBLING = 'environment.doubling';
-const TIME_TO_ALL = 'environment.allKnow';
 const ELAPSED = 'environment.elapsed';
 const COVERAGE = 'environment.spread';
 
@@ -37,9 +36,6 @@ function explainShortcuts({ designs: [rewired, ring] }: Finding): Evidence | und
     metric: DOUBLING,
   };
 }
-
-const describeReach = (run: Reading): string =>
-  run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `${run.text(COVERAGE)} in ${run.time}`;
 
 export const smallWorldExamples = defineExamples([
   {

@@ -14,7 +14,7 @@ const specialists = { id: 'specialists', kinds: 4, own: 0.95, foreign: 0.5 };
 const generalists = { ...specialists, generalists: 1, own: 0.75, foreign: 0.75 };
 
 function wordTeams(finding: Finding): Wording {
-  const { designs, at, hasOtherSettings, turn } = finding;
+  const { designs, at, hasOtherSettings } = finding;
   const [narrow, broad] = designs;
   const lead = narrow.now.metric(PARTS_RIGHT) - broad.now.metric(PARTS_RIGHT);
   const isBetterInSpecialty = Number(narrow.setting(OWN_SKILL)) > generalists.own;
@@ -24,23 +24,19 @@ function wordTeams(finding: Finding): Wording {
     at - 1 < specialists.kinds
       ? 'so few specialists cannot cover four skills'
       : 'too many parts reach the wrong specialist';
-  // Where routing can reverse the lead, that matters more than the size of the team.
-  const change = turn?.winner ? undefined : finding.change;
-  return wordContest(
-    { ...finding, change },
-    {
-      sides: [
-        {
-          name: 'specialists',
-          isPlural: true,
-          cause: hasCause && lead > 0 && 'most parts reach the right expert',
-        },
-        { name: 'generalists', isPlural: true, cause: hasCause && lead < 0 && mismatch },
-      ],
-      onAxis: (agents) => `With ${agents} agents`,
-      onAssumption: (share) => `With ${share === 0 ? 'no' : formatShare(share)} routing errors`,
-    },
-  );
+  return wordContest(finding, {
+    prefersAssumption: true,
+    sides: [
+      {
+        name: 'specialists',
+        isPlural: true,
+        cause: hasCause && lead > 0 && 'most parts reach the right expert',
+      },
+      { name: 'generalists', isPlural: true, cause: hasCause && lead < 0 && mismatch },
+    ],
+    onAxis: (agents) => `With ${agents} agents`,
+    onAssumption: (share) => `With ${share === 0 ? 'no' : formatShare(share)} routing errors`,
+  });
 }
 
 function explainParts({ designs: [narrow, broad] }: Finding): Evidence {

@@ -21,15 +21,17 @@ function isQuadratic({ points }: DesignResult): boolean {
 }
 
 function wordMessages(finding: Finding): Wording {
-  const { designs, winner, hasOtherSettings, turn, change } = finding;
-  const [, all] = designs;
+  const { designs, winner, current, hasOtherSettings } = finding;
+  const [hub, all] = designs;
   const contest: Contest = {
     sides: [{ name: 'the hub' }, { name: 'all-to-all' }, { name: 'gossip' }],
     onAxis: (at) => `With ${formatNumber(at)} agents`,
-    onAssumption: (seconds) => `With a wait of ${formatQuantity(seconds, 's')}`,
+    // In a link of release 0.7, the slider belongs to the all-to-all run.
+    onAssumption: current === hub ? (seconds) => `With a wait of ${formatQuantity(seconds, 's')}` : undefined,
+    prefersAssumption: true,
   };
   const growth = isQuadratic(all) && say`${named(all)} talk grows with the square of the group. `;
-  const elsewhere = wordChange({ ...finding, change: turn?.winner ? undefined : change }, contest);
+  const elsewhere = wordChange(finding, contest);
   if (!winner) return say`${growth}${wordVerdict(finding, contest)}${elsewhere}`;
   const name = named(winner, ['The hub', 'All-to-all', 'Gossip'][designs.indexOf(winner)]);
   // All-to-all needs one hop, and the others need more.

@@ -25,15 +25,14 @@ const parameterServer = {
 };
 
 function wordTraining(finding: Finding): Wording {
-  const { designs, winner, at, hasOtherSettings, turn } = finding;
+  const { designs, winner, at, hasOtherSettings } = finding;
   const [waiting, free] = designs;
   const isStale = !hasOtherSettings && free.now.metric(STALENESS) > 1;
   const isHeldUp = waiting.now.metric(WAITING) > LONG_WAIT;
   // A round's updates have a total weight of 1. As many asynchronous ones have at least this.
   const weight = at / free.now.metric(STALENESS);
-  // Where the learning rate can reverse the lead, that matters more than the number of workers.
-  const change = turn?.winner ? undefined : finding.change;
   const contest: Contest = {
+    prefersAssumption: true,
     sides: [
       { name: 'synchronous training', cause: isStale && 'none of its updates is stale' },
       { name: 'asynchronous training' },
@@ -41,9 +40,8 @@ function wordTraining(finding: Finding): Wording {
     onAxis: (workers) => `With ${workers} workers`,
     onAssumption: (rate) => `At a learning rate of ${rate}`,
   };
-  if (winner !== free || hasOtherSettings || !(weight > 1))
-    return wordContest({ ...finding, change }, contest);
-  const elsewhere = wordChange({ ...finding, change }, { ...contest, onAssumption: (rate) => `At ${rate}` });
+  if (winner !== free || hasOtherSettings || !(weight > 1)) return wordContest(finding, contest);
+  const elsewhere = wordChange(finding, { ...contest, onAssumption: (rate) => `At ${rate}` });
   return say`${named(free, 'Asynchronous training')} wins at this learning rate: ${isHeldUp && 'it never waits, and '}its steps add up to more.${elsewhere}`;
 }
 

@@ -36,7 +36,7 @@ const SAVE_INTERVAL_MS = 10_000;
 export const lessonCurves = { id: 'lessons' } as const;
 
 /** What has a file of points. */
-export type CurveOwner = Example | typeof lessonCurves;
+type CurveOwner = Example | typeof lessonCurves;
 
 export const fileOf = (owner: CurveOwner): string =>
   'document' in owner ? `${CURVES_FOLDER}/${owner.id}.json` : 'src/content/lessons/curves.json';
@@ -45,7 +45,7 @@ export const readCurves = (owner: CurveOwner): ShippedCurves =>
   existsSync(fileOf(owner)) ? JSON.parse(readFileSync(fileOf(owner), 'utf8')) : { points: [], targets: {} };
 
 /** The document of each step with a curve, before and after its action. */
-export function listLessonDocuments(): PlaygroundDocument[] {
+function listLessonDocuments(): PlaygroundDocument[] {
   const steps = builtInLessons.flatMap(({ lesson }) => lesson.steps);
   return steps.flatMap(({ curve, playground, action = {} }) =>
     curve && playground

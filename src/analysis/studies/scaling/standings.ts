@@ -101,7 +101,7 @@ export const behaveAlike = (a: ScalingCurve, b: ScalingCurve): boolean =>
   columnsOf([a, b]).length === a.points.length && !differAnywhere(a, b);
 
 /** The axis values at which `a` is better than `b` beyond the noise. */
-export const findLeads = (a: ScalingCurve, b: ScalingCurve, better: Better): number[] =>
+const findLeads = (a: ScalingCurve, b: ScalingCurve, better: Better): number[] =>
   columnsOf([a, b])
     .filter(
       ({ entries }) => relateEntries(entries[0], entries[1]) === (better === 'more' ? 'ahead' : 'behind'),
