@@ -160,9 +160,9 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   await playground.click('Undo');
   await expect(playground.title).toHaveText('How do agents agree on a leader?');
   await playground.click('Redo');
+  await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Agents');
   await expect(playground.field('Agents')).toHaveValue('4');
   await expect(playground.field('Byzantine agents')).toHaveValue('1');
-  await playground.click('All parameters');
   await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Byzantine');
   await playground.choose('Behaviour', 'Silent');
   await playground.seek(1);
@@ -292,7 +292,7 @@ test('11. each of the four industries has its own view and results', { tag: '@al
   const charts = {
     healthcare: 'Wait of less urgent cases',
     finance: 'Fraud losses',
-    manufacturing: 'Work done',
+    manufacturing: 'Delay beyond the ideal',
     entertainment: 'Harmful views',
   };
   for (const [example, chart] of Object.entries(charts)) {
