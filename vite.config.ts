@@ -9,6 +9,7 @@ import { buildConstants } from './src/node/tools/build.mjs';
 import { chunkGroups } from './src/node/tools/chunks.ts';
 import { policy } from './src/node/server/headers.mjs';
 import { collectLicences, writeLicences } from './src/node/tools/licences.mjs';
+import { lateWording } from './src/node/tools/lateWording.ts';
 import { publicFiles, standaloneManifest } from './src/node/tools/standalone.mjs';
 
 /** Adds the Content Security Policy to the built HTML, for hosts that set no headers. The dev server needs inline scripts. */
@@ -107,6 +108,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    lateWording,
     policyInPage,
     bootFirst,
     examplePreviews,

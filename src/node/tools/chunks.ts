@@ -1,11 +1,12 @@
 /** Which modules the page's build keeps together, where they compress or cache better than in automatic chunks. */
 import type { Rolldown } from 'vite';
+import { WHOLE_COPY } from './lateWording.ts';
 
 /** Matches a module whose path contains one of these parts. */
 const anyOf =
   (...parts: (string | string[])[]) =>
   (id: string): boolean =>
-    parts.flat().some((part) => id.replaceAll('\\', '/').includes(part));
+    !id.endsWith(WHOLE_COPY) && parts.flat().some((part) => id.replaceAll('\\', '/').includes(part));
 
 /** TypeScript files in a folder of `src`. */
 const sources = (folder: string, ...names: string[]): string[] =>

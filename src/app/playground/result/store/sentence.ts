@@ -9,6 +9,7 @@ import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/
 import type { Answer, Reading, ResultStatement } from '../../../../content/examples/answer.ts';
 import { relationOf } from '../../../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../../../content/examples/results.ts';
+import { answerOf } from '../../../../content/examples/wording.ts';
 import { formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { countedNoun } from '../../charts/store/chartMetric.ts';
 import { changeTimes } from '../../charts/store/curves.ts';
@@ -62,7 +63,7 @@ export function orderRuns(catalog: Catalog, document: PlaygroundDocument): numbe
 
 /** The example's answer for the document's order of runs, as long as they are still those that it names. */
 export function findAnswer(catalog: Catalog, document: PlaygroundDocument): Answer | undefined {
-  const answer = exampleOf(document)?.answer;
+  const answer = answerOf(exampleOf(document)?.id);
   if (!answer || !document.pinned.every(({ linked }) => linked)) return undefined;
   if (answer.isUnordered) return document.pinned.length > 0 ? answer : undefined;
   const order = orderRuns(catalog, document);
