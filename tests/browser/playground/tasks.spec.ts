@@ -154,15 +154,16 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   playground,
   page,
 }) => {
-  await playground.openExample('raft');
+  await playground.open('playground?module=protocol.raft');
+  await expect(playground.title).toContainText('Raft');
   await playground.choose('Protocol', 'PBFT');
   await expect(playground.title).toContainText('PBFT');
   await playground.click('Undo');
-  await expect(playground.title).toHaveText('How do agents agree on a leader?');
+  await expect(playground.title).toContainText('Raft');
   await playground.click('Redo');
-  await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Agents');
   await expect(playground.field('Agents')).toHaveValue('4');
   await expect(playground.field('Byzantine agents')).toHaveValue('1');
+  await playground.click('All parameters');
   await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Byzantine');
   await playground.choose('Behaviour', 'Silent');
   await playground.seek(1);
