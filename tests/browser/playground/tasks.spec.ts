@@ -155,7 +155,7 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   page,
 }) => {
   await playground.open('playground?module=protocol.raft');
-  await expect(playground.title).toContainText('Raft');
+  await expect(playground.picker('Protocol')).toBeVisible();
   await playground.choose('Protocol', 'PBFT');
   await expect(playground.title).toContainText('PBFT');
   await playground.click('Undo');
