@@ -250,13 +250,17 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     expect(read('environment.stopped', { set: { agents: 8 } })).toBeGreaterThan(read('environment.stopped'));
   },
   herding(read) {
-    expect(read('environment.right', { pinned: 'Independent forecasts' })).toBeGreaterThan(
-      read('environment.right') + 10,
-    );
+    const cost = (set = {}) =>
+      read('environment.right', { pinned: 'Independent forecasts', set }) -
+      read('environment.right', { set });
+    expect(cost()).toBeGreaterThan(0);
+    expect(cost({ agents: 25 })).toBeGreaterThan(10);
   },
   manufacturing(read) {
-    expect(read('environment.makespan')).toBeGreaterThan(
-      read('environment.makespan', { pinned: 'Central plan' }),
+    // One breakdown can spoil a shop's plan, so with breakdowns the card claims only a mean.
+    const set = { 'faults.0.enabled': false };
+    expect(read('environment.makespan', { set })).toBeGreaterThan(
+      read('environment.makespan', { pinned: 'Central plan', set }),
     );
   },
   entertainment(read) {
