@@ -149,7 +149,8 @@ it('follows a drag without waiting, and keeps that headline through the release'
   await settled();
   const { session } = controller.state;
   const original = findExample('doctors').document;
-  const expected = await headlineOf(tweak(original, 'environment.perHour', 6));
+  // The second drag releases the first.
+  const expected = await headlineOf(tweak(tweak(original, 'agents', 6), 'environment.perHour', 6));
   controller.drag('environment.perHour', 6);
   expect(shown.at(-1)).toEqual({ headline: expected, isStale: false });
   expect(controller.state.session).toBe(session);
