@@ -89,8 +89,7 @@ export const herdingExamples = defineExamples([
       environment: analysts,
     },
     label: 'Forecasts in sequence',
-    // An independent forecast is the analyst's clue, so the slider does not apply to it.
-    pinned: { 'Independent forecasts': { environment: { ...analysts, order: 'at-once', disclosure: 1 } } },
+    pinned: { 'Independent forecasts': { environment: { ...analysts, order: 'at-once' } } },
     runNotes: {
       'Forecasts in sequence': 'The last forecast decides',
       'Independent forecasts': 'The majority decides',
