@@ -115,7 +115,7 @@ export const sharedQLearningExamples = defineExamples([
     view: {
       main: 'environment',
       panel: 'Learned route',
-      charts: [KNOWING],
+      charts: [KNOWING, TRIPS],
       scaling: { axes: 'log-x', seeds: 12 },
       controls: ['agents', STEP_REWARD, INTERVAL],
       pace: 1.5,

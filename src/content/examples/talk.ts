@@ -123,7 +123,7 @@ export const talkExamples = defineExamples([
     view: {
       main: 'environment',
       panel: 'Who told whom',
-      charts: [SENT],
+      charts: [SENT, 'environment.complete'],
       scaling: { measure: 'messages', cost: BYTES, axes: 'linear', seeds: 12 },
       controls: ['agents', BUNDLING, SOURCES],
       pace: 0.4,

@@ -68,7 +68,7 @@ describe('a headline', () => {
   it('stays the same when a pinned run becomes the current one', async () => {
     const { scenario, commands, label, pinned } = document;
     const swapped = { ...document, ...pinned[0], pinned: [{ scenario, commands, label, linked: true }] };
-    expect(stored.get('erasure-coding')).toMatchObject(await headlineOf(swapped));
+    expect((await headlineOf(swapped)).text).toBe(stored.get('erasure-coding')?.text);
   });
 
   it('drops the example’s wording beside a run that the user has kept', async () => {

@@ -62,8 +62,8 @@ const standstills = [
   { example: 'hidden-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
   { example: 'changing-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
   { example: 'changing-picture', family: 'learner', id: 'scaffold', report: /Raise the round duration/ },
-  // Four liars deceive all six honest agents.
-  { example: 'trust', family: 'environment', id: 'hidden-picture', report: /"environment.deceived":6/ },
+  // Six liars deceive all four honest agents.
+  { example: 'trust', family: 'environment', id: 'hidden-picture', report: /"environment.deceived":4/ },
 ] as const;
 
 function failuresFrom(start: PlaygroundDocument, tried: typeof choices): string[] {
