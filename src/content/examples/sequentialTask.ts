@@ -103,7 +103,7 @@ export const sequentialTaskExamples = defineExamples([
     pinned: {
       'Single agent': {
         ...singleAgent,
-        architecture: { ...singleAgent.architecture, ...oneLoss, stateLoss: 0 },
+        architecture: { ...singleAgent.architecture, ...oneLoss },
       },
     },
     view: {

@@ -105,7 +105,7 @@ export const broadcastDemo: Demo = {
     main: 'network',
     charts: ['environment.spread', 'world.sent'],
     layout: 'ring',
-    controls: ['agents', 'network.loss', 'environment.meanSeconds'],
+    controls: ['agents', 'network.loss', 'environment.meanSeconds', 'protocol.hubSeconds'],
     pace: 1,
     duration: 30,
   },

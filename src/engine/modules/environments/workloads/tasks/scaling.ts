@@ -28,6 +28,8 @@ const errorMeasure = (tasks: number): ScalingMeasure => ({
 export const taskScaling = ({ steps, shape }: { steps: number; shape: string }): Scaling => ({
   sizes: [1, 32],
   work: shape === 'relay' ? undefined : { path: 'environment.steps', isPerAgent: false },
+  // The search for the largest task ends at the most steps that a task may have, which no law would predict.
+  refine: { 'environment.largest': { laws: [] } },
   measures: [
     {
       id: 'success',
