@@ -47,6 +47,9 @@ describe('the sources', () => {
   });
 
   it('contain no URL of another origin', () => {
+    // The tour links to the studies that it quotes. The page requests none of them.
+    const isCitation = (path: string, url: string) =>
+      path.endsWith('library/whenAndWhy.ts') && /^https:\/\/(github\.com|arxiv\.org)\//.test(url);
     const violations: string[] = [];
     for (const path of filesMatching(sources, /:\/\/|['"`}]\/\//)) {
       walk(parseFile(path), (node) => {
@@ -56,7 +59,7 @@ describe('the sources', () => {
             : node.type === 'TemplateElement'
               ? node.value.raw
               : '';
-        if (/^(https?|wss?):\/\/|^\/\/\w/.test(text) && !namespaces.test(text))
+        if (/^(https?|wss?):\/\/|^\/\/\w/.test(text) && !namespaces.test(text) && !isCitation(path, text))
           violations.push(`${formatLocation(path, node)} ${text}`);
       });
     }

@@ -36,7 +36,7 @@ describe('the charts beside a picture', () => {
   });
 
   it('are a live chart and a curve, or all the charts that the user chose', () => {
-    expect(planFrame(catalog, open('majority-vote'), true)).toEqual({ live: 1, curves: 1 });
+    expect(planFrame(catalog, open('majority-vote'), true)).toEqual({ live: 1, curves: 1, isSettled: true });
     expect(planFrame(catalog, open('majority-vote', { charts: ['world.sent'] }), true).live).toBe(Infinity);
   });
 

@@ -8,6 +8,8 @@ export const mergedPages: Readonly<Record<string, HelpLocation>> = {
 
 /** Headings of an earlier release, and where their subject is now. */
 const movedSections: Readonly<Record<string, string>> = {
+  'benchmarks#the-scaling-tab': 'benchmarks#the-page',
+  'benchmarks#every-example-on-one-core-': 'benchmarks#the-page',
   'getting-started#1-watch-a-system': 'getting-started#1-watch-the-group-learn',
   'getting-started#2-change-it-and-compare': 'getting-started#4-open-another-example',
   'getting-started#3-edit-the-network': 'getting-started#4-open-another-example',
