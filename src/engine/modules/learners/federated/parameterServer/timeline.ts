@@ -113,7 +113,7 @@ export function timelineScene(state: ParameterServerState, host: Host, values: S
   const seconds = WINDOW_COMPUTATIONS * normalSeconds(values);
   const start = Math.max(0, host.now - seconds);
   const lanes = Array.from({ length: Math.min(host.n, MAX_WORKERS_SHOWN) }, (_, agent) => ({
-    name: agent === SERVER ? 'Server’s worker' : `Worker ${agent}`,
+    name: agent === SERVER ? 'Server' : `Worker ${agent}`,
     agent,
   }));
   const bars = lanes.flatMap(({ agent }) =>
