@@ -5,6 +5,8 @@ export const SLIDER_POSITIONS = 1000;
 const WIDE_RANGE = 200;
 /** Stops that would be closer than this share of a linear track get a logarithmic one. */
 const MIN_STOP_GAP = 0.01;
+/** So do more than five stops of which each is at least this many times the one before. */
+const GEOMETRIC_RATIO = 1.5;
 
 export interface SliderScale {
   isLogarithmic: boolean;
@@ -69,8 +71,11 @@ export function createStopScale(stops: readonly number[], value: number): Slider
   const min = Math.min(value, ...stops);
   const max = Math.max(value, ...stops);
   const isCrowded = stops.slice(1).some((stop, i) => stop - stops[i] < MIN_STOP_GAP * (max - min));
-  const doubles = stops.length > 5 && stops.slice(1).every((stop, i) => stop === 2 * stops[i]);
-  const track = createSliderScale({ min, max, scale: isCrowded || doubles ? 'log' : 'linear' });
+  const isGeometric =
+    stops.length > 5 && stops.slice(1).every((stop, i) => stop >= GEOMETRIC_RATIO * stops[i]);
+  const scale = isCrowded || isGeometric ? 'log' : 'linear';
+  // On a logarithmic track, zero then lies one doubling before the next stop.
+  const track = createSliderScale({ min, max, scale, step: stops.find((stop) => stop > 0) });
   return {
     ...track,
     valueAt(position) {
