@@ -45,6 +45,18 @@ describe('typed values', () => {
     expect(['3', '90 s'].map((text) => parseQuantity(text, long, 86_400))).toEqual([10_800, 90]);
   });
 
+  it('show a data rate as the headlines do, and read each of its units', () => {
+    const rate = { min: 0, max: 1e6, unit: 'B/s' };
+    expect([500, 20_000, 1e6].map((value) => formatSetting(value, rate))).toEqual([
+      '500 B/s',
+      '20 kB/s',
+      '1 MB/s',
+    ]);
+    const typed = ['50', '50k', '50,000 B/s', '0.05 MB/s'].map((text) => parseQuantity(text, rate, 20_000));
+    expect(typed).toEqual([50_000, 50_000, 50_000, 50_000]);
+    expect(() => parseQuantity('5 min', rate, 20_000)).toThrow('from 0 B/s to 1 MB/s');
+  });
+
   const count = { min: 1, max: 100_000, integer: true };
 
   it.each([
@@ -105,5 +117,11 @@ describe('a slider with stops', () => {
   it('is linear unless its stops would be crowded', () => {
     expect(createStopScale(stops, 9).positionOf(9)).toBe(SLIDER_POSITIONS / 2);
     expect(createStopScale([1, 2, 16, 256], 16).positionOf(16)).toBe(SLIDER_POSITIONS / 2);
+  });
+
+  it('spreads stops that grow by a factor, also from zero', () => {
+    expect(createStopScale([1, 2, 5, 10, 20, 50, 100], 10).positionOf(10)).toBe(SLIDER_POSITIONS / 2);
+    const fromZero = [0, 1, 3, 7, 15, 31];
+    expect(fromZero.map(createStopScale(fromZero, 1).positionOf)).toEqual([0, 200, 400, 600, 800, 1000]);
   });
 });

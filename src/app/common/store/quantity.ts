@@ -11,20 +11,21 @@ type Unit = Pick<Quantity, 'unit' | 'percent' | 'zeroLabel'>;
 
 const MAX_QUOTED_LENGTH = 24;
 const numberFormat = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 7 });
-const secondsPerUnit = new Map([
-  ['ms', 0.001],
-  ['s', 1],
-  ['min', 60],
-  ['h', 3600],
-]);
+/** Units that may be typed for each other, with their sizes. */
+const unitFamilies = [
+  { ms: 0.001, s: 1, min: 60, h: 3600 },
+  { 'B/s': 1, 'kB/s': 1e3, 'MB/s': 1e6 },
+].map((sizes) => new Map<string, number>(Object.entries(sizes)));
 
 /** Removes binary rounding noise: 0.1 × 3 becomes 0.3. */
 export const roundNoise = (value: number): number => Number(value.toPrecision(12));
 
-/** Another unit of time in which a value reads better, if any: 200 ms, 8 h, or 10 s for a sixth of a minute. */
+/** Another unit in which a value reads better, if any: 200 ms, 8 h, 20 kB/s, or 10 s for a sixth of a minute. */
 function findShownUnit(value: number, unit?: string): { unit: string; perUnit: number } | undefined {
   if (unit === 's' && value > 0 && value < 1) return { unit: 'ms', perUnit: 1000 };
   if (unit === 's' && value > 0 && value % 1800 === 0) return { unit: 'h', perUnit: 1 / 3600 };
+  if (unit === 'B/s' && value >= 1e3)
+    return value < 1e6 ? { unit: 'kB/s', perUnit: 1e-3 } : { unit: 'MB/s', perUnit: 1e-6 };
   // A value such as 0.1666… has more than six significant digits.
   const isRecurring = roundNoise(value) !== Number(value.toPrecision(6));
   return unit === 'min' && isRecurring ? { unit: 's', perUnit: 60 } : undefined;
@@ -53,7 +54,8 @@ function suffixFactor(suffix: string, { unit = '', percent }: Unit, current: num
   // "k" is a thousand, unless the unit, such as kB, already counts thousands.
   if (suffix === 'k') return unit.startsWith('k') ? 1 : 1000;
   if (suffix === 'M' && !unit.startsWith('k')) return 1e6;
-  return (secondsPerUnit.get(suffix) ?? NaN) / (secondsPerUnit.get(unit) ?? NaN);
+  const sizes = unitFamilies.find((family) => family.has(unit));
+  return (sizes?.get(suffix) ?? NaN) / (sizes?.get(unit) ?? NaN);
 }
 
 /** The number at the start of a text, or NaN if there is none, and whatever follows it. */

@@ -86,6 +86,6 @@ export const ParameterField = memo(function ParameterField({
 
 /** One of the few controls that the document has arranged. */
 export function MainField(parameter: Parameter): ReactNode {
-  const { value, ...slider } = useMainSlider(parameter);
-  return <ParameterField {...parameter} value={value} slider={slider} />;
+  const { param, value, ...slider } = useMainSlider(parameter);
+  return <ParameterField {...parameter} param={param} value={value} slider={slider} />;
 }

@@ -8,6 +8,9 @@ import { ChartGoalsContext } from '../charts/chartGoals.ts';
 import { CurveFirstContext, useController, useOptionalSession } from '../context.ts';
 import type { Parameter } from '../store/document/parameters.ts';
 
+/** From 1 on, a parameter with a `shareLabel` is a count. */
+const MAX_SHARE = 0.99;
+
 /** A slider works without its colours, and the curve beside it reports a failure to load. */
 const loadTrack = () =>
   afterFirstPicture()
@@ -21,7 +24,7 @@ const startWorkers = (): void =>
     .catch(() => undefined);
 
 /** What the document declares for a main slider, and its link with the curve. */
-export function useMainSlider({ path, param, value }: Parameter): SliderOptions & Pick<Parameter, 'value'> {
+export function useMainSlider({ path, param, value }: Parameter): SliderOptions & Omit<Parameter, 'path'> {
   const controller = useController();
   const display = useStore(controller.store, ({ draft, document }) => (draft ?? document).display);
   const shown = useStore(controller.store, ({ dragged }) => (dragged?.path === path ? dragged.value : value));
@@ -36,11 +39,13 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
     },
     [controller, path],
   );
-  if (param.kind !== 'number') return { value };
+  if (param.kind !== 'number') return { param, value };
   const stops = display?.sliderStops?.[path];
   // A challenge's solution may lie between the stops.
-  if (stops && isChallenge) return { value, range: [param.min, Math.max(...stops)] };
-  const declared = { value: shown, stops, range: display?.sliderRanges?.[path] };
+  if (stops && isChallenge) return { param, value, range: [param.min, Math.max(...stops)] };
+  const isShare = param.shareLabel && stops && Math.max(Number(shown), ...stops) < 1;
+  const quantity = isShare ? { ...param, percent: true, max: MAX_SHARE } : param;
+  const declared = { param: quantity, value: shown, stops, range: display?.sliderRanges?.[path] };
   if (!isCurveFirst) return declared;
   return {
     ...declared,
@@ -52,8 +57,6 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
     renderTrack:
       stops &&
       ((scale, id) =>
-        hasOpened && (
-          <Lazy load={loadTrack} props={{ path, quantity: param, value: Number(shown), scale, id }} />
-        )),
+        hasOpened && <Lazy load={loadTrack} props={{ path, quantity, value: Number(shown), scale, id }} />),
   };
 }

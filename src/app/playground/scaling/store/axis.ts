@@ -229,7 +229,7 @@ export function sweptAxis(
   const range = rangeOf(settings, usual, found.param);
   const { label, shareLabel = label } = found.param;
   const param = isShareAxis(found.param, range)
-    ? { ...found.param, label: shareLabel, percent: true }
+    ? { ...found.param, label: display?.labels?.[found.path] ?? shareLabel, percent: true }
     : found.param;
   const parameter = { ...found, param };
   const axis = axisOf(range, param);
