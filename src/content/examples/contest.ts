@@ -57,9 +57,11 @@ export function wordChange(finding: Finding, contest: Contest): Wording | undefi
   if (change && !(contest.prefersAssumption && turn?.winner))
     places.push([change, contest.onAxis(change.at)]);
   if (turn && contest.onAssumption) places.push([turn, contest.onAssumption(turn.at)]);
-  const [standing, opening] = places.find(([{ winner }]) => winner) ?? places.at(-1) ?? [];
+  const [standing, opening] =
+    places.find(([{ winner }]) => winner) ?? places.findLast(([{ isTie }]) => isTie) ?? places.at(-1) ?? [];
   if (!standing) return undefined;
-  const noLead = finding.designs.length > 2 ? 'no design leads' : 'neither leads';
+  const nobody = finding.designs.length > 2 ? 'no design' : 'neither';
+  const noLead = `${nobody} ${standing.isTie ? 'leads' : 'clearly leads'}`;
   return say` ${opening}, ${standing.winner ? wordWinner(finding, contest, standing.winner) : noLead}.`;
 }
 

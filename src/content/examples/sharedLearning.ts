@@ -12,19 +12,14 @@ function wordPooling(finding: Finding): Wording | undefined {
   const [sharing, alone] = finding.designs;
   if (alone.now.metric(MESSAGES) > 0) return undefined;
   const isMisled = !finding.hasOtherSettings && alone.now.metric(MISLED) > sharing.now.metric(MISLED);
-  // A few agents are all lucky or all unlucky, so a lead that is merely uncertain has not ended.
-  const turn = finding.turn?.winner || finding.turn?.isTie ? finding.turn : undefined;
-  return wordContest(
-    { ...finding, turn },
-    {
-      sides: [
-        { name: 'sharing', cause: isMisled && 'many tries average out the noise that misleads a lone agent' },
-        { name: 'learning alone' },
-      ],
-      onAxis: (at) => `With ${count(at, 'agent')}`,
-      onAssumption: (noise) => (noise === 0 ? 'Without noise' : `If the noise is ${noise}`),
-    },
-  );
+  return wordContest(finding, {
+    sides: [
+      { name: 'sharing', cause: isMisled && 'many tries average out the noise that misleads a lone agent' },
+      { name: 'learning alone' },
+    ],
+    onAxis: (at) => `With ${count(at, 'agent')}`,
+    onAssumption: (noise) => (noise === 0 ? 'Without noise' : `If the noise is ${noise}`),
+  });
 }
 
 function explainMistakes({ designs: [sharing, alone] }: Finding): Evidence {

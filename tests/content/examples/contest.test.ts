@@ -24,6 +24,7 @@ const word = (fields: Partial<Finding>) =>
   wordContest(partial<Finding>({ designs: [gossip, relays], at: 8, isTie: false, ...fields }), contest);
 
 const won = (at: number, winner?: DesignResult) => ({ at, winner, isTie: false });
+const tied = (at: number) => ({ at, isTie: true });
 
 it.each<[Partial<Finding>, string]>([
   [{ winner: gossip }, 'Gossip wins, because every listener tells.'],
@@ -39,7 +40,8 @@ it.each<[Partial<Finding>, string]>([
     { winner: relays, change: won(64), turn: won(5, gossip) },
     'The relays win. At 5 messages a second, gossip wins.',
   ],
-  [{ winner: relays, change: won(64) }, 'The relays win. With 64 agents, neither leads.'],
+  [{ winner: relays, change: won(64) }, 'The relays win. With 64 agents, neither clearly leads.'],
+  [{ winner: relays, change: tied(64), turn: won(5) }, 'The relays win. With 64 agents, neither leads.'],
 ])('words a finding (%#)', (fields, sentence) => {
   expect(plainText(word(fields))).toBe(sentence);
 });

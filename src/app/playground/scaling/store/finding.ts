@@ -15,21 +15,27 @@ import { describeMissing, type SimulatedCurve, subjectOf } from './reading.ts';
 import type { ScalingSetup } from './setup.ts';
 import { isAffordable, planTrack, type Track, type TrackPlan } from './track.ts';
 
+const hasWinner = ({ winner }: Standing): boolean => winner !== undefined;
+
+/** A lead that is merely lost in the noise may not have ended, so a tie counts before any nearer place. */
+const findEnd = (nearestFirst: readonly Standing[]): Standing | undefined =>
+  nearestFirst.find(({ isTie }) => isTie) ?? nearestFirst.at(0);
+
 function findChange(standings: readonly Standing[], now: Standing): Standing | undefined {
   const reversals = standings.filter(({ winner }) => winner && winner !== now.winner);
-  const endOfLead = now.winner && standings.at(standings.findLastIndex(({ winner }) => winner) + 1);
+  const endOfLead = now.winner && findEnd(standings.slice(standings.findLastIndex(hasWinner) + 1));
   return reversals.find(({ at }) => at > now.at) ?? endOfLead ?? reversals.at(-1);
 }
 
 function findTurn(standings: readonly Standing[], present: number): Standing | undefined {
   const here = standings.findIndex(({ at }) => at === present);
   if (here < 0) return undefined;
-  const hasWinner = ({ winner }: Standing): boolean => winner !== undefined;
   const distance = (standing: Standing): number => Math.abs(standings.indexOf(standing) - here);
+  const nearer = (a: Standing, b: Standing): number => distance(a) - distance(b);
   const reversals = standings.filter(({ winner }) => winner && winner !== standings[here].winner);
   const [first, last] = [standings.findIndex(hasWinner), standings.findLastIndex(hasWinner)];
-  const ends = standings.filter((_, i) => first >= 0 && (i === first - 1 || i === last + 1));
-  return (reversals.length > 0 ? reversals : ends).sort((a, b) => distance(a) - distance(b)).at(0);
+  const beyond = standings.filter((_, i) => first >= 0 && (i < first || i > last));
+  return reversals.sort(nearer).at(0) ?? findEnd(beyond.sort(nearer));
 }
 
 /** The results along the slider that decides a card's contest, which its headline needs besides the curves. */
