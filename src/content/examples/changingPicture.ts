@@ -70,7 +70,7 @@ export const changingPictureExamples = defineExamples([
     labels: { [TRACKING]: 'Average match', [CLUES]: 'Pixels that each sees' },
     sliderStops: {
       agents: [1, 2, 4, 8, 15, 32],
-      [INTERVAL]: [5, 10, 20, 30, 60],
+      [INTERVAL]: [5, 10, 20, 30, 40, 50, 60],
       [CLUES]: [3, 7, 15, 25, 35, 49],
     },
     curveRanges: { [TRACKING]: [0, 100] },

@@ -100,7 +100,7 @@ export const commonsExamples = defineExamples([
     },
     sliderStops: {
       agents: [1, 4, 7, 10, 13, 16, 20, 24, 28],
-      [HARM]: [0.04, 0.06, 0.08, 0.12, 0.16],
+      [HARM]: [0.04, 0.06, 0.08, 0.1, 0.12, 0.14, 0.16],
       [FEE]: [0, 0.25, 0.5, 0.75, 1],
     },
     curveRanges: { [CATCH]: [0, 7] },

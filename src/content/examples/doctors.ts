@@ -71,7 +71,7 @@ export const doctorExamples: Example[] = defineExamples([
     action: { set: { agents: 16 } },
     sliderStops: {
       agents: [6, 8, 10, 12, 14, 16, 18, 20],
-      [OPINION_MINUTES]: [1, 3, 6, 9, 12, 15],
+      [OPINION_MINUTES]: [1, 3, 5, 7, 9, 12, 15],
       'environment.perHour': [6, 9, 12, 15, 18, 21, 24],
     },
     curveRanges: { [HELPED]: [0, 100] },

@@ -74,7 +74,7 @@ export const erasureCodingExamples: Example[] = defineExamples([
     action: { set: { [LOSS]: 0 } },
     sliderStops: {
       agents: [3, 7, 15, 31, 63],
-      [LOSS]: [0, 0.05, 0.1, 0.15, 0.25, 0.4],
+      [LOSS]: [0, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3, 0.4],
       [SPARES]: [1, 2, 3, 4, 5],
     },
     curveRanges: { coverage: [0, 100] },

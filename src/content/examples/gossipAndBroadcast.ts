@@ -3,11 +3,11 @@ import type { Reading } from './answer.ts';
 import { type Contest, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import { describeReach } from './gossip.ts';
 import { count, numberOf, roughly } from './resultPhrases.ts';
 
 const SENT = 'world.sent';
 const BUSIEST = 'world.busiest';
-const TIME_TO_ALL = 'environment.allKnow';
 const ELAPSED = 'environment.elapsed';
 const COVERAGE = 'environment.spread';
 const BANDWIDTH = 'network.bandwidth';
@@ -45,9 +45,6 @@ function explainSpread({ designs: [gossip, broadcast] }: Finding): Evidence {
     metric: BUSIEST,
   };
 }
-
-const describeReach = (run: Reading): string =>
-  run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `only ${run.text(COVERAGE)} in ${run.time}`;
 
 /** Without loss, a broadcast that ends early after a crash has lost its sender. */
 const isStranded = (run: Reading): boolean =>
@@ -90,7 +87,7 @@ export const gossipAndBroadcastExamples = defineExamples([
     runNotes: { Gossip: 'Every listener becomes a teller', Broadcast: 'One sender tells each in turn' },
     sliderStops: {
       agents: [8, 16, 32, 64, 125, 250, 500, 750, 1000],
-      [BANDWIDTH]: [20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000],
+      [BANDWIDTH]: [20_000, 30_000, 50_000, 100_000, 200_000, 500_000, 1_000_000],
       [INTERVAL]: [0.02, 0.05, 0.1, 0.2, 0.5, 1],
     },
     curveRanges: { time: [0, 60] },

@@ -75,7 +75,7 @@ export const herdingExamples = defineExamples([
     },
     sliderStops: {
       agents: [3, 5, 9, 15, 25, 35, 49],
-      [DISCLOSURE]: [0, 0.25, 0.5, 0.75, 1],
+      [DISCLOSURE]: [0, 0.1, 0.25, 0.5, 0.75, 0.9, 1],
       [ONE_SOURCE]: [0, 0.1, 0.2, 0.3, 0.5],
     },
     curveRanges: { [RIGHT]: [50, 100] },

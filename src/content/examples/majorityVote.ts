@@ -28,36 +28,30 @@ function wordVote(finding: Finding): Wording | undefined {
   const {
     designs: [, single],
     at,
-    turn,
     hasOtherSettings,
   } = finding;
   if (!givesOneAnswer(single.setting)) return undefined;
   const isMajority = at > 2 && !hasOtherSettings;
   const accuracy = single.now.mean;
-  // A lead shrinks steadily with the correlation, so one that is lost in the noise has not ended.
-  const clearTurn = turn?.winner || turn?.isTie ? turn : undefined;
-  return wordContest(
-    { ...finding, turn: clearTurn },
-    {
-      sides: [
-        {
-          name: 'the vote',
-          cause:
-            isMajority && accuracy > 50 && 'each agent is usually right, and the others outvote its mistakes',
-        },
-        {
-          name: 'a single answer',
-          cause:
-            isMajority &&
-            accuracy < 50 &&
-            'each agent is usually wrong, so the majority is wrong even more often',
-        },
-      ],
-      onAxis: (agents) => `With ${count(agents, 'agent')}`,
-      onAssumption: (share) =>
-        share === 1 ? 'If all always think alike' : `If all think alike ${formatShare(share, 2)} of the time`,
-    },
-  );
+  return wordContest(finding, {
+    sides: [
+      {
+        name: 'the vote',
+        cause:
+          isMajority && accuracy > 50 && 'each agent is usually right, and the others outvote its mistakes',
+      },
+      {
+        name: 'a single answer',
+        cause:
+          isMajority &&
+          accuracy < 50 &&
+          'each agent is usually wrong, so the majority is wrong even more often',
+      },
+    ],
+    onAxis: (agents) => `With ${count(agents, 'agent')}`,
+    onAssumption: (share) =>
+      share === 1 ? 'If all always think alike' : `If all think alike ${formatShare(share, 2)} of the time`,
+  });
 }
 
 function explainVote({ designs: [vote, single], at }: Finding): Evidence {
@@ -98,7 +92,7 @@ export const majorityVoteExamples: Example[] = defineExamples([
     runNotes: { Vote: 'Agents can disagree', 'Single answer': 'Every agent repeats the same one' },
     sliderStops: {
       agents: [3, 5, 7, 9, 11, 15],
-      [CORRELATION]: [0, 0.25, 0.5, 0.75, 1],
+      [CORRELATION]: [0, 0.1, 0.25, 0.4, 0.5, 0.6, 0.75, 0.9, 1],
       [DIFFICULTY]: [0.45, 0.55, 0.65, 0.75, 0.85],
     },
     curveRanges: { success: [0, 100] },

@@ -40,7 +40,7 @@ function wordPlanning(finding: Finding): Wording | undefined {
         name: 'the local rule',
         cause: isPlain && holds && say`the ${named(plan, 'plan')} keeps machines waiting for late jobs`,
       },
-      { name: 'the plan', cause: isPlain && waitsLess && 'its last job queues less' },
+      { name: 'the plan', cause: isPlain && waitsLess && 'it looks ahead, so its last job queues less' },
     ],
     onAxis: (at) => `With ${count(at, 'machine')}`,
     onAssumption: (seconds) => `If a machine breaks down every ${nameInterval(seconds)}`,
@@ -85,7 +85,7 @@ export const manufacturingExamples = defineExamples([
     },
     sliderStops: {
       agents: [2, 4, 6, 8, 10, 12],
-      [BETWEEN_BREAKDOWNS]: [0.5, 2, 4, 8, 24].map((hours) => hours * HOUR),
+      [BETWEEN_BREAKDOWNS]: [0.5, 1, 2, 4, 8, 16, 24].map((hours) => hours * HOUR),
       'environment.jobs': [4, 6, 8, 12, 16],
     },
     curveRanges: { [DELAY]: [0, 240] },

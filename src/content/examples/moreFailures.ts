@@ -66,7 +66,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
     },
     sliderStops: {
       agents: [3, 5, 9, 15, 25],
-      [RESTART]: [0.1, 0.5, 1, 2, 4],
+      [RESTART]: [0.1, 0.25, 0.5, 1, 2, 4],
       [BETWEEN]: [15, 30, 60, 120, 240],
     },
     curveRanges: { [IN_TIME]: [0, 100] },

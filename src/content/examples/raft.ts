@@ -77,7 +77,7 @@ export const raftExamples = defineExamples([
     panels: ['state'],
     sliderStops: {
       agents: [3, 5, 7, 9, 13, 17, 21, 25],
-      [LONGEST]: [0.15, 0.175, 0.2, 0.25, 0.3, 0.5, 1],
+      [LONGEST]: [0.15, 0.175, 0.2, 0.25, 0.3, 0.35, 0.4, 0.5],
       [LATENCY]: [0.005, 0.015, 0.03, 0.04, 0.05, 0.07],
     },
     curveRanges: { [LEADERLESS]: [0, 1] },

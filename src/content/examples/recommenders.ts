@@ -65,7 +65,7 @@ export const recommenderExamples = defineExamples([
     },
     sliderStops: {
       agents: [1, 2, 4, 8, 12, 16, 24],
-      [TASTES]: [0, 0.05, 0.1, 0.15, 0.2, 0.3],
+      [TASTES]: [0, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3],
       'learner.rounds': [10, 25, 50, 75, 100],
     },
     curveRanges: { [FAVOURITE]: [0, 100] },

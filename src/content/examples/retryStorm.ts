@@ -96,7 +96,7 @@ export const retryStormExamples: Example[] = defineExamples([
     action: { set: { [CAPACITY]: 3 }, from: 8 },
     sliderStops: {
       agents: [6, 9, 12, 18, 24, 30, 36],
-      [CAPACITY]: [3, 5, 7, 10, 20],
+      [CAPACITY]: [3, 5, 7, 10, 12, 14, 17, 20],
       [SPIKE]: [2, 3, 4, 6, 10],
     },
     curveRanges: { [RECOVERED]: [0, 100] },

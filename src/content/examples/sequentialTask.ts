@@ -3,7 +3,7 @@ import { type Contest, wordContest, wordVerdict } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { count, numberOf } from './resultPhrases.ts';
-import { effort, singleAgent, team, teamView } from './teamSettings.ts';
+import { effort, explainsGap, singleAgent, team, teamView } from './teamSettings.ts';
 
 const LOSS = 'architecture.stateLoss';
 const STEPS = 'environment.steps';
@@ -20,14 +20,15 @@ const oneLoss = { handoffLoss: 0 };
 function wordHandoffs(finding: Finding): Wording {
   const { designs, hasOtherSettings, at, turn, change } = finding;
   const [group, single] = designs.map(({ now }) => now);
-  // A kind of failure is named only if it amounts to most of the gap.
-  const explains = (failure: string): boolean =>
-    (single.metric(failure) - group.metric(failure)) / (group.mean - single.mean) > 0.5;
-  const readsLess = !hasOtherSettings && explains(WRONG) && group.metric(READ) < single.metric(READ);
+  const readsLess =
+    !hasOtherSettings && explainsGap(finding, WRONG) && group.metric(READ) < single.metric(READ);
   const contest: Contest = {
     sides: [
       { name: 'the team', cause: readsLess && 'each agent has less to keep in mind' },
-      { name: 'the single agent', cause: explains(STATE_LOST) && 'the team loses track at handoffs' },
+      {
+        name: 'the single agent',
+        cause: explainsGap(finding, STATE_LOST) && 'the team loses track at handoffs',
+      },
     ],
     onAxis: (size) => `With ${count(size, 'agent')}`,
     onAssumption: (share) =>
@@ -85,7 +86,7 @@ export const sequentialTaskExamples = defineExamples([
     runNotes: { 'Single agent': 'no handoffs' },
     sliderStops: {
       agents: [1, ...TEAM_SIZES],
-      [LOSS]: [0, 0.05, 0.1, 0.2, 0.28, 0.4],
+      [LOSS]: [0, 0.05, 0.1, 0.15, 0.2, 0.28, 0.4],
       [STEPS]: [6, 12, 18, 24, LONG_TASK],
     },
     curveRanges: { success: [0, 100] },

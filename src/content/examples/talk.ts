@@ -8,6 +8,7 @@ import { roughly } from './resultPhrases.ts';
 const SENT = 'world.sent';
 const BYTES = 'world.bytes';
 const BUSIEST = 'world.busiest';
+const ELAPSED = 'environment.elapsed';
 const BUNDLING = 'protocol.hubSeconds';
 const SOURCES = 'environment.own';
 
@@ -21,7 +22,7 @@ function isQuadratic({ points }: DesignResult): boolean {
 }
 
 function wordMessages(finding: Finding): Wording {
-  const { designs, winner, current, hasOtherSettings } = finding;
+  const { designs, winner, current } = finding;
   const [hub, all] = designs;
   const contest: Contest = {
     sides: [{ name: 'the hub' }, { name: 'all-to-all' }, { name: 'gossip' }],
@@ -34,8 +35,7 @@ function wordMessages(finding: Finding): Wording {
   const elsewhere = wordChange(finding, contest);
   if (!winner) return say`${growth}${wordVerdict(finding, contest)}${elsewhere}`;
   const name = named(winner, ['The hub', 'All-to-all', 'Gossip'][designs.indexOf(winner)]);
-  // All-to-all needs one hop, and the others need more.
-  const price = growth && winner !== all && !hasOtherSettings && ', but is slower';
+  const price = growth && winner.now.metric(ELAPSED) > all.now.metric(ELAPSED) && ', but is slower';
   return say`${growth}${name} sends the fewest messages${price}.${elsewhere}`;
 }
 
@@ -75,7 +75,7 @@ export const talkExamples = defineExamples([
       word: wordMessages,
       why: explainMessages,
       assumption: BUNDLING,
-      metrics: [BYTES, BUSIEST],
+      metrics: [BYTES, BUSIEST, ELAPSED],
       inThisRun: compareMessages,
     },
     suggestion: 'let the hub wait only 1 ms.',

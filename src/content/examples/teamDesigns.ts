@@ -4,7 +4,7 @@ import { defineExamples } from './define.ts';
 import type { ReadSetting } from './example.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { count } from './resultPhrases.ts';
-import { effort, singleAgent, team, teamView } from './teamSettings.ts';
+import { effort, explainsGap, singleAgent, team, teamView } from './teamSettings.ts';
 
 const OVERLOOK = 'architecture.overlook';
 const DIVISIBLE = 'environment.parallelShare';
@@ -23,24 +23,21 @@ function wordTeam(finding: Finding): Wording | undefined {
   const { designs, winner } = finding;
   const [group, single] = designs;
   if (worksAlone(group.setting) || !worksAlone(single.setting)) return undefined;
-  // A kind of failure is named only if it amounts to most of the gap.
-  const explains = (failure: string): boolean =>
-    (single.now.metric(failure) - group.now.metric(failure)) / (group.now.mean - single.now.mean) > 0.5;
-  const fewerWrong = explains(WRONG) && 'it gets fewer parts wrong';
+  const fewerWrong = explainsGap(finding, WRONG) && 'it gets fewer parts wrong';
   const contest: Contest = {
     sides: [
       {
         name: 'the team',
-        cause: explains(OVERLOOKED) ? 'it overlooks fewer parts' : fewerWrong,
+        cause: explainsGap(finding, OVERLOOKED) ? 'it overlooks fewer parts' : fewerWrong,
       },
       {
         name: 'the single agent',
-        cause: explains(STATE_LOST) ? 'the team loses track at handoffs' : fewerWrong,
+        cause: explainsGap(finding, STATE_LOST) ? 'the team loses track at handoffs' : fewerWrong,
       },
     ],
     onAxis: (size) => `With ${count(size, 'agent')}`,
     onAssumption: (share) =>
-      `At this size, if agents overlook ${share === 0 ? 'nothing' : `${Math.round(100 * share)}% of parts`}`,
+      `Here, if agents overlook ${share === 0 ? 'nothing' : `${Math.round(100 * share)}% of parts`}`,
   };
   const ratio = tokenRatio(finding);
   const price = winner === group && ratio > 1.1 && ` It uses ${formatNumber(ratio, 2)} times the tokens.`;
@@ -71,7 +68,7 @@ export const teamDesignExamples = defineExamples([
     description:
       'Simulated LLMs split a task. One agent is assumed to overlook parts, and a team to catch them.',
     summary:
-      'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks. It does not say which design suits your task.',
+      'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks in one pass. It does not say which design suits your task.',
     answer: {
       word: wordTeam,
       why: explainTeam,
@@ -83,7 +80,7 @@ export const teamDesignExamples = defineExamples([
     labels: { [OVERLOOK]: 'Parts overlooked' },
     runNotes: {
       Centralized: 'one check, by the orchestrator',
-      'Single agent': 'one pass',
+      'Single agent': 'one pass; a second would find most overlooked parts, for twice the tokens',
       Independent: 'no check',
       Decentralized: 'peers debate, and may copy errors',
       Hybrid: 'two checks, by peers and the orchestrator',
@@ -96,7 +93,7 @@ export const teamDesignExamples = defineExamples([
       others.length === 1 && worksAlone(others[0]) && !worksAlone(setting) ? 'Team' : undefined,
     sliderStops: {
       agents: [1, 2, 3, 4, 6],
-      [OVERLOOK]: [0, 0.03, 0.06, 0.09, 0.12],
+      [OVERLOOK]: [0, 0.03, 0.05, 0.07, 0.09, 0.12],
       [DIVISIBLE]: [0, 0.25, 0.5, 0.75, 1],
     },
     curveRanges: { success: [0, 100] },

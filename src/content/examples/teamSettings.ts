@@ -1,4 +1,5 @@
 import type { Choice } from '../../engine/contract/scenario.ts';
+import type { Finding } from './finding.ts';
 
 /** Network latency is negligible next to an LLM turn. */
 export const teamNetwork: Choice = { id: 'constant', meanSeconds: 0.0001 };
@@ -35,6 +36,11 @@ export const team = {
   population: { id: 'alike', skill: 0.9 },
 };
 export const singleAgent = { agents: 1, architecture: { id: 'single', ...effort, tries: 'once' } };
+
+/** Whether one kind of failure amounts to most of the gap between a team and the single agent. */
+export const explainsGap = ({ designs: [group, single] }: Finding, failure: string): boolean =>
+  (single.now.metric(failure) - group.now.metric(failure)) / (group.now.mean - single.now.mean) > 0.5;
+
 export const teamView = {
   main: 'stage',
   charts: ['environment.allRight', 'environment.tokens'],

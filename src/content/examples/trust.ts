@@ -10,6 +10,7 @@ const DISHONEST = 'population.dishonest';
 const CHECKED = 'remedies.0.checked';
 const TRUST_IN_HONEST = 'remedies.0.trust-honest';
 const TRUST_IN_LIARS = 'remedies.0.trust-untrustworthy';
+const QUARANTINED = 'remedies.0.quarantined';
 const OUTNUMBERED = 'remedies.0.outnumbered';
 /** Mean trust scores that differ by less do not tell the two groups apart. */
 const CLEAR_GAP = 0.15;
@@ -121,13 +122,14 @@ export const trustExamples = defineExamples([
     view: {
       main: 'environment',
       panel: 'Trust',
-      charts: [SOLVED, 'remedies.0.quarantined', 'agents:reputation'],
+      charts: [QUARANTINED, SOLVED, 'agents:reputation'],
+      events: ['quarantine'],
       scaling: { against: DISHONEST, seeds: 8 },
       colour: 'standing',
       controls: [CHECKED, DISHONEST, 'population.skill'],
       pace: 6,
-      // Enough tasks are done for a score. The liars are held, and will soon be released and caught again.
-      start: 76,
+      // The liars' scores are falling, and two tasks later they go into quarantine.
+      start: 14,
       duration: 300,
       window: 0,
     },

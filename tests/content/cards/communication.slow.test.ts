@@ -7,6 +7,7 @@ const BUNDLING = 'protocol.hubSeconds';
 const REWIRED = 'topology.rewired';
 const LONGEST = 'protocol.electionTimeoutMax';
 const BUSIEST = 'world.busiest';
+const ELAPSED = 'environment.elapsed';
 const TERM = 'protocol.term';
 
 /** The headlines at the given settings, of which there must be some. */
@@ -59,6 +60,7 @@ it('talk names the design that sends the fewest messages, and how long the hub m
     [/square of the group/, ({ mean }) => Math.abs(mean(1, 32) / mean(1, 16) - 4) < 0.3],
     [/The hub sends the fewest/, (said) => isLowest(said, 0)],
     [/Gossip sends the fewest/, (said) => isLowest(said, 2)],
+    [/but is slower/, (said) => said.metric(isLowest(said, 0) ? 0 : 2, ELAPSED) > said.metric(1, ELAPSED)],
     [/wait of (\d+) ms, gossip wins/, (said, ms) => isLowestWith(said, 2, { [BUNDLING]: ms / 1000 })],
     [/wait of (\d+) ms, the hub wins/, (said, ms) => isLowestWith(said, 0, { [BUNDLING]: ms / 1000 })],
     [/With (\d+) agents, the hub wins/, (said, size) => isLowest(said, 0, size)],

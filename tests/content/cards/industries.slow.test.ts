@@ -60,7 +60,7 @@ describe('herding', () => {
       [/(\d+) analysts, the independent/, (said, size) => gapAt(said, size) < 0],
       [/(\d+) analysts, the sequence/, (said, size) => gapAt(said, size) > 0],
       [/(\d+)% of clues are shown, the indep/, (said, share) => gap(said, { [DISCLOSURE]: share / 100 }) < 0],
-      [/no clues are shown, the sequence/, (said) => gap(said, { [DISCLOSURE]: 0 }) > 0],
+      [/(\d+)% of clues are shown, the seq/, (said, share) => gap(said, { [DISCLOSURE]: share / 100 }) > 0],
     ]);
   });
 

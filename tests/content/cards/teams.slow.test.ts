@@ -116,7 +116,7 @@ describe('team-designs', () => {
 
   it('owes the team’s lead to overlooking, and to a task that divides', async () => {
     const byOverlooking = await winnersAlong('team-designs', OVERLOOK);
-    expect([byOverlooking[0], byOverlooking[3]]).toEqual(['none', 0]);
+    expect([byOverlooking[0], byOverlooking[4]]).toEqual(['none', 0]);
     const byDivision = await winnersAlong('team-designs', 'environment.parallelShare');
     expect([byDivision[0], byDivision[4]]).toEqual([1, 0]);
   });
@@ -137,7 +137,7 @@ describe('sequential-task', () => {
 
   it('ends one agent’s lead with reliable handoffs, and reverses it on a long task', async () => {
     const byLoss = await winnersAlong('sequential-task', LOSS);
-    expect([byLoss[0], byLoss[4]]).toEqual(['none', 1]);
+    expect([byLoss[0], byLoss[5]]).toEqual(['none', 1]);
     expect((await winnersAlong('sequential-task', 'environment.steps', { [LOSS]: 0 })).at(-1)).toBe(0);
   });
 });

@@ -41,6 +41,11 @@ const effects: Record<string, (read: ReadMetric) => void> = {
       expect(gain('hybrid'), id).toBeGreaterThan(gain(id));
     expect(Math.abs(gain(undefined, { 'architecture.overlook': 0 }))).toBeLessThan(gain() / 3);
     expect(gain(undefined, { 'environment.parallelShare': 0 })).toBeLessThan(-10);
+    const secondPass = (metric: string) =>
+      read(metric, { pinned: 'Single agent', set: { 'architecture.again': 2 } }) /
+      read(metric, { pinned: 'Single agent' });
+    expect(secondPass('architecture.failedByOverlooked')).toBeLessThan(0.5);
+    expect(Math.round(secondPass('environment.tokens'))).toBe(2);
   },
   'sequential-task'(read) {
     const loss = (set = {}) =>
