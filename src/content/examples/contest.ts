@@ -13,6 +13,8 @@ export interface Side {
 export interface Contest {
   /** In the order of the finding's designs. */
   sides: readonly Side[];
+  /** What a winner does, where "wins" would leave open at what. */
+  verb?: string;
   /** Opens a sentence about another value of the curve's axis: "With 12 clinicians". */
   onAxis(at: number): string;
   /** Opens a sentence about another value of the answer's `assumption`: "If an opinion takes 15 minutes". */
@@ -31,7 +33,7 @@ const sideOf = ({ designs }: Finding, { sides }: Contest, design: DesignResult):
 
 function wordWinner(finding: Finding, contest: Contest, winner: DesignResult): Wording {
   const { name, isPlural } = sideOf(finding, contest, winner);
-  return say`${named(winner, name)} ${isPlural ? 'win' : 'wins'}`;
+  return say`${named(winner, name)} ${contest.verb ?? (isPlural ? 'win' : 'wins')}`;
 }
 
 /** One sentence on who wins at the present settings, and why. */

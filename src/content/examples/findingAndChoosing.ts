@@ -66,7 +66,7 @@ export const findingAndChoosingExamples = defineExamples([
     suggestion: 'lower Mistakes caught to 20%.',
     action: { set: { [CATCHES]: 0.2 } },
     labels: { [CATCHES]: 'Mistakes caught' },
-    runNotes: { Checker: 'most passes win', Vote: VOTE_NOTE },
+    runNotes: { Checker: 'rejects 20% of right answers too; the rest vote', Vote: VOTE_NOTE },
     sliderStops: { agents: ATTEMPT_STOPS, [CATCHES]: [0, 0.2, 0.4, 0.6, 0.8, 1] },
     curveRanges: { success: [50, 100] },
     keywords:

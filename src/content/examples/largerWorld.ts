@@ -33,7 +33,7 @@ function wordGrowth(finding: Finding): Wording | undefined {
   const needsTripPerCell = trips >= routeLength(large);
   const wanders = large.mean / large.metric(TRIPS) > small.mean / small.metric(TRIPS);
   if (current.setting(REPLAYS) === 0)
-    return say`Yes: ${growth}${needsTripPerCell && wanders && ', because trips wander longer, and each teaches only about one cell'}.`;
+    return say`Yes: ${growth}${needsTripPerCell && wanders && ', because trips wander longer, and without replays each teaches about one cell'}.`;
   return say`${needsTripPerCell ? 'Even with replays,' : 'Replays carry news of the goal further on each trip, but'} ${growth}.`;
 }
 

@@ -43,7 +43,7 @@ function wordPlanning(finding: Finding): Wording | undefined {
       { name: 'the plan', cause: isPlain && waitsLess && 'it looks ahead, so its last job queues less' },
     ],
     onAxis: (at) => `With ${count(at, 'machine')}`,
-    onAssumption: (seconds) => `If a machine breaks down every ${nameInterval(seconds)}`,
+    onAssumption: (seconds) => `If each machine breaks down every ${nameInterval(seconds)}`,
   });
 }
 

@@ -47,7 +47,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
     title: 'Needing everyone, or a majority',
     question: 'Do failures become likelier as a system grows?',
     description:
-      'Agents have one second to agree on a request. Each crashes at random, and takes time to restart.',
+      'Agents have one second to agree on a request. Each crashes at random, and takes a random time to restart.',
     summary: 'Yes, if all are needed: the more agents, the more often one is down. A majority carries on.',
     answer: {
       word: wordQuorums,

@@ -25,9 +25,7 @@ function wordSharing(finding: Finding): Wording {
     ],
     onAxis: (at) => `With ${count(at, 'recommender')}`,
     onAssumption: (spread) =>
-      spread === 0
-        ? 'If tastes are the same'
-        : `If tastes shift click rates by ${Math.round(100 * spread)} points`,
+      spread === 0 ? 'If tastes are the same' : `If click rates differ by ${spread}`,
   });
 }
 
@@ -47,7 +45,7 @@ export const recommenderExamples = defineExamples([
     listing: { chapter: 'industries', card: 4, lesson: 'industries' },
     title: 'Recommenders that share clicks',
     question: 'Should recommenders pool their clicks?',
-    description: 'Each dot tries shows on its own audience. Shared clicks count as much as its own.',
+    description: 'Each dot recommends TV shows to its own audience. Shared clicks count as much as its own.',
     summary: 'Shared clicks find the favourite show sooner if tastes are alike, and mislead if they differ.',
     answer: { word: wordSharing, why: explainSharing, assumption: TASTES, metrics: [CLICKS_LOST] },
     suggestion: 'raise Difference in tastes to 0.3.',

@@ -9,7 +9,10 @@ const RECOVERED = 'environment.recovered';
 const CAPACITY = 'architecture.capacity';
 const BUDGET = 'architecture.retryBudget';
 const SPIKE = 'environment.spikeFactor';
+const TIMEOUTS = 'architecture.timeouts';
 const RETRIED = 'architecture.retried';
+/** A run has about 700 requests, and a storm over a thousand timeouts. */
+const FEW_TIMEOUTS = 50;
 
 const retrying = {
   id: 'microservices',
@@ -55,7 +58,9 @@ function wordRecovery(finding: Finding): Wording | undefined {
   const isStorm =
     winner === budgeted && !hasOtherSettings && free.now.metric(RETRIED) > 2 * budgeted.now.metric(RETRIED);
   const cause = isStorm && say`, because ${named(free, 'unchecked retries')} keep refilling the queues`;
-  return say`${wordOutcome(designs)}${cause}.${wordChange(finding, contest)}`;
+  const isCalm = designs.every(({ now }) => now.mean === 100 && now.metric(TIMEOUTS) < FEW_TIMEOUTS);
+  const calm = isCalm && !hasOtherSettings && ', because few calls wait long enough to time out';
+  return say`${wordOutcome(designs)}${cause || calm}.${wordChange(finding, contest)}`;
 }
 
 function explainRetries({ designs: [free, budgeted], at }: Finding): Evidence {
@@ -89,7 +94,7 @@ export const retryStormExamples: Example[] = defineExamples([
       word: wordRecovery,
       why: explainRetries,
       assumption: CAPACITY,
-      metrics: [RETRIED],
+      metrics: [RETRIED, TIMEOUTS],
       inThisRun: describeRun,
     },
     suggestion: 'shorten the queues to 3 calls.',

@@ -70,7 +70,7 @@ export const sequentialTaskExamples = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'LLMs pass a task along. A handoff failure rate of 28% is fitted to a planning test. Coding agents mostly lost far less.',
+      'LLMs pass a task along. A failure rate of 28% is fitted to a planning test. In most coding tests, far fewer handoffs fail.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. With reliable handoffs, the team wins on long tasks.',
     answer: {
@@ -83,7 +83,7 @@ export const sequentialTaskExamples = defineExamples([
     suggestion: 'set Handoffs that fail to 0%.',
     action: { set: { [LOSS]: 0 } },
     labels: { [LOSS]: 'Handoffs that fail', [STEPS]: 'Parts of the task' },
-    runNotes: { 'Single agent': 'no handoffs' },
+    runNotes: { 'Single agent': 'no handoffs, but assumed to err more as its context fills' },
     sliderStops: {
       agents: [1, ...TEAM_SIZES],
       [LOSS]: [0, 0.05, 0.1, 0.15, 0.2, 0.28, 0.4],

@@ -54,6 +54,7 @@ export const sharedLearningExamples = defineExamples([
     },
     suggestion: 'lower Noise in each try to 0.',
     action: { set: { [NOISE]: 0 } },
+    runNotes: { Sharing: 'Each agent first tries every option itself' },
     labels: {
       [BEST]: 'Best option picked',
       [NOISE]: 'Noise in each try',

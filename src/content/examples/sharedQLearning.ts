@@ -1,5 +1,5 @@
 import type { Reading } from './answer.ts';
-import { type Contest, wordChange, wordContest } from './contest.ts';
+import { type Contest, wordContest } from './contest.ts';
 import { defineExamples } from './define.ts';
 import { type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { asSentence, count, roughly } from './resultPhrases.ts';
@@ -42,7 +42,7 @@ function wordSharing(finding: Finding): Wording | undefined {
   const hasCost = Number(sharing.setting(STEP_REWARD)) < 0;
   const isDecided = finding.isTie || finding.winner === sharing;
   if (savesTrips && hasCost && isDecided && saving > 0 && saving < SMALL_SAVING)
-    return say`${named(sharing, 'Sharing')} saves only ${saving}% of the steps. Even a small step cost drives each agent to explore by itself.${finding.isTie && wordChange(finding, contest)}`;
+    return say`${named(sharing, 'Sharing')} saves only ${saving}% of the steps, because a cost per step drives each agent to explore by itself.`;
   return wordContest(finding, contest);
 }
 
@@ -87,9 +87,9 @@ export const sharedQLearningExamples = defineExamples([
     action: { set: { [STEP_REWARD]: -1 }, from: 64 },
     mainFigure: STEPS,
     labels: {
-      'steps-to-route': 'Steps to learn the route',
+      'steps-to-route': 'Steps per agent to learn',
       [STEP_REWARD]: 'Reward per step',
-      [STEPS]: 'Learning effort',
+      [STEPS]: 'Steps per agent',
       [TRIPS]: 'Trips per agent',
     },
     sliderStops: {

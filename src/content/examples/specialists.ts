@@ -55,7 +55,7 @@ export const specialistExamples = defineExamples([
     title: 'Specialists and generalists',
     question: 'Do specialists beat generalists?',
     description:
-      'Every part must be right, and each needs one skill, shown as a letter. The orchestrator may misjudge which.',
+      'Every part needs one skill, shown as a letter. It goes astray if that is misjudged, or if its experts are busy.',
     summary:
       'Specialists win if each part reaches the right one. In a small team, or with poor routing, generalists win.',
     answer: {
@@ -68,7 +68,10 @@ export const specialistExamples = defineExamples([
     },
     suggestion: 'raise Routing errors to 50%.',
     action: { set: { [MISROUTING]: 0.5 } },
-    runNotes: { Specialists: 'each excels at one skill', Generalists: 'each is equal in all four' },
+    runNotes: {
+      Specialists: 'each excels at one skill, and has 0.5 in the rest',
+      Generalists: 'each has a skill of 0.75 in all four',
+    },
     labels: { [SOLVED]: 'Tasks solved', success: 'Tasks solved', [PARTS_RIGHT]: 'Parts right' },
     sliderStops: {
       agents: [2, 3, 5, 7, 9, 13, 17],

@@ -26,17 +26,19 @@ function wordMessages(finding: Finding): Wording {
   const [hub, all] = designs;
   const contest: Contest = {
     sides: [{ name: 'the hub' }, { name: 'all-to-all' }, { name: 'gossip' }],
+    verb: 'sends fewest',
     onAxis: (at) => `With ${formatNumber(at)} agents`,
     // In a link of release 0.7, the slider belongs to the all-to-all run.
-    onAssumption: current === hub ? (seconds) => `With a wait of ${formatQuantity(seconds, 's')}` : undefined,
+    onAssumption: current === hub ? (seconds) => `With a ${formatQuantity(seconds, 's')} wait` : undefined,
     prefersAssumption: true,
   };
   const growth = isQuadratic(all) && say`${named(all)} talk grows with the square of the group. `;
   const elsewhere = wordChange(finding, contest);
   if (!winner) return say`${growth}${wordVerdict(finding, contest)}${elsewhere}`;
   const name = named(winner, ['The hub', 'All-to-all', 'Gossip'][designs.indexOf(winner)]);
-  const price = growth && winner.now.metric(ELAPSED) > all.now.metric(ELAPSED) && ', but is slower';
-  return say`${growth}${name} sends the fewest messages${price}.${elsewhere}`;
+  const isSlower = growth && winner.now.metric(ELAPSED) > all.now.metric(ELAPSED);
+  const verdict = isSlower ? 'fewer messages, but is slower' : 'the fewest messages';
+  return say`${growth}${name} sends ${verdict}.${elsewhere}`;
 }
 
 function explainMessages({ designs: [hub, all, gossip] }: Finding): Evidence {

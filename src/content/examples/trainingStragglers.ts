@@ -72,6 +72,10 @@ export const stragglerExamples = defineExamples([
     },
     suggestion: 'raise Learning rate to 0.8.',
     action: { set: { [RATE]: 0.8 } },
+    runNotes: {
+      'Synchronous training': 'A round takes one step: the mean of its updates',
+      'Asynchronous training': 'Each update is a step, divided by its age',
+    },
     labels: { agents: 'Workers', [ERROR]: 'Model error' },
     sliderStops: {
       agents: [4, 8, 12, 16, 20, 24],

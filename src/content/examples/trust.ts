@@ -84,7 +84,7 @@ export const trustExamples = defineExamples([
     title: 'Trust and reputation',
     question: 'Can a team find its dishonest members?',
     description:
-      'Liars collude. After each vote, an answer key grades all, or else the vote does. A low trust score means quarantine.',
+      'Liars collude. An answer key, or else the vote, sets a trust score. Up to half of the team can go into quarantine.',
     summary:
       'A team can find a few liars by their disagreement. To find a lying majority, it needs an answer key.',
     answer: {
@@ -97,6 +97,7 @@ export const trustExamples = defineExamples([
     },
     suggestion: 'take the answer key away.',
     action: { set: { [CHECKED]: 0 } },
+    mainFigure: SOLVED,
     labels: { [SOLVED]: 'Tasks solved', success: 'Tasks solved' },
     sliderStops: {
       [DISHONEST]: [0, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8],

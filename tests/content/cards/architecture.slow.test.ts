@@ -80,6 +80,7 @@ it('retry-storm says how often each system recovers, and blames retries only whe
   expectClaims(await listHeadlines('retry-storm'), [
     [/^Only the system with a budget/, ({ mean }) => mean(0) === 0 && mean(1) === 100],
     [/^Both systems recover/, ({ mean }) => mean(0) === 100 && mean(1) === 100],
+    [/few calls wait/, ({ mean, metric }) => mean(0) === 100 && metric(0, 'architecture.timeouts') < 50],
     [/^Neither system recovers/, ({ mean }) => mean(0) === 0 && mean(1) === 0],
     [/every run with a budget/, ({ mean }) => mean(1) === 100],
     [/(\d+)% of runs with a budget/, ({ mean }, share) => mean(1) === share],

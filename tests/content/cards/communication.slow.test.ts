@@ -58,17 +58,17 @@ it('talk names the design that sends the fewest messages, and how long the hub m
   const all = await listHeadlines('talk');
   expectClaims(all, [
     [/square of the group/, ({ mean }) => Math.abs(mean(1, 32) / mean(1, 16) - 4) < 0.3],
-    [/The hub sends the fewest/, (said) => isLowest(said, 0)],
-    [/Gossip sends the fewest/, (said) => isLowest(said, 2)],
+    [/The hub sends (?:the fewest|fewer)/, (said) => isLowest(said, 0)],
+    [/Gossip sends (?:the fewest|fewer)/, (said) => isLowest(said, 2)],
     [/but is slower/, (said) => said.metric(isLowest(said, 0) ? 0 : 2, ELAPSED) > said.metric(1, ELAPSED)],
-    [/wait of (\d+) ms, gossip wins/, (said, ms) => isLowestWith(said, 2, { [BUNDLING]: ms / 1000 })],
-    [/wait of (\d+) ms, the hub wins/, (said, ms) => isLowestWith(said, 0, { [BUNDLING]: ms / 1000 })],
-    [/With (\d+) agents, the hub wins/, (said, size) => isLowest(said, 0, size)],
+    [/(\d+) ms wait, gossip sends fewest/, (said, ms) => isLowestWith(said, 2, { [BUNDLING]: ms / 1000 })],
+    [/(\d+) ms wait, the hub sends fewest/, (said, ms) => isLowestWith(said, 0, { [BUNDLING]: ms / 1000 })],
+    [/With (\d+) agents, the hub sends fewest/, (said, size) => isLowest(said, 0, size)],
   ]);
   for (const { at, mean } of select(all, { [BUNDLING]: 0.6, 'environment.own': 1 }))
     expect([mean(0), mean(1)]).toEqual([2 * (at - 1), at * (at - 1)]);
   expect(select(all, { agents: 16, [BUNDLING]: 0.001, 'environment.own': 1 })[0].text).toContain(
-    'Gossip sends the fewest messages, but is slower',
+    'Gossip sends fewer messages, but is slower',
   );
   for (const { metric } of all)
     expect(metric(0, 'world.bytes')).toBeGreaterThanOrEqual(metric(1, 'world.bytes'));

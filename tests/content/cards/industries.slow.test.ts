@@ -109,8 +109,8 @@ it('recommenders names the design that picks more favourites, and its cause', as
     [/mislead/, (said) => gapIn(said, 'regret') > 0 && gap(said, { [TASTES]: 0 }) > gap(said)],
     [/(\d+) recommenders, sharing/, (said, size) => gapAt(said, size) > 0],
     [/(\d+) recommenders, learning alone/, (said, size) => gapAt(said, size) < 0],
-    [/by (\d+) points, sharing/, (said, points) => gap(said, { [TASTES]: points / 100 }) > 0],
-    [/by (\d+) points, learning alone/, (said, points) => gap(said, { [TASTES]: points / 100 }) < 0],
+    [/by ([\d.]+), sharing/, (said, spread) => gap(said, { [TASTES]: spread }) > 0],
+    [/by ([\d.]+), learning alone/, (said, spread) => gap(said, { [TASTES]: spread }) < 0],
   ]);
 });
 

@@ -19,7 +19,7 @@ it('the start page says whether the picture is found, with any switches', async 
 
 it.each<[ByPath, RegExp]>([
   [{}, /only 6 kB a second, 48 agents complete 30 rounds with their neighbours, and only \d with everyone/],
-  [{ agents: 8 }, /round by round\.$/],
+  [{ agents: 8 }, /only part of the way\.$/],
 ])('“Why?” on hidden-picture with %o gives the cause that applies', async (values, cause) => {
   expect(await explainCard('hidden-picture', values)).toMatch(cause);
 });

@@ -83,8 +83,8 @@ export function stateStandings(catalog: Catalog, snapshot: Snapshot): string | u
   }
   const figures = `${text(best.now)} against ${text(next.now)}${runs.length > 2 ? ` for ${next.name}` : ''}`;
   const lead = relate(best.now, next.now);
-  if (lead === 'tied' || text(best.now) === text(next.now))
-    return `For now, the designs are close: ${figures}.`;
+  if (text(best.now) === text(next.now)) return `For now, the designs are level: ${figures}.`;
+  if (lead === 'tied') return `For now, the designs are close: ${figures}.`;
   if (lead !== 'ahead') return `For now, ${best.name} leads, perhaps by chance: ${figures}.`;
   const hadLead = runs.every((run) => run === best || relate(best.before, run.before) === 'ahead');
   return hadLead

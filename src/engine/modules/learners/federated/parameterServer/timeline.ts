@@ -22,7 +22,7 @@ const LOSS_RATIO = 1.15;
 
 const COMPUTING: SceneStyle = { label: 'Computing an update', colour: 'blue' };
 const STRAGGLING: SceneStyle = { label: 'Straggler: computing slowly', colour: 'wrong' };
-const WAITING: SceneStyle = { label: 'Idle, waiting for the server', colour: 'grey', pale: true };
+const WAITING: SceneStyle = { label: 'Waiting for a new model', colour: 'grey', pale: true };
 const IMPROVING: SceneStyle = { label: 'Loss falls fast', colour: 'green' };
 const WORSENING: SceneStyle = { label: 'Loss rises fast', colour: 'ochre' };
 
