@@ -12,7 +12,7 @@ import {
   type Surface,
   type TextStyle,
 } from '../../drawing/draw/surface.ts';
-import type { LabelPlacer } from '../../drawing/draw/labels.ts';
+import { type LabelPlacer, textBox } from '../../drawing/draw/labels.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { findEnds } from './directLabels.ts';
@@ -131,10 +131,16 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   const width = textWidth(text, style);
   const startingAtLine = [...endingAtLine, ...rightOfLine].map(({ x, y }) => ({ x: x + width, y }));
 
+  const box = textBox(text, 0, 0, style);
+  const free = [...endingAtLine, ...startingAtLine].flatMap(({ x, y }) => {
+    const area = placer.findRoom({ ...box, x: box.x + x, y: box.y + y });
+    return area ? { x, y, area } : [];
+  });
+
   const avoids =
     (isBlocked: (area: Rect) => boolean) =>
-    ({ x, y }: Point): boolean =>
-      placer.fits(text, x, y, style, isBlocked);
+    ({ area }: { area: Rect }): boolean =>
+      !isBlocked(area);
   // A name just above or below another line would be mistaken for that line's name.
   const isNearOtherLine = (area: Rect, distance: number): boolean =>
     crossesLine({ ...area, y: area.y - distance, height: area.height + 2 * distance }, label.series);
@@ -142,7 +148,7 @@ function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesL
   const avoidsSetting = avoids((area) => crossesVertical(layout, [layout.spec.setting ?? NaN], area));
   const isFarFromOthers = avoids((area) => isNearOtherLine(area, AMPLE_CLEARANCE));
 
-  const places = [...endingAtLine, ...startingAtLine].filter(
+  const places = free.filter(
     avoids((area) => crossesLine(padRect(area, LINE_GAP)) || isNearOtherLine(area, CLEARANCE)),
   );
   const avoidsGhosts = avoids(createLineTest(ghostLayout(layout)));

@@ -88,11 +88,16 @@ export class LabelPlacer {
 
   /** `isBlocked` tests for obstacles that are not rectangles, such as lines. */
   fits(text: string, x: number, y: number, style: TextStyle, isBlocked?: (area: Rect) => boolean): boolean {
-    const box = textBox(text, x, y, style);
+    const area = this.findRoom(textBox(text, x, y, style));
+    return area !== undefined && !isBlocked?.(area);
+  }
+
+  /** The area that a text in this box would take, if that is free. */
+  findRoom(box: Rect): Rect | undefined {
     const corner = { x: box.x + box.width, y: box.y + box.height };
-    if (!contains(this.bounds, box) || !contains(this.bounds, corner)) return false;
+    if (!contains(this.bounds, box) || !contains(this.bounds, corner)) return undefined;
     const area = pad(box);
-    return !this.taken.some((other) => overlaps(area, other)) && !isBlocked?.(area);
+    return this.taken.some((other) => overlaps(area, other)) ? undefined : area;
   }
 
   /** Returns whether the label was drawn. */
