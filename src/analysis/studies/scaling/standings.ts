@@ -78,7 +78,9 @@ export function judgePoint(
   );
   const relations = others.map((other) => relateEntries(best, other));
   if (relations.every(isLead)) return { kind: 'winner', line: entries.indexOf(best) };
-  return { kind: relations.includes('unknown') ? 'close' : 'tie' };
+  // Designs that all succeed in every run have a wide interval, but nothing is left to call.
+  const areIdentical = others.every(({ values }) => String(values) === String(best.values));
+  return { kind: relations.includes('unknown') && !areIdentical ? 'close' : 'tie' };
 }
 
 /** The designs' results at each axis value that all of them have. */
