@@ -71,6 +71,7 @@ const exampleJobs = examples
         if (readHeadlines()[example.id]?.inputs !== inputsOf(example))
           for (const path of thumbnailsOf(example)) rmSync(path, { force: true });
         writeHeadline(example, headline);
+        if (ids.includes(example.id)) console.log(`${example.id}: ${headline.text}`);
       },
     }),
   );
