@@ -27,13 +27,18 @@ describe.each(builtInLessons)('lesson $id', ({ lesson }) => {
   it('has a challenge or an exercise, unless it is a tour', () => {
     expect(lesson.steps.some(({ challenge, exercise }) => challenge ?? exercise)).toBe(!lesson.tour);
   });
-
-  it.skipIf(lesson.tour)('says little at a time, unless it is a tour', () => {
-    for (const { title, text, prediction, action } of lesson.steps) {
-      // An explanation takes the place of the text.
-      const afterwards = [prediction?.explanation ?? text, action?.outcome];
-      const words = Math.max(countWords(text), countWords(...afterwards));
-      expect(words, title).toBeLessThanOrEqual(60);
-    }
-  });
 });
+
+describe.each(builtInLessons.filter(({ lesson }) => !lesson.tour))(
+  'lesson $id, which is no tour,',
+  ({ lesson }) => {
+    it('says little at a time', () => {
+      for (const { title, text, prediction, action } of lesson.steps) {
+        // An explanation takes the place of the text.
+        const afterwards = [prediction?.explanation ?? text, action?.outcome];
+        const words = Math.max(countWords(text), countWords(...afterwards));
+        expect(words, title).toBeLessThanOrEqual(60);
+      }
+    });
+  },
+);
