@@ -10,6 +10,13 @@ export const mergedPages: Readonly<Record<string, HelpLocation>> = {
 const movedSections: Readonly<Record<string, string>> = {
   'benchmarks#the-scaling-tab': 'benchmarks#the-page',
   'benchmarks#every-example-on-one-core-': 'benchmarks#the-page',
+  'benchmarks#networks-with-loss-random-latency-and-crashes': 'benchmarks#the-simulator',
+  'benchmarks#learning': 'benchmarks#the-simulator',
+  'benchmarks#live-sessions': 'benchmarks#the-simulator',
+  'benchmarks#questions-after-a-parameter-change': 'benchmarks#the-simulator',
+  'benchmarks#workflows': 'benchmarks#the-simulator',
+  'benchmarks#users-programs': 'benchmarks#the-simulator',
+  'benchmarks#recorded-attempts': 'benchmarks#lessons-traces-and-tables',
   'getting-started#1-watch-a-system': 'getting-started#1-watch-the-group-learn',
   'getting-started#2-change-it-and-compare': 'getting-started#4-open-another-example',
   'getting-started#3-edit-the-network': 'getting-started#4-open-another-example',
