@@ -57,6 +57,6 @@ describe.each(sampled(restarting, ({ id }) => id, 5))('Try in $id', ({ action = 
         return before && after && measureGap(before, after, from) >= VISIBLE_GAP;
       });
     });
-    expect(isVisible).toBe(true);
+    expect(isVisible, 'a charted line moves by a tenth').toBe(true);
   });
 });
