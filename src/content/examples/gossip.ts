@@ -19,7 +19,7 @@ const CONVERGED = 0.01;
 const NEGLIGIBLE_ERROR = 1e-4;
 
 export const describeReach = (run: Reading): string =>
-  run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `only ${run.text(COVERAGE)} in ${run.time}`;
+  run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `${run.text(COVERAGE)} in ${run.time}`;
 
 export const gossipExamples: Example[] = defineExamples([
   {

@@ -64,7 +64,7 @@ export const selfHealingExamples: Example[] = defineExamples([
     suggestion: 'lower Links per new agent to 1.',
     action: { set: { [LINKS]: 1 }, from: 4 },
     labels: {
-      [ATTACKED]: 'Agents attacked',
+      [ATTACKED]: 'Attacked agents',
       [CONNECTED]: 'Survivors connected',
       [HOPS]: 'Hops they can search',
       [LINKS]: 'Links per new agent',

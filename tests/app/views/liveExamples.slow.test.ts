@@ -39,7 +39,6 @@ const WITHOUT_TRAVEL: Record<string, string> = {
   'larger-tasks': 'The steps of a task, beside a team that is too dense for messages.',
   'majority-vote': 'A table of past votes.',
   'more-failures': 'A timeline of the requests and the outages.',
-  recommenders: 'Piles of recommenders, in which a message would only cover its neighbours.',
   'large-gossip': 'Each line of the growing tree is a message that has arrived.',
 };
 

@@ -167,8 +167,8 @@ it('an axis has the unit of the sentences', async () => {
     ['self-healing', 'paxos-duel'].map((id) => setUp(documentOf(id))),
   );
   expect([share.axis.label, subjectOf(share).formatSize(0.4)]).toEqual([
-    'Affected agents (%)',
-    '40% affected agents',
+    'Attacked agents (%)',
+    '40% attacked agents',
   ]);
   expect(latency.axis).toMatchObject({ label: 'Latency (ms)', displayFactor: 1000 });
 });
