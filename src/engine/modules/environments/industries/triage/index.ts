@@ -160,7 +160,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     if (load < 1) return [];
     const demand = consults > 0 ? `With ${consults + 1} opinions each, demand` : 'Demand';
     return [
-      `${demand} is ${formatFixed(load)} times what a full staff of ${host.n} can do, so the queue keeps growing.`,
+      `${demand} is ${formatFixed(load)} times what a full staff of ${host.n} can do, so the queue grows.`,
     ];
   },
 
