@@ -28,6 +28,12 @@ const MAX_SETBACK = 0.25;
 /** Noisy points are flat if they, with their noise, span at most this many margins. */
 const FLAT_MARGINS = 3;
 
+/** What a line has gained by its bend. */
+export const gainAtBend = (wholeGain: number): number => BEND_SHARE * wholeGain;
+
+/** Whether a line loses so much after its best point that it peaks, and does not merely level off. */
+export const losesMuch = (loss: number, wholeGain: number): boolean => loss > (1 - BEND_SHARE) * wholeGain;
+
 /** A point with a score that is higher where the result is better. */
 interface Scored extends LinePoint {
   score: number;
@@ -64,7 +70,7 @@ function hasSetback(line: readonly Scored[], isBetter: IsBetter): boolean {
 /** The first point with most of the gain, unless the line goes on gaining at a similar pace. */
 function findBend(line: readonly Scored[], best: Scored): Scored | undefined {
   const [first, last] = [line[0], line[line.length - 1]];
-  const bend = line.find(({ score }) => score - first.score >= BEND_SHARE * (best.score - first.score));
+  const bend = line.find(({ score }) => score - first.score >= gainAtBend(best.score - first.score));
   if (!bend || bend === last) return undefined;
   // An axis that starts at zero has no doublings.
   const distance = (from: Scored, to: Scored): number =>
@@ -106,8 +112,8 @@ export function findShape(points: readonly LinePoint[], rules: ShapeRules): Shap
     const hasDifference = line.some((a) => line.some((b) => isBetter(a, b)));
     return { kind: !hasDifference && isFlat(line, rules) ? 'flat' : 'unclear' };
   }
-  const losesMuch = best.score - last.score > (1 - BEND_SHARE) * (best.score - first.score);
-  if (losesMuch && isBetter(best, last)) return { kind: 'peaks', peak: best.at };
+  if (losesMuch(best.score - last.score, best.score - first.score) && isBetter(best, last))
+    return { kind: 'peaks', peak: best.at };
   if (!isBetter(last, first) || hasSetback(line, isBetter)) return { kind: 'unclear' };
   const bend = findBend(line, best);
   return bend ? { kind: 'levelsOff', bend: bend.at } : { kind: 'improves' };

@@ -1,11 +1,10 @@
 /** A process's times and limits as people write them. The table of steps reads these texts back. */
 import { formatNumber } from './format.ts';
-import type { Step } from './processSteps.ts';
+import { SECONDS_PER_DAY, SECONDS_PER_WEEK, type Step } from './processSteps.ts';
 
-const DAY_SECONDS = 86_400;
 /** From the largest down. A unit is used for exactly one of it, or from `from` seconds on. */
 const TIME_UNITS = [
-  { name: 'days', seconds: DAY_SECONDS, from: 2 * DAY_SECONDS },
+  { name: 'days', seconds: SECONDS_PER_DAY, from: 2 * SECONDS_PER_DAY },
   { name: 'h', seconds: 3600, from: 7200 },
   { name: 'min', seconds: 60, from: 120 },
   { name: 's', seconds: 1, from: 1 },
@@ -16,8 +15,8 @@ const PERIOD_NAMES: Readonly<Record<number, string>> = {
   1: 'a second',
   60: 'a min',
   3600: 'an hour',
-  [DAY_SECONDS]: 'a day',
-  [7 * DAY_SECONDS]: 'a week',
+  [SECONDS_PER_DAY]: 'a day',
+  [SECONDS_PER_WEEK]: 'a week',
 };
 const MULTIPLES = [
   { name: 'B', size: 1e9, from: 1e9 },
@@ -29,7 +28,7 @@ const MULTIPLES = [
 export function formatStepTime(seconds: number, digits = 4): string {
   const unit = TIME_UNITS.find((one) => seconds === one.seconds || seconds >= one.from);
   if (!unit || seconds === 0) return '0 s';
-  if (seconds === DAY_SECONDS) return '1 day';
+  if (seconds === SECONDS_PER_DAY) return '1 day';
   return `${formatNumber(seconds / unit.seconds, digits)} ${unit.name}`;
 }
 

@@ -2,10 +2,11 @@
 import { maxIndex } from 'd3';
 import type { System } from '../../content/process/starts.ts';
 import { MAX_PROCESS_AGENTS, type Process } from '../../engine/contract/processSteps.ts';
+import { losesMuch } from '../shape.ts';
 import { type Change, doubleLimits, dropSlowdown } from './changes.ts';
 import { ceilingOf, listLimits, slowdownCeiling, slowdownSeconds, tightestOf } from './limits.ts';
 import type { Gauge } from './points.ts';
-import { ENOUGH, largestSize, type Survey, survey } from './survey.ts';
+import { largestSize, type Survey, survey } from './survey.ts';
 
 /** A fall counts if it shows within this many times the bend, or at the visitor's size. */
 const FALL_REACH = 4;
@@ -44,7 +45,7 @@ export async function diagnose(gauge: Gauge, { process, agents }: System): Promi
   const found = await survey(gauge, process);
   const { most, peak, bend } = found;
   const far = Math.min(MAX_PROCESS_AGENTS, Math.max(agents, FALL_REACH * bend));
-  if (bend < Infinity && far > peak && (await gauge.rate(process, far)) < ENOUGH * most) {
+  if (bend < Infinity && far > peak && losesMuch(most - (await gauge.rate(process, far)), most)) {
     const cause = await blameSlowdown(gauge, process, far);
     if (cause) return { ...found, shape: 'falls', cause };
   }

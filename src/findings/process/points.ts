@@ -1,6 +1,7 @@
 /** The points of a process: the study that gives each one, and the formula that answers it where it is exact. */
 import { sum } from 'd3';
 import { difference, meanOf } from '../../analysis/statistics/interval.ts';
+import { clamp } from '../../analysis/statistics/scaling/sizes.ts';
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import { type System, toEnvironment } from '../../content/process/starts.ts';
@@ -41,8 +42,6 @@ const QUEUE_TASKS = 800;
 /** In the long run a larger bucket allows under 0.5% more, and it would take far longer to drain. */
 const MAX_BUCKET_PASSES = 300;
 const MIN_BUCKET_SECONDS = 0.001;
-
-const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 
 function withSmallBucket(step: Step): Step {
   const shrinkage = Math.min(
@@ -89,7 +88,7 @@ function longRunStudy({ process: given, agents }: System, measure: string[], tas
 /** The study of a batch's time, or else of the output. */
 function outputStudy({ process, agents }: System): Study {
   if (process.tasks > 0) {
-    const seeds = clamp(Math.ceil(BATCH_TASKS / process.tasks), BATCH_SEEDS.min, BATCH_SEEDS.max);
+    const seeds = clamp(Math.ceil(BATCH_TASKS / process.tasks), BATCH_SEEDS);
     return {
       ...defineStudy({ process, agents }, { measure: [BATCH_SECONDS], seeds }),
       maxSeconds: Number.MAX_SAFE_INTEGER,

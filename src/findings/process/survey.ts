@@ -1,13 +1,13 @@
-/** Searches the sizes of a process for its highest rate and its bend, with as few points as it can. */
+/**
+ * Searches the sizes of a process for its highest rate and its bend, with as few points as it can. The rule is that of
+ * `shape.ts`, for a line that starts at no agents and no output. Its whole gain is therefore its highest rate.
+ */
 import { maxIndex } from 'd3';
 import { MAX_PROCESS_AGENTS, type Process } from '../../engine/contract/processSteps.ts';
+import { gainAtBend } from '../shape.ts';
 import { ceilingOf, listLimits, slowdownCeiling, upperBound } from './limits.ts';
 import { type Gauge, isCalculated } from './points.ts';
 
-/** More agents “add little” from this share of the highest rate on. */
-export const ENOUGH = 0.9;
-/** A curve that gains this factor in its last doubling has not reached its highest rate. */
-const STILL_GAINING = 1.1;
 /** The search for a peak steps by this factor, and looks this many steps to each side. */
 const PEAK_STEP = 1.2;
 const PEAK_REACH = 2;
@@ -92,14 +92,15 @@ async function findHighest(gauge: Gauge, process: Process): Promise<Pick<Survey,
   const peak = mayFall ? await findPeak(gauge, process) : largest;
   const most = await gauge.rate(process, peak);
   const isCutShort = peak === MAX_PROCESS_AGENTS && process.tasks !== peak;
-  const stillGains = isCutShort && most > STILL_GAINING * (await gauge.rate(process, peak / 2));
+  // A line that reaches its bend only in its last doubling has not levelled off.
+  const stillGains = isCutShort && (await gauge.rate(process, peak / 2)) < gainAtBend(most);
   return { peak, most: stillGains ? Infinity : most };
 }
 
 export async function survey(gauge: Gauge, process: Process): Promise<Survey> {
   const { most, peak } = await findHighest(gauge, process);
   if (most === Infinity) return { most, peak, bend: Infinity };
-  const bend = await findFirstSize(gauge, process, () => ENOUGH * most * (1 - ROUNDING), peak);
+  const bend = await findFirstSize(gauge, process, () => gainAtBend(most) * (1 - ROUNDING), peak);
   // The seeds of a small batch can beat the upper bound by chance.
   return { most, peak, bend: process.tasks > 0 ? Math.min(bend, peak) : bend };
 }

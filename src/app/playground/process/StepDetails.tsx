@@ -10,8 +10,8 @@ import { showError } from '../../common/store/errors.ts';
 import { openStep } from '../../views/environment/store/openStep.ts';
 import { useController } from '../context.ts';
 import { moveStep, reviseProcess } from './store/editing.ts';
-import { parseShare, parseTime, parseUses, TIME_RANGE } from './store/typing.ts';
-import { useProcess, useSliderOf } from './useProcess.ts';
+import { parseShare, parseTime, parseUses } from './store/typing.ts';
+import { useProcess, useRanges, useSliderOf } from './useProcess.ts';
 import { bringIntoView } from '../../common/hostPage.ts';
 
 const TIME_STOPS = [
@@ -81,6 +81,7 @@ export function StepDetails({ process, index }: StepProps): ReactNode {
   const { steps } = process;
   const step = steps[index];
   const set = useStepSetter(index);
+  const rangeOf = useRanges();
   const time = useSliderOf(`environment.seconds${index + 1}`);
   const field = (key: keyof Step, name: string, text: string, read: (typed: string) => number): ReactNode => (
     <DraftInput
@@ -92,23 +93,32 @@ export function StepDetails({ process, index }: StepProps): ReactNode {
   );
   return (
     <div className="process-details" role="group" aria-label={step.name} ref={revealRow}>
-      <Slider label="Time" unit="s" {...TIME_RANGE} stops={TIME_STOPS} value={step.seconds} {...time} />
+      <Slider
+        label="Time"
+        unit="s"
+        {...rangeOf('seconds')}
+        stops={TIME_STOPS}
+        value={step.seconds}
+        {...time}
+      />
       {step.rate > 0 && (
         <div>
           Each time uses{' '}
-          {field('uses', 'Amount of the limit that each pass uses', formatAmount(step.uses), parseUses)} of
-          the {formatRate(step.rate, step.rateSeconds)}
+          {field('uses', 'Amount of the limit that each pass uses', formatAmount(step.uses), (typed) =>
+            parseUses(typed, rangeOf('uses')),
+          )}{' '}
+          of the {formatRate(step.rate, step.rateSeconds)}
         </div>
       )}
       <div>
         {field('share', 'Share of tasks that take the step', formatShare(step.share, 1), (typed) =>
-          parseShare('Share of tasks', typed),
+          parseShare('Share of tasks', typed, rangeOf('share')),
         )}{' '}
         of tasks take this step
       </div>
       <div>
         {field('back', 'Share of tasks that go back', formatShare(step.back, 1), (typed) =>
-          parseShare('Share that goes back', typed, { belowAll: true }),
+          parseShare('Share that goes back', typed, rangeOf('back')),
         )}{' '}
         go back to
         <Select
@@ -123,7 +133,7 @@ export function StepDetails({ process, index }: StepProps): ReactNode {
           'extraSeconds',
           'Time added for each other agent',
           formatStepTime(step.extraSeconds),
-          (typed) => parseTime(typed, step.extraSeconds, { allowsZero: true }),
+          (typed) => parseTime(typed, step.extraSeconds, rangeOf('extraSeconds')),
         )}{' '}
         slower for each other agent
       </div>

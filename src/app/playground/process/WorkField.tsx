@@ -11,7 +11,7 @@ import { useController } from '../context.ts';
 import { currentSettings } from '../store/state.ts';
 import { reviseProcess } from './store/editing.ts';
 import { parseArrivals, parseBatch } from './store/typing.ts';
-import { useProcess } from './useProcess.ts';
+import { useProcess, useRanges } from './useProcess.ts';
 
 const options = [
   { value: 'endless', label: 'never runs out' },
@@ -33,6 +33,7 @@ function workOf({ tasks, arrivalsPerHour }: Process): Work {
 export function WorkField(): ReactNode {
   const controller = useController();
   const process = useProcess();
+  const rangeOf = useRanges();
   const id = useId();
   const work = workOf(process);
   const period = Math.round(SECONDS_PER_HOUR * periodOfArrivals(process.arrivalsPerHour).hours);
@@ -58,7 +59,9 @@ export function WorkField(): ReactNode {
           name="Arrivals"
           className="process-field"
           text={formatRate((process.arrivalsPerHour * period) / SECONDS_PER_HOUR, period)}
-          onCommit={(typed) => setWork({ arrivalsPerHour: parseArrivals(typed, period) })}
+          onCommit={(typed) =>
+            setWork({ arrivalsPerHour: parseArrivals(typed, period, rangeOf('arrivalsPerHour')) })
+          }
         />
       )}
       {work === 'batch' && (
@@ -66,7 +69,7 @@ export function WorkField(): ReactNode {
           name="Tasks in the batch"
           className="process-field"
           text={`${formatNumber(process.tasks)} task${process.tasks === 1 ? '' : 's'}`}
-          onCommit={(typed) => setWork({ tasks: parseBatch(typed) })}
+          onCommit={(typed) => setWork({ tasks: parseBatch(typed, rangeOf('tasks')) })}
         />
       )}
     </div>

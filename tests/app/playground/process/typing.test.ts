@@ -9,8 +9,12 @@ import {
   parseShare,
   parseTime,
   parseUses,
+  rangesIn,
 } from '../../../../src/app/playground/process/store/typing.ts';
 import { formatLimit, formatStepTime } from '../../../../src/engine/contract/processText.ts';
+import { catalog } from '../../../helpers/demos.ts';
+
+const rangeOf = rangesIn(catalog);
 
 describe('a time', () => {
   it.each([
@@ -31,15 +35,20 @@ describe('a time', () => {
     ['20 µs', 0.000_02],
     ['2 days', 172_800],
     ['1,200 s', 1200],
-  ])('"%s" is %d s', (typed, seconds) => expect(parseTime(typed, 1)).toBe(seconds));
+  ])('"%s" is %d s', (typed, seconds) => expect(parseTime(typed, 1, rangeOf('seconds'))).toBe(seconds));
 
   it('without a unit keeps the one that its field showed', () => {
-    expect([30, 240, 3600, 86_400].map((shown) => parseTime('2', shown))).toEqual([2, 120, 7200, 172_800]);
+    expect([30, 240, 3600, 86_400].map((shown) => parseTime('2', shown, rangeOf('seconds')))).toEqual([
+      2, 120, 7200, 172_800,
+    ]);
   });
 
   it.each(['', '0', 'soon', '-5 s', '1:30', '5-10 min', '30 min 1 h', '8 days', '3 apples', '1e999 s'])(
     '"%s" is refused with examples',
-    (typed) => expect(() => parseTime(typed, 60)).toThrow(/^Time: “.*”; expected one such as 30 s/),
+    (typed) =>
+      expect(() => parseTime(typed, 60, rangeOf('seconds'))).toThrow(
+        /^Time: “.*”; expected one such as 30 s/,
+      ),
   );
 
   it('is steady only if it says so', () => {
@@ -47,12 +56,12 @@ describe('a time', () => {
   });
 
   it('may be zero where it is added to another', () => {
-    expect(parseTime('', 6, { allowsZero: true })).toBe(0);
+    expect(parseTime('', 6, rangeOf('extraSeconds'))).toBe(0);
   });
 
   it.each([1e-6, 0.02, 1, 60, 90, 150, 3600, 5400, 9000, 86_400, 604_800])(
     '%d s is read back as shown',
-    (seconds) => expect(parseTime(formatStepTime(seconds), 7)).toBe(seconds),
+    (seconds) => expect(parseTime(formatStepTime(seconds), 7, rangeOf('seconds'))).toBe(seconds),
   );
 });
 
@@ -80,12 +89,19 @@ describe('a limit', () => {
     ['1000 daily', { rate: 1000, rateSeconds: 86_400 }],
     ['1 every 3 s', { rate: 1, rateSeconds: 3 }],
     ['4 at once, 50 a min', { limit: 4, rate: 50 }],
-  ])('"%s" is read', (typed, limits) => expect(parseLimit(typed, none)).toEqual({ ...none, ...limits }));
+  ])('"%s" is read', (typed, limits) =>
+    expect(parseLimit(typed, none, rangeOf)).toEqual({ ...none, ...limits }),
+  );
+
+  it('may have any period that the module allows', () => {
+    expect(parseLimit('5 in 31 days', none, rangeOf).rateSeconds).toBe(31 * 86_400);
+    expect(() => parseLimit('5 in 32 days', none, rangeOf)).toThrow('Limit');
+  });
 
   it('without words keeps the kind that its field showed', () => {
     const hourly = { limit: 0, rate: 15, rateSeconds: 3600 };
-    expect(parseLimit('30', hourly)).toEqual({ ...hourly, rate: 30 });
-    expect(parseLimit('30 at once', hourly)).toMatchObject({ limit: 30, rate: 0 });
+    expect(parseLimit('30', hourly, rangeOf)).toEqual({ ...hourly, rate: 30 });
+    expect(parseLimit('30 at once', hourly, rangeOf)).toMatchObject({ limit: 30, rate: 0 });
   });
 
   it.each([
@@ -99,7 +115,7 @@ describe('a limit', () => {
     '50/min, 900/day',
     '5/0 s',
   ])('"%s" is refused with examples', (typed) =>
-    expect(() => parseLimit(typed, none)).toThrow(/^Limit: “.*”; expected one such as 2 at once/),
+    expect(() => parseLimit(typed, none, rangeOf)).toThrow(/^Limit: “.*”; expected one such as 2 at once/),
   );
 
   it.each([
@@ -107,7 +123,9 @@ describe('a limit', () => {
     { limit: 0, rate: 1_500_000, rateSeconds: 60 },
     { limit: 2, rate: 200, rateSeconds: 18_000 },
     { limit: 0, rate: 0.5, rateSeconds: 1 },
-  ])('%j is read back as shown', (limits) => expect(parseLimit(formatLimit(limits), none)).toEqual(limits));
+  ])('%j is read back as shown', (limits) =>
+    expect(parseLimit(formatLimit(limits), none, rangeOf)).toEqual(limits),
+  );
 
   it('on tokens is told from one on requests', () => {
     expect(['1.5M tokens a min', '30k TPM', '50 rpm'].map(countsTokens)).toEqual([true, true, false]);
@@ -116,20 +134,26 @@ describe('a limit', () => {
 
 it('reads the work, shares, tokens and names', () => {
   expect(
-    ['200 an hour', '48 a day', '5/s', 'every 3 min', '2'].map((typed) => parseArrivals(typed, 60)),
+    ['200 an hour', '48 a day', '5/s', 'every 3 min', '2'].map((typed) =>
+      parseArrivals(typed, 60, rangeOf('arrivalsPerHour')),
+    ),
   ).toEqual([200, 2, 18_000, 20, 120]);
-  expect(['40', '1,000 tasks', '20k documents'].map(parseBatch)).toEqual([40, 1000, 20_000]);
-  expect(['25%', '25', '1 in 4', 'a quarter', ''].map((typed) => parseShare('Share', typed))).toEqual([
-    0.25, 0.25, 0.25, 0.25, 0,
+  expect(['40', '1,000 tasks', '20k documents'].map((typed) => parseBatch(typed, rangeOf('tasks')))).toEqual([
+    40, 1000, 20_000,
   ]);
-  expect(parseUses('12k tokens')).toBe(12_000);
-  expect(parseName('  <b>Review</b> ')).toBe('<b>Review</b>');
+  expect(
+    ['25%', '25', '1 in 4', 'a quarter', ''].map((typed) => parseShare('Share', typed, rangeOf('share'))),
+  ).toEqual([0.25, 0.25, 0.25, 0.25, 0]);
+  expect(parseUses('12k tokens', rangeOf('uses'))).toBe(12_000);
+  expect(parseName('  <b>Review</b> ', rangeOf('name'))).toBe('<b>Review</b>');
 });
 
 it('refuses those with the field and what it expects', () => {
-  expect(() => parseArrivals('0', 60)).toThrow('Arrivals: “0”; expected a rate');
-  expect(() => parseBatch('2.5')).toThrow('Batch: “2.5”; expected a whole number');
-  expect(() => parseShare('Back', '100%', { belowAll: true })).toThrow('from 0% to 99.9%');
-  expect(() => parseUses('lots')).toThrow('expected a number such as 1 or 12k');
-  expect(() => parseName('x'.repeat(41))).toThrow('Name: 41 characters; expected at most 40.');
+  expect(() => parseArrivals('0', 60, rangeOf('arrivalsPerHour'))).toThrow('Arrivals: “0”; expected a rate');
+  expect(() => parseBatch('2.5', rangeOf('tasks'))).toThrow('Batch: “2.5”; expected a whole number');
+  expect(() => parseShare('Back', '100%', rangeOf('back'))).toThrow('from 0% to 99.9%');
+  expect(() => parseUses('lots', rangeOf('uses'))).toThrow('expected a number such as 1 or 12k');
+  expect(() => parseName('x'.repeat(41), rangeOf('name'))).toThrow(
+    'Name: 41 characters; expected at most 40.',
+  );
 });

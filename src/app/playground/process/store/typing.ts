@@ -1,19 +1,37 @@
 /** Reads times, limits and rates as people write them. Each function throws a RangeError that says what was expected. */
-import { SECONDS_PER_HOUR, type Step } from '../../../../engine/contract/processSteps.ts';
+import { formatShare } from '../../../../engine/contract/format.ts';
+import type { NumberParam } from '../../../../engine/contract/params.ts';
+import {
+  SECONDS_PER_DAY,
+  SECONDS_PER_HOUR,
+  SECONDS_PER_WEEK,
+  type Step,
+} from '../../../../engine/contract/processSteps.ts';
 import { formatStepTime } from '../../../../engine/contract/processText.ts';
+import type { Catalog } from '../../../../findings/document/parameters.ts';
 import { roundNoise } from '../../../../findings/document/quantity.ts';
 import { splitNumber } from '../../../common/store/typedNumber.ts';
 
-const DAY_SECONDS = 86_400;
-const WEEK_SECONDS = 7 * DAY_SECONDS;
-const MONTH_SECONDS = 30 * DAY_SECONDS;
 const MAX_QUOTED_LENGTH = 30;
-const MAX_NAME_LENGTH = 40;
-export const TIME_RANGE = { min: 1e-6, max: WEEK_SECONDS };
-const MAX_AT_ONCE = 100_000;
-const MAX_AMOUNT = 1e12;
-const MAX_ARRIVALS_PER_HOUR = 1e9;
-const MAX_BATCH = 1_000_000;
+
+type Range = Pick<NumberParam, 'min' | 'max'>;
+/** The range of a field of the process or of its steps. That of a name is its length. */
+export type RangeOf = (key: Exclude<keyof Step, 'steady'> | 'arrivalsPerHour' | 'tasks') => Range;
+
+/** Reads the ranges from the module's description, in which every step has those of the first. */
+export function rangesIn(catalog: Catalog): RangeOf {
+  const params = catalog
+    .find(({ family }) => family === 'environment')
+    ?.parts.find(({ id }) => id === 'process')?.params;
+  return (key) => {
+    const param = params?.[key] ?? params?.[`${key}1`];
+    if (param?.kind === 'text') return { min: 0, max: param.maxLength };
+    if (param?.kind === 'number') return { min: param.min, max: param.max };
+    throw new TypeError(`The process has no range for “${key}”.`);
+  };
+}
+
+const isWithin = (value: number, { min, max }: Range): boolean => value >= min && value <= max;
 
 /** In ascending order, so that the bare number in "1h30" has the unit before that of the hours. */
 const TIME_UNITS: readonly [pattern: RegExp, seconds: number][] = [
@@ -22,9 +40,9 @@ const TIME_UNITS: readonly [pattern: RegExp, seconds: number][] = [
   [/^s(ec(ond)?s?)?$/, 1],
   [/^(m|mn|min(ute)?s?)$/, 60],
   [/^h((ou)?rs?)?$/, SECONDS_PER_HOUR],
-  [/^d(ays?)?$/, DAY_SECONDS],
-  [/^w((ee)?ks?)?$/, WEEK_SECONDS],
-  [/^mo(nths?)?$/, MONTH_SECONDS],
+  [/^d(ays?)?$/, SECONDS_PER_DAY],
+  [/^w((ee)?ks?)?$/, SECONDS_PER_WEEK],
+  [/^mo(nths?)?$/, 30 * SECONDS_PER_DAY],
 ];
 const MULTIPLES: readonly [pattern: RegExp, size: number][] = [
   [/^(k|thousand)\b/, 1e3],
@@ -98,12 +116,12 @@ function readDuration(text: string, bareUnit = -1): number {
 }
 
 /** A bare number keeps the unit in which `current` is shown. */
-export function parseTime(typed: string, current: number, { allowsZero = false } = {}): number {
+export function parseTime(typed: string, current: number, range: Range): number {
   const text = tidy(typed) || '0';
   const seconds = readDuration(text, findUnit(formatStepTime(current).split(' ')[1]));
-  if ((seconds >= TIME_RANGE.min && seconds <= TIME_RANGE.max) || (seconds === 0 && allowsZero))
-    return seconds;
-  return refuse('Time', typed, 'one such as 30 s, 4 min or 1h30, from 1 µs to 7 days');
+  if (isWithin(seconds, range)) return seconds;
+  const [min, max] = [range.min, range.max].map((end) => formatStepTime(end));
+  return refuse('Time', typed, `one such as 30 s, 4 min or 1h30, from ${min} to ${max}`);
 }
 
 /** Whether a typed time says that it does not vary. */
@@ -133,7 +151,7 @@ function readRate(text: string): { amount: number; seconds: number } | undefined
 export type StepLimits = Pick<Step, 'limit' | 'rate' | 'rateSeconds'>;
 
 /** Reads "2", "2 at once", "50/min", "none", or one of each kind. A bare number keeps the kind that the field showed. */
-export function parseLimit(typed: string, current: StepLimits): StepLimits {
+export function parseLimit(typed: string, current: StepLimits, rangeOf: RangeOf): StepLimits {
   const limits = { limit: 0, rate: 0, rateSeconds: current.rateSeconds };
   const text = tidy(typed).replace(/^(max\.?|up to|at most)\s*/, '');
   if (NO_LIMIT.test(text)) return limits;
@@ -145,11 +163,15 @@ export function parseLimit(typed: string, current: StepLimits): StepLimits {
     const isRate =
       rate &&
       rate.amount > 0 &&
-      rate.amount <= MAX_AMOUNT &&
-      rate.seconds >= 1e-3 &&
-      rate.seconds <= MONTH_SECONDS;
+      isWithin(rate.amount, rangeOf('rate')) &&
+      isWithin(rate.seconds, rangeOf('rateSeconds'));
     if (isRate && limits.rate === 0) Object.assign(limits, { rate: rate.amount, rateSeconds: rate.seconds });
-    else if (Number.isInteger(atOnce) && atOnce > 0 && atOnce <= MAX_AT_ONCE && limits.limit === 0)
+    else if (
+      Number.isInteger(atOnce) &&
+      atOnce > 0 &&
+      isWithin(atOnce, rangeOf('limit')) &&
+      limits.limit === 0
+    )
       limits.limit = atOnce;
     else refuse('Limit', typed, 'one such as 2 at once, 50 a min, 1.5M tokens a min, 200 in 5 h or none');
   }
@@ -160,39 +182,37 @@ export function parseLimit(typed: string, current: StepLimits): StepLimits {
 export const countsTokens = (typed: string): boolean => /token|tp[smhd]\b/.test(tidy(typed));
 
 /** What one pass takes from a rate limit. */
-export function parseUses(typed: string): number {
+export function parseUses(typed: string, range: Range): number {
   const amount = readAmount(tidy(typed));
-  return amount >= 1e-3 && amount <= MAX_AMOUNT
-    ? amount
-    : refuse('Each pass uses', typed, 'a number such as 1 or 12k');
+  return isWithin(amount, range) ? amount : refuse('Each pass uses', typed, 'a number such as 1 or 12k');
 }
 
 /** Tasks an hour. A bare number keeps the period of `periodSeconds` that the field showed. */
-export function parseArrivals(typed: string, periodSeconds: number): number {
+export function parseArrivals(typed: string, periodSeconds: number, range: Range): number {
   const text = tidy(typed);
   const { amount, seconds } = readRate(text) ?? { amount: readAmount(text), seconds: periodSeconds };
   const perHour = roundNoise((SECONDS_PER_HOUR * amount) / seconds);
-  if (perHour > 0 && perHour <= MAX_ARRIVALS_PER_HOUR) return perHour;
+  if (perHour > 0 && isWithin(perHour, range)) return perHour;
   return refuse('Arrivals', typed, 'a rate such as 200 an hour, 40 a day or 5/s');
 }
 
-export function parseBatch(typed: string): number {
+export function parseBatch(typed: string, { max }: Range): number {
   const tasks = readAmount(tidy(typed));
-  if (Number.isInteger(tasks) && tasks >= 1 && tasks <= MAX_BATCH) return tasks;
-  return refuse('Batch', typed, 'a whole number of tasks from 1 to 1,000,000');
+  if (Number.isInteger(tasks) && tasks >= 1 && tasks <= max) return tasks;
+  return refuse('Batch', typed, `a whole number of tasks from 1 to ${max.toLocaleString('en')}`);
 }
 
 /** A share from 0 to 1, typed as "25%", "25", "1 in 4" or "1/4". */
-export function parseShare(label: string, typed: string, { belowAll = false } = {}): number {
+export function parseShare(label: string, typed: string, range: Range): number {
   const { number, suffix } = splitNumber(tidy(typed) || '0');
   const whole = /^(?:\/|in|of)\s*(\d+)$/.exec(suffix)?.[1] ?? (/^(%|percent|)$/.test(suffix) ? 100 : NaN);
   const share = roundNoise(number / Number(whole));
-  if (share >= 0 && share <= (belowAll ? 0.999 : 1)) return share;
-  return refuse(label, typed, `a share such as 25% or 1 in 4, from 0% to ${belowAll ? '99.9%' : '100%'}`);
+  if (isWithin(share, range)) return share;
+  return refuse(label, typed, `a share such as 25% or 1 in 4, from 0% to ${formatShare(range.max, 1)}`);
 }
 
-export function parseName(typed: string): string {
+export function parseName(typed: string, { max }: Range): string {
   const name = typed.trim();
-  if (name.length <= MAX_NAME_LENGTH) return name;
-  throw new RangeError(`Name: ${name.length} characters; expected at most ${MAX_NAME_LENGTH}.`);
+  if (name.length <= max) return name;
+  throw new RangeError(`Name: ${name.length} characters; expected at most ${max}.`);
 }

@@ -11,13 +11,14 @@ import {
   DEFAULT_STEP_COUNT,
   defaultStepName,
   MAX_STEPS,
+  SECONDS_PER_DAY,
+  SECONDS_PER_WEEK,
   type Step,
   stepDefaults,
 } from '../../../../contract/processSteps.ts';
 
 const MICROSECOND = 1e-6;
-const WEEK_SECONDS = 604_800;
-const MONTH_SECONDS = 31 * 86_400;
+const LONGEST_MONTH_SECONDS = 31 * SECONDS_PER_DAY;
 const MAX_TOKENS = 1e12;
 const STEP_NUMBERS = Array.from({ length: MAX_STEPS }, (_, index) => index + 1);
 
@@ -38,7 +39,7 @@ function stepParams(at: number): Record<keyof Step, Param> {
       ...about('time', 'Mean time of one pass, without waiting.'),
       default: stepDefaults.seconds,
       min: MICROSECOND,
-      max: WEEK_SECONDS,
+      max: SECONDS_PER_WEEK,
       scale: 'log',
       unit: 's',
     }),
@@ -72,7 +73,7 @@ function stepParams(at: number): Record<keyof Step, Param> {
       ...about('rate period', 'The time in which the empty token bucket refills.'),
       default: stepDefaults.rateSeconds,
       min: 0.001,
-      max: MONTH_SECONDS,
+      max: LONGEST_MONTH_SECONDS,
       scale: 'log',
       unit: 's',
     }),
@@ -111,7 +112,7 @@ function stepParams(at: number): Record<keyof Step, Param> {
       ...about('time per other agent', 'Added to the time for each other agent, as for reading its updates.'),
       default: stepDefaults.extraSeconds,
       min: 0,
-      max: WEEK_SECONDS,
+      max: SECONDS_PER_WEEK,
       step: 0.01,
       scale: 'log',
       unit: 's',
