@@ -102,12 +102,13 @@ function nameAfterChanges(
 
 /**
  * A name for one of an example's runs that agrees with its present settings. Undefined if it is not such a run, or
- * if only its differences from the other runs can name it.
+ * if only its differences from the other runs can name it. `design` is the one that it started as.
  */
 export function nameExampleRun(
   catalog: Catalog,
   document: PlaygroundDocument,
   run: PinnedRun,
+  design: PinnedRun | undefined,
 ): string | undefined {
   const example = exampleOfRun(document, run);
   if (!example) return undefined;
@@ -120,8 +121,7 @@ export function nameExampleRun(
   );
   if (name) return name;
 
-  const original = designOf(document, run);
-  return original && nameAfterChanges(catalog, document, example, original, run);
+  return design && nameAfterChanges(catalog, document, example, design, run);
 }
 
 /**
@@ -135,6 +135,6 @@ export function reviseLabel(
   fallback: string | undefined,
 ): string | undefined {
   if (!isNamedByExample(document, run)) return fallback;
-  const name = nameExampleRun(catalog, document, run);
+  const name = nameExampleRun(catalog, document, run, designOf(document, run));
   return designsOf(document).find(({ label }) => label === name)?.label;
 }

@@ -1,5 +1,5 @@
 /** A document's heading, picture, sliders, charts and pace: those that it names, or else what suits its scenario. */
-import { originalOf } from '../../content/documents/exampleLink.ts';
+import { exampleOf, originalOf } from '../../content/documents/exampleLink.ts';
 import type {
   ComparedPicture,
   PlaygroundDocument,
@@ -12,10 +12,8 @@ import { finderOf } from '../../engine/contract/description.ts';
 import { exercisesProtocol, profileOf } from '../../engine/contract/profile.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Example, TryAction } from '../../content/examples/example.ts';
-import { examples } from '../../content/examples/index.ts';
-import { locateDesigns } from './designs.ts';
 import { runDifferences } from './differences.ts';
-import { runLabels } from './runLabels.ts';
+import { lineupOf } from './lineup.ts';
 import {
   type Catalog,
   type Family,
@@ -133,10 +131,6 @@ export const showsCurve = (catalog: Catalog, document: PlaygroundDocument): bool
 export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
   !document.scenario.learner && originalOf(document)?.view.window === SINCE_START;
 
-/** The example that a document started from, for its heading, its Try button and the template of its headline. */
-export const exampleOf = (document: PlaygroundDocument): Example | undefined =>
-  originalOf(document) && examples.find(({ id }) => id === document.example);
-
 /** Whether the document lets the user swap in this architecture. */
 export const offersDesign = (document: PlaygroundDocument, architecture = ''): boolean =>
   document.display?.designs?.includes(architecture) ?? false;
@@ -155,15 +149,6 @@ export interface Heading {
   description: string;
   suggestion?: string;
   action?: Example['action'];
-}
-
-/** The position of each of an example's compared runs among the document's, or -1 where it is gone or renamed. */
-export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
-  const original = originalOf(document);
-  if (!original?.pinned.length) return [0];
-  const labels = runLabels(catalog, document);
-  const originalLabels = runLabels(catalog, original);
-  return locateDesigns(document).map((run, design) => (labels[run] === originalLabels[design] ? run : -1));
 }
 
 /** Whether the runs differ in the same numbers as the example's do, so that only their names have changed. */
@@ -233,7 +218,7 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
   if (former) return { title: former.question, ...former };
   const example = exampleOf(document);
   const heading = example && withUsableAction(catalog, scenario, example);
-  if (heading && !findExampleRuns(catalog, document).includes(-1)) return heading;
+  if (heading && !lineupOf(catalog, document).intact.includes(-1)) return heading;
   if (heading && keepsContrast(catalog, document, example.document)) return heading;
   if (heading && hasEqualRuns(catalog, [document, ...document.pinned]))
     return { ...heading, description: 'Two of the compared runs now have the same settings.' };

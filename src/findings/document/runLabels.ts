@@ -37,8 +37,13 @@ function nameCurrentRun(catalog: Catalog, document: PlaygroundDocument): string 
   return (givenName ?? summarizeDifferences(latest)) || 'This run';
 }
 
-function namePinnedRun(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun): string {
-  const name = nameExampleRun(catalog, document, run) ?? run.label;
+function namePinnedRun(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  run: PinnedRun,
+  design: PinnedRun | undefined,
+): string {
+  const name = nameExampleRun(catalog, document, run, design) ?? run.label;
   if (name !== undefined) return name;
   return summarizeDifferences(runDifferences(catalog, run, document)) || 'Kept run';
 }
@@ -50,23 +55,17 @@ function distinguishingRemark(current: RunSpec, namesake: RunSpec): string {
   return wasChanged ? 'set during the run' : 'this run';
 }
 
-function nameRuns(catalog: Catalog, document: PlaygroundDocument): string[] {
-  const pinnedNames = document.pinned.map((run) => namePinnedRun(catalog, document, run));
-  const name = nameExampleRun(catalog, document, document) ?? nameCurrentRun(catalog, document);
+/** Distinct names for the current run and then each pinned run. `designs` has the design that each started as. */
+export function nameRuns(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  designs: readonly (PinnedRun | undefined)[],
+): string[] {
+  const pinnedNames = document.pinned.map((run, i) => namePinnedRun(catalog, document, run, designs[i + 1]));
+  const name = nameExampleRun(catalog, document, document, designs[0]) ?? nameCurrentRun(catalog, document);
   const namesake = document.pinned.find((_, index) => pinnedNames[index] === name);
   const currentName = namesake ? `${name} (${distinguishingRemark(document, namesake)})` : name;
   const labels = [currentName, ...pinnedNames];
   // A name that is still repeated gets the run's number.
   return labels.map((label, index) => (labels.indexOf(label) === index ? label : `${label} (${index})`));
-}
-
-/** Naming compares every parameter of every run, and sentences ask for the names several times a second. */
-const cache = new WeakMap<PlaygroundDocument, { catalog: Catalog; labels: string[] }>();
-
-/** Distinct names for the current run and then each pinned run. */
-export function runLabels(catalog: Catalog, document: PlaygroundDocument): string[] {
-  const known = cache.get(document);
-  const labels = known?.catalog === catalog ? known.labels : nameRuns(catalog, document);
-  cache.set(document, { catalog, labels });
-  return [...labels];
 }

@@ -5,7 +5,7 @@ import type { Command } from '../../engine/contract/command.ts';
 import { runsOf } from './designs.ts';
 import { commandsWithout, runDifferences } from './differences.ts';
 import { type Catalog, withLiveValues } from './parameters.ts';
-import { runLabels } from './runLabels.ts';
+import { runLabels } from './lineup.ts';
 import { switchCommands } from './switches.ts';
 
 /** The commands of a run that the user has added to those of its example. */

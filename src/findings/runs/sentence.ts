@@ -2,11 +2,11 @@
  * Writes the result sentence. A statement is a template that reads the runs' results through one `Reading` per run.
  * This file chooses the statement, and passes over one that quotes a missing value.
  */
-import { originalOf } from '../../content/documents/exampleLink.ts';
+import { exampleOf, originalOf } from '../../content/documents/exampleLink.ts';
 import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
-import type { Answer, Reading, ResultStatement } from '../../content/examples/answer.ts';
+import type { Reading, ResultStatement } from '../../content/examples/answer.ts';
 import { range, relationOf } from '../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../content/examples/results.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
@@ -14,19 +14,12 @@ import { formatReading, formatTime } from '../format.ts';
 import { countedNoun } from './chartMetric.ts';
 import { changeTimes } from './lines.ts';
 import { hasAssumedKinds } from '../document/customWorkflow.ts';
-import { locateDesigns, runsOf } from '../document/designs.ts';
+import { runsOf } from '../document/designs.ts';
 import { changesBeyondControls } from '../document/differences.ts';
 import { settingsOf } from '../document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../document/parameters.ts';
-import {
-  chartOfRun,
-  chartsOf,
-  exampleOf,
-  findExampleRuns,
-  mainFigureOf,
-  showsCurve,
-} from '../document/presentation.ts';
-import { runLabels } from '../document/runLabels.ts';
+import { chartOfRun, chartsOf, mainFigureOf, showsCurve } from '../document/presentation.ts';
+import { lineupOf } from '../document/lineup.ts';
 import type { Figure } from './figure.ts';
 import { noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -50,34 +43,6 @@ const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0
 const asClause = (sentence: string): string =>
   inSentence(sentence.replace(/^((Yes|No)[:,] )?([Oo]verall, )?/, '')).replace(/^A /, 'a ');
 
-/** Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first. */
-export function orderRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
-  const order = findExampleRuns(catalog, document);
-  const settings = runsOf(document).map((run) => settingsOf(catalog, run));
-  // A run that the example itself has renamed is still one of its own.
-  const isRenamed = (run: number): boolean =>
-    run >= 0 && Boolean(exampleOf(document)?.nameRun?.(settings[run], settings.toSpliced(run, 1)));
-  const positions = locateDesigns(document);
-  return order.map((run, design) => (run < 0 && isRenamed(positions[design]) ? positions[design] : run));
-}
-
-/** The example's answer for the document's order of runs, as long as they are still those that it names. */
-export function findAnswer(catalog: Catalog, document: PlaygroundDocument): Answer | undefined {
-  const answer = exampleOf(document)?.answer;
-  if (!answer || !document.pinned.every(({ linked }) => linked)) return undefined;
-  if (answer.isUnordered) return document.pinned.length > 0 ? answer : undefined;
-  const order = orderRuns(catalog, document);
-  if (order.length !== 1 + document.pinned.length || order.includes(-1)) return undefined;
-  const reorder =
-    (statement: ResultStatement): ResultStatement =>
-    (...runs) =>
-      statement(...order.map((index) => runs[index]), ...runs.slice(order.length));
-  return {
-    ...answer,
-    state: answer.state && reorder(answer.state),
-  };
-}
-
 /** The wording for any scenario in this environment: one table describes a single run, and one compares several. */
 export const findEnvironmentStatement = ({
   scenario,
@@ -90,7 +55,7 @@ export const findEnvironmentStatement = ({
  * environment has for the runs on screen, or there is no curve beside them.
  */
 export function readsCurves(catalog: Catalog, document: PlaygroundDocument): boolean {
-  const answer = findAnswer(catalog, document);
+  const { answer } = lineupOf(catalog, document);
   if (answer) return answer.word !== undefined;
   if (document.display?.sliderStops) return true;
   return showsCurve(catalog, document) && !findEnvironmentStatement(document);
@@ -133,7 +98,7 @@ function stateMetric(
 /** Says that a run has stopped, since its figures then no longer compare with those of the others. */
 export function describeStop({ catalog, document, results, seeds }: Evidence): string | undefined {
   const isAlone = document.pinned.length === 0;
-  for (const [run, label] of runLabels(catalog, document).entries()) {
+  for (const [run, label] of lineupOf(catalog, document).labels.entries()) {
     const violations = Math.round((seeds * results[run].read(SAFETY_VIOLATED).value) / 100);
     // The engine stops a model that diverges as it stops a protocol that is unsafe.
     const event = runsOf(document)[run].scenario.learner ? 'The model diverged' : 'Safety was violated';
@@ -160,7 +125,7 @@ function createReading(evidence: Evidence, run: number, results: SeedResults, qu
     return figure.value;
   }
   return {
-    label: runLabels(catalog, document).at(run) ?? '',
+    label: lineupOf(catalog, document).labels.at(run) ?? '',
     duration: seconds,
     time: keepTogether(formatTime(seconds, seconds, 2)),
     setting: settingsOf(catalog, spec),

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { swapRuns } from '../../../src/app/playground/compare/store/pinning.ts';
-import { orderRuns } from '../../../src/findings/runs/sentence.ts';
 import { locateDesigns, relabel } from '../../../src/findings/document/designs.ts';
 import { scenarioDifferences } from '../../../src/findings/document/differences.ts';
 import { followCommands } from '../../../src/findings/document/linkedRuns.ts';
 import { findParameter, withLiveValues } from '../../../src/findings/document/parameters.ts';
-import { controlsOf, findExampleRuns } from '../../../src/findings/document/presentation.ts';
-import { runLabels } from '../../../src/findings/document/runLabels.ts';
+import { controlsOf } from '../../../src/findings/document/presentation.ts';
+import { lineupOf, runLabels } from '../../../src/findings/document/lineup.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/content/documents/load.ts';
@@ -33,7 +32,7 @@ function expectSameRuns(actual: PlaygroundDocument, expected: PlaygroundDocument
   );
   expect(differences, context).toEqual([]);
   expect(runLabels(catalog, actual), context).toEqual(runLabels(catalog, expected));
-  expect(findExampleRuns(catalog, actual), context).toEqual(findExampleRuns(catalog, expected));
+  expect(lineupOf(catalog, actual).intact, context).toEqual(lineupOf(catalog, expected).intact);
 }
 
 it.each(examples)(
@@ -72,7 +71,7 @@ describe('three designs that have become the same', () => {
 
   it('do not keep names that are false', () => {
     expect(runLabels(catalog, merged).join()).not.toMatch(/lock|updates/i);
-    expect(findExampleRuns(catalog, merged)).toEqual([-1, 1, -1]);
+    expect(lineupOf(catalog, merged).intact).toEqual([-1, 1, -1]);
   });
 
   it.each([
@@ -82,7 +81,7 @@ describe('three designs that have become the same', () => {
     const { document: opened, notices } = reopen(swapRuns(catalog, merged, 1));
     expect(notices).toEqual([]);
     expect(locateDesigns(opened)).toEqual([2, 1, 0]);
-    expect(orderRuns(catalog, opened)).toEqual([2, 1, 0]);
+    expect(lineupOf(catalog, opened).order).toEqual([2, 1, 0]);
     expectSameRuns(restore(swapRuns(catalog, opened, 1)), document);
   });
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { omitDefaultDisplay, originalOf } from '../../../src/content/documents/exampleLink.ts';
+import { exampleOf, omitDefaultDisplay, originalOf } from '../../../src/content/documents/exampleLink.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { loadLesson } from '../../../src/content/lessons/load.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
-import { exampleOf, headingOf } from '../../../src/findings/document/presentation.ts';
-import { runLabels } from '../../../src/findings/document/runLabels.ts';
+import { headingOf } from '../../../src/findings/document/presentation.ts';
+import { runLabels } from '../../../src/findings/document/lineup.ts';
 import { openRelease } from './releases.ts';
 
 const catalog = describeCatalog();

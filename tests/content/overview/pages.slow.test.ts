@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findParameter } from '../../../src/findings/document/parameters.ts';
-import { runLabels } from '../../../src/findings/document/runLabels.ts';
+import { runLabels } from '../../../src/findings/document/lineup.ts';
 import {
   comparisonAt,
   documentAt,

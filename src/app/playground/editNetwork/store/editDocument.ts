@@ -10,7 +10,7 @@ import type {
 } from '../../../../content/documents/document.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { runDifferences, scenarioDifferences } from '../../../../findings/document/differences.ts';
-import { runLabels } from '../../../../findings/document/runLabels.ts';
+import { runLabels } from '../../../../findings/document/lineup.ts';
 import type { Catalog } from '../../../../findings/document/parameters.ts';
 import { reviseDocument } from '../../../../findings/document/revise.ts';
 import { type GraphChange, indexAfter, toGraphText } from './drawnGraph.ts';

@@ -5,7 +5,7 @@ import type { System } from '../../../../content/process/starts.ts';
 import { findProcessProblems, type Process } from '../../../../engine/contract/processSteps.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { withLiveValues } from '../../../../findings/document/parameters.ts';
-import { runLabels } from '../../../../findings/document/runLabels.ts';
+import { runLabels } from '../../../../findings/document/lineup.ts';
 import { splitStudy } from '../../../../findings/points/measurement.ts';
 import {
   chooseAxisEnd,

@@ -1,0 +1,72 @@
+/** Who is who among a document's runs. It is worked out once for each document, and all else reads it from here. */
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import { exampleOf } from '../../content/documents/exampleLink.ts';
+import type { Answer } from '../../content/examples/answer.ts';
+import { designsOf, locateDesigns, runsOf } from './designs.ts';
+import { settingsOf } from './givenLabels.ts';
+import type { Catalog } from './parameters.ts';
+import { nameRuns } from './runLabels.ts';
+
+/** A position is 0 for the current run, and then counts the pinned runs. Editing a pinned run makes it the first. */
+export interface Lineup {
+  /** Distinct names, by position. */
+  labels: readonly string[];
+  /** The position of each of the example's runs, or -1 where it is gone or renamed. */
+  intact: readonly number[];
+  /** The same, except that a run which the example itself has renamed is still one of its own. */
+  order: readonly number[];
+  /** The example's answer for this order of runs, as long as they are still those that it names. */
+  answer?: Answer;
+}
+
+function fitAnswer(
+  { pinned }: PlaygroundDocument,
+  answer: Answer,
+  order: readonly number[],
+): Answer | undefined {
+  if (!pinned.every(({ linked }) => linked)) return undefined;
+  if (answer.isUnordered) return pinned.length > 0 ? answer : undefined;
+  if (order.length !== 1 + pinned.length || order.includes(-1)) return undefined;
+  const { state } = answer;
+  return {
+    ...answer,
+    state: state && ((...runs) => state(...order.map((index) => runs[index]), ...runs.slice(order.length))),
+  };
+}
+
+function readLineup(catalog: Catalog, document: PlaygroundDocument): Lineup {
+  const example = exampleOf(document);
+  const runs = runsOf(document);
+  const designs = designsOf(document);
+  const positions = locateDesigns(document);
+  const labels = nameRuns(
+    catalog,
+    document,
+    runs.map((_, run) => designs.find((_, design) => positions[design] === run)),
+  );
+  if (!example || designs.length === 0)
+    return { labels, intact: [0], order: [0], answer: example && fitAnswer(document, example.answer, [0]) };
+
+  const shipped = document === example.document ? labels : lineupOf(catalog, example.document).labels;
+  const intact = positions.map((run, design) => (labels[run] === shipped[design] ? run : -1));
+  const settings = runs.map((run) => settingsOf(catalog, run));
+  const isRenamedByExample = (run: number): boolean =>
+    run >= 0 && Boolean(example.nameRun?.(settings[run], settings.toSpliced(run, 1)));
+  const order = positions.map((run, design) => (intact[design] >= 0 || isRenamedByExample(run) ? run : -1));
+  return { labels, intact, order, answer: fitAnswer(document, example.answer, order) };
+}
+
+/** Naming compares every parameter of every run, and the page asks several times a second. */
+const lineups = new WeakMap<PlaygroundDocument, { catalog: Catalog; lineup: Lineup }>();
+
+export function lineupOf(catalog: Catalog, document: PlaygroundDocument): Lineup {
+  const known = lineups.get(document);
+  if (known?.catalog === catalog) return known.lineup;
+  const lineup = readLineup(catalog, document);
+  lineups.set(document, { catalog, lineup });
+  return lineup;
+}
+
+export const runLabels = (catalog: Catalog, document: PlaygroundDocument): string[] => [
+  ...lineupOf(catalog, document).labels,
+];
