@@ -110,7 +110,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   useEffect(() => () => controller.close(), [controller]);
   const { ranges } = document.view;
   const overrides = useMemo(
-    (): ChartOverrides => ({ hidesCurves: isLocked, presetRanges: ranges }),
+    (): ChartOverrides => ({ hidesCurves: isLocked, curvesOnRequest: true, presetRanges: ranges }),
     [isLocked, ranges],
   );
   const panel = (

@@ -123,8 +123,11 @@ export const SINCE_START = 0;
 export const isStaged = (catalog: Catalog, document: PlaygroundDocument): boolean =>
   (document.view.main === 'compare' ? comparedPicture(catalog, document) : document.view.main) === 'stage';
 
-/** Whether the scaling curve stands beside the picture. */
-export const showsCurve = (catalog: Catalog, document: PlaygroundDocument): boolean =>
+/** Whether the scaling curve stands beside the picture, if the scenario has one. */
+export const showsCurve = ({ view }: PlaygroundDocument): boolean => view.scaling?.tile !== false;
+
+/** The same in a lesson, where only its author knows whether a curve suits the text. */
+export const asksForCurve = (catalog: Catalog, document: PlaygroundDocument): boolean =>
   document.view.scaling?.tile ?? isStaged(catalog, document);
 
 /** Whether an example plots means since the start, which soon become flat lines. A learner's keep moving. */

@@ -58,7 +58,7 @@ export function readsCurves(catalog: Catalog, document: PlaygroundDocument): boo
   const { answer } = lineupOf(catalog, document);
   if (answer) return answer.word !== undefined;
   if (document.display?.sliderStops) return true;
-  return showsCurve(catalog, document) && !findEnvironmentStatement(document);
+  return showsCurve(document) && !findEnvironmentStatement(document);
 }
 
 const endings: Record<Relation, string> = {

@@ -9,6 +9,7 @@ import {
 } from '../../../src/app/playground/charts/store/frame.ts';
 import type { PlaygroundDocument, ViewSettings } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
+import { asksForCurve } from '../../../src/findings/document/presentation.ts';
 import { catalog } from '../../helpers/demos.ts';
 
 function open(id: string, view: ViewSettings = {}): PlaygroundDocument {
@@ -64,9 +65,14 @@ describe('the charts beside a picture', () => {
     expect(plan({ scaling: { tile: false } })).toEqual({ live: 2, curves: 0 });
   });
 
-  it('are those that a link stored, without a curve that it did not ask for', () => {
+  it('are those that a link stored, with a curve unless it turns that off', () => {
     const stored = open('microservices', { scaling: undefined });
-    expect(planFrame(catalog, stored, true)).toEqual({ live: Infinity, curves: 0 });
+    expect(planFrame(catalog, { ...stored, example: undefined }, true)).toEqual({
+      live: Infinity,
+      curves: 1,
+    });
+    expect(planFrame(catalog, open('microservices', { scaling: { tile: false } }), true).curves).toBe(0);
+    expect(asksForCurve(catalog, stored)).toBe(false);
   });
 
   it('fold a settled mean or a search, but no learning curve, event or chosen chart', () => {

@@ -1,5 +1,6 @@
 import { ChevronRight } from 'lucide-react';
 import { type ReactNode, use, useState } from 'react';
+import { asksForCurve } from '../../../findings/document/presentation.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { Lazy } from '../../common/Lazy.tsx';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
@@ -34,10 +35,13 @@ export function useAllowsCurve(offered: Readonly<Views['offered']>): boolean {
 
 export function useFramePlan(offered: Views['offered']): FramePlan {
   const document = usePlayground('document');
-  const plan = planFrame(usePlayground('catalog'), document, useAllowsCurve(offered));
+  const catalog = usePlayground('catalog');
+  const { curvesOnRequest, revealsCurve } = use(ChartOverridesContext);
+  const isWanted = !curvesOnRequest || asksForCurve(catalog, document);
+  const plan = planFrame(catalog, document, useAllowsCurve(offered) && isWanted);
   // Beside a curve that the reader draws, only a learning curve is worth its room, and on a phone not even that.
   const revealed = { live: document.scenario.learner ? 1 : 0, curves: 1, isSettled: true };
-  return use(ChartOverridesContext).revealsCurve ? revealed : plan;
+  return revealsCurve ? revealed : plan;
 }
 
 /** Whether a scaling curve is the only chart beside the picture. A second one would plot the second chart's metric. */

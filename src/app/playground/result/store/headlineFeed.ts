@@ -121,7 +121,7 @@ export class HeadlineFeed {
       this.shown = notKnown;
       this.listeners.notify();
     }
-    const hasCurve = showsCurve(state.catalog, state.document);
+    const hasCurve = showsCurve(state.document);
     if (!this.finding && hasCurve) void this.startFinding();
     const found = hasCurve ? this.finding?.headline : undefined;
     if (found || isChanging(state)) {
