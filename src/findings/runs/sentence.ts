@@ -223,6 +223,13 @@ export function statePlayhead(catalog: Catalog, snapshot: Snapshot): string {
   return writeSentence(evidenceAt(catalog, snapshot));
 }
 
-/** That a run on screen has stopped or violated a safety property, or else an empty text. */
+function describeStall(catalog: Catalog, { document, runs }: Snapshot): string {
+  const run = runs.findIndex(({ stall }) => stall !== undefined);
+  if (run < 0) return '';
+  const name = runs.length === 1 ? 'The run' : `“${lineupOf(catalog, document).labels[run]}”`;
+  return `${name} has stalled. ${runs[run].stall}`;
+}
+
+/** That a run on screen has stopped, violated a safety property or stalled, or else an empty text. */
 export const stateStop = (catalog: Catalog, snapshot: Snapshot): string =>
-  describeStop(evidenceAt(catalog, snapshot)) ?? '';
+  describeStop(evidenceAt(catalog, snapshot)) ?? describeStall(catalog, snapshot);

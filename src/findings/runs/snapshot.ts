@@ -27,6 +27,8 @@ export interface RunInput {
   seeds: readonly Seed[];
   /** Why the run stopped early or could not start. */
   error?: string;
+  /** Why the run on screen has stalled, as its module says. It may yet recover. */
+  stall?: string;
 }
 
 export interface SnapshotInput {
@@ -44,7 +46,7 @@ export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   /** Simulated seconds: the playhead, or the latest sample before it that all runs have. */
   time: number;
   horizon: number;
-  runs: readonly (Pick<RunInput, 'error'> & { isRecomputing: boolean })[];
+  runs: readonly (Pick<RunInput, 'error' | 'stall'> & { isRecomputing: boolean })[];
   /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
   read(run: number, chart: string): Figure;
   /** The same figure as it was at an earlier time. */
@@ -106,7 +108,11 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     (input.runs.at(run)?.seeds ?? []).map((seed) =>
       time === playhead ? seed : { ...seed, current: undefined },
     );
-  const runs = input.runs.map(({ seeds, error }) => ({ isRecomputing: seeds.length === 0 && !error, error }));
+  const runs = input.runs.map(({ seeds, error, stall }) => ({
+    isRecomputing: seeds.length === 0 && !error,
+    error,
+    stall,
+  }));
   const window = document.view.window ?? defaultWindow(horizon);
   const changes = changeTimes(document).filter((change) => change <= playhead);
   const freshness = { time, horizon, isProvisional, changedAt: changes.at(-1) ?? -Infinity };

@@ -37,6 +37,24 @@ describe('a run on screen', () => {
     expect(stateStop(catalog, { ...sound, read })).toMatch(/^Safety was violated in “No error correction”/);
   });
 
+  it('is announced while it is stalled, by its name if it is one of several', () => {
+    const { document } = findExample('more-failures');
+    const stall = 'The coordinator is down.';
+    const stated = (one: PlaygroundDocument, runs: { stall?: string }[]) =>
+      stateStop(
+        catalog,
+        takeSnapshot({
+          document: one,
+          runs: runs.map((run) => ({ ...run, seeds: [] })),
+          time: 1,
+          horizon: 9,
+        }),
+      );
+    expect(stated(document, [{}, {}])).toBe('');
+    expect(stated(document, [{}, { stall }])).toBe(`“Majority needed” has stalled. ${stall}`);
+    expect(stated({ ...document, pinned: [] }, [{ stall }])).toBe(`The run has stalled. ${stall}`);
+  });
+
   it('is never judged against another', () => {
     const { example: _example, ...document } = findExample('how-far').document;
     expect(stateAt(document, 5)).toMatch(/^[^:]+: \d+\/s to \d+\/s\.$/);

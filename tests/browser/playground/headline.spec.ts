@@ -1,3 +1,5 @@
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import { examples } from '../../../src/content/examples/index.ts';
 import { expect, test } from './fixture.ts';
 
 test('the headline follows a setting and not the playhead, and keeps its height', async ({
@@ -29,4 +31,13 @@ test('after a crash the headline stays and says that it lacks that action', asyn
   const shipped = await headline.innerText();
   await page.getByRole('button', { name: /crash the leader/i }).click();
   await expect(headline).toHaveText(`${shipped} (without your actions)`);
+});
+
+test('a run that a crash has stalled says so in place of the headline', async ({ playground, page }) => {
+  const { document } = examples.find(({ id }) => id === 'more-failures')!;
+  const commands = [{ time: 50, do: 'crash', agent: 0 }] as const;
+  await playground.open(encodeLink({ ...document, commands, view: { ...document.view, time: 51 } }));
+  await expect(page.locator('.playground-result')).toHaveText(
+    /^“All needed” has stalled. The coordinator, agent 0, is down/,
+  );
 });

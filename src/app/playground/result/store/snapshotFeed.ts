@@ -1,6 +1,7 @@
 import type { RunSpec } from '../../../../content/documents/document.ts';
 import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
+import { withAgentNames } from '../../../session/agentNames.ts';
 import { Listeners } from '../../../session/listeners.ts';
 import { LiveSession } from '../../../session/liveSession.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
@@ -26,6 +27,11 @@ function readSession({ data }: LiveSession, time: number): RunInput['seeds'][num
   const { metrics, series } = data.recording;
   const current = metrics.map(({ id }) => data.metricAt(id, time));
   return { metrics, series, current, seconds: data.end, finished: data.finished };
+}
+
+function readStall({ data }: LiveSession): string | undefined {
+  const { verdict, names } = data.recording;
+  return verdict.state === 'stalled' ? withAgentNames(verdict.text, names) : undefined;
 }
 
 /**
@@ -121,12 +127,12 @@ export class SnapshotFeed {
       ...computed.filter((_, run) => !results.at(run)?.error).map(({ length }) => length),
     );
     return sessions.map((live, run): RunInput => {
-      const error = live?.error ?? results.at(run)?.error;
+      const status = { error: live?.error ?? results.at(run)?.error, stall: live && readStall(live) };
       if (seedCount > 1 && computed[run].length > 0)
-        return { seeds: computed[run].slice(0, seedCount), error };
+        return { seeds: computed[run].slice(0, seedCount), ...status };
       const liveSeed = live && readSession(live, time);
-      if (liveSeed && hasReached(liveSeed)) return { seeds: [liveSeed], error };
-      return { seeds: computed[run].slice(0, 1), error };
+      if (liveSeed && hasReached(liveSeed)) return { seeds: [liveSeed], ...status };
+      return { seeds: computed[run].slice(0, 1), ...status };
     });
   }
 
