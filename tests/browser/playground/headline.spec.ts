@@ -24,13 +24,17 @@ test('the headline follows a setting and not the playhead, and keeps its height'
   await expect(headline).toHaveText(shipped);
 });
 
-test('after a crash the headline stays and says that it lacks that action', async ({ playground, page }) => {
+test('after a crash the headline stays, and a lone run gives its figure before and now', async ({
+  playground,
+  page,
+}) => {
   await playground.openExample('raft');
   const headline = page.locator('.playground-result[data-stale="false"]');
   await expect(headline).toHaveText(/^An election takes about as long/);
   const shipped = await headline.innerText();
   await page.getByRole('button', { name: /crash the leader/i }).click();
   await expect(headline).toHaveText(`${shipped} (without your actions)`);
+  await expect(page.getByText(/ before the crash, .+ now/)).toBeVisible();
 });
 
 test('a run that a crash has stalled says so in place of the headline', async ({ playground, page }) => {

@@ -1,4 +1,5 @@
 import { type ReactNode, use } from 'react';
+import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { chartMetric, countedNoun } from '../../../findings/runs/chartMetric.ts';
 import { hasAssumedKinds } from '../../../findings/document/customWorkflow.ts';
 import { mainFigureOf } from '../../../findings/document/presentation.ts';
@@ -46,16 +47,26 @@ function describeBefore(
   return Number.isFinite(value) ? `${formatReading(value, unit)} before ${nameAction(action)}` : '';
 }
 
-/** The number in a run's heading: the latest value of the example's main figure, or else of the first chart. */
-export function LiveNumber({ run }: LiveNumberProps): ReactNode {
+/** The example's main figure, or else the metric of the first chart. */
+function useMainMetric(): MetricInfo | undefined {
   const { metrics } = useSession().data.recording;
-  const snapshot = useSnapshot();
-  const document = usePlayground('document');
-  const { scenario } = document.pinned[run - 1] ?? document;
-  const mainFigure = mainFigureOf(document);
+  const mainFigure = mainFigureOf(usePlayground('document'));
   const charts = useCharts();
   const candidates = mainFigure === undefined ? charts : [mainFigure, ...charts];
-  const metric = candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
+  return candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
+}
+
+/**
+ * The latest value of a run's main metric, and after an action also that before it. It stands in the run's heading. A
+ * run without one has it under the picture (`isCaption`), and only after an action.
+ */
+export function LiveNumber({ run, isCaption }: LiveNumberProps & { isCaption?: boolean }): ReactNode {
+  const snapshot = useSnapshot();
+  const document = usePlayground('document');
+  const runLabel = useRunLabels()[run];
+  const { scenario } = document.pinned[run - 1] ?? document;
+  const mainFigure = mainFigureOf(document);
+  const metric = useMainMetric();
   if (!metric) return null;
   const figure = snapshot?.read(run, metric.id);
   // A mean would still show the work from before the crashes.
@@ -79,10 +90,12 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const before = snapshot && describeBefore(snapshot, run, metric);
   const sinceAction = figure?.span && isSoFar ? 'so far' : 'now';
   const scope = `in ${figure && figure.seeds > 1 ? `${figure.seeds} runs` : 'this run'}`;
-  if (use(CurveFirstContext))
+  if (isCaption && !before) return null;
+  if (isCaption || use(CurveFirstContext))
     return (
-      <p className="playground-own-number" title={title}>
-        {label}: {before && `${before}, `}
+      <p className={isCaption ? 'playground-caption' : 'playground-own-number'} title={title}>
+        {label}
+        {isCaption && document.pinned.length > 0 && ` (${runLabel})`}: {before && `${before}, `}
         {value} {before ? sinceAction : scope}
         {recent}
         {hasAssumedKinds(scenario) && ', assumed'}

@@ -163,7 +163,7 @@ export const StartingStatus = (): ReactNode => (
 );
 
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
-export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
+export function RunStatus({ hasCharts, children }: { hasCharts: boolean; children?: ReactNode }): ReactNode {
   const { clock, background } = useController();
   const session = useSession();
   const { time } = useStore(clock.status);
@@ -186,6 +186,7 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
 
   return (
     <div className="playground-status">
+      {children}
       <Caveats />
       <p>
         <span role="status" aria-label="Run status" aria-busy={isOutdated}>
