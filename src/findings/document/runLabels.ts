@@ -16,7 +16,8 @@ export function describePrevious(
 ): string {
   const differences = runDifferences(catalog, previous, current);
   if (differences.length === 0) return 'Previous run';
-  if (differences.length > 1) return 'Before your changes';
+  // After Undo, it is the previous run that has the user's changes.
+  if (differences.length > 1) return 'Earlier settings';
   return `Before: ${withSliderLabel(differences[0].text, differences[0], current.display)}`;
 }
 

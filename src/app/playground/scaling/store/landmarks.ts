@@ -1,23 +1,20 @@
 /** The points of a curve that its chart marks, because a sentence speaks of them. */
 import { roughen, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
-import { decideTrend } from '../../../../analysis/studies/scaling/trend.ts';
+import { pointAt } from '../../../../content/examples/lines.ts';
 import { formatNumber } from '../../../common/format.ts';
 import type { Landmark } from '../draw/series.ts';
-import type { SimulatedCurve } from '../../../../findings/curves/reading.ts';
+import { findingOf } from '../../../../findings/curves/finding.ts';
+import { type SimulatedCurve, subjectOf } from '../../../../findings/curves/reading.ts';
+import type { ScalingSetup } from '../../../../findings/points/setup.ts';
 
-/** The peak of a finished curve, if it is clear enough for the answer to state it. */
-export function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Landmark | undefined {
-  if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
-  const isAgainstSize = !parameter;
-  const trend = decideTrend(curve, isAgainstSize);
-  if (trend.kind !== 'turns') return undefined;
-  const { n, value } = trend;
-  return {
-    n,
-    value,
-    colour: curve.colour,
-    label: `Peak near ${formatSize(isAgainstSize ? Math.round(n) : n)}`,
-  };
+/** The highest point of a finished curve that peaks. It is the one that the headline names, and not a law's. */
+export function findPeak(setup: ScalingSetup, curve: SimulatedCurve): Landmark | undefined {
+  const { better, formatSize } = subjectOf(setup);
+  if (!curve.isFinal || better !== 'more') return undefined;
+  const { current } = findingOf(setup, [curve]);
+  const n = current.shape.peak;
+  if (n === undefined) return undefined;
+  return { n, value: pointAt(current, n).mean, colour: curve.colour, label: `Peak near ${formatSize(n)}` };
 }
 
 /** A point for each value that a sentence quotes: one that ends a curve, or whose size it also names. */
