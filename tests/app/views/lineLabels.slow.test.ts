@@ -122,3 +122,35 @@ it('the size that the headline names has a tick, even right beside the setting',
   const [setting, named] = ticksFor(6.1);
   expect(named.x - setting.x).toBeGreaterThan(15);
 });
+
+it('where lower is better, a line that runs along zero is named under itself', () => {
+  const means = [
+    [70, 20, 6, 6, 6],
+    [70, 50, 29, 8, 8],
+  ];
+  const layout = layOut(means, 2, PHONE, { better: 'less' });
+  const lowest = readLabels(layout).find(({ text }) => text === 'Neighbours 6%');
+  expect(lowest.leader).toBeUndefined();
+  expect(lowest.box.y).toBeGreaterThan(layout.y.scale(6));
+});
+
+it('a value has its name also where the margin holds the notes', () => {
+  const wide = { width: 900, height: 400 };
+  const layout = layOut([SIZES.map(() => 80), SIZES.map(() => 20)], 2, wide, { labels: 'direct' });
+  expect(readLabels(layout).map(({ text }) => text)).toEqual(['Neighbours 80%', 'Talk to everyone 20%']);
+});
+
+it('long names drop a last word that they share, if the rest tells them apart', () => {
+  const namesOf = (labels: string[], width: number) => {
+    const series = labels.map((label) => ({ label, x: SIZES, y: SIZES }));
+    const axes = { x: { label: 'Time' }, y: { label: 'Error' } };
+    return layOutChart({ ...axes, series, labels: 'ends' }, { width, height: 400 }).names;
+  };
+  const designs = ['Synchronous training', 'Asynchronous training'];
+  expect(namesOf(designs, 300)).toEqual(['Synchronous', 'Asynchronous']);
+  expect(namesOf(designs, 700)).toEqual(designs);
+  expect(namesOf(['No communication', 'Full communication'], 300)).toEqual([
+    'No communication',
+    'Full communication',
+  ]);
+});

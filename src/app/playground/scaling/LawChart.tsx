@@ -182,9 +182,9 @@ export function LawChart(props: LawChartProps): ReactNode {
         shadesGap={dots.length > 0 && curves.length === 2 && props.hidesLaws}
         better={subject.better}
         markers={markers}
-        labelWidth={LABEL_WIDTH}
-        {...props.stack}
-        labels="direct"
+        {...(props.hidesLaws
+          ? { labels: 'ends' }
+          : { labels: 'direct', labelWidth: LABEL_WIDTH, ...props.stack })}
         intervalInLegend={false}
         caption={caption}
         actions={actions}

@@ -9,7 +9,14 @@ import { segment } from '../../drawing/draw/shapes.ts';
 import { clamp, contains, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { baselineOffset, textWidth } from '../../drawing/draw/text.ts';
 import { findEnds } from './directLabels.ts';
-import { type ChartLayout, DIRECT_LABEL_FONT, lastDefined, positionOf, wrapName } from './layout.ts';
+import {
+  type ChartLayout,
+  countDataSeries,
+  DIRECT_LABEL_FONT,
+  lastDefined,
+  positionOf,
+  wrapName,
+} from './layout.ts';
 import { sampleLine } from './lineTest.ts';
 import {
   type Anchor,
@@ -108,12 +115,14 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
   const { series: all, names, plot, spec } = layout;
   const valueSize = Math.round(clamp(VALUE_FONT.perHeight * plot.height, VALUE_FONT.min, VALUE_FONT.max));
   const namesLines = layout.hasDirectLabels && spec.labels === 'ends';
+  // A margin holds the notes on the lines, such as their laws. A value is still named where it stands.
+  const namesDots = namesLines || (spec.labels === 'direct' && countDataSeries(spec) > 1);
   const dots = listReadouts(layout).map(({ series, anchor, value }): LineLabel => {
     const line = all.findIndex(
       ({ label, decoration }, i) =>
         !decoration && label === all[series].label && styles[i].colour === styles[series].colour,
     );
-    const name = namesLines ? names[line] : undefined;
+    const name = namesDots ? names[line] : undefined;
     return { series, own: [series, line], anchors: [anchor], shapes: listShapes(name, value, valueSize) };
   });
   const lines = (namesLines ? findEnds(layout) : [])
