@@ -4,6 +4,7 @@ import { useStateWithoutDrag } from '../context.ts';
 import { findParameter } from '../../../findings/document/parameters.ts';
 import { isSwitchedOn, switchPaths } from '../../../findings/document/switches.ts';
 import { currentSettings, type PlaygroundState } from '../store/state.ts';
+import { ForQuestion } from '../question/ForQuestion.tsx';
 import { NamedControls } from './NamedControls.tsx';
 import { ObstacleAmount, ObstacleTable } from './Switches.tsx';
 import './controlDock.css';
@@ -97,7 +98,9 @@ export function ControlDock({ paths }: { paths: readonly string[] }): ReactNode 
             aria-pressed={control === shown}
             onClick={() => choose(control)}
           >
-            {control.name}
+            <ForQuestion part="controlName" path={control.paths[0]}>
+              {control.name}
+            </ForQuestion>
           </button>
         ))}
       </div>

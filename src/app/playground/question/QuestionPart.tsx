@@ -7,7 +7,7 @@ import { readQuestion } from './store/experiment.ts';
 import './question.css';
 
 export interface ForQuestionProps {
-  part: 'method' | 'control' | 'headline' | 'curve' | 'scaling';
+  part: 'method' | 'control' | 'controlName' | 'headline' | 'curve' | 'scaling';
   /** The parameter of a control. */
   path?: string;
   /** What any other document shows in this place. */
@@ -21,6 +21,10 @@ export function QuestionPart({ part, path = '', children }: ForQuestionProps): R
   if (!experiment) return children;
   if (part === 'method') return <QuestionMethod experiment={experiment} />;
   if (part === 'control') return <PresetControl {...{ experiment, path }}>{children}</PresetControl>;
+  if (part === 'controlName') {
+    const { parameters, axis } = experiment.question;
+    return [...parameters, axis].find((one) => one.path === path)?.label ?? children;
+  }
   if (part === 'headline') return <QuestionHeadline key={experiment.question.id} experiment={experiment} />;
   if (part === 'curve') return <SmallQuestionCurve experiment={experiment} />;
   // Imported measurements are drawn over the general curves.
