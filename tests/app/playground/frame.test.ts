@@ -142,6 +142,13 @@ describe('compared pictures', () => {
     expect(arrange(1, 3, room).title).not.toBe('tabs');
   });
 
+  it('stay above each other there if they are low', () => {
+    const room = { width: 358, height: 215 };
+    const strip = (minHeight: number) => arrangePanes(2, { aspect: 2.3, minHeight, isElastic: true }, room);
+    expect(strip(62)).toMatchObject({ columns: 1, title: 'line' });
+    expect(strip(110).title).toBe('tabs');
+  });
+
   it('have no gutter on a phone', () => {
     expect(arrange(2, 1.5, phone)).toMatchObject({ columns: 1, title: 'line' });
     expect(arrange(4, 1.2, phone)).toMatchObject({ columns: 2, title: 'lines' });

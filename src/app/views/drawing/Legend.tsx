@@ -15,6 +15,18 @@ export const Swatch = memo(function Swatch({ item }: { item: LegendItem }): Reac
   return <svg ref={draw} className="viz-swatch" aria-hidden="true" />;
 }, equalByValue);
 
+/** A remark in brackets is set apart, so that a narrow page can keep it for later. */
+function EntryLabel({ label }: { label: string }): ReactNode {
+  const [, name, remark] = /^(.+)( \(.+\))$/.exec(label) ?? [];
+  if (!remark) return label;
+  return (
+    <span>
+      {name}
+      <span className="viz-remark">{remark}</span>
+    </span>
+  );
+}
+
 interface LegendProps {
   items: readonly LegendItem[];
   note?: string;
@@ -44,7 +56,7 @@ export const Legend = memo(function LegendList({ items, note, folded }: LegendPr
       {items.map((item, i) => (
         <li key={`${i} ${item.mark}`}>
           <Swatch item={item} />
-          {item.label}
+          <EntryLabel label={item.label} />
         </li>
       ))}
       {folded && (
