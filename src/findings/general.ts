@@ -7,6 +7,7 @@ import {
   type Lead,
   marked,
   named,
+  type NoLead,
   plainText,
   say,
   type Wording,
@@ -21,6 +22,8 @@ export interface Topic extends Subject {
   pace?: string;
   /** For a single line that needs its design's name. */
   name?: string;
+  /** The contest is between two of the lines that are drawn, so it must name both. */
+  namesLoser?: boolean;
 }
 
 /** The shapes of more lines than this are not listed. */
@@ -49,6 +52,20 @@ function wordStretch(finding: Finding, topic: Topic, { from, to }: Pick<Lead, 'f
   return say`with ${describeRange(from, to, topic)}`;
 }
 
+/** The four reasons why neither of two designs leads, each as a sentence without its end. */
+export function wordNoLeadBetween(kind: NoLead, first: Wording, second: Wording): Wording {
+  switch (kind) {
+    case 'succeed':
+      return say`${first} and ${second} both succeed`;
+    case 'fail':
+      return say`${first} and ${second} both fail`;
+    case 'tie':
+      return say`${first} and ${second} are about equal`;
+    case 'close':
+      return say`The runs vary too much to tell ${first} from ${second}`;
+  }
+}
+
 function wordNoLead(finding: Finding, topic: Topic): Wording {
   const { standings } = finding;
   const { at, noLead } = finding.noLead ? finding : standings[standings.length - 1];
@@ -62,16 +79,12 @@ function wordNoLead(finding: Finding, topic: Topic): Wording {
     : { from: at, to: at };
   const where = wordStretch(finding, topic, stretch);
   const [first, second] = noLead.between.map(quoted);
-  switch (noLead.kind) {
-    case 'succeed':
-      return say`${first} and ${second} both succeed ${where}.`;
-    case 'fail':
-      return say`${first} and ${second} both fail ${where}.`;
-    case 'tie':
-      return say`${first} and ${second} are about equal ${where}.`;
-    case 'close':
-      return say`The runs vary too much to tell ${first} from ${second} ${where}.`;
-  }
+  const others = finding.designs.filter((design) => !noLead.between.includes(design));
+  const leadOthers = others.every((other) => noLead.between.every((design) => design.beats(other, at)));
+  // Two designs that are alike may still be the answer, if both beat the rest.
+  if (others.length > 0 && leadOthers && !topic.isNeutral)
+    return say`${first} and ${second} do best ${wordStretch(finding, topic, { from: at, to: at })}.`;
+  return say`${wordNoLeadBetween(noLead.kind, first, second)} ${where}.`;
 }
 
 function nameWinning({ designs }: Finding, { isNeutral, isTime, better }: Topic): string {
@@ -90,15 +103,19 @@ export function wordContest(finding: Finding, topic: Topic): Wording {
   const main = leads.find(({ from, to }) => from <= at && at <= to) ?? byLength.at(0);
   if (!main) return wordNoLead(finding, topic);
   const rival = byLength.find(({ design }) => design !== main.design);
-  const crossing = rival && say`, and ${quoted(rival.design)} ${wordStretch(finding, topic, rival)}`;
-  return say`${quoted(main.design)} ${nameWinning(finding, topic)} ${wordStretch(finding, topic, main)}${crossing}.`;
+  const [where, elsewhere] = [main, rival].map((lead) => lead && wordStretch(finding, topic, lead));
+  const loser = topic.namesLoser && finding.designs.find((design) => design !== main.design);
+  if (loser)
+    return say`${quoted(main.design)} beats ${quoted(loser)} ${where}${rival && say`, but loses ${elsewhere}`}.`;
+  const crossing = rival && say`, and ${quoted(rival.design)} ${elsewhere}`;
+  return say`${quoted(main.design)} ${nameWinning(finding, topic)} ${where}${crossing}.`;
 }
 
 const rises = (design: DesignResult): boolean => lastPoint(design).mean > firstPoint(design).mean;
 
 /** What a line does, without its figures. With `isPlural`, the verb is for several lines. */
 function wordCourse(design: DesignResult, topic: Topic, isPlural: boolean): Wording {
-  const { kind, bend, peak } = design.shape;
+  const { kind, bend, peak, holdsTo } = design.shape;
   const s = isPlural ? '' : 's';
   if (bend !== undefined) return say`level${s} off from ${sized(topic, bend)} on`;
   if (peak !== undefined)
@@ -106,6 +123,7 @@ function wordCourse(design: DesignResult, topic: Topic, isPlural: boolean): Word
   if (kind === 'flat') return say`change${s} little`;
   if (kind === 'unclear') return say`show${s} no clear trend`;
   if (topic.isNeutral) return say`${rises(design) ? 'rise' : 'fall'}${s}`;
+  if (holdsTo !== undefined) return say`get${s} worse beyond ${sized(topic, holdsTo)}`;
   return say`${kind === 'improves' ? `improve${s}` : `get${s} worse`}`;
 }
 
@@ -127,7 +145,7 @@ function wordFactors({ designs, standings }: Finding, topic: Topic, all: string)
   return say`From ${describeRange(from, to, topic)}, ${inSentence(topic.label)} ${conjugate(topic.label, 'grow')} ${growth}.`;
 }
 
-function wordShapes(finding: Finding, topic: Topic): Wording {
+function wordSeveralLines(finding: Finding, topic: Topic): Wording {
   const { designs, current, winner = current } = finding;
   const { parameter } = topic;
   const all = designs.length > 2 ? 'all' : 'both';
@@ -181,9 +199,14 @@ function wordLine(design: DesignResult, exact: Topic): Wording {
   return say`${subject} ${course} ${axis}, with means from ${low} to ${high}.`;
 }
 
+/** What each line does. */
+export const wordShapes = (finding: Finding, topic: Topic): Wording =>
+  finding.designs.length === 1 ? wordLine(finding.current, topic) : wordSeveralLines(finding, topic);
+
+/** Leaves out the empty ones. */
+export const joinSentences = (sentences: readonly Wording[]): Wording =>
+  sentences.filter(({ length }) => length > 0).flatMap((one, i) => say`${i > 0 && ' '}${one}`);
+
 /** Who leads, and what each line does. */
-export function wordGenerally(finding: Finding, topic: Topic): Wording {
-  if (finding.designs.length === 1) return wordLine(finding.current, topic);
-  const sentences = [wordContest(finding, topic), wordShapes(finding, topic)];
-  return sentences.filter(({ length }) => length > 0).flatMap((one, i) => say`${i > 0 && ' '}${one}`);
-}
+export const wordGenerally = (finding: Finding, topic: Topic): Wording =>
+  joinSentences([wordContest(finding, topic), wordShapes(finding, topic)]);

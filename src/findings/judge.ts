@@ -25,21 +25,30 @@ export interface Rules {
   isPercent?: boolean;
   /** Nothing says that `better` is better, so no result is a success or a failure. */
   isNeutral?: boolean;
+  /** The largest difference that does not matter, in the measure's unit, if it has one of its own. */
+  margin?: number;
 }
 
 /** One result for each seed. Compared results have the same seeds in the same order. */
 type Outcomes = readonly number[];
 
 /** "ahead" means that the first is higher. */
-export function compareOutcomes(a: Outcomes, b: Outcomes, { isPercent }: Pick<Rules, 'isPercent'>): Relation {
+export function compareOutcomes(
+  a: Outcomes,
+  b: Outcomes,
+  rules: Pick<Rules, 'isPercent' | 'margin'>,
+): Relation {
+  const { isPercent } = rules;
   const freedom = Math.min(a.length, b.length) - 1;
   if (freedom < 1) return 'unknown';
   // Designs that succeed in every run have a wide interval, but nothing is left to call.
   if (a.length === b.length && a.every((value, seed) => value === b[seed])) return 'tied';
   // Times and costs are skewed, and one very slow run would hide a lead in all the others.
-  const usesRatio = !isPercent && [...a, ...b].every((value) => value > 0);
+  const usesRatio = !isPercent && rules.margin === undefined && [...a, ...b].every((value) => value > 0);
   const gap = usesRatio ? difference(a.map(Math.log), b.map(Math.log)) : difference(a, b, isPercent);
-  const margin = usesRatio ? Math.log(1 + RELATIVE_MARGIN) : defaultMargin(meanOf(a), meanOf(b), isPercent);
+  const margin = usesRatio
+    ? Math.log(1 + RELATIVE_MARGIN)
+    : (rules.margin ?? defaultMargin(meanOf(a), meanOf(b), isPercent));
   const relation = relate(gap, margin);
   if (!isLead(relation)) return relation;
   // A chart shows the means, which a lead must not contradict.

@@ -15,8 +15,6 @@ export interface LinePoint {
 export interface ShapeRules extends Rules {
   /** A time to finish is judged by its reciprocal, so that halving it at every doubling is no bend. */
   isTime?: boolean;
-  /** The largest difference that does not matter, in the line's unit. Default: that of a tie between designs. */
-  margin?: number;
 }
 
 /** A bend has this share of the line's whole gain. A line holds up until it has lost the remaining share. */

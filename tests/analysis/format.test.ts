@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatFixed, formatMoney, formatNumber, formatRounded } from '../../src/engine/contract/format.ts';
-import { formatRoughly } from '../../src/analysis/studies/sweep/figures.ts';
+import { formatRoughly } from '../../src/findings/format.ts';
 import { formatMetricValue, sharedMagnitude } from '../../src/analysis/studies/sweep/format.ts';
 import { formatQuantity } from '../../src/app/common/format.ts';
 import { formatCost } from '../../src/traces/display.ts';
@@ -34,8 +34,7 @@ it.each([
 });
 
 it('rounds a quoted figure in the unit that it is shown in', () => {
-  const metric = { id: 'delay', label: 'Delay', unit: 's', better: 'less' } as const;
-  expect([0.0123, 2000].map((value) => formatRoughly(metric, value))).toEqual(['12 ms', '33 min']);
+  expect([0.0123, 2000].map((value) => formatRoughly(value, 's'))).toEqual(['12 ms', '33 min']);
 });
 
 it('keeps the cents of a large amount if more digits are asked for', () => {

@@ -108,7 +108,7 @@ for (const keeps of ['nothing', 'anything'] as const) {
       await nextReleaseCached(page);
       // This loads a chunk that the server no longer has.
       await lab.open('leader?scale=map');
-      await expect(lab.answer).toContainText('did best');
+      await expect(lab.answer).toContainText('As the group grows');
 
       await lab.button('Reload').click();
       await expect(script).not.toHaveAttribute('src', old ?? '');

@@ -17,7 +17,7 @@ test('a question asks for a guess, answers it, and remembers it @quick', async (
     .getByRole('button', { name: 'Timeout 1–2 s' })
     .click();
   await expect(lab.answer).toContainText(
-    /150–300 ms did best.*You guessed Timeout 1–2 s with 9 servers: wrong/,
+    /150–300 ms” is fastest.*You guessed Timeout 1–2 s with 9 servers: wrong/,
   );
   await lab.button('Method').click();
   await expect(page.getByRole('dialog')).toContainText(/confidence interval.*Explanation and assumptions/);
@@ -30,7 +30,7 @@ test('a question asks for a guess, answers it, and remembers it @quick', async (
 test('a point on the axis and a value can be guessed, also on a phone', async ({ lab, page }) => {
   await lab.open('liars');
   await lab.button('7').click();
-  await expect(lab.answer).toContainText(/^With 4 Byzantine nodes.*too high/);
+  await expect(lab.answer).toContainText(/worse beyond 3 Byzantine nodes.*too high/);
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('one-point');
   await page.getByRole('textbox', { name: 'Your guess value' }).fill('1');
@@ -44,7 +44,7 @@ test('a point on the axis and a value can be guessed, also on a phone', async ({
 test('a cell of the map sets every run, and the curve is one choice away', async ({ lab, page }) => {
   await lab.open('leader?agents=5&scale=map');
   await page.getByRole('option', { name: /^Network latency: 150 ms.* with 13 servers/ }).click();
-  await expect(lab.answer).toContainText('With 13 servers, Timeout 1–2 s did best');
+  await expect(lab.answer).toContainText('“Timeout 1–2 s” is fastest');
   await expect(page).toHaveURL(/#v2\./);
   const document = await readLink(page.url());
   const expected = { scenario: { agents: 13, network: { meanSeconds: 0.15 } } };
@@ -80,12 +80,12 @@ test('a link with invalid parts says why and opens the rest', async ({ lab, page
   for (const text of ['agents: 6; expected one of', 'protocol.id was left out', 'network.loss: 7'])
     await expect(page.getByRole('main')).toContainText(text);
   await expect(slider(page, 'Network latency')).toHaveAttribute('aria-valuetext', '50 ms');
-  await expect(lab.answer).toContainText('did best');
+  await expect(lab.answer).toContainText('is fastest');
 });
 
 test('an embedded question offers only its views and controls', async ({ lab, page, address }) => {
   await page.goto(`${address}?embed&views=curve&controls=lost#gossip?agents=8`);
-  await expect(lab.answer).toContainText('with 8 nodes', { ignoreCase: true });
+  await expect(lab.answer).toContainText('“Gossip” is fastest');
   await expect(page.getByRole('slider')).toHaveAccessibleName('Packet loss');
   await expect(page.getByRole('tab')).toHaveCount(0);
 });

@@ -23,7 +23,7 @@ export interface DesignPoint {
 
 export interface DesignResult {
   label: string;
-  /** The run whose colour it has. */
+  /** The run whose colour it has, or -1 if it has no run on screen. */
   colourIndex: number;
   setting: (path: string) => Value | undefined;
   /** In ascending order, without those that have no result. */

@@ -1,9 +1,5 @@
-/** A question's answer: the format of its precomputed curves, and the headline sentence that states their result. */
-import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
+/** The format of a question's precomputed curves, and the settings that its headline must state. */
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
-import { answerGuess } from '../../analysis/studies/sweep/guessHeadline.ts';
-import { writeHeadline } from '../../analysis/studies/sweep/headline.ts';
-import { type Headline, joinSentences } from '../../analysis/studies/sweep/headlineParts.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import type { Parameter, Question, Setting } from './question.ts';
 import { isCustom } from './setting.ts';
@@ -32,49 +28,12 @@ export function answerKey({ parameters }: Question, { values }: Setting): string
   return parameters.map(({ id }) => `${id}=${String(values[id])}`).join('&');
 }
 
-/** What the whole curve shows. Templates that describe one design use `design`, unless the question names its own. */
-export function curveHeadline(question: Question, comparison: Comparison, design: string): Headline | null {
-  return writeHeadline(comparison, question.headline ?? 'winner', {
-    design,
-    at: question.guess.at,
-    ...question.subject,
-  });
-}
-
-/** The answer to the guess, whichever design is `selected`. Its details describe the whole curve. */
-export function questionHeadline(
-  question: Question,
-  comparison: Comparison,
-  selected: string,
-): Headline | null {
-  const { guess, designs, headline: template = 'winner' } = question;
-  const design = guess.design ?? designs[0].id;
-  const [curve, shown] = [design, selected].map((id) => curveHeadline(question, comparison, id));
-  if (!curve || !shown || question.isNarrowed) return shown;
-  const subject = { design, ...question.subject };
-  const guessed = answerGuess(comparison, guess.kind, { ...guess, design, subject, curve, template });
-  return {
-    ...curve,
-    ...guessed,
-    details: joinSentences(shown.answer !== guessed.answer && shown.answer, shown.details),
-    focus: guess.kind === 'axis' ? curve.focus : undefined,
-  };
-}
-
-/** The question about one design and the first baseline. Its headline describes that design's own curve. */
-export function narrowQuestion(question: Question, design: string): Question {
-  const { designs, baselines, headline = 'winner', metric } = question;
-  const comparesDesigns = ['winner', 'contrast', 'baseline'].includes(headline);
-  const ownCurve = metric.better === 'more' ? 'optimum' : 'trend';
-  return {
-    ...question,
-    designs: designs.filter(({ id }) => id === design),
-    baselines: baselines?.slice(0, 1),
-    headline: comparesDesigns ? ownCurve : headline,
-    subject: { design },
-    isNarrowed: true,
-  };
-}
+/** The question about one design and the first baseline. */
+export const narrowQuestion = (question: Question, design: string): Question => ({
+  ...question,
+  designs: question.designs.filter(({ id }) => id === design),
+  baselines: question.baselines?.slice(0, 1),
+});
 
 /** The parameter that a headline must state, as in "Deadline: 8 turns". Undefined unless it has an offered value. */
 function describeCondition(

@@ -19,7 +19,7 @@ export const percentOptions = (values: readonly number[]): ParameterOption[] =>
 
 /** A percentage of which more is better. Designs within `tieMargin` points of each other count as tied. */
 export function percentMetric(id: string, label: string, tieMargin = 3): SweepMetric {
-  return { id, label, unit: '%', better: 'more', margin: tieMargin, averaged: true };
+  return { id, label, unit: '%', better: 'more', margin: tieMargin };
 }
 
 /** The key in links that many questions with one parameter use for it, whatever it sets. */
@@ -34,10 +34,6 @@ export function packetLoss(values: readonly number[] = [0, 0.05, 0.1, 0.25]): Pa
     formerOptions: percentOptions([0.237, 0.475, 0.712, 0.95]),
   };
 }
-
-/** Replies to a title that asks whether a design helps, or whether it hurts. A tie is reported as a tie. */
-export const yesIfBetter = { ahead: 'Yes', behind: 'No' } as const;
-export const yesIfWorse = { ahead: 'No', behind: 'Yes' } as const;
 
 export const messagesSent: MetricLabel = { id: 'world.sent', label: 'Messages sent', unit: '' };
 export const bytesSent: MetricLabel = { id: 'world.bytes', label: 'Bytes sent', unit: 'B' };

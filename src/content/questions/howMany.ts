@@ -23,13 +23,11 @@ export function singleAgents(changes: Patch = {}, passes?: number): Design[] {
     {
       id: FULL_BUDGET,
       label: 'Single agent (full budget)',
-      noun: 'one agent',
       patch: { ...patch, 'architecture.tries': 'all', ...(passes && { [PASSES]: passes }) },
     },
     {
       id: ONE_TRY,
       label: 'Single agent (one try)',
-      noun: 'one agent (one try)',
       patch: { ...patch, 'architecture.tries': 'once' },
     },
   ];
@@ -53,10 +51,7 @@ export const decomposability: Parameter = {
   options: percentOptions([1, 0.5, 0]),
 };
 
-export const correctSteps = {
-  ...percentMetric('environment.stepsRight', 'Steps correct'),
-  phrase: 'got # of steps right',
-};
+export const correctSteps = percentMetric('environment.stepsRight', 'Steps correct');
 export const tokensPerTask: MetricLabel = { id: 'environment.tokens', label: 'Tokens per task', unit: '' };
 export const communicationTokens: MetricLabel = {
   id: 'architecture.tokensListening',
@@ -152,7 +147,6 @@ export const howMany: Question = {
     { id: 'architecture.messageDensity', label: 'Message density', unit: '' },
     { id: 'architecture.redundantWork', label: 'Redundant work', unit: '%' },
   ],
-  headline: 'baseline',
   condition: DEADLINE,
   guess: {
     kind: 'axis',

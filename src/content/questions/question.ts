@@ -1,7 +1,5 @@
-import type { Subject } from '../../analysis/studies/sweep/headlineParts.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import type { HeadlineKind } from '../../analysis/studies/sweep/headline.ts';
 import type { DesignLabel, MetricLabel, Sweep } from '../../analysis/studies/sweep/sweep.ts';
 
 /** Scenario values by path: `{ 'architecture.id': 'single' }`. */
@@ -54,7 +52,7 @@ export interface GuessPrompt {
   at: number;
   /** The design that the guess is about. Absent: the first. */
   design?: string;
-  /** The design that the answer compares it with. */
+  /** The design that a link selects if it names none. Absent: the first. */
   known?: string;
   /** The range of a value guess. Absent: 0 to 100. */
   range?: readonly [number, number];
@@ -94,10 +92,6 @@ export interface Question extends QuestionEntry, Sweep {
   parameters: readonly Parameter[];
   /** Secondary metrics that explain the result. */
   details: readonly MetricLabel[];
-  /** How the details describe the whole curve. Absent: "winner". */
-  headline?: HeadlineKind;
-  /** What the title asks about. By default, the selected design at `guess.at`. */
-  subject?: Partial<Subject>;
   /** Id of a parameter that is stated with the headline, which would mislead without it. */
   condition?: string;
   guess: GuessPrompt;
@@ -107,8 +101,6 @@ export interface Question extends QuestionEntry, Sweep {
   /** Simulated seconds of a measured run. Absent: until it ends. */
   seconds?: number;
   seeds: number;
-  /** Set where a lesson shows one design. The headline then describes its curve, and not the guess. */
-  isNarrowed?: boolean;
   /** Id of a design that the reader added from the catalog. */
   addedDesign?: string;
   /** For the advisor's question, its inputs as the `task` key of a link holds them. It has no precomputed answers. */

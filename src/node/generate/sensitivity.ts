@@ -7,8 +7,10 @@ import { Chance } from '../../engine/math/chance.ts';
 import { meanOf } from '../../analysis/statistics/interval.ts';
 import { settingsWithin } from '../../analysis/studies/findings/settings.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
-import { compareDesigns, direction, type Lead } from '../../analysis/studies/sweep/comparison.ts';
-import { answerKey, questionHeadline, type Sensitivity } from '../../content/questions/answers.ts';
+import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
+import { compareDesigns, rankResults } from '../../findings/sweep/comparison.ts';
+import { readQuestionFinding } from '../../findings/sweep/question.ts';
+import { answerKey, type Sensitivity } from '../../content/questions/answers.ts';
 import type { Question, Setting } from '../../content/questions/question.ts';
 import { presetSettings } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
@@ -21,13 +23,27 @@ const SETTINGS = 50;
 const SEEDS = 2;
 const FIRST_SEED = 100_001;
 
-/** Counts the random settings of the constants in which the first design stays ahead of the second. */
-function analyse(question: Question, setting: Setting, { first, second }: Lead): Sensitivity {
+type Claim = Pick<Sensitivity, 'winner' | 'loser' | 'at'>;
+
+/** The headline's winner against the next best: at the size of the guess, or else where its last lead ends. */
+function findClaim(question: Question, samples: readonly Sample[]): Claim | undefined {
+  const comparison = compareDesigns(question, samples);
+  const contest = readQuestionFinding(question, comparison, question.guess.at)?.contest;
+  const at = contest?.winner ? contest.at : contest?.leads.at(-1)?.to;
+  const column = comparison.columns.find((one) => one.at === at);
+  if (!contest || !column) return undefined;
+  const competing = column.results.filter(({ design }) =>
+    contest.designs.some(({ label }) => label === design.label),
+  );
+  const [winner, loser] = rankResults(question.metric, competing).map(({ design }) => design.id);
+  return { winner, loser, at: column.at };
+}
+
+/** Counts the random settings of the constants in which the winner stays ahead of the loser. */
+function analyse(question: Question, setting: Setting, { winner, loser, at }: Claim): Sensitivity {
   const study = questionStudy(question, setting);
   const ranges = rangesOf(question, study);
   const random = new Chance(1, 'settings');
-  const [winner, loser] = [first.design.id, second.design.id];
-  const at = first.isBaseline ? second.at : first.at;
   const designs = { winner: study.designs[winner], loser: study.designs[loser] };
   // By how much the winner is ahead with these constants, at the axis value of the claim.
   const leadAt = (point: ByPath, seed: number): number => {
@@ -36,7 +52,7 @@ function analyse(question: Question, setting: Setting, { first, second }: Lead):
     const [winnerMean, loserMean] = computeSamples(trial, seed).map(({ outcomes }) =>
       meanOf(outcomes.map(Number)),
     );
-    return direction(question.metric) * (winnerMean - loserMean);
+    return question.metric.better === 'more' ? winnerMean - loserMean : loserMean - winnerMean;
   };
   const holds = settingsWithin(ranges, SETTINGS, random).filter(
     (point, i) => leadAt(point, FIRST_SEED + i * SEEDS) > 0,
@@ -54,7 +70,7 @@ export function updateSensitivity(question: Question): void {
     const key = answerKey(question, setting);
     const curve = answers.curves[key];
     if (!curve || curve.sensitivity) continue;
-    const claim = questionHeadline(question, compareDesigns(question, curve.samples), setting.design)?.claim;
+    const claim = findClaim(question, curve.samples);
     if (!claim) continue;
     curve.sensitivity = analyse(question, setting, claim);
     writeAnswers(question, answers);

@@ -2,18 +2,42 @@
  * Chooses the seed of the single run that a question displays beside its means, so that the run is typical of them.
  * A column holds the results of all designs at one value of the question's axis.
  */
+import { cross } from 'd3';
 import { meanOf } from '../../analysis/statistics/interval.ts';
+import type { SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import { answerKey, type ShippedAnswers } from '../../content/questions/answers.ts';
 import type { Question } from '../../content/questions/question.ts';
-import { findReversedLeads, type RunOutcomes } from '../../content/questions/runOrder.ts';
 import { defaultSetting } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
-import { type Column, compareDesigns } from '../../analysis/studies/sweep/comparison.ts';
+import { beats, type Column, compareDesigns, type Result } from '../../findings/sweep/comparison.ts';
 import { computeSamples } from '../tools/computeSamples.ts';
 
 const CANDIDATE_SEEDS = 12;
 /** For a question whose `run.patch` shortens the displayed run, which is then cheaper and varies more. */
 const PATCHED_CANDIDATE_SEEDS = 120;
+
+/** The final value of the question's metric in each displayed run, by design id. NaN if it has none. */
+type RunOutcomes = Readonly<Record<string, number>>;
+
+/** Whether the outcome of the design that is ahead on average is worse. A missing outcome is the worst. */
+function isReversed({ better }: SweepMetric, ahead: number, behind: number): boolean {
+  if (Number.isNaN(ahead)) return !Number.isNaN(behind);
+  return better === 'more' ? ahead < behind : ahead > behind;
+}
+
+/** The pairs of a winner and a loser that these runs contradict. Designs without a run are ignored. */
+export function findReversedLeads(
+  metric: SweepMetric,
+  { results }: Column,
+  outcomes: RunOutcomes,
+): [winner: Result, loser: Result][] {
+  const shown = results.filter(({ design }) => !design.unranked && design.id in outcomes);
+  return cross(shown, shown).filter(
+    ([winner, loser]) =>
+      beats(metric, winner, loser) &&
+      isReversed(metric, outcomes[winner.design.id], outcomes[loser.design.id]),
+  );
+}
 
 /** The shipped results at the axis value that the question opens on, and at that of its guess. */
 export function featuredColumns(question: Question, curves: ShippedAnswers['curves']): Column[] {

@@ -21,7 +21,7 @@ const { changeSetting, questionDocument, revealAnswer } = await import(
   '../../../src/app/playground/question/store/document.ts'
 );
 const { readQuestion } = await import('../../../src/app/playground/question/store/experiment.ts');
-const { askAt, findGuess, isAsAsked, rememberGuess } = await import(
+const { findGuess, isAsAsked, rememberGuess } = await import(
   '../../../src/app/playground/question/store/guesses.ts'
 );
 
@@ -161,10 +161,5 @@ describe('a guess', () => {
       true,
       false,
     ]);
-  });
-
-  it('is answered at the current point, if that was measured and has something to compare', () => {
-    expect([8, 9].map((at) => askAt(gossip, at).guess.at)).toEqual([8, gossip.guess.at]);
-    expect(askAt({ ...gossip, headline: 'trend' }, 8).guess.at).toBe(gossip.guess.at);
   });
 });

@@ -6,7 +6,7 @@ import { resolveQuestionLink } from '../../../src/content/documents/readQuestion
 import { describe } from '../../../src/engine/describe.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { defaultExample } from '../../../src/content/examples/index.ts';
-import { compareDesigns } from '../../../src/analysis/studies/sweep/comparison.ts';
+import { compareDesigns } from '../../../src/findings/sweep/comparison.ts';
 import type { Solution, Step } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { answerKey, type ShippedAnswers } from '../../../src/content/questions/answers.ts';

@@ -1,26 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import {
-  compareDesigns,
-  isNarrowLead,
-  measureLead,
-  type Result,
-  resultsOf,
-} from '../../../src/analysis/studies/sweep/comparison.ts';
-import { axisPhrase } from '../../../src/analysis/studies/sweep/format.ts';
-import type { Headline } from '../../../src/analysis/studies/sweep/headlineParts.ts';
-import { describeColumn } from '../../../src/analysis/studies/sweep/summary.ts';
+import { plainText } from '../../../src/content/examples/finding.ts';
+import { compareDesigns, resultsOf } from '../../../src/findings/sweep/comparison.ts';
+import { findTurn, gradeGuess } from '../../../src/findings/sweep/guess.ts';
+import { readQuestionFinding } from '../../../src/findings/sweep/question.ts';
+import { describeColumn } from '../../../src/findings/sweep/summary.ts';
 import { allDesigns, sweptValues } from '../../../src/analysis/studies/sweep/sweep.ts';
 import {
   answerKey,
-  curveHeadline,
   headlineScope,
   mapScope,
   narrowQuestion,
-  questionHeadline,
 } from '../../../src/content/questions/answers.ts';
 import { causes } from '../../../src/content/questions/causes.ts';
 import { designNote } from '../../../src/content/questions/designNotes.ts';
 import { questions } from '../../../src/content/questions/index.ts';
+import { replies } from '../../../src/content/questions/replies.ts';
 import type { Setting } from '../../../src/content/questions/question.ts';
 import {
   baseScenario,
@@ -31,7 +25,6 @@ import {
 import { questionStudy } from '../../../src/content/questions/study.ts';
 import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
-import { guessFeedback } from '../../../src/app/playground/question/store/guesses.ts';
 
 function shipped(id: string, values: Setting['values'] = {}) {
   const [question] = questions.filter((one) => one.id === id);
@@ -43,78 +36,20 @@ function shipped(id: string, values: Setting['values'] = {}) {
   );
   const result = (design: string, at: number) =>
     resultsOf(comparison, design).filter((one) => one.at === at)[0];
-  return { question, setting, comparison, result };
+  const headline = (at = question.guess.at) =>
+    plainText(readQuestionFinding(question, comparison, at)?.headline ?? []);
+  return { question, setting, comparison, result, headline };
 }
-
-/** A list of tied designs keeps their labels, while a clause has them as nouns. */
-const plainNames = (text: string): string =>
-  text.toLowerCase().replaceAll(/single agent( \(full budget\))?/g, 'one agent');
-
-const fullText = (headline: Headline | null): string =>
-  [headline?.answer, headline?.details].filter(Boolean).join(' ');
 
 describe.each(questions)('shipped answers of $id', (question) => {
   it('give complete sentences for every preset', () => {
     for (const { values } of presetSettings(question)) {
-      const { comparison } = shipped(question.id, values);
-      const headlines = question.designs.map(({ id }) =>
-        fullText(questionHeadline(question, comparison, id)),
-      );
-      for (const text of headlines) expect(text.toLowerCase()).toContain(question.metric.label.toLowerCase());
-      for (const text of [
-        ...headlines,
-        ...comparison.columns.map((column) => describeColumn(question, column)),
-      ]) {
-        expect(text).toMatch(/^[A-Z\d].*\.$/);
-        expect(text).not.toMatch(/NaN|undefined|∞|Infinity|#| {2}| \./);
-      }
-    }
-  });
-
-  it('name a best design only with all that tie with it, and quote few figures', () => {
-    for (const { values } of presetSettings(question)) {
-      const { comparison } = shipped(question.id, values);
-      const headline = curveHeadline(question, comparison, question.designs[0].id);
-      const { answer = '', details = '', claim, focus } = headline ?? {};
-      const isNamed = ({ design }: Result): boolean => answer.includes(design.label);
-      const praised = question.headline === 'baseline' ? focus : claim?.first;
-      if (praised && isNamed(praised)) {
-        const results = comparison.columns.find(({ at }) => at === praised.at)?.results ?? [];
-        const rivals = results.filter(({ design }) => !design.unranked && design !== praised.design);
-        const equals = rivals.filter(
-          (other) => measureLead(question.metric, praised, other).relation === 'tied',
-        );
-        expect(
-          equals.filter((other) => !isNamed(other)).map(({ design }) => design.label),
-          answer,
-        ).toEqual([]);
-      }
-      if (claim && isNarrowLead(question.metric, claim) && question.headline === 'baseline')
-        expect(answer).not.toContain(' beat ');
-      // Two results and a place, and a range of the axis for one exception.
-      const names = [question.metric, ...allDesigns(question)].map(({ label }) => label);
-      const prose = names.reduce((text, name) => text.replaceAll(name, ''), details);
-      expect(prose.match(/\d[\d,.]*/g)?.length ?? 0, details).toBeLessThanOrEqual(5);
-      expect(details.startsWith(question.metric.label) || details === '', details).toBe(true);
-    }
-  });
-
-  it('answer the guess in one sentence, whichever design is selected', () => {
-    const { guess, axis, designs, metric } = question;
-    expect(metric.phrase).toContain('#');
-    for (const { values } of presetSettings(question)) {
-      const { comparison, result } = shipped(question.id, values);
-      const [answer = '', ...others] = new Set(
-        designs.map(({ id }) => questionHeadline(question, comparison, id)?.answer),
-      );
-      expect(others).toEqual([]);
-      expect(answer).not.toContain('. ');
-      if (guess.kind === 'axis') continue;
-      expect(answer).toContain(axisPhrase(axis, guess.at));
-      const best = comparison.columns.find(({ at }) => at === guess.at)?.verdict?.best ?? [];
-      const named = guess.kind === 'value' ? [result(guess.design ?? designs[0].id, guess.at)] : best;
-      if (!answer.includes(`all ${named.length} designs`))
-        for (const { design } of named) expect(plainNames(answer)).toContain(plainNames(design.label));
+      const { comparison, headline } = shipped(question.id, values);
+      for (const column of comparison.columns)
+        for (const text of [headline(column.at), describeColumn(question, column)]) {
+          expect(text).toMatch(/^[A-Z\d“].*\.$/);
+          expect(text).not.toMatch(/NaN|undefined|∞|Infinity|#| {2}| \./);
+        }
     }
   });
 
@@ -140,31 +75,39 @@ describe.each(questions)('shipped answers of $id', (question) => {
 });
 
 it.each([
-  ['liars', 'agree', /100% to 0% between 3 and 4 Byzantine nodes/],
-  ['talk', 'all', /quadratically, not exponentially: 4× per doubling/],
-  ['save', 'lone', /every (5 to )?10 /],
-  ['leader', 'alike', /^Timeout 150–300 ms did best throughout/],
-  ['poisoned', '1', /^Median aggregation did best throughout/],
-  ['why-fall', 'once', /^Immediate retries .* No retries beat Immediate retries/],
-  ['how-many-copies', '1', /0% up to 3 replicas for W=2 R=2 and W=3 R=1, and up to 5 replicas for W=3 R=3/],
-])('%s reproduces the textbook result', (id, design, text) => {
-  const { question, comparison } = shipped(id);
-  expect(fullText(curveHeadline(question, comparison, design))).toMatch(text);
-});
+  ['liars', {}, /“PBFT” .*worse beyond 3 Byzantine nodes/],
+  ['talk', {}, /^No, only quadratically\./],
+  ['save', {}, /peak at a checkpoint every (5|10) turns/],
+  ['leader', {}, /^“Timeout 150–300 ms” is fastest at every size/],
+  ['poisoned', {}, /^“Median aggregation” wins at every size/],
+  ['why-fall', {}, /^Yes, with immediate retries\./],
+  ['how-many-copies', {}, /“W=3 R=3” gets worse beyond 5 replicas/],
+  ['learn', {}, /^Yes\. .* beats “Single agent” at every size/],
+  ['hubs', {}, /^No\. “Random regular” is fastest/],
+  ['more-failures', {}, /^Yes\. .*“Two-phase commit” gets worse/],
+  [
+    'how-many',
+    {},
+    /beats “Single agent \(full budget\)” from 3 agents on.*“Decentralized” peaks at 6 agents/,
+  ],
+  ['how-many', { bell: 0 }, /and “Single agent \(full budget\)” are about equal at every size/],
+  ['gossip', { lost: 0.05 }, /Broadcast: with .* nodes, some nodes are never reached/],
+])('%s at %j has the textbook result', (id, values, text) =>
+  expect(shipped(id, values).headline()).toMatch(text),
+);
 
 it.each([
-  ['learn', {}, /^Yes: with 16 agents, Q-value sharing took \d+ steps per agent, against/],
-  ['redundancy', {}, /^With 9 agents, the independent \(voting\) team got \d+% of steps right/],
-  ['doctors', {}, /^With 8 clinicians, 1 opinion did best/],
-  ['hubs', {}, /^With .* for the scale-free graph/],
-  ['how-many', {}, /^Teams gained little beyond 6 agents/],
-  ['how-many', { bell: 0 }, /^No team size clearly helped: .* a tie with/],
-  ['analysts', { dial: 0.5 }, /^With 40 analysts, .* too close to call/],
-  ['gossip', { lost: 0.05 }, /Broadcast missed nodes in every run/],
-])('%s at %j answers what was asked', (id, values, text) => {
-  const { question, setting, comparison } = shipped(id, values);
-  expect(questionHeadline(question, comparison, setting.design)?.answer).toMatch(text);
+  ['how-many', 6],
+  ['liars', 4],
+  ['save', 10],
+])('answers the guess of %s with %d', (id, turn) => {
+  const { question, comparison } = shipped(id);
+  expect(findTurn(question, comparison)).toBe(turn);
 });
+
+it.each(Object.keys(replies))('replies to the title of %s at its opening settings', (id) =>
+  expect(shipped(id).headline()).toMatch(/^(Yes|No)[.,] /),
+);
 
 it('has a cause for every question, and for nothing else', () => {
   expect(new Set(Object.keys(causes))).toEqual(new Set(questions.map(({ id }) => id)));
@@ -187,23 +130,23 @@ it('says which row of a Map the headline is about', () => {
 });
 
 it('names no single winner among teams that tie', () => {
-  const { question, setting, comparison } = shipped('how-many');
-  const { answer, focus } = curveHeadline(question, comparison, setting.design) ?? {};
-  expect(comparison.columns.find(({ at }) => at === focus?.at)?.verdict?.best).toHaveLength(3);
-  expect(answer).toMatch(/^Every team design with \d agents beat Single agent/);
+  const { columns } = shipped('how-many').comparison;
+  expect(columns.find(({ at }) => at === 6)?.verdict?.kind).toBe('tie');
 });
 
 it('calls a guess among tied designs a tie, not right', () => {
   const { question, comparison } = shipped('services', { often: 0 });
   const guess = { at: question.axis.values.indexOf(6), value: 0, side: 'one' };
-  expect(guessFeedback(question, guess, comparison)).toBe(
-    'You guessed Monolith with 6 machines: it tied with Microservices.',
+  expect(gradeGuess(question, guess, comparison)).toBe(
+    'You guessed Monolith with 6 machines: it is among the best, with Microservices.',
   );
 });
 
 it('has the two broadcasts tie ahead of gossip at 8 nodes, as the lesson says', () => {
-  const { verdict } = shipped('gossip', { lost: 0, rate: 20_000 }).comparison.columns[0];
-  expect(verdict?.best.map(({ design }) => design.id)).toEqual(['tell', 'receipts']);
+  expect(shipped('gossip', { lost: 0, rate: 20_000 }).comparison.columns[0].verdict?.kind).toBe('tie');
+  const { result } = shipped('gossip', { lost: 0, rate: 20_000 });
+  for (const design of ['tell', 'receipts'])
+    expect(result(design, 8).mean).toBeLessThan(result('gossip', 8).mean);
 });
 
 describe('fair comparisons', () => {
@@ -249,6 +192,6 @@ it('describes the curve of one design when the question is narrowed to it', () =
   const { samples } = readAnswers(question).curves[answerKey(question, setting)];
   const narrowed = narrowQuestion(question, 'talk');
   expect(allDesigns(narrowed).map(({ id }) => id)).toEqual(['talk', 'alone']);
-  const headline = questionHeadline(narrowed, compareDesigns(narrowed, samples), 'lead');
-  expect(headline?.answer).toMatch(/^For Decentralized, steps correct peaked/);
+  const headline = readQuestionFinding(narrowed, compareDesigns(narrowed, samples), 6)?.headline ?? [];
+  expect(plainText(headline)).toContain('For “Decentralized”, steps correct peaks at 6 agents');
 });

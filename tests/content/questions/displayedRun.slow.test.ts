@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Question } from '../../../src/content/questions/question.ts';
-import { findReversedLeads } from '../../../src/content/questions/runOrder.ts';
-import { type Column, compareDesigns } from '../../../src/analysis/studies/sweep/comparison.ts';
+import { type Column, compareDesigns } from '../../../src/findings/sweep/comparison.ts';
 import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
-import { featuredColumns, simulateDisplayedRuns } from '../../../src/node/generate/typical.ts';
+import {
+  featuredColumns,
+  findReversedLeads,
+  simulateDisplayedRuns,
+} from '../../../src/node/generate/typical.ts';
 import { sampled } from '../../helpers/sample.ts';
 
 const findQuestion = (id: string): Question => questions.filter((question) => question.id === id)[0];
@@ -16,7 +19,7 @@ function expectOrderOfAnswer(question: Question): void {
   for (const column of columns) {
     const [outcomes] = simulateDisplayedRuns(question, column.at, seed, 1);
     const reversed = findReversedLeads(question.metric, column, outcomes).map(
-      ({ first, second }) => `${second.design.label} ends ahead of ${first.design.label}`,
+      ([first, second]) => `${second.design.label} ends ahead of ${first.design.label}`,
     );
     expect(reversed, `at ${column.at}`).toEqual([]);
   }

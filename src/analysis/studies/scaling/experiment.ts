@@ -2,7 +2,6 @@
  * Turns a scenario's scaling declarations and the user's choices into a study. A metric is any number that a run
  * records. A measure is a metric together with the experiment that reads it, such as when each run ends.
  */
-import { PERCENT_MARGIN } from '../../statistics/relation.ts';
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { ByPath, ScaledParameter, Study } from '../study.ts';
@@ -76,9 +75,6 @@ export function measureOfMetric(metric: SweepMetric): ScalingMeasure {
 
 export const betterOf = ({ better, kind }: ScalingMeasure): 'more' | 'less' =>
   better ?? (kind === 'rate' || kind === 'score' ? 'more' : 'less');
-
-export const tieMarginOf = ({ unit }: ScalingMeasure): number | undefined =>
-  unit === '%' ? PERCENT_MARGIN : undefined;
 
 export const boundsOf = ({ bounds, unit }: ScalingMeasure): ScalingMeasure['bounds'] =>
   bounds ?? (unit === '%' ? { min: 0, max: 100 } : undefined);

@@ -1,8 +1,7 @@
 import { formatFixed, formatNumber, formatQuantity } from '../../../engine/contract/format.ts';
-import type { Lead, Result } from './comparison.ts';
-import type { Axis, MetricLabel, SweepMetric } from './sweep.ts';
+import type { Axis, MetricLabel } from './sweep.ts';
 
-const toTenths = (value: number): number => Math.round(value * 10) / 10;
+export const toTenths = (value: number): number => Math.round(value * 10) / 10;
 
 /** The magnitude that chooses one unit for values that are read together. As on a chart's axis, it is the largest. */
 export const sharedMagnitude = (values: readonly number[]): number =>
@@ -12,29 +11,8 @@ export function formatMetricValue({ unit }: MetricLabel, value: number, magnitud
   return formatQuantity(unit === '%' ? toTenths(value) : value, unit, 3, magnitude);
 }
 
-export function formatResult(
-  metric: MetricLabel,
-  { mean, unfinished, values }: Result,
-  magnitude = mean,
-): string {
-  return unfinished > 0
-    ? `no result in ${unfinished} of ${values.length} runs`
-    : formatMetricValue(metric, mean, magnitude);
-}
-
 export function formatDifference(metric: MetricLabel, value: number): string {
   return metric.unit === '%' ? `${formatFixed(value, 1)} points` : formatMetricValue(metric, value);
-}
-
-/** A ratio for metrics with a relative tie margin, otherwise a difference. Empty if a design has no result. */
-export function formatLead(metric: SweepMetric, { first, second, mean }: Lead): string {
-  if (!Number.isFinite(mean)) return '';
-  const low = Math.min(first.mean, second.mean);
-  const high = Math.max(first.mean, second.mean);
-  // Subtract the rounded values, so that the lead matches the numbers shown beside it.
-  if (metric.unit === '%') return formatDifference(metric, toTenths(high) - toTenths(low));
-  if (metric.margin === undefined && low > 0) return `${formatNumber(high / low)}×`;
-  return formatDifference(metric, high - low);
 }
 
 export const metricTitle = ({ label, unit }: MetricLabel): string => (unit ? `${label} (${unit})` : label);
@@ -45,10 +23,6 @@ export const formatTick = (axis: Axis, at: number): string => formatNumber(at * 
 export function axisPhrase(axis: Axis, from: number, to = from): string {
   if (from !== to) return axis.phrase.replace('#', `${formatTick(axis, from)} to ${formatTick(axis, to)}`);
   return from === 1 && axis.singular ? axis.singular : axis.phrase.replace('#', formatTick(axis, from));
-}
-
-export function listDesigns(results: readonly Result[]): string {
-  return new Intl.ListFormat('en-GB').format(results.map(({ design }) => design.label));
 }
 
 /** A label for use inside a sentence. Acronyms and names keep their capitals. */

@@ -31,24 +31,18 @@ export interface MetricLabel {
 /** The metric by which designs are compared. */
 export interface SweepMetric extends MetricLabel {
   better: 'more' | 'less';
-  /** What a design did, in the past tense; # stands for the value: "got # of steps right". */
-  phrase?: string;
-  /** What happened in a run that has no value: "missed nodes". */
-  breakdown?: string;
-  /** The largest difference that counts as a tie, in the metric's unit. Absent: 10% of the smaller mean. */
+  /** Nothing says that `better` is better. */
+  isNeutral?: boolean;
+  /** What happens in a run that has no value, as a clause. */
+  missing?: string;
+  /** The largest difference that counts as a tie, in the metric's unit. Absent: the usual one. */
   margin?: number;
   logScale?: boolean;
-  /** Each run averages many trials, so a result of 0% or 100% is not a single yes or no. */
-  averaged?: boolean;
 }
 
 export interface DesignLabel {
   id: string;
   label: string;
-  /** Its name in a sentence, where the label does not fit: "one agent". */
-  noun?: string;
-  /** What a control goes without: "retries" makes it "the design with no retries". */
-  lacks?: string;
   /** Palette index, to match the same design in other sweeps. Absent: its position. */
   colour?: number;
   /** Drawn for reference but not ranked, because it plays by other rules. */
@@ -59,8 +53,6 @@ export interface DesignLabel {
 export interface Sweep {
   axis: Axis;
   designs: readonly DesignLabel[];
-  /** Makes a noun of a label that is none; # stands for the label: "the # graph". */
-  designPhrase?: string;
   /** Designs that do not depend on the axis. They compete at every value. */
   baselines?: readonly DesignLabel[];
   metric: SweepMetric;

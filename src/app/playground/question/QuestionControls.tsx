@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { axisPhrase, formatTick } from '../../../analysis/studies/sweep/format.ts';
-import { describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
+import { describeColumn, describeSeeds } from '../../../findings/sweep/summary.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import { answerKey } from '../../../content/questions/answers.ts';
 import { causes } from '../../../content/questions/causes.ts';
@@ -89,6 +89,7 @@ function Sensitivity({ experiment: { question, setting } }: { experiment: Experi
 function MethodText({ experiment }: { experiment: Experiment }): ReactNode {
   const { question, setting, isGuessing } = experiment;
   const { headline, comparison } = useResults(experiment, 'watches');
+  const column = comparison.columns.find(({ at }) => at === setting.at);
   return (
     <div className="question-method">
       <p>
@@ -98,7 +99,7 @@ function MethodText({ experiment }: { experiment: Experiment }): ReactNode {
         <>
           <h3>Result</h3>
           <p>
-            {headline.details} {!hasChanges(setting) && causes[question.id]}
+            {column && describeColumn(question, column)} {!hasChanges(setting) && causes[question.id]}
           </p>
           <p>
             {describeSeeds(comparison)} The pictures show one run, whose designs can end in another order.

@@ -1,15 +1,18 @@
 import { type CSSProperties, type ReactNode, use, useState } from 'react';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
+import { plainText, say } from '../../../content/examples/finding.ts';
 import { headlineScope, mapScope } from '../../../content/questions/answers.ts';
 import { designNote } from '../../../content/questions/designNotes.ts';
 import type { Question } from '../../../content/questions/question.ts';
+import { describeGuess, gradeGuess, type Guess } from '../../../findings/sweep/guess.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import { focusMainView } from '../../common/focus.ts';
 import { ChartOverridesContext, EditableContext, useController, usePlayground } from '../context.ts';
+import { Phrase } from '../result/Phrase.tsx';
 import { revealAnswer } from './store/document.ts';
 import type { Experiment } from './store/experiment.ts';
-import { describeGuess, findGuess, type Guess, guessFeedback, isAsAsked } from './store/guesses.ts';
+import { findGuess, isAsAsked } from './store/guesses.ts';
 import { type Results, useResults } from './useResults.ts';
 
 /** The reader's guess. One from an earlier visit does not belong in a lesson or on a slide. */
@@ -111,10 +114,10 @@ function Answer({ experiment, results }: { experiment: Experiment; results: Resu
   const { headline, comparison, measuring } = results;
   const { commands, pinned, view: shown } = usePlayground('document');
   const guess = useGuess(experiment);
-  const [last, setLast] = useState('');
-  if (headline && headline.answer !== last) setLast(headline.answer);
+  const [last, setLast] = useState(headline);
+  if (headline && headline !== last) setLast(headline);
   const isMeasuring = measuring.progress < 1 && !measuring.isStopped;
-  const text = headline?.answer ?? ((isMeasuring && last) || describeMissing(results));
+  const phrase = (isMeasuring ? last : headline) ?? say`${describeMissing(results)}`;
   const hasActions = [commands, ...pinned.map((run) => run.commands)].flat().some((one) => one.do !== 'set');
   const showsMap = view === 'map' && shown.main === 'scaling';
   const notes = [
@@ -126,13 +129,13 @@ function Answer({ experiment, results }: { experiment: Experiment; results: Resu
     <div className="question-headline" role="status" aria-label="Answer" aria-busy={isMeasuring}>
       <p
         className="playground-result"
-        style={{ '--letters': text.length } as CSSProperties}
+        style={{ '--letters': plainText(phrase).length } as CSSProperties}
         data-stale={!headline}
       >
-        {text} <small>{notes.filter(Boolean).join(' ')}</small>
+        <Phrase phrase={phrase} /> <small>{notes.filter(Boolean).join(' ')}</small>
       </p>
       {headline && guess && isAsAsked(question, setting) && (
-        <p className="question-verdict">{guessFeedback(question, guess, comparison)}</p>
+        <p className="question-verdict">{gradeGuess(question, guess, comparison)}</p>
       )}
     </div>
   );

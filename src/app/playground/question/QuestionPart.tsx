@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { usePlayground } from '../context.ts';
 import { QuestionMethod, PresetControl } from './QuestionControls.tsx';
-import { QuestionScaling, SmallQuestionCurve } from './QuestionCurves.tsx';
+import { QuestionScaling, SmallQuestionCurve } from './QuestionScaling.tsx';
 import { QuestionHeadline } from './QuestionHeadline.tsx';
 import { readQuestion } from './store/experiment.ts';
 import './question.css';

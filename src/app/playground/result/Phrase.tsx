@@ -4,6 +4,7 @@ import { runColour } from '../../views/drawing/draw/palette.ts';
 
 function renderPiece({ text, colourIndex }: Wording[number]): ReactNode {
   if (colourIndex === undefined) return text;
+  if (colourIndex < 0) return <strong>{text}</strong>;
   return <strong style={{ color: `var(--run-${runColour(colourIndex).run})` }}>{text}</strong>;
 }
 

@@ -8,12 +8,12 @@ import { roughen } from '../../../analysis/studies/scaling/findings.ts';
 import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
-import { percentDomain } from '../../views/sweep/draw/curve.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController } from '../context.ts';
 import { runPoint } from './runPoint.ts';
 import { isLogX, isLogY, presentationFor } from '../../../findings/points/axis.ts';
 import { describeMethod, subjectOf } from '../../../findings/curves/reading.ts';
+import { fitPercentages } from './draw/axisShape.ts';
 import type { Scaling } from './useScaling.ts';
 import { useSimulatedCurves } from './useSimulatedCurves.ts';
 
@@ -49,7 +49,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
               label: measure.label,
               unit: measure.unit,
               log: isLogY(axes),
-              domain: isLogY(axes) ? undefined : percentDomain(means),
+              domain: isLogY(axes) ? undefined : fitPercentages(means).domain,
             }}
             series={curves.map(({ label, colour, points }) => ({
               label,

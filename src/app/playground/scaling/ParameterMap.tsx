@@ -1,12 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { parameterAxis, type SweepRange } from '../../../findings/points/sweepRange.ts';
 import type { NumberParam } from '../../../engine/contract/params.ts';
-import { deriveSamples } from '../../../findings/curves/reading.ts';
+import { deriveSamples, rulesOf } from '../../../findings/curves/reading.ts';
 import { scalingStudies } from '../../../findings/points/setup.ts';
-import { betterOf, tieMarginOf } from '../../../analysis/studies/scaling/experiment.ts';
-import { compareDesigns } from '../../../analysis/studies/sweep/comparison.ts';
+import { compareDesigns } from '../../../findings/sweep/comparison.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
-import { describeColumn, describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
+import { describeColumn, describeSeeds } from '../../../findings/sweep/summary.ts';
 import type { Sweep } from '../../../analysis/studies/sweep/sweep.ts';
 import { useController } from '../context.ts';
 import { SweepMap } from '../../views/sweep/SweepMap.tsx';
@@ -29,11 +28,7 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
   const rowAxis = parameterAxis(rows, parameter);
   const sweep: Sweep = {
     axis,
-    metric: {
-      ...measure,
-      better: settings.better ?? betterOf(measure),
-      margin: tieMarginOf(measure),
-    },
+    metric: { ...measure, ...rulesOf(scaling) },
     designs: variants.map(({ label, design, colourIndex }) => ({ id: design, label, colour: colourIndex })),
   };
   const rowValues = rowAxis.values.map((value) => ({ [rowAxis.path]: value }));

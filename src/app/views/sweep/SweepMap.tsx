@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { metricTitle } from '../../../analysis/studies/sweep/format.ts';
-import { describeColumn, describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
+import { describeColumn, describeSeeds } from '../../../findings/sweep/summary.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import { drawSvg } from '../drawing/draw/svgSurface.ts';
 import { type DataTable, type ExportableFigure, exportSize } from '../export/draw/figure.ts';

@@ -14,8 +14,6 @@ import {
   percentMetric,
   sizeAxis,
   SOLE_PARAMETER,
-  yesIfBetter,
-  yesIfWorse,
 } from '../common.ts';
 import type { Question } from '../question.ts';
 
@@ -50,13 +48,8 @@ const moreFailures: Question = {
       options: numberOptions([100, 50, 20], ' s'),
     },
   ],
-  metric: {
-    ...percentMetric('environment.decided', 'Requests committed in time', 5),
-    phrase: 'completed # of requests in time',
-  },
+  metric: percentMetric('environment.decided', 'Requests committed in time', 5),
   details: [{ id: 'world.available', label: 'Time that a node is up', unit: '%' }],
-  headline: 'trend',
-  subject: { design: 'all', reference: 'majority', replies: yesIfWorse },
   condition: 'between',
   guess: {
     kind: 'value',
@@ -100,7 +93,6 @@ const onePoint: Question = {
     { id: 'hubs', label: 'Scale-free', patch: { 'topology.id': 'barabasi-albert', 'topology.links': 2 } },
     { id: 'middle', label: 'Star', patch: { 'topology.id': 'star' } },
   ],
-  designPhrase: 'the # network',
   parameters: [
     {
       id: 'who',
@@ -113,10 +105,8 @@ const onePoint: Question = {
       ],
     },
   ],
-  metric: { ...percentMetric('environment.spread', 'Nodes reached', 5), phrase: 'reached # of nodes' },
+  metric: percentMetric('environment.spread', 'Nodes reached', 5),
   details: [],
-  headline: 'contrast',
-  subject: { design: 'middle', reference: 'equal', at: 1, others: ['hubs'], replies: { behind: 'Yes' } },
   condition: 'who',
   guess: {
     kind: 'value',
@@ -148,15 +138,13 @@ const selfRepair: Question = {
   },
   axis: sizeAxis('Nodes', [25, 50, 100, 200]),
   designs: [
-    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', patch: {} },
     { id: '2', label: 'Self-healing links', patch: { 'remedies.0.id': 'heal' } },
     { id: '3', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
   ],
   parameters: [packetLoss()],
-  metric: { ...percentMetric('environment.spread', 'Nodes reached'), phrase: 'reached # of nodes' },
+  metric: percentMetric('environment.spread', 'Nodes reached'),
   details: [messagesSent],
-  headline: 'contrast',
-  subject: { design: '2', reference: '1', replies: yesIfBetter },
   guess: { kind: 'design', at: 200, prompt: 'Which design reaches the most of 200 nodes?' },
   run: { pace: 1, start: 2 },
   seconds: 40,
@@ -193,7 +181,6 @@ const save: Question = {
     { id: 'lone', label: 'Single worker', patch: { agents: 1 } },
     { id: 'spare', label: 'Worker plus standby', patch: { agents: 2 } },
   ],
-  headline: 'optimum',
   parameters: [
     {
       id: 'falls',
@@ -208,10 +195,7 @@ const save: Question = {
       options: numberOptions([0.2, 1, 5]),
     },
   ],
-  metric: {
-    ...percentMetric('remedies.0.progress', 'Useful time', 2),
-    phrase: 'did useful work # of the time',
-  },
+  metric: percentMetric('remedies.0.progress', 'Useful time', 2),
   details: [
     { id: 'remedies.0.lost', label: 'Work lost in crashes', unit: '%' },
     { id: 'remedies.0.saving', label: 'Work spent on checkpoints', unit: '%' },
@@ -233,10 +217,7 @@ const save: Question = {
   seeds: 20,
 };
 
-const transactionsDecided: SweepMetric = {
-  ...percentMetric('environment.decided', 'Transactions decided', 10),
-  phrase: 'decided # of transactions',
-};
+const transactionsDecided: SweepMetric = percentMetric('environment.decided', 'Transactions decided', 10);
 
 const receipts: Question = {
   id: 'receipts',
@@ -256,15 +237,13 @@ const receipts: Question = {
   },
   axis: sizeAxis('Nodes', [3, 5, 9, 15]),
   designs: [
-    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', patch: {} },
     { id: '2', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
     { id: '3', label: 'Erasure coding', patch: { 'remedies.0.id': 'parity' } },
   ],
   parameters: [packetLoss([0.05, 0.1, 0.25, 0.5])],
   metric: transactionsDecided,
   details: [messagesSent, bytesSent],
-  headline: 'contrast',
-  subject: { design: '2', reference: '1', others: ['3'] },
   condition: SOLE_PARAMETER,
   guess: {
     kind: 'value',
@@ -294,7 +273,7 @@ const repeatOrCorrect: Question = {
   },
   axis: sizeAxis('Nodes', [3, 5, 9, 15]),
   designs: [
-    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', patch: {} },
     { id: '2', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
     { id: '3', label: 'Reed–Solomon code', patch: { 'remedies.0.id': 'correct' } },
   ],

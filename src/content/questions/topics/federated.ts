@@ -8,12 +8,11 @@ import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import { messagesSent, noLinks, numberOptions, percentMetric, sizeAxis, SOLE_PARAMETER } from '../common.ts';
 import type { Question } from '../question.ts';
 
-const accuracy = { ...percentMetric('learner.accuracy', 'Test accuracy'), phrase: 'reached # accuracy' };
+const accuracy = percentMetric('learner.accuracy', 'Test accuracy');
 const epsilon = { id: 'learner.epsilon', label: 'Privacy loss ε (0: no guarantee)', unit: '' };
 const trainingLoss: SweepMetric = {
   id: 'learner.loss',
   label: 'Training loss',
-  phrase: 'reached a loss of #',
   unit: '',
   better: 'less',
   logScale: true,
@@ -90,13 +89,6 @@ const data: Question = {
   ],
   metric: accuracy,
   details: [epsilon],
-  headline: 'contrast',
-  subject: {
-    design: 'plain',
-    reference: 'data',
-    others: ['models', 'own'],
-    replies: { ahead: 'No', tied: 'No' },
-  },
   guess: {
     kind: 'value',
     known: 'own',
@@ -149,8 +141,6 @@ const privacy: Question = {
   ],
   metric: accuracy,
   details: [epsilon],
-  headline: 'contrast',
-  subject: { design: '3', reference: '2', others: ['1'] },
   condition: SOLE_PARAMETER,
   guess: {
     kind: 'value',
@@ -203,8 +193,6 @@ const noServer: Question = {
     { id: 'learner.accuracy-each', label: 'Accuracy of each client’s model', unit: '%' },
     messagesSent,
   ],
-  headline: 'contrast',
-  subject: { design: '1', reference: '2', replies: { ahead: 'Yes', tied: 'Yes' } },
   guess: { kind: 'design', at: 48, prompt: 'Which is more accurate with 48 clients?' },
   run: { pace: 1.7 },
   seconds: 20,
@@ -276,7 +264,6 @@ const stragglers: Question = {
     { id: '2', label: 'Stale-synchronous', patch: { 'learner.pace': 'bounded' } },
     { id: '3', label: 'Synchronous', patch: { 'learner.pace': 'together' } },
   ],
-  designPhrase: '# SGD',
   parameters: [
     {
       id: SOLE_PARAMETER,
@@ -290,8 +277,6 @@ const stragglers: Question = {
     { id: 'learner.staleness', label: 'Staleness', unit: '' },
     { id: 'learner.idle', label: 'Idle time', unit: '%' },
   ],
-  headline: 'contrast',
-  subject: { design: '3', reference: '1', others: ['2'], replies: { behind: 'No' } },
   guess: { kind: 'design', at: 24, prompt: 'Which reaches the lowest loss with 24 nodes?' },
   run: { pace: 0.7, start: 11 },
   seconds: 20,

@@ -4,15 +4,7 @@
  */
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import { plainScenario } from '../../../engine/contract/demo.ts';
-import {
-  bytesSent,
-  messagesSent,
-  packetLoss,
-  percentOptions,
-  sizeAxis,
-  yesIfBetter,
-  yesIfWorse,
-} from '../common.ts';
+import { bytesSent, messagesSent, packetLoss, percentOptions, sizeAxis } from '../common.ts';
 import type { ParameterOption, Question } from '../question.ts';
 
 const UPDATE_BYTES = 1000;
@@ -66,15 +58,12 @@ const gossip: Question = {
   metric: {
     id: 'environment.allKnow',
     label: 'Time to reach all nodes',
-    phrase: 'reached them all in #',
-    breakdown: 'missed nodes',
+    missing: 'some nodes are never reached',
     unit: 's',
     better: 'less',
     logScale: true,
   },
   details: [messagesSent, { id: 'world.busiest', label: 'Messages from the busiest node', unit: '' }],
-  headline: 'contrast',
-  subject: { design: 'gossip', reference: 'tell', replies: yesIfBetter, others: ['receipts'] },
   guess: {
     kind: 'value',
     design: 'gossip',
@@ -112,7 +101,6 @@ const talk: Question = {
     },
     { id: 'gossip', label: 'Gossip', patch: { 'protocol.id': 'gossip', 'protocol.mode': 'push-pull' } },
   ],
-  headline: 'growth',
   parameters: [
     {
       id: 'who',
@@ -124,7 +112,6 @@ const talk: Question = {
   metric: {
     id: 'world.sent',
     label: 'Messages sent',
-    phrase: 'sent # messages',
     unit: '',
     better: 'less',
     logScale: true,
@@ -163,18 +150,14 @@ const hubs: Question = {
     { id: '2', label: 'Random regular', patch: { 'topology.id': 'random-regular', 'topology.degree': 6 } },
     { id: '3', label: 'Small-world', patch: { 'topology.id': 'watts-strogatz' } },
   ],
-  designPhrase: 'the # graph',
   parameters: [packetLoss()],
   metric: {
     id: 'environment.delay',
     label: 'Mean delivery time',
-    phrase: 'averaged #',
     unit: 's',
     better: 'less',
   },
   details: [],
-  headline: 'contrast',
-  subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 400, prompt: 'Which graph of 400 nodes delivers an update soonest?' },
   run: {
     pace: 0.7,
@@ -214,14 +197,11 @@ const fourVillages: Question = {
   metric: {
     id: 'environment.delay',
     label: 'Mean delivery time',
-    phrase: 'took # on average',
     unit: 's',
     better: 'less',
     logScale: true,
   },
   details: [{ id: 'environment.spread', label: 'Nodes reached', unit: '%' }],
-  headline: 'contrast',
-  subject: { design: '1', reference: '2', replies: yesIfWorse },
   guess: { kind: 'design', at: 320, prompt: 'Which graph of 320 nodes delivers an update soonest?' },
   run: { pace: 0.8, start: 4, seconds: 60, chart: 'environment.spread' },
   seconds: 300,
@@ -259,7 +239,6 @@ const crowdAverage: Question = {
   metric: {
     id: 'protocol.error',
     label: 'Largest error',
-    phrase: 'was at most # off after 20 s',
     unit: '',
     better: 'less',
   },

@@ -68,7 +68,6 @@ const colleagues: Question = {
   ],
   metric: correctSteps,
   details: [tokensPerTask],
-  subject: { reference: 'copies' },
   guess: { kind: 'design', at: 9, prompt: 'Which simulated ensemble of 9 gets the most steps right?' },
   run: { view: 'environment', panel: 'Votes', pace: 4, start: 900 },
   seeds: 30,
@@ -160,7 +159,6 @@ const assign: Question = {
     { id: 'proved', label: 'Reputation', patch: { 'architecture.giving': 'learned' } },
   ],
   baselines: singleAgents({}, 3),
-  designPhrase: '“#”',
   parameters: [
     {
       id: 'unlike',

@@ -3,14 +3,7 @@
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
 import { plainScenario } from '../../../engine/contract/demo.ts';
-import {
-  numberOptions,
-  percentMetric,
-  percentOptions,
-  sizeAxis,
-  SOLE_PARAMETER,
-  yesIfBetter,
-} from '../common.ts';
+import { numberOptions, percentMetric, percentOptions, sizeAxis, SOLE_PARAMETER } from '../common.ts';
 import type { Question } from '../question.ts';
 
 const doctors: Question = {
@@ -51,10 +44,7 @@ const doctors: Question = {
       options: numberOptions([25, 20, 15, 10, 6]),
     },
   ],
-  metric: {
-    ...percentMetric('environment.helped', 'Timely, correct diagnoses'),
-    phrase: 'diagnosed # correctly and in time',
-  },
+  metric: percentMetric('environment.helped', 'Timely, correct diagnoses'),
   details: [
     { id: 'environment.in-time', label: 'Seen in time', unit: '%' },
     { id: 'environment.correct', label: 'Diagnosed correctly', unit: '%' },
@@ -97,13 +87,8 @@ const analysts: Question = {
       options: percentOptions([0.5, 0.65, 0.75, 0.875, 1]),
     },
   ],
-  metric: {
-    ...percentMetric('environment.right', 'Correct group decisions', 5),
-    phrase: 'got # of decisions right',
-  },
+  metric: percentMetric('environment.right', 'Correct group decisions', 5),
   details: [],
-  headline: 'contrast',
-  subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 40, prompt: 'Which group of 40 analysts is right more often?' },
   run: { pace: 3, start: 120, seeds: 6 },
   seconds: 300,
@@ -128,7 +113,6 @@ const payments: Question = {
     { id: '1', label: 'Largest loss first', patch: {} },
     { id: '2', label: 'Oldest first', patch: { 'environment.order': 'first' } },
   ],
-  designPhrase: '“#”',
   parameters: [
     {
       id: SOLE_PARAMETER,
@@ -140,7 +124,6 @@ const payments: Question = {
   metric: {
     id: 'environment.cost',
     label: 'Cost per 1,000 payments',
-    phrase: 'cost # per 1,000 payments',
     unit: '€',
     better: 'less',
   },
@@ -190,7 +173,6 @@ const posts: Question = {
   metric: {
     id: 'environment.bad-views',
     label: 'Harmful views',
-    phrase: 'had # harmful views',
     unit: '%',
     better: 'less',
     margin: 1,

@@ -4,15 +4,7 @@
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
 import { plainScenario } from '../../../engine/contract/demo.ts';
-import {
-  messagesSent,
-  numberOptions,
-  percentMetric,
-  sizeAxis,
-  SOLE_PARAMETER,
-  yesIfBetter,
-  yesIfWorse,
-} from '../common.ts';
+import { messagesSent, numberOptions, percentMetric, sizeAxis, SOLE_PARAMETER } from '../common.ts';
 import type { Question } from '../question.ts';
 
 const learn: Question = {
@@ -43,12 +35,9 @@ const learn: Question = {
     {
       id: 'alone',
       label: 'Single agent',
-      noun: 'one agent',
       patch: { agents: 1, 'learner.shares': 'nothing' },
     },
   ],
-  headline: 'baseline',
-  subject: { replies: yesIfBetter },
   parameters: [
     {
       id: 'often',
@@ -60,7 +49,6 @@ const learn: Question = {
   metric: {
     id: 'environment.stepsToKnow',
     label: 'Steps per agent to learn the path',
-    phrase: 'took # steps per agent',
     unit: '',
     better: 'less',
   },
@@ -102,7 +90,6 @@ const largerWorld: Question = {
     label: `${width} × ${width} grid`,
     patch: { 'environment.map': roomMap(width) },
   })),
-  designPhrase: 'the #',
   parameters: [
     {
       id: 'shares',
@@ -116,8 +103,6 @@ const largerWorld: Question = {
   ],
   metric: { ...learn.metric, logScale: true },
   details: [{ id: 'environment.walksToKnow', label: 'Episodes per agent', unit: '' }],
-  headline: 'contrast',
-  subject: { design: '16', reference: '4', replies: yesIfWorse },
   guess: {
     kind: 'value',
     design: '16',
@@ -162,13 +147,8 @@ const climbing: Question = {
       formerOptions: numberOptions([0.001, 0.00562, 0.0316]),
     },
   ],
-  metric: {
-    ...percentMetric('environment.optimal', 'Optimal joint actions', 5),
-    phrase: 'played # optimally',
-  },
+  metric: percentMetric('environment.optimal', 'Optimal joint actions', 5),
   details: [],
-  headline: 'contrast',
-  subject: { design: '1', reference: '2', others: ['3'] },
   guess: { kind: 'design', at: 20, prompt: 'Which learner finds the best joint action most often?' },
   startAt: 100,
   run: { pace: 6, start: 330, panel: 'Payoffs' },
@@ -204,7 +184,7 @@ const hunters: Question = {
   axis: sizeAxis('Agents', [4, 5, 7, 9]),
   designs: [
     { id: '1', label: 'Shared observations', patch: {} },
-    { id: '2', label: 'No communication', lacks: 'communication', patch: { 'learner.shares': 'nothing' } },
+    { id: '2', label: 'No communication', patch: { 'learner.shares': 'nothing' } },
   ],
   parameters: [
     {
@@ -218,13 +198,10 @@ const hunters: Question = {
   metric: {
     id: 'environment.meanSteps',
     label: 'Steps per capture',
-    phrase: 'took # steps per capture',
     unit: '',
     better: 'less',
   },
   details: [{ id: 'environment.episodes', label: 'Captures', unit: '' }],
-  headline: 'contrast',
-  subject: { design: '1', reference: '2', replies: yesIfBetter },
   guess: { kind: 'design', at: 9, prompt: 'Which design catches the prey sooner with 9 agents?' },
   run: { pace: 0.2, start: 60, view: 'environment' },
   seconds: 600,
@@ -256,7 +233,6 @@ const neighbours: Question = {
     {
       id: '3',
       label: 'No communication',
-      lacks: 'communication',
       patch: { 'learner.id': 'ucb1', 'learner.width': 0.6 },
     },
   ],
@@ -272,14 +248,11 @@ const neighbours: Question = {
   metric: {
     id: 'environment.regret',
     label: 'Regret per agent',
-    phrase: 'had a regret of # per agent',
     unit: '',
     better: 'less',
     margin: 2,
   },
   details: [messagesSent],
-  headline: 'contrast',
-  subject: { design: '1', reference: '2', others: ['3'], replies: { tied: 'Yes' } },
   guess: { kind: 'design', at: 32, prompt: 'Which network gives 32 agents the lowest regret?' },
   run: { pace: 2.5 },
   seconds: 30,

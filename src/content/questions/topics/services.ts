@@ -11,7 +11,6 @@ import {
   percentMetric,
   sizeAxis,
   SOLE_PARAMETER,
-  yesIfBetter,
 } from '../common.ts';
 import type { Question } from '../question.ts';
 
@@ -104,7 +103,6 @@ const services: Question = {
   metric: {
     id: 'environment.missed',
     label: 'Failed or late requests',
-    phrase: 'missed # of requests',
     unit: '%',
     better: 'less',
     margin: 1,
@@ -166,7 +164,7 @@ const whyFall: Question = {
     phrase: '#× traffic',
   },
   designs: [
-    { id: 'once', label: 'No retries', lacks: 'retries', patch: { 'architecture.retries': 0 } },
+    { id: 'once', label: 'No retries', patch: { 'architecture.retries': 0 } },
     { id: 'again', label: 'Immediate retries', patch: { 'architecture.retries': 3 } },
     {
       id: 'seldom',
@@ -178,7 +176,6 @@ const whyFall: Question = {
       },
     },
   ],
-  headline: 'threshold',
   parameters: [
     {
       id: 'long',
@@ -187,12 +184,8 @@ const whyFall: Question = {
       options: numberOptions([1, 2, 5, 10], ' s'),
     },
   ],
-  metric: {
-    ...percentMetric('environment.availability', 'Requests answered in time'),
-    phrase: 'answered # of requests in time',
-  },
+  metric: percentMetric('environment.availability', 'Requests answered in time'),
   details: [{ id: 'architecture.attempts', label: 'Calls per request', unit: '' }],
-  subject: { design: 'again', reference: 'once' },
   condition: 'long',
   guess: {
     kind: 'value',
@@ -231,7 +224,7 @@ const askTwice: Question = {
   },
   axis: sizeAxis('Workers', [3, 6, 12, 24]),
   designs: [
-    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', patch: {} },
     { id: '2', label: 'Hedged requests', patch: { 'remedies.0.id': 'hedge' } },
     { id: '3', label: 'Retransmission', patch: { 'remedies.0.id': 'repeat' } },
   ],
@@ -239,15 +232,11 @@ const askTwice: Question = {
   metric: {
     id: 'environment.missed',
     label: 'Failed or late requests',
-    phrase: 'missed # of requests',
     unit: '%',
     better: 'less',
     margin: 0.5,
-    averaged: true,
   },
   details: [messagesSent],
-  headline: 'contrast',
-  subject: { design: '2', reference: '1', others: ['3'], replies: yesIfBetter },
   guess: { kind: 'design', at: 24, prompt: 'Which design misses the fewest requests with 24 workers?' },
   run: { pace: 0.5, start: 20 },
   seconds: 60,
@@ -277,7 +266,7 @@ const turnAway: Question = {
   },
   axis: sizeAxis('Workers', [3, 6, 12, 24]),
   designs: [
-    { id: '1', label: 'No mitigation', lacks: 'mitigation', patch: {} },
+    { id: '1', label: 'No mitigation', patch: {} },
     { id: '2', label: 'Load shedding', patch: { 'remedies.0.id': 'shed' } },
     { id: '3', label: 'Circuit breaker', patch: { 'remedies.0.id': 'breaker' } },
   ],
@@ -290,13 +279,8 @@ const turnAway: Question = {
       formerOptions: numberOptions([40]),
     },
   ],
-  metric: {
-    ...percentMetric('environment.availability', 'Requests answered in time'),
-    phrase: 'answered # in time',
-  },
+  metric: percentMetric('environment.availability', 'Requests answered in time'),
   details: [],
-  headline: 'contrast',
-  subject: { design: '2', reference: '1', replies: yesIfBetter },
   guess: {
     kind: 'design',
     at: 24,

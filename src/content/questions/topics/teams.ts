@@ -4,14 +4,7 @@
  */
 import { plainScenario } from '../../../engine/contract/demo.ts';
 import { MAJORITY_VOTE } from '../../examples/teamSettings.ts';
-import {
-  numberOptions,
-  percentMetric,
-  percentOptions,
-  sizeAxis,
-  SOLE_PARAMETER,
-  yesIfBetter,
-} from '../common.ts';
+import { numberOptions, percentMetric, percentOptions, sizeAxis, SOLE_PARAMETER } from '../common.ts';
 import {
   correctSteps,
   decomposability,
@@ -53,8 +46,6 @@ const redundancy: Question = {
   ],
   // The budget of the largest team, 9 agents, and 8 passes with a vote.
   baselines: singleAgents({ 'architecture.budget': 9 * 19 }, 8),
-  headline: 'baseline',
-  designPhrase: 'the # team',
   parameters: [
     {
       id: 'tests',
@@ -173,7 +164,7 @@ const check: Question = {
   },
   axis: sizeAxis('Agents', [2, 3, 4, 6, 12]),
   designs: [
-    { id: 'never', label: 'No review', lacks: 'review', patch: { 'architecture.checks': 'never' } },
+    { id: 'never', label: 'No review', patch: { 'architecture.checks': 'never' } },
     { id: 'handover', label: 'Handoff review', patch: { 'architecture.checks': 'handover' } },
     { id: 'end', label: 'Final review', patch: { 'architecture.checks': 'end' } },
   ],
@@ -221,9 +212,6 @@ const storm: Question = {
   axis: { ...sizeAxis('Agents', [1, 2, 3, 4, 6, 8, 12]), baselineAt: 1 },
   designs: howMany.designs,
   baselines: singleAgents(),
-  headline: 'baseline',
-  subject: { replies: yesIfBetter },
-  designPhrase: 'the # team',
   parameters: [
     {
       id: 'often',
@@ -317,8 +305,6 @@ const recording: Question = {
   axis: { ...sizeAxis('Agents', [1, 2, 3, 4, 5, 6, 7, 8]), baselineAt: 1 },
   designs: howMany.designs,
   baselines: singleAgents(),
-  headline: 'baseline',
-  designPhrase: 'the # team',
   parameters: [
     { ...decomposability, options: percentOptions([1, 0]) },
     {
@@ -328,7 +314,7 @@ const recording: Question = {
       options: numberOptions([0.8, 0.7, 0.6, 0.5, 0.4]),
     },
   ],
-  metric: { ...percentMetric('environment.allRight', 'Task success rate', 5), phrase: 'solved # of tasks' },
+  metric: percentMetric('environment.allRight', 'Task success rate', 5),
   details: [tokensPerTask, outOfTokens],
   guess: {
     kind: 'design',

@@ -5,9 +5,10 @@
  * even if no curve changed. The id "overview" names the curves of the Overview, and "my-task" the advisor's runs.
  */
 import { parseArgs } from 'node:util';
-import { compareDesigns } from '../../../analysis/studies/sweep/comparison.ts';
-import { describeColumn } from '../../../analysis/studies/sweep/summary.ts';
-import { questionHeadline } from '../../../content/questions/answers.ts';
+import { compareDesigns } from '../../../findings/sweep/comparison.ts';
+import { describeColumn } from '../../../findings/sweep/summary.ts';
+import { readQuestionFinding } from '../../../findings/sweep/question.ts';
+import { plainText } from '../../../content/examples/finding.ts';
 import { questions } from '../../../content/questions/index.ts';
 import type { Question } from '../../../content/questions/question.ts';
 import { readAnswers } from '../answerFiles.ts';
@@ -22,10 +23,8 @@ const { values: flags, positionals } = parseArgs({
 function print(question: Question): void {
   for (const [key, { samples }] of Object.entries(readAnswers(question).curves)) {
     const comparison = compareDesigns(question, samples);
-    const headlines = question.designs
-      .flatMap(({ id }) => questionHeadline(question, comparison, id) ?? [])
-      .map(({ answer, details = '' }) => `${answer} ${details}`.trim());
-    for (const text of new Set(headlines)) console.log(`${question.id}?${key}: ${text}`);
+    const headline = readQuestionFinding(question, comparison, question.guess.at)?.headline ?? [];
+    console.log(`${question.id}?${key}: ${plainText(headline)}`);
     for (const column of comparison.columns) console.log(`  ${describeColumn(question, column)}`);
   }
 }

@@ -1,5 +1,5 @@
 /** Rules by which the axes of a scaling curve keep its shape. */
-import { greatestIndex, max, nice, pairs, scaleLinear, scaleLog } from 'd3';
+import { extent, greatestIndex, max, nice, pairs, range, scaleLinear, scaleLog } from 'd3';
 
 interface Line {
   x: readonly number[];
@@ -18,6 +18,11 @@ const MIN_FILL = 0.25;
 const MAX_EXTRA_REACH = 2.5;
 /** An adjusted axis of percentages spans at least this many points, or it would make noise look like a difference. */
 const MIN_PERCENTAGE_SPAN = { fromZero: 10, belowHundred: 50 };
+/** The axis of a percentage starts at 0 unless it can start at this or more. */
+const MIN_RAISED_FLOOR = 50;
+const PERCENTAGE_MARGIN = 1;
+/** Percentages that span fewer points get limits in fives instead of tens. */
+const FINE_SPAN = 15;
 
 /** Whether a line grows more like x than like log x. Over a logarithmic x-axis alone, it would look exponential. */
 export function growsLinearly({ x, y }: Line): boolean {
@@ -110,4 +115,17 @@ export function ticksAmong(stops: readonly number[], isLog: boolean): number[] {
     (gap) => gap > 1.001 * widest,
   );
   return hasGap ? [...stops] : even;
+}
+
+/** Round limits around some percentages, so that a difference of a few points can be seen. */
+export function fitPercentages(values: readonly number[]): { domain: [number, number]; ticks: number[] } {
+  const [lowest = 0, highest = 100] = extent(values);
+  const step = highest - lowest < FINE_SPAN ? 5 : 10;
+  const raised = step * Math.floor((lowest - PERCENTAGE_MARGIN) / step);
+  const floor = raised < MIN_RAISED_FLOOR ? 0 : raised;
+  const topStep = floor === 0 ? 2 * step : step;
+  const ceiling = Math.min(100, topStep * Math.ceil((highest + PERCENTAGE_MARGIN) / topStep));
+  const middle = (floor + ceiling) / 2;
+  const ticks = ceiling - floor <= 4 * step ? range(floor, ceiling + 1, step) : [floor, middle, ceiling];
+  return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
 }

@@ -14,7 +14,7 @@ export const formatMean = (value: number, unit = ''): string =>
 
 /** The dot of a curve at the present setting. */
 export const dotSeries = (
-  { label, colour }: SimulatedCurve,
+  { label, colour }: Pick<ChartSeries, 'label' | 'colour'>,
   x: number,
   y: number,
   readout?: string,

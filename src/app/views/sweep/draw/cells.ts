@@ -1,16 +1,16 @@
-/** The text, colour and legend of the cells in the Map and in the winner row under a curve. */
-import { extent } from 'd3';
+/** The text, colour and legend of the cells in a map. */
+import { formatMetricValue } from '../../../../analysis/studies/sweep/format.ts';
+import { allDesigns, type Sweep } from '../../../../analysis/studies/sweep/sweep.ts';
+import type { NoLead } from '../../../../content/examples/finding.ts';
 import {
   type Column,
   type Comparison,
-  type Lead,
   resultsOf,
-} from '../../../../analysis/studies/sweep/comparison.ts';
-import { formatLead, formatMetricValue, listDesigns } from '../../../../analysis/studies/sweep/format.ts';
-import { allDesigns, type Sweep } from '../../../../analysis/studies/sweep/sweep.ts';
+  type Verdict,
+} from '../../../../findings/sweep/comparison.ts';
+import { formatLead, hasRatio } from '../../../../findings/sweep/summary.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { designColour } from './curve.ts';
+import { type Colour, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 
 // A tint is the share of a design's colour in a cell's fill. The rest is the paper's colour.
 /** Where leads are not shaded by size. */
@@ -20,7 +20,13 @@ const MIN_LEAD_TINT = 0.1;
 const MIN_VALUE_TINT = 0.05;
 const MAX_TINT = 0.5;
 
-/** A cell of the Map or the winner row. */
+export const NO_LEAD_TITLES: Readonly<Record<NoLead, string>> = {
+  succeed: 'Both succeed',
+  fail: 'Both fail',
+  tie: 'Tie',
+  close: 'Too close to call',
+};
+
 export interface CellContent {
   title: string;
   detail?: string;
@@ -32,37 +38,37 @@ export interface CellScheme {
   legend: LegendItem[];
 }
 
-/** The size of a lead as `formatLead` states it: a difference, or the logarithm of a ratio. */
-function leadSize({ metric }: Sweep, { first, second }: Lead): number {
-  const [low = 0, high = 0] = extent([first.mean, second.mean]);
-  // A lead over runs that did not finish has no size, and counts as the largest.
-  if (first.unfinished > 0 || second.unfinished > 0) return Infinity;
-  // A metric with a `margin` for ties is compared in its own unit, as a percentage is.
-  const isRatio = metric.unit !== '%' && metric.margin === undefined;
-  return isRatio ? Math.log(high / low) : high - low;
+/** The tint of a design's cells: its own colour, or else the palette's. Baselines are neutral. */
+function designColour({ designs, baselines = [] }: Sweep, id: string): Colour {
+  const index = designs.findIndex((design) => design.id === id);
+  if (index >= 0) return designs[index].colour ?? index;
+  return baselines[0]?.id === id ? 'ink' : 'soft';
 }
 
-/** The winners' leads of finite size, the smallest first. */
-function sortLeads(sweep: Sweep, rows: readonly Comparison[]): Lead[] {
+/** The size of a lead as `formatLead` states it: a difference, or the logarithm of a ratio. */
+function leadSize({ metric }: Sweep, verdict: Verdict): number {
+  const { leader, rival } = verdict;
+  // A lead over runs that did not finish has no size, and counts as the largest.
+  if (rival.unfinished > 0) return Infinity;
+  return Math.abs(hasRatio(metric, verdict) ? Math.log(leader.mean / rival.mean) : leader.mean - rival.mean);
+}
+
+/** The wins whose lead has a finite size, the smallest first. */
+function sortLeads(sweep: Sweep, rows: readonly Comparison[]): Verdict[] {
   return rows
     .flatMap(({ columns }) => columns)
-    .flatMap(({ verdict }) => (verdict?.kind === 'winner' ? verdict.lead : []))
+    .flatMap(({ verdict }) => (verdict?.kind === 'winner' ? verdict : []))
     .filter((lead) => Number.isFinite(leadSize(sweep, lead)))
     .sort((a, b) => leadSize(sweep, a) - leadSize(sweep, b));
 }
 
-/** Cells name the best design and its lead. Given all `rows` of a Map, a larger lead is a deeper shade. */
-export function winnerCells(
-  sweep: Sweep,
-  palette: Palette,
-  rows: readonly Comparison[] = [],
-  colourOf = designColour,
-): CellScheme {
+/** Cells name the best design and its lead. Among all `rows`, a larger lead is a deeper shade. */
+export function winnerCells(sweep: Sweep, palette: Palette, rows: readonly Comparison[]): CellScheme {
   const fillOf = (id: string, tint = WINNER_TINT) =>
-    mix(palette.paper, resolveColour(palette, colourOf(sweep, id)), tint);
+    mix(palette.paper, resolveColour(palette, designColour(sweep, id)), tint);
   const leads = sortLeads(sweep, rows);
   const largest = leads.at(-1);
-  const leadTint = (lead: Lead): number => {
+  const leadTint = (lead: Verdict): number => {
     if (!largest) return WINNER_TINT;
     const share = leadSize(sweep, lead) / leadSize(sweep, largest);
     // Unlike `Math.min`, the comparison also turns NaN into 1.
@@ -77,22 +83,20 @@ export function winnerCells(
   return {
     content({ verdict, results, isComplete }) {
       if (!verdict) return { title: isComplete ? '–' : '…', fill: palette.paper };
-      const { kind, leader, best, lead } = verdict;
-      if (kind === 'inconclusive') return { title: 'Not enough data', fill: palette.paper };
-      if (kind === 'tie') {
-        const everyDesign = best.length === 2 ? 'both designs' : 'all designs';
-        const detail = best.length < results.length ? listDesigns(best) : everyDesign;
-        return { title: 'Tie', detail, fill: palette.grid };
+      const { kind, leader, rival } = verdict;
+      if (kind === 'winner') {
+        const fill = fillOf(leader.design.id, leadTint(verdict));
+        return { title: leader.design.label, detail: formatLead(sweep.metric, verdict), fill };
       }
       return {
-        title: leader.design.label,
-        detail: formatLead(sweep.metric, lead),
-        fill: fillOf(leader.design.id, leadTint(lead)),
+        title: NO_LEAD_TITLES[kind],
+        detail: results.length > 2 ? `${leader.design.label} and ${rival.design.label}` : undefined,
+        fill: kind === 'close' ? palette.paper : palette.grid,
       };
     },
     legend: [
       ...allDesigns(sweep).map(({ id, label }): LegendItem => ({ label, mark: 'box', colour: fillOf(id) })),
-      { label: 'Tie', mark: 'box', colour: palette.grid },
+      { label: 'No lead', mark: 'box', colour: palette.grid },
       ...(ramp ? [ramp] : []),
     ],
   };

@@ -1,5 +1,5 @@
 /** Lays out and draws the Map: a grid with a column per value of the swept parameter and a row per value of a second. */
-import type { Column, Comparison } from '../../../../analysis/studies/sweep/comparison.ts';
+import type { Column, Comparison } from '../../../../findings/sweep/comparison.ts';
 import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';

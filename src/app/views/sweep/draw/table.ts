@@ -1,11 +1,13 @@
-import type { Column, Comparison, Result } from '../../../../analysis/studies/sweep/comparison.ts';
+import type { Column, Comparison, Result } from '../../../../findings/sweep/comparison.ts';
 import { metricTitle } from '../../../../analysis/studies/sweep/format.ts';
 import type { Cell, DataTable } from '../../export/draw/figure.ts';
+import { NO_LEAD_TITLES } from './cells.ts';
 
-const ranks = { winner: 'Best', tie: 'Tied for best', inconclusive: 'Not enough data' };
+function rankOf({ verdict }: Column, result: Result): string {
+  if (verdict?.kind === 'winner') return result === verdict.leader ? 'Best' : '';
+  return verdict && [verdict.leader, verdict.rival].includes(result) ? NO_LEAD_TITLES[verdict.kind] : '';
+}
 
-const rankOf = ({ verdict }: Column, result: Result): string =>
-  verdict?.best.includes(result) ? ranks[verdict.kind] : '';
 const finiteOrBlank = (value: number): Cell => (Number.isFinite(value) ? value : '');
 
 /** One row per design and axis value. */
@@ -27,7 +29,7 @@ export function comparisonTable({ sweep, columns }: Comparison): DataTable {
         result.design.label,
         finiteOrBlank(result.mean),
         finiteOrBlank(result.half),
-        result.values.length,
+        result.sample.outcomes.length,
         result.unfinished,
         rankOf(column, result),
       ]),

@@ -1,27 +1,20 @@
 /** A question's study as a curve and as a map, whose rows are the presets of one parameter. */
 import { type ReactNode, useEffect } from 'react';
-import { compareDesigns } from '../../../analysis/studies/sweep/comparison.ts';
-import { describeMap, describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
+import { compareDesigns } from '../../../findings/sweep/comparison.ts';
+import { describeMap, describeSeeds } from '../../../findings/sweep/summary.ts';
 import { isCustom, withPreset } from '../../../content/questions/setting.ts';
 import { interactiveStudy } from '../../../content/questions/study.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
-import type { ChartSeries } from '../../views/charts/draw/types.ts';
-import { Curve } from '../../views/sweep/Curve.tsx';
 import { SweepMap } from '../../views/sweep/SweepMap.tsx';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { useController, usePlayground } from '../context.ts';
-import { GuessOrAnswer, useGuess } from './QuestionHeadline.tsx';
-import { changeSetting, runDesignIds } from './store/document.ts';
+import { type PlotProps, QuestionCurve } from './QuestionCurve.tsx';
+import { GuessOrAnswer } from './QuestionHeadline.tsx';
+import { changeSetting } from './store/document.ts';
 import { type Experiment, formatExperiment, shownQuestion } from './store/experiment.ts';
-import { isAsAsked } from './store/guesses.ts';
-import { type Results, useResults } from './useResults.ts';
-
-interface PlotProps {
-  experiment: Experiment;
-  results: Results;
-  actions?: ReactNode;
-}
+import { useResults } from './useResults.ts';
+import '../scaling/smallCurves.css';
 
 const cover = (
   <p className="question-cover muted">
@@ -29,45 +22,10 @@ const cover = (
   </p>
 );
 
-function QuestionCurve({
-  experiment,
-  results,
-  actions,
-  isSmall,
-}: PlotProps & { isSmall?: boolean }): ReactNode {
-  const controller = useController();
-  const { question, setting } = experiment;
-  const guess = useGuess(experiment);
-  const marksGuess = guess && question.guess.kind === 'value' && isAsAsked(question, setting);
-  const marks: ChartSeries[] = marksGuess
-    ? [
-        {
-          label: 'Your guess',
-          x: [question.axis.values[guess.at]],
-          y: [guess.value],
-          mark: 'points',
-          colour: 'live',
-        },
-      ]
-    : [];
-  return (
-    <Curve
-      {...{ actions, isSmall }}
-      comparison={results.comparison}
-      provisional={results.measuring.results[0].provisional}
-      runs={runDesignIds(experiment, usePlayground('document'))}
-      at={setting.at}
-      extraSeries={marks}
-      caption={`${question.subtitle}.`}
-      onSelect={(at) => changeSetting(controller, (now) => ({ ...now.setting, at }))}
-    />
-  );
-}
-
 export function SmallQuestionCurve({ experiment }: { experiment: Experiment }): ReactNode {
   const results = useResults(experiment, 'watches');
   return (
-    <div className="playground-tile" aria-busy={results.measuring.progress < 1}>
+    <div className="playground-tile small-curve" aria-busy={results.measuring.progress < 1}>
       {experiment.isGuessing ? cover : <QuestionCurve {...{ experiment, results }} isSmall />}
     </div>
   );
@@ -86,7 +44,8 @@ function QuestionMap({ experiment, results: { measuring }, actions }: PlotProps)
     measuring.progress === 1,
   );
   const comparisons = rows.results.map(({ samples }) => compareDesigns(shownQuestion(experiment), samples));
-  const isAboutOneDesign = question.headline === 'threshold' || question.headline === 'optimum';
+  // Its answer is a place on one design's line.
+  const isAboutOneDesign = question.guess.kind === 'axis' && question.baselines === undefined;
   const row = options.findIndex(({ value }) => value === setting.values[id] && !isCustom(setting, parameter));
   return (
     <>

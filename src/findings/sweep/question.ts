@@ -1,0 +1,134 @@
+/** Takes a question's comparison to its curves, its finding and its headline, which has the general wording. */
+import { createCurve, type ScalingCurve } from '../../analysis/studies/scaling/curve.ts';
+import { describeShortfalls, type Subject } from '../../analysis/studies/scaling/findings.ts';
+import {
+  axisPhrase,
+  formatMetricValue,
+  formatTick,
+  inSentence,
+} from '../../analysis/studies/sweep/format.ts';
+import { type DesignLabel, type Sweep, sweptValues } from '../../analysis/studies/sweep/sweep.ts';
+import { type Finding, say, type Wording } from '../../content/examples/finding.ts';
+import type { Question } from '../../content/questions/question.ts';
+import { replies } from '../../content/questions/replies.ts';
+import { withDesignName } from '../curves/reading.ts';
+import { type Line, readFinding } from '../finding.ts';
+import { formatRoughly } from '../format.ts';
+import { joinSentences, type Topic, wordContest, wordShapes } from '../general.ts';
+import { compareOutcomes } from '../judge.ts';
+import { type Comparison, findResult, rankResults, type Result, resultsOf, rulesFor } from './comparison.ts';
+
+export function subjectOfSweep({ axis, metric }: Sweep): Subject {
+  // An axis's title may end in its unit.
+  const name = inSentence(axis.label.replace(/ \(.*\)$/, ''));
+  return {
+    label: metric.label,
+    better: metric.better,
+    format: (value) => formatMetricValue(metric, value),
+    formatRoughly: (value) => formatRoughly(value, metric.unit),
+    formatSize: (at) => axisPhrase(axis, at),
+    parameter: axis.path === 'agents' ? undefined : { name, format: (at) => formatTick(axis, at) },
+  };
+}
+
+export const curveOf = (label: string, results: readonly Result[]): ScalingCurve =>
+  createCurve(
+    label,
+    results.flatMap(({ at, outcomes }) => outcomes.map((value) => [at, value] as const)),
+  );
+
+/** A design's results where all designs run. */
+function sweptResults(comparison: Comparison, { id }: DesignLabel): Result[] {
+  const values = sweptValues(comparison.sweep.axis);
+  return resultsOf(comparison, id).filter(({ at }) => values.includes(at));
+}
+
+/** The design that reaches the best mean anywhere on the axis. */
+const findStrongest = (comparison: Comparison, designs: readonly DesignLabel[]): DesignLabel | undefined =>
+  rankResults(
+    comparison.sweep.metric,
+    designs.flatMap((design) => sweptResults(comparison, design)),
+  ).find(({ unfinished }) => unfinished === 0)?.design;
+
+/** A question whose axis starts with a single agent asks whether any team beats the stronger such agent. */
+function findDuel(comparison: Comparison): DesignLabel[] | undefined {
+  const { axis, designs, baselines = [] } = comparison.sweep;
+  const [team, single] = [designs, baselines].map((some) => findStrongest(comparison, some));
+  return axis.baselineAt !== undefined && team && single ? [team, single] : undefined;
+}
+
+/** Where a design's runs end without a result. Empty if they do so nowhere. */
+function describeUnfinished(comparison: Comparison, design: DesignLabel): string {
+  const { sweep } = comparison;
+  const missing = sweptResults(comparison, design)
+    .filter(({ unfinished }) => unfinished > 0)
+    .map(({ at, unfinished, sample }) => ({ n: at, count: unfinished, seeds: sample.outcomes.length }));
+  const reason = sweep.metric.missing ?? 'there is no result';
+  const text = describeShortfalls({ missing, failing: [] }, sweep.axis.values, subjectOfSweep(sweep), reason);
+  return text && withDesignName(design.label, text);
+}
+
+export interface QuestionReading {
+  /** The designs that compete for the lead. */
+  contest: Finding;
+  /** The designs that change along the axis, which are all but the baselines. */
+  swept: Finding;
+  headline: Wording;
+}
+
+/**
+ * Undefined until every design has been measured. `present` is the visitor's value of the axis, and `runs` has the ids
+ * of the designs on screen, whose colours their names take.
+ */
+export function readQuestionFinding(
+  question: Question,
+  comparison: Comparison,
+  present: number,
+  runs: readonly (string | undefined)[] = [],
+): QuestionReading | undefined {
+  if (!comparison.columns.every(({ isComplete }) => isComplete)) return undefined;
+  const { designs, baselines = [], metric } = question;
+  const rules = rulesFor(metric);
+  function read(some: readonly DesignLabel[]): Finding {
+    const lines = some.map((design): Line => {
+      const results = sweptResults(comparison, design);
+      return {
+        ...curveOf(design.label, results),
+        colourIndex: runs.indexOf(design.id),
+        setting: () => undefined,
+        samples: results.map(({ at, sample }) => ({ at, means: sample.means })),
+      };
+    });
+    const drawn = lines.filter(({ points }) => points.length > 0);
+    return readFinding(drawn, rules, present);
+  }
+  const duel = findDuel(comparison);
+  const contest = read(duel ?? [...designs, ...baselines.filter(({ unranked }) => !unranked)]);
+  const swept = read(designs);
+
+  const reply = replies[question.id]?.({
+    line: (id) => swept.designs.find(({ label }) => label === designs.find((one) => one.id === id)?.label),
+    relate(pair = duel?.map(({ id }) => id) ?? [], at = present) {
+      const [first = [], second = []] = pair.map((id) => findResult(comparison, id, at)?.outcomes);
+      return metric.better === 'more'
+        ? compareOutcomes(first, second, rules)
+        : compareOutcomes(second, first, rules);
+    },
+  });
+  const topic: Topic = {
+    ...subjectOfSweep(question),
+    isTime: metric.unit === 's',
+    name: swept.designs.at(0)?.label,
+    namesLoser: duel !== undefined,
+  };
+  const whoLeads = wordContest(contest, topic);
+  // An unranked baseline is drawn but does not compete, so the claim must not seem to cover it.
+  const scope = whoLeads.length > 0 && baselines.some(({ unranked }) => unranked) && 'Among the teams: ';
+  const headline = joinSentences([
+    say`${reply}`,
+    say`${scope}${whoLeads}`,
+    swept.designs.length > 0 ? wordShapes(swept, topic) : [],
+    ...designs.map((design) => say`${describeUnfinished(comparison, design)}`),
+  ]);
+  return { contest, swept, headline };
+}
