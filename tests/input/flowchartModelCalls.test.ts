@@ -52,11 +52,21 @@ describe('a label', () => {
     ['Critic', 'model'],
     ['Grounded?', 'model'],
     ['Run the tests', 'code'],
+    ['Test', 'code'],
     ['User feedback', 'code'],
     ['Human review needed?', 'none'],
   ])('such as %j in a rhombus after a model call is %s', (label, kind) =>
     expect(kindBetweenCalls(`{"${label}"}`)).toBe(kind),
   );
+
+  it('in a rhombus does no work if the step before has done it', () =>
+    expect(kindsOf('Write --> a[Run the tests] --> Test{Test} --> Publish & Fix').Test).toBe('none'));
+
+  it('that hands out work is a step only in a hexagon', () => {
+    expect(kindBetweenCalls('["Fan out"]')).toBe('none');
+    expect(kindBetweenCalls('{{"Fan out"}}')).toBe('code');
+    expect(kindBetweenCalls('@{ shape: hex, label: "Fan out" }')).toBe('code');
+  });
 
   it('before the end is a step, unless it names a result', () => {
     expect(kindsOf('Plan --> a[Direct answer] & b[Final answer] --> End')).toMatchObject({

@@ -68,7 +68,8 @@ const AMPERSAND = /[ \t]*&/y;
 
 /** By the opening brackets of a label. */
 const SHAPES_BY_BRACKETS: readonly (readonly [RegExp, NodeShape])[] = [
-  [/^\{(?!\{)/, 'decision'],
+  [/^\{\{/, 'preparation'],
+  [/^\{/, 'decision'],
   [/^\([[(]/, 'terminal'],
   [/^\[\(/, 'store'],
   [/^\[[/\\]/, 'data'],
@@ -76,6 +77,7 @@ const SHAPES_BY_BRACKETS: readonly (readonly [RegExp, NodeShape])[] = [
 /** Mermaid's names and aliases, as in "a@{ shape: diamond }". */
 const SHAPES_BY_NAME: readonly (readonly [RegExp, NodeShape])[] = [
   [/^(?:diam|diamond|decision|question)$/, 'decision'],
+  [/^(?:hex|hexagon|prepare)$/, 'preparation'],
   [
     /^(?:stadium|terminal|pill|circ|circle|start|stop|(?:sm|fr|dbl)-circ|(?:small|framed|double)-circle)$/,
     'terminal',

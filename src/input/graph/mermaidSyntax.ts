@@ -1,7 +1,16 @@
 /** What Mermaid's flowcharts and state diagrams have in common: their labels, and what a reader reports. */
 
 /** What a shape conventionally stands for. A junction only connects arrows. */
-export type NodeShape = 'box' | 'decision' | 'terminal' | 'data' | 'store' | 'note' | 'copies' | 'junction';
+export type NodeShape =
+  | 'box'
+  | 'decision'
+  | 'preparation'
+  | 'terminal'
+  | 'data'
+  | 'store'
+  | 'note'
+  | 'copies'
+  | 'junction';
 
 export interface DiagramNode {
   id: string;

@@ -113,8 +113,9 @@ const PREPOSITION = / (?:to|for|from|with|via|in|into|by|using|of|on|if|per|as) 
 export const namesModel = ({ words, title, label }: ChartNode): boolean =>
   (MODEL_NAME.test(words) || label.includes('🤖')) && !NO_MODEL.test(words) && !CODE_OBJECT.test(title);
 
-export const startsWithVerb = (title: string): boolean =>
-  title.includes(' ') && VERB_FORMS.has(title.split(' ')[0]);
+export const isVerb = (word: string): boolean => VERB_FORMS.has(word);
+
+export const startsWithVerb = (title: string): boolean => title.includes(' ') && isVerb(title.split(' ')[0]);
 
 /**
  * Classifies a phrase by its most telling word: the verb of a command ("Fetch pages"), the subject of a sentence

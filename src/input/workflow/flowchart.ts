@@ -169,7 +169,8 @@ function simplify(diagram: Diagram): void {
   resolveGroupLinks(diagram);
   for (const box of diagram.boxes.values()) {
     if (box.marks || box.label === '') box.shape = 'junction';
-    if (box.label?.endsWith('?') && (box.shape ?? 'box') === 'box') box.shape = 'decision';
+    if (box.label?.endsWith('?') && ['box', 'preparation'].includes(box.shape ?? 'box'))
+      box.shape = 'decision';
     if (box.shape === 'decision' || diagram.hasStates) box.takes ??= 'one';
   }
   for (const box of diagram.boxes.values())

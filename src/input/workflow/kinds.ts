@@ -8,7 +8,7 @@
  */
 
 import { END, START, type WorkflowNode } from '../../engine/contract/workflow.ts';
-import { type Activity, namesModel, readActivity, readPhrase, startsWithVerb } from './activity.ts';
+import { type Activity, isVerb, namesModel, readActivity, readPhrase, startsWithVerb } from './activity.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import {
   CHECK,
@@ -108,7 +108,10 @@ function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels:
   }
   if (FLOW_CONTROL.test(title) || (isFirst && INPUT_NAME.test(title))) return 'noWork';
   const activity = readActivity(node);
-  if (activity === 'code') return startsWithVerb(title) && !CHECK.test(title) ? 'tool' : 'noWork';
+  // A lone verb, such as "Test", is a command too, unless it names what the step before has done.
+  const isCommand =
+    startsWithVerb(title) || (isVerb(title) && !before.some((one) => one.title.includes(title)));
+  if (activity === 'code') return isCommand && !CHECK.test(title) ? 'tool' : 'noWork';
   if (activity === 'model' && !CHECK.test(title)) return 'modelCall';
   const isDecided = before.some((one) => ['model', 'either'].includes(readActivity(one) ?? ''));
   return marksModels || isDecided ? 'noWork' : 'modelCall';
@@ -206,7 +209,8 @@ function guessByPlace({ nodes, isLangGraph }: Chart, node: ChartNode, place: Pla
   if (!isAgent && (shape === 'store' || shape === 'note'))
     return PERSON_NAME.test(title) ? 'noWork' : 'store';
   if (shape === 'decision') return guessDecision(node, place, marksModelCalls([...nodes.values()]));
-  if (FLOW_CONTROL.test(title) && !namesModel(node)) return 'noWork';
+  // A hexagon is the symbol for a step that prepares others, so even one that only hands out work takes time.
+  if (FLOW_CONTROL.test(title) && !namesModel(node)) return shape === 'preparation' ? 'tool' : 'noWork';
   // Every node of an exported graph is a function.
   return isLangGraph ? undefined : guessNonWork(node, place);
 }
