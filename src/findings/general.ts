@@ -24,6 +24,8 @@ export interface Topic extends Subject {
   name?: string;
   /** The contest is between two of the lines that are drawn, so it must name both. */
   namesLoser?: boolean;
+  /** The names of the lines whose shapes matter, if these differ. Default: all of a few, or else the winner's. */
+  featured?: readonly string[];
 }
 
 /** The shapes of more lines than this are not listed. */
@@ -128,7 +130,12 @@ function wordCourse(design: DesignResult, topic: Topic, isPlural: boolean): Word
 }
 
 /** "From 8 to 128 agents, time grows about 1.5-fold for both." Only for costs that grow along the same sizes. */
-function wordFactors({ designs, standings }: Finding, topic: Topic, all: string): Wording | undefined {
+function wordFactors(
+  { designs, standings }: Finding,
+  topic: Topic,
+  all: string,
+  listed: readonly DesignResult[],
+): Wording | undefined {
   const isGrowingCost = (design: DesignResult): boolean =>
     design.shape.kind === 'worsens' &&
     firstPoint(design).mean > 0 &&
@@ -140,7 +147,7 @@ function wordFactors({ designs, standings }: Finding, topic: Topic, all: string)
   const growth =
     most / least < SIMILAR_FACTORS
       ? say`about ${fold(Math.sqrt(least * most))} for ${all}`
-      : join(designs.map((design, i) => say`${fold(factors[i])} for ${quoted(design)}`));
+      : join(listed.map((design) => say`${fold(wholeFactor(design))} for ${quoted(design)}`));
   const [from, to] = [standings[0].at, standings[standings.length - 1].at];
   return say`From ${describeRange(from, to, topic)}, ${inSentence(topic.label)} ${conjugate(topic.label, 'grow')} ${growth}.`;
 }
@@ -149,11 +156,14 @@ function wordSeveralLines(finding: Finding, topic: Topic): Wording {
   const { designs, current, winner = current } = finding;
   const { parameter } = topic;
   const all = designs.length > 2 ? 'all' : 'both';
-  const factors = designs.length <= MAX_LISTED && wordFactors(finding, topic, all);
+  const featured = designs.filter(({ label }) => topic.featured?.includes(label));
+  const usual = designs.length <= MAX_LISTED ? designs : [winner];
+  const chosen = featured.length > 0 ? featured : usual;
+  const factors = designs.length <= MAX_LISTED && wordFactors(finding, topic, all, chosen);
   if (factors) return factors;
   const textOf = (design: DesignResult): string => plainText(wordCourse(design, topic, false));
   const isShared = designs.every((design) => textOf(design) === textOf(current));
-  const listed = isShared || designs.length <= MAX_LISTED ? designs : [winner];
+  const listed = isShared ? designs : chosen;
   const clauses = [...new Set(listed.map(textOf))].map((text) => {
     const alike = listed.filter((design) => textOf(design) === text);
     return say`${isShared ? all : join(alike.map(quoted))} ${wordCourse(alike[0], topic, alike.length > 1)}`;

@@ -33,13 +33,11 @@ export function singleAgents(changes: Patch = {}, passes?: number): Design[] {
   ];
 }
 
-/** `colour` indexes the chart palette, so that a design has the same colour in every question. */
 export const teams = {
-  decentralized: { label: 'Decentralized', colour: 0, patch: { 'architecture.id': 'decentralized' } },
-  centralized: { label: 'Centralized', colour: 1, patch: { 'architecture.id': 'centralized' } },
+  decentralized: { label: 'Decentralized', patch: { 'architecture.id': 'decentralized' } },
+  centralized: { label: 'Centralized', patch: { 'architecture.id': 'centralized' } },
   voting: {
     label: 'Independent (voting)',
-    colour: 2,
     patch: { 'architecture.id': 'independent', 'architecture.voting': MAJORITY_VOTE },
   },
 };
@@ -106,7 +104,6 @@ export const howMany: Question = {
     {
       id: 'apart',
       label: 'Independent',
-      colour: teams.voting.colour,
       // The token budget is the limit here, so attempts are not shortened as well.
       patch: { 'architecture.id': 'independent', 'architecture.splitsBudget': false },
     },

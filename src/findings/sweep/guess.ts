@@ -5,7 +5,7 @@ import { allDesigns, type SweepMetric } from '../../analysis/studies/sweep/sweep
 import type { Question } from '../../content/questions/question.ts';
 import { formatReading } from '../format.ts';
 import { beats, type Column, type Comparison, findResult, rankResults, type Result } from './comparison.ts';
-import { readQuestionFinding } from './question.ts';
+import { findPrompted, readQuestionFinding } from './question.ts';
 
 /** The field names are those of the stored format. */
 export interface Guess {
@@ -29,7 +29,7 @@ export function describeGuess(question: Question, { at, value, side }: Guess): s
 
 /** The axis value that answers a guess of one: where the prompted design peaks, levels off or breaks down. */
 export function findTurn(question: Question, comparison: Comparison): number | undefined {
-  const label = question.designs.find(({ id }) => id === promptedDesign(question))?.label;
+  const label = findPrompted(question)?.label;
   const { designs = [] } = readQuestionFinding(question, comparison, question.guess.at)?.swept ?? {};
   const line = designs.find((design) => design.label === label);
   const { peak, bend, holdsTo = Infinity } = line?.shape ?? {};

@@ -9,7 +9,7 @@ import {
 } from '../../analysis/studies/sweep/format.ts';
 import { type DesignLabel, type Sweep, sweptValues } from '../../analysis/studies/sweep/sweep.ts';
 import { type Finding, say, type Wording } from '../../content/examples/finding.ts';
-import type { Question } from '../../content/questions/question.ts';
+import type { Design, Question } from '../../content/questions/question.ts';
 import { replies } from '../../content/questions/replies.ts';
 import { withDesignName } from '../curves/reading.ts';
 import { type Line, readFinding } from '../finding.ts';
@@ -43,18 +43,35 @@ function sweptResults(comparison: Comparison, { id }: DesignLabel): Result[] {
   return resultsOf(comparison, id).filter(({ at }) => values.includes(at));
 }
 
-/** The design that reaches the best mean anywhere on the axis. */
-const findStrongest = (comparison: Comparison, designs: readonly DesignLabel[]): DesignLabel | undefined =>
-  rankResults(
-    comparison.sweep.metric,
-    designs.flatMap((design) => sweptResults(comparison, design)),
-  ).find(({ unfinished }) => unfinished === 0)?.design;
+/** Those of some designs that have a result at an axis value, the best first. */
+function rankDesigns(comparison: Comparison, designs: readonly DesignLabel[], at: number): DesignLabel[] {
+  const results = designs.flatMap(({ id }) => findResult(comparison, id, at) ?? []);
+  return rankResults(comparison.sweep.metric, results)
+    .filter(({ unfinished }) => unfinished === 0)
+    .map(({ design }) => design);
+}
 
-/** A question whose axis starts with a single agent asks whether any team beats the stronger such agent. */
-function findDuel(comparison: Comparison): DesignLabel[] | undefined {
-  const { axis, designs, baselines = [] } = comparison.sweep;
-  const [team, single] = [designs, baselines].map((some) => findStrongest(comparison, some));
-  return axis.baselineAt !== undefined && team && single ? [team, single] : undefined;
+/** A question whose axis starts with a single agent asks whether the best team beats the stronger such agent. */
+function findDuel(question: Question, comparison: Comparison, present: number): DesignLabel[] | undefined {
+  const { axis, designs, baselines = [], guess } = question;
+  if (axis.baselineAt === undefined) return undefined;
+  const at = sweptValues(axis).includes(present) ? present : guess.at;
+  const duel = [designs, baselines].flatMap((some) => rankDesigns(comparison, some, at).slice(0, 1));
+  return duel.length === 2 ? duel : undefined;
+}
+
+/** The design that the guess is about. Undefined where a lesson shows only another. */
+export const findPrompted = ({ guess, designs }: Question): Design | undefined =>
+  designs.find(({ id }) => id === (guess.design ?? id));
+
+/** The two lines that a headline describes: a duel's `team` or the one that ends best, and the one asked about or the worst. */
+function listFeatured(question: Question, comparison: Comparison, team?: DesignLabel): string[] {
+  const { axis, designs, guess } = question;
+  const ranked = rankDesigns(comparison, designs, axis.values[axis.values.length - 1]);
+  const asked = guess.kind === 'design' ? undefined : findPrompted(question);
+  const main = team ?? ranked.at(0);
+  const other = asked && asked !== main ? asked : ranked.findLast((design) => design !== main);
+  return [main, other].flatMap((design) => design?.label ?? []);
 }
 
 /** Where a design's runs end without a result. Empty if they do so nowhere. */
@@ -102,7 +119,7 @@ export function readQuestionFinding(
     const drawn = lines.filter(({ points }) => points.length > 0);
     return readFinding(drawn, rules, present);
   }
-  const duel = findDuel(comparison);
+  const duel = findDuel(question, comparison, present);
   const contest = read(duel ?? [...designs, ...baselines.filter(({ unranked }) => !unranked)]);
   const swept = read(designs);
 
@@ -120,6 +137,7 @@ export function readQuestionFinding(
     isTime: metric.unit === 's',
     name: swept.designs.at(0)?.label,
     namesLoser: duel !== undefined,
+    featured: listFeatured(question, comparison, duel?.[0]),
   };
   const whoLeads = wordContest(contest, topic);
   // An unranked baseline is drawn but does not compete, so the claim must not seem to cover it.

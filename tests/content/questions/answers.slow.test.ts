@@ -88,7 +88,7 @@ it.each([
   [
     'how-many',
     {},
-    /beats “Single agent \(full budget\)” from 3 agents on.*“Decentralized” peaks at 6 agents/,
+    /beats “Single agent \(full budget\)” at every size.*“Decentralized” peaks at 6 agents/,
   ],
   ['how-many', { bell: 0 }, /and “Single agent \(full budget\)” are about equal at every size/],
   ['gossip', { lost: 0.05 }, /Broadcast: with .* nodes, some nodes are never reached/],

@@ -18,6 +18,10 @@ describe('the headline of a question', () => {
       '“B” wins with 2 agents, and “A” from 4 agents on. As the group grows, “A” improves, and “B” changes little.',
     ],
     [
+      { A: [50, 50, 50], B: [40, 60, 80], C: [30, 20, 10] },
+      '“A” wins with 2 agents, and “B” from 4 agents on. As the group grows, “A” changes little, and “B” improves.',
+    ],
+    [
       { A: [80, 80], B: [80, 80], C: [50, 50] },
       '“A” and “B” do best with 2 agents. As the group grows, all change little.',
     ],

@@ -43,7 +43,7 @@ export interface SweepMetric extends MetricLabel {
 export interface DesignLabel {
   id: string;
   label: string;
-  /** Palette index, to match the same design in other sweeps. Absent: its position. */
+  /** The run whose colour it has. Absent: its position. */
   colour?: number;
   /** Drawn for reference but not ranked, because it plays by other rules. */
   unranked?: boolean;

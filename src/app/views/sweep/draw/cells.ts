@@ -10,7 +10,7 @@ import {
 } from '../../../../findings/sweep/comparison.ts';
 import { formatLead, hasRatio } from '../../../../findings/sweep/summary.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { type Colour, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { type Colour, mix, type Palette, resolveColour, runColour } from '../../drawing/draw/palette.ts';
 
 // A tint is the share of a design's colour in a cell's fill. The rest is the paper's colour.
 /** Where leads are not shaded by size. */
@@ -38,11 +38,11 @@ export interface CellScheme {
   legend: LegendItem[];
 }
 
-/** The tint of a design's cells: its own colour, or else the palette's. Baselines are neutral. */
-function designColour({ designs, baselines = [] }: Sweep, id: string): Colour {
+/** A design's cells have the colour of its run, as its name and its line do. */
+function designColour(sweep: Sweep, id: string): Colour {
+  const designs = allDesigns(sweep);
   const index = designs.findIndex((design) => design.id === id);
-  if (index >= 0) return designs[index].colour ?? index;
-  return baselines[0]?.id === id ? 'ink' : 'soft';
+  return runColour(designs[index].colour ?? index);
 }
 
 /** The size of a lead as `formatLead` states it: a difference, or the logarithm of a ratio. */
