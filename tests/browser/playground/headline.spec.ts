@@ -42,6 +42,6 @@ test('a run that a crash has stalled says so in place of the headline', async ({
   const commands = [{ time: 50, do: 'crash', agent: 0 }] as const;
   await playground.open(encodeLink({ ...document, commands, view: { ...document.view, time: 51 } }));
   await expect(page.locator('.playground-result')).toHaveText(
-    /^“All needed” has stalled. The coordinator, agent 0, is down/,
+    /^“All needed” has stalled. The coordinator is down/,
   );
 });

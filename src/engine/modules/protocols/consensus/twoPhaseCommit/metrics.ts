@@ -85,7 +85,7 @@ export const verdict: TwoPhaseProtocol['verdict'] = (state, host) => {
   if (host.alive[COORDINATOR] === 1) return null;
   const blocked = countBlocked(state, host.alive);
   const consequence = blocked > 0 ? ` and ${blocked} prepared participants are blocked` : '';
-  return { state: 'stalled', text: `The coordinator, agent ${COORDINATOR}, is down${consequence}.` };
+  return { state: 'stalled', text: `The coordinator is down${consequence}.` };
 };
 
 const MAX_PRACTICAL_AGENTS = 100;
