@@ -114,7 +114,7 @@ export const doctorExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Opinions',
       charts: [HELPED, IN_TIME],
-      scaling: { measure: HELPED, axes: 'linear', seeds: 12 },
+      scaling: { measure: HELPED, axes: 'linear', seeds: 24 },
       controls: ['agents', OPINION_MINUTES, 'environment.perHour'],
       pace: 180,
       // The queue for five opinions has grown for long enough to show in the totals.

@@ -105,7 +105,7 @@ export const manufacturingExamples = defineExamples([
       panel: 'Schedule',
       charts: [DELAY],
       controls: [BETWEEN_BREAKDOWNS, 'agents', 'environment.jobs'],
-      scaling: { measure: DELAY, seeds: 12, axes: 'linear' },
+      scaling: { measure: DELAY, seeds: 24, axes: 'linear' },
       pace: 450,
       // Both shops are about to finish, which marks their last jobs.
       start: 1.5 * HOUR,

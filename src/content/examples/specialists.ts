@@ -91,7 +91,7 @@ export const specialistExamples = defineExamples([
     pinned: { Generalists: { population: generalists } },
     view: {
       main: 'stage',
-      scaling: { seeds: 12, axes: 'linear' },
+      scaling: { seeds: 24, axes: 'linear' },
       colour: 'field',
       charts: [SOLVED],
       controls: [MISROUTING, 'agents', OWN_SKILL],

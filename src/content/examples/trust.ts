@@ -116,7 +116,7 @@ export const trustExamples = defineExamples([
       panel: 'Trust',
       charts: [QUARANTINED, SOLVED, 'agents:reputation'],
       events: ['quarantine'],
-      scaling: { against: DISHONEST, seeds: 8 },
+      scaling: { against: DISHONEST, seeds: 16 },
       colour: 'standing',
       controls: [CHECKED, DISHONEST, 'population.skill'],
       pace: 6,
