@@ -10,7 +10,7 @@ const OTHER_WINDOWS = [
   { width: 844, height: 340 },
   { width: 768, height: 950 },
 ];
-/** A tally, tabs above a warning, the stage, and mazes beside two charts. */
+/** A tally, tabs above a warning, the stage, and a learner's mazes. */
 const KINDS = [defaultExample.id, 'doctors', 'team-designs', 'shared-q-learning'];
 const otherCards = examples.filter(({ id, listing }) => listing.card && !KINDS.includes(id));
 
@@ -111,7 +111,40 @@ test.describe('on a phone', () => {
     await expectTouchable(page, [page.getByRole('slider', { name: 'Agents' }), ...buttons]);
   });
 
+  for (const id of ['herding', 'team-designs'])
+    test(`${id} shows both designs at once`, async ({ playground }) => {
+      await playground.open(`playground?example=${id}`);
+      await expect(playground.view.locator('.playground-run-name:visible')).toHaveCount(2);
+    });
+
+  test('a learner’s learning curve is one tap away', async ({ playground, page }) => {
+    await playground.open('playground?example=shared-learning');
+    await playground.button('Learning').tap();
+    await expect(page.locator('.playground-chart:not([inert]) svg[role=img]')).toContainText(
+      'No communication',
+    );
+  });
+
+  test('a question’s control has one name', async ({ page, lab }) => {
+    await lab.open('leader?agents=5&side=alike');
+    const chip = page.getByRole('group', { name: 'Control in use' }).getByRole('button', { pressed: true });
+    await expect(chip).toHaveText('Servers');
+    await expect(page.getByRole('slider', { name: 'Servers' })).toBeVisible();
+  });
+
+  test('the tour’s last step shows its six curves above the controls', async ({ page, lab }) => {
+    await lab.open('lessons/when-and-why/15');
+    const curves = page.locator('.overview-curve');
+    await expect(curves).toHaveCount(6);
+    const [last, dock] = await Promise.all([
+      curves.last().boundingBox(),
+      page.locator('.tour-dock').boundingBox(),
+    ]);
+    expect(last.y + last.height).toBeLessThanOrEqual(dock.y);
+  });
+
   test('the stage’s tabs show the same task', async ({ playground, page }) => {
+    await page.setViewportSize(OTHER_WINDOWS[0]);
     await playground.open('playground?example=team-designs');
     const title = page.locator('.stage-titles');
     await expect(title).toContainText(/Task \d+/);

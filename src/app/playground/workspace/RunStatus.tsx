@@ -193,7 +193,7 @@ export function RunStatus({ hasCharts, children }: { hasCharts: boolean; childre
           {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
           {outcome}
         </span>{' '}
-        {progress}
+        <span>{progress}</span>
       </p>
       {warnings.length > 0 && (
         <Menu

@@ -34,10 +34,10 @@ interface LegendProps {
   folded?: { label: string; items: readonly LegendItem[] };
 }
 
-/** A narrow page has the legend in one line. If that scrolls, the keyboard must reach it. */
+/** A narrow page has the legend in one or two lines. If that scrolls, the keyboard must reach it. */
 function focusIfScrolling(list: HTMLElement): () => void {
   const observer = new ResizeObserver(() => {
-    if (list.scrollWidth > list.clientWidth) list.tabIndex = 0;
+    if (list.scrollWidth > list.clientWidth || list.scrollHeight > list.clientHeight + 1) list.tabIndex = 0;
     else list.removeAttribute('tabindex');
   });
   observer.observe(list);

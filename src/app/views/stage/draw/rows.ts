@@ -34,6 +34,7 @@ export interface StageRow extends StageRoom {
   isFramed?: boolean;
   /** The figures have room for the reasons for the score. */
   hasReasons: boolean;
+  hidesFigures?: boolean;
   isNameAbove: boolean;
   bounds: Rect;
   name: Rect;
@@ -69,11 +70,13 @@ export function layOutRows(agents: readonly number[], { width, height }: Size): 
   const weights = agents.map(hasReasons ? () => 1 : preferredHeight);
   const fullGrowth = (height - header * agents.length) / sum(weights);
   const growth = hasReasons ? fullGrowth : Math.min(MAX_GROWTH, fullGrowth);
+  const isLow = meanHeight < NARROW_HEADER + LOW_NARROW_SCENE;
   let y = 0;
   return weights.map((weight) => {
     const bounds = { x: 0, y, width, height: header + weight * growth };
     y += bounds.height;
-    return isStacked ? layOutStacked(bounds) : layOutSideBySide(bounds, hasReasons, isNameAbove);
+    if (!isStacked) return layOutSideBySide(bounds, hasReasons, isNameAbove);
+    return isLow ? layOutLow(bounds) : layOutStacked(bounds);
   });
 }
 
@@ -89,6 +92,14 @@ function layOutFramed(bounds: Rect): StageRow {
     name: { ...row.name, width: nameWidth },
     figures: { ...row.figures, x: nameWidth, width: bounds.width - nameWidth },
   };
+}
+
+/** The notes have no room in so low a scene, and take that of the figures. */
+function layOutLow(bounds: Rect): StageRow {
+  const row = layOutStacked(bounds);
+  const name = { ...row.name, width: FRAMED.nameShare * bounds.width };
+  const noteArea = { ...row.area, y: bounds.y + PADDING, height: bounds.height - 2 * PADDING };
+  return { ...row, name, noteArea, reserved: [name], hidesFigures: true };
 }
 
 function layOutStacked(bounds: Rect, headerHeight = NARROW_HEADER): StageRow {

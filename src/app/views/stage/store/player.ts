@@ -13,8 +13,8 @@ const HOLD_SECONDS = 3.5;
 const UNDEBATED_HOLD_SECONDS = 1;
 /** This early, a task has shown no result, so one that is chosen by outcome can take its place. */
 const OPENING_SECONDS = 0.6;
-/** This many recent tasks are tried, to find one that shows its reason clearly. */
-const CONTRAST_TRIES = 6;
+/** A reason shows best in a task that only some rows solve, so this many recent ones are tried. */
+const CONTRAST_TRIES = 3;
 /** While the stage waits for a task, it asks this often. */
 const POLL_SECONDS = 0.25;
 /** The stage follows the playback speed only as far as one can still watch it. */
@@ -51,16 +51,6 @@ type Choice = Pick<Staged, 'replays' | 'outcome'>;
 function lastChange({ commands, recording: { alive } }: RunData, time: number): number {
   const times = [commands.findLast((one) => one.time <= time)?.time, alive.at.findLast((at) => at <= time)];
   return max(times, (at) => at) ?? 0;
-}
-
-const MAX_CLARITY = 2;
-
-/** A reason shows in a task that only some rows solve, and best if nothing else has gone wrong in it. */
-function rateClarity(replays: Staged['replays']): number {
-  if (replays.length === 1) return MAX_CLARITY;
-  if (new Set(replays.map((one) => one?.causes.length === 0)).size === 1) return 0;
-  const hasOneFault = replays.every((one) => new Set(one?.causes.map(({ kind }) => kind)).size <= 1);
-  return hasOneFault ? MAX_CLARITY : 1;
 }
 
 export class StagePlayer {
@@ -201,16 +191,14 @@ export class StagePlayer {
   /** A recent task with the outcome that is most due, of those that have occurred since the last change. */
   private async chooseByOutcome(latest: Staged['replays']): Promise<Choice | null> {
     for (const outcome of this.turns.order(this.outcomes)) {
-      let choice: Choice | undefined;
-      let maxSerial = latest[outcome.row]?.serial ?? -1;
+      let [choice, maxSerial]: [Choice | null, number] = [null, latest[outcome.row]?.serial ?? -1];
       for (let tries = outcome.isPlain ? 1 : CONTRAST_TRIES; tries > 0; tries--) {
         const found = await this.sources[outcome.row]?.readReplay(maxSerial, outcome);
         if (!found || !this.isCurrent(found, outcome.row)) break;
         const same = await this.read(found.serial);
         const replays = same.map((one, row) => (one && this.isCurrent(one, row) ? one : latest[row]));
-        maxSerial = found.serial - 1;
-        if (!choice || rateClarity(replays) > rateClarity(choice.replays)) choice = { outcome, replays };
-        if (rateClarity(replays) === MAX_CLARITY) break;
+        [choice, maxSerial] = [{ outcome, replays }, found.serial - 1];
+        if (replays.length === 1 || new Set(replays.map((one) => one?.causes.length === 0)).size > 1) break;
       }
       if (choice) return choice;
     }

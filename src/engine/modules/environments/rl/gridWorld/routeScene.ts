@@ -85,7 +85,7 @@ function describeLoneAgent(
   host: Host,
   route?: readonly number[],
 ): Partial<GridScene> {
-  const text = episodes[0] > 0 ? `First trip: ${formatSteps(firstTrip.steps)}` : 'Looking for the goal';
+  const text = episodes[0] > 0 ? `First trip: ${formatSteps(firstTrip.steps)}` : 'Searching';
   return {
     titles: [{ text, colour: 'grey' }, nameRoute(route)],
     ...describePolicy(map, host, route),
