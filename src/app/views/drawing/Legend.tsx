@@ -15,9 +15,9 @@ export const Swatch = memo(function Swatch({ item }: { item: LegendItem }): Reac
   return <svg ref={draw} className="viz-swatch" aria-hidden="true" />;
 }, equalByValue);
 
-/** A remark in brackets is set apart, so that a narrow page can keep it for later. */
+/** A remark in brackets, or a long one after a colon, is set apart, so that a narrow page can keep it for later. */
 function EntryLabel({ label }: { label: string }): ReactNode {
-  const [, name, remark] = /^(.+)( \(.+\))$/.exec(label) ?? [];
+  const [, name, remark] = /^(.+?)( \(.+\)|: [a-z].{15,})$/.exec(label) ?? [];
   if (!remark) return label;
   return (
     <span>
