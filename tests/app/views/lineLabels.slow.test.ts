@@ -129,7 +129,7 @@ it('where lower is better, a line that runs along zero is named under itself', (
     [70, 50, 29, 8, 8],
   ];
   const layout = layOut(means, 2, PHONE, { better: 'less' });
-  const lowest = readLabels(layout).find(({ text }) => text === 'Neighbours 6%');
+  const lowest = readLabels(layout).find(({ text }) => text === 'Neighbours 6%')!;
   expect(lowest.leader).toBeUndefined();
   expect(lowest.box.y).toBeGreaterThan(layout.y.scale(6));
 });

@@ -140,7 +140,7 @@ test.describe('on a phone', () => {
       curves.last().boundingBox(),
       page.locator('.tour-dock').boundingBox(),
     ]);
-    expect(last.y + last.height).toBeLessThanOrEqual(dock.y);
+    expect(last!.y + last!.height).toBeLessThanOrEqual(dock!.y);
   });
 
   test('the stage’s tabs show the same task', async ({ playground, page }) => {

@@ -17,12 +17,12 @@ export const Swatch = memo(function Swatch({ item }: { item: LegendItem }): Reac
 
 /** A remark in brackets, or a long one after a colon, is set apart, so that a narrow page can keep it for later. */
 function EntryLabel({ label }: { label: string }): ReactNode {
-  const [, name, remark] = /^(.+?)( \(.+\)|: [a-z].{15,})$/.exec(label) ?? [];
-  if (!remark) return label;
+  const start = label.search(/ \(|: [a-z].{15}/);
+  if (start < 1) return label;
   return (
     <span>
-      {name}
-      <span className="viz-remark">{remark}</span>
+      {label.slice(0, start)}
+      <span className="viz-remark">{label.slice(start)}</span>
     </span>
   );
 }
