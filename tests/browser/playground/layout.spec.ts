@@ -86,14 +86,16 @@ test('a phone shows the picture, its curves and a slider, with the rest behind M
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await playground.openExample('changing-picture');
-  const curve = playground.chart('Match with the picture');
-  await expect(curve).toBeInViewport(whole);
+  await expect(page.getByRole('figure', { name: / against Agents/ })).toBeInViewport(whole);
   for (const name of ['Time between changes', 'Agents']) {
     await playground.click(name);
     await expect(page.getByRole('slider', { name })).toBeInViewport(whole);
   }
   expect(await page.evaluate(countControls)).toBeLessThanOrEqual(23);
   expect(await findings(page)).toEqual([]);
+  await playground.click('Learning');
+  const curve = playground.chart('Match with the picture');
+  await expect(curve).toBeInViewport(whole);
   await playground.click('More');
   await expect(playground.view.getByText('Match with the picture').first()).toBeVisible();
   await expect(page.getByText('Browse examples')).toBeInViewport(whole);
