@@ -38,7 +38,7 @@ test('a second parameter gives a Map, whose cells can be run', async ({ playgrou
   await openViewMenu(page);
   await playground.choose('Map by', 'Agents');
   await page.keyboard.press('Escape');
-  await expect(playground.view).toContainText('Simulated: mean and');
+  await expect(playground.view).toContainText(/Run this point.*Simulated: means of 12 seeds/);
   await expect.poll(async () => (await readLink(page.url())).view.scaling?.mapBy?.path).toBe('agents');
   await playground.click('Run this point');
   await expect(playground.field('Agents')).toHaveValue('50');
