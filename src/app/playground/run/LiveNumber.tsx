@@ -87,7 +87,8 @@ export function LiveNumber({ run, isCaption }: LiveNumberProps & { isCaption?: b
   const title = method.filter(Boolean).join(', ');
   const label = document.display?.labels?.[metric.id] ?? metric.short ?? metric.label;
   const value = <strong data-stale={figure?.isStale || snapshot?.isProvisional}>{reading}</strong>;
-  const before = snapshot && describeBefore(snapshot, run, metric);
+  // Such a time is a stopwatch, whose earlier reading only says when the user acted.
+  const before = snapshot && !isOneTime ? describeBefore(snapshot, run, metric) : '';
   const sinceAction = figure?.span && isSoFar ? 'so far' : 'now';
   const scope = `in ${figure && figure.seeds > 1 ? `${figure.seeds} runs` : 'this run'}`;
   if (isCaption && !before) return null;
