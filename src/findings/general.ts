@@ -76,16 +76,18 @@ function wordNoLead(finding: Finding, topic: Topic): Wording {
     (other) =>
       other.noLead?.kind === noLead.kind && other.noLead.between.every((one) => noLead.between.includes(one)),
   );
-  const stretch = isSame
-    ? { from: standings[0].at, to: standings[standings.length - 1].at }
-    : { from: at, to: at };
-  const where = wordStretch(finding, topic, stretch);
+  const whole = { from: standings[0].at, to: standings[standings.length - 1].at };
+  const here = { from: at, to: at };
+  const where = wordStretch(finding, topic, isSame ? whole : here);
   const [first, second] = noLead.between.map(quoted);
   const others = finding.designs.filter((design) => !noLead.between.includes(design));
-  const leadOthers = others.every((other) => noLead.between.every((design) => design.beats(other, at)));
+  const leadOthers = (size: number): boolean =>
+    others.every((other) => noLead.between.every((design) => design.beats(other, size)));
   // Two designs that are alike may still be the answer, if both beat the rest.
-  if (others.length > 0 && leadOthers && !topic.isNeutral)
-    return say`${first} and ${second} do best ${wordStretch(finding, topic, { from: at, to: at })}.`;
+  if (others.length > 0 && leadOthers(at) && !topic.isNeutral) {
+    const lead = standings.every((one) => leadOthers(one.at)) ? whole : here;
+    return say`${first} and ${second} beat the rest ${wordStretch(finding, topic, lead)}.`;
+  }
   return say`${wordNoLeadBetween(noLead.kind, first, second)} ${where}.`;
 }
 
@@ -123,7 +125,7 @@ function wordCourse(design: DesignResult, topic: Topic, isPlural: boolean): Word
   if (peak !== undefined)
     return say`${topic.better === 'more' ? `peak${s}` : `bottom${s} out`} at ${sized(topic, peak)}`;
   if (kind === 'flat') return say`change${s} little`;
-  if (kind === 'unclear') return say`show${s} no clear trend`;
+  if (kind === 'unclear') return say`show${s} no steady trend`;
   if (topic.isNeutral) return say`${rises(design) ? 'rise' : 'fall'}${s}`;
   if (holdsTo !== undefined) return say`get${s} worse beyond ${sized(topic, holdsTo)}`;
   return say`${kind === 'improves' ? `improve${s}` : `get${s} worse`}`;

@@ -16,8 +16,8 @@ function wordShortcuts(finding: CardFinding): Wording {
   if (!endsAhead(rewired, ring) || withShortcuts >= without) return say`${opening} ${finding.contest}`;
   const doublesSooner = lastPoint(rewired).metric(DOUBLING) < lastPoint(ring).metric(DOUBLING);
   const cause = because(finding, doublesSooner, 'each starts the rumour in a new place');
-  const pace = withShortcuts < SLIGHT ? 'hardly slows' : 'slows less';
-  return say`${opening} With ${named(rewired, 'shortcuts')} it ${pace}${cause}.`;
+  const pace = withShortcuts < SLIGHT ? 'a large one hardly slows' : 'it slows less';
+  return say`${opening} With ${named(rewired, 'shortcuts')} ${pace}${cause}.`;
 }
 
 function explainShortcuts({ designs: [rewired, ring] }: Finding): Evidence | undefined {

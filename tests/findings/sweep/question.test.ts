@@ -23,7 +23,7 @@ describe('the headline of a question', () => {
     ],
     [
       { A: [80, 80], B: [80, 80], C: [50, 50] },
-      '“A” and “B” do best with 2 agents. As the group grows, all change little.',
+      '“A” and “B” beat the rest at every size. As the group grows, all change little.',
     ],
     [
       { A: [90, 90, 10], B: [20, 20, 5] },
