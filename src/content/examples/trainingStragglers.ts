@@ -77,7 +77,7 @@ export const stragglerExamples = defineExamples([
       [RATE]: [0.1, 0.15, 0.2, 0.3, 0.5],
       [SLOWDOWN]: [1, 2, 3, 5, 10],
     },
-    curveRanges: { [ERROR]: [0, 0.4] },
+    curveRanges: { [ERROR]: [0, 0.25] },
     stillAt: 12,
     slidersReplayFrom: 0,
     keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',

@@ -12,7 +12,7 @@ describe('a curve’s declared y-axis', () => {
   });
 
   it('stays if a line leaves it away from the setting, and without any value but 0', () => {
-    expect(adjust([0, 250], [160, 640])).toEqual([0, 250]);
+    expect(adjust([0, 250], [160, 40, 640])).toEqual([0, 250]);
     expect(adjust([0, 250], [0, 0])).toEqual([0, 250]);
     expect(adjust([0, 250], [])).toEqual([0, 250]);
   });
@@ -21,6 +21,10 @@ describe('a curve’s declared y-axis', () => {
     expect(adjust([0, 1], [1.4, 1.1, 1.9])).toEqual([0, 2]);
     expect(adjust([0, 250], [290, 10, 5000])).toEqual([0, 300]);
     expect(adjust([50, 100], [42, 70], { unit: '%' })).toEqual([0, 100]);
+  });
+
+  it('grows if most of the curve would lie above it', () => {
+    expect(adjust([0, 1], [0.7, 1.2, 1.6, 1.9])).toEqual([0, 2]);
   });
 
   it('shrinks until the lines fill at least a quarter', () => {

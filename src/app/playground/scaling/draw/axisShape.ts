@@ -1,5 +1,5 @@
 /** Rules by which the axes of a scaling curve keep its shape. */
-import { extent, greatestIndex, max, nice, pairs, range, scaleLinear, scaleLog } from 'd3';
+import { extent, greatestIndex, max, median, nice, pairs, range, scaleLinear, scaleLog } from 'd3';
 
 interface Line {
   x: readonly number[];
@@ -72,8 +72,8 @@ export interface PlottedValues {
 }
 
 /**
- * A y-axis keeps the limits that its document declares, unless a result lies beyond them or the lines fill less than a
- * quarter. A line may leave at the top, away from the setting.
+ * A y-axis keeps the limits that its document declares, unless a result or most points lie beyond them, or the lines fill
+ * less than a quarter. A line may leave at the top, away from the setting.
  */
 export function adjustLimits(declared: Limits, values: PlottedValues): Limits {
   const [floor, ceiling] = declared;
@@ -90,6 +90,8 @@ export function adjustLimits(declared: Limits, values: PlottedValues): Limits {
   const bottom = lowest < floor ? Math.min(0, lowest) : floor;
   const result = max(values.results) ?? ceiling;
   if (result > ceiling) return cover(bottom, result);
+  const typical = median(values.lines) ?? floor;
+  if (typical > ceiling && !values.isPartial) return cover(bottom, typical);
   if (bottom < floor) return [nice(bottom, ceiling, 5)[0], ceiling];
   if (values.isPartial) return declared;
 
