@@ -32,6 +32,8 @@ interface PileLayout {
   /** The vertical distance from the pill's centre to the nearest pile. */
   offset: number;
   asBars: boolean;
+  /** From one bar of a side to the next: outwards, or sideways where the stage is too low for that. */
+  step: Point;
 }
 
 const isRight = ({ result }: Checked): boolean => result === RIGHT;
@@ -43,12 +45,16 @@ export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly
   const verdicts = sortByVerdict(answers, arrivals);
 
   const tileSize = chooseTileSize(draft, cast);
-  const layout = { pill, tileSize, offset: (PILL_HEIGHT + tileSize) / 2 + 5, asBars: cast.isCrowd };
+  const offset = (PILL_HEIGHT + tileSize) / 2 + 5;
+  const room = ends.end.x - pill.entry.x - 18;
+  const isLow = cast.isCrowd && offset + tileSize > draft.area.height / 2;
+  const width = isLow ? room / 2 : room;
+  const step = isLow ? { x: width, y: 0 } : { x: 0, y: tileSize + 2 };
+  const layout = { pill, tileSize, offset, asBars: cast.isCrowd, step };
   const piles = [
     ...layOutSide(draft, 'passed', verdicts.passed, layout),
     ...layOutSide(draft, 'rejected', verdicts.rejected, layout),
   ];
-  const width = ends.end.x - pill.entry.x - 18;
   addPiles(draft, piles, { width, tileSize, capacity: cast.agents.length, asBars: cast.isCrowd });
 
   const judgedAt = Math.max(when(replay.endedAt), ...arrivals.map((at) => moveFrom(at).to));
@@ -84,11 +90,11 @@ function layOutSide(
   layout: PileLayout,
 ): Pile[] {
   if (answers.length === 0) return [];
-  const { pill, tileSize, offset, asBars } = layout;
+  const { pill, offset, asBars, step } = layout;
   const direction = side === 'rejected' ? 1 : -1;
   const rowStart = (row: number): Point => ({
-    x: pill.entry.x + 10,
-    y: draft.axis + direction * (offset + row * (tileSize + 2)),
+    x: pill.entry.x + 10 + row * step.x,
+    y: draft.axis + direction * (offset + row * step.y),
   });
   addLabel(draft, side, shift(rowStart(0), -6), { anchor: 'end', tone: 'ink', from: answers[0].arrivedAt });
   // A bar has one colour, so right and wrong answers need a row each.
