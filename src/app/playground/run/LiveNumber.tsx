@@ -92,11 +92,16 @@ export function LiveNumber({ run, isCaption }: LiveNumberProps & { isCaption?: b
   const sinceAction = figure?.span && isSoFar ? 'so far' : 'now';
   const scope = `in ${figure && figure.seeds > 1 ? `${figure.seeds} runs` : 'this run'}`;
   if (isCaption && !before) return null;
+  const isNamed = isCaption && document.pinned.length > 0;
   if (isCaption || use(CurveFirstContext))
     return (
-      <p className={isCaption ? 'playground-caption' : 'playground-own-number'} title={title}>
+      <p
+        className={isCaption ? 'playground-caption' : 'playground-own-number'}
+        data-run={isNamed ? run : undefined}
+        title={title}
+      >
         {label}
-        {isCaption && document.pinned.length > 0 && ` (${runLabel})`}: {before && `${before}, `}
+        {isNamed && ` (${runLabel})`}: {before && `${before}, `}
         {value} {before ? sinceAction : scope}
         {recent}
         {hasAssumedKinds(scenario) && ', assumed'}
