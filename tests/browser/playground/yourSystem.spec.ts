@@ -186,6 +186,8 @@ test.describe('on a phone', () => {
       page.getByRole('slider', { name: 'Agents' }),
     ])
       await expect(part).toBeInViewport({ ratio: 0.99 });
+    // The curve is that of the answer, and not the general one, which would be simulated.
+    await expect(page.locator('.playground-curve')).toContainText('Calculated');
 
     await playground.button('Steps').click();
     await expect(picture).toBeHidden();
