@@ -17,7 +17,7 @@ function wordMessages(finding: CardFinding): Wording {
   const growth = say`Twice the agents send ${nameFactor(doublingFactor(all))} the messages if ${named(all, 'all talk to all')}.`;
   if (!endsAhead(hub, all) || finding.winner !== hub) return say`${growth} ${finding.contest}`;
   const waits = lastPoint(hub).metric(ELAPSED) > lastPoint(all).metric(ELAPSED);
-  return say`${growth} Through ${named(hub, 'a hub')} they send ${nameFactor(doublingFactor(hub))} as many${waits && ', but wait for it'}.`;
+  return say`${growth} Through ${named(hub, 'a hub')} they send ${nameFactor(doublingFactor(hub))} as many${waits && ', but must wait for the hub'}.`;
 }
 
 function explainMessages({ designs: [hub, all, gossip] }: Finding): Evidence {

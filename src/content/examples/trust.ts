@@ -50,7 +50,7 @@ function wordTrust(finding: CardFinding): Wording {
   if (withIt === undefined || without === undefined || withIt < without) return finding.general;
   const limit = say`solves most tasks with up to ${marked(withIt, formatShare(withIt))} liars`;
   if (withIt > without)
-    return say`With ${named(guarded, 'quarantine')}, the team ${limit}${explainGuard(finding, withIt)}. ${named(open, 'Without it')}, the limit is ${formatShare(without)}.`;
+    return say`With ${named(guarded, 'quarantine')}, the team ${limit}${explainGuard(finding, withIt)}. ${named(open, 'Without quarantine')}, the limit is ${formatShare(without)}.`;
   const beyond = guarded.points.find(({ at }) => at > withIt && at > 0.5);
   const trustsLiars = beyond && beyond.metric(TRUST_IN_LIARS) - beyond.metric(TRUST_IN_HONEST) > CLEAR_GAP;
   const failure =

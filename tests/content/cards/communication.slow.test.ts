@@ -45,7 +45,7 @@ it('talk says how fast the messages grow, and names gossip if the hub does not w
     [/send four times the messages/, ({ mean }) => Math.abs(mean(1, 32) / mean(1, 16) - 4) < 0.4],
     [/hub they send twice/, ({ mean }) => Math.abs(mean(0, 32) / mean(0, 16) - 2) < 0.2],
     [/Through a hub/, (said) => isLowest(said, 0)],
-    [/but wait for it/, ({ metric }) => metric(0, ELAPSED, 32) > metric(1, ELAPSED, 32)],
+    [/wait for the hub/, ({ metric }) => metric(0, ELAPSED, 32) > metric(1, ELAPSED, 32)],
     [/“Gossip” wins from (\d+)/, (said, size) => isLowest(said, 2, size) && isLowest(said, 2, 32)],
   ]);
   for (const { at, mean } of select(all, { [BUNDLING]: 0.6, 'environment.own': 1 }))
