@@ -19,7 +19,13 @@ function listen() {
   const fake = fakeController({
     document: { ...blankDocument, pinned: [blankDocument], view: { seeds: 3 } },
     horizon: 100,
-    session: { data: { recording: seedOf(0), end: 100, metricAt: (_id, time = 0) => (time < 60 ? 7 : 8) } },
+    session: {
+      data: {
+        recording: { ...seedOf(0), verdict: { state: 'running' } },
+        end: 100,
+        metricAt: (_id, time = 0) => (time < 60 ? 7 : 8),
+      },
+    },
   });
   fake.playTo(50);
   const now = vi.spyOn(performance, 'now').mockReturnValue(1000);

@@ -85,11 +85,7 @@ it.each([
   ['learn', {}, /^Yes\. .* beats “Single agent” at every size/],
   ['hubs', {}, /^No\. “Random regular” is fastest/],
   ['more-failures', {}, /^Yes\. .*“Two-phase commit” gets worse/],
-  [
-    'how-many',
-    {},
-    /beats “Single agent \(full budget\)” at every size.*“Decentralized” peaks at 6 agents/,
-  ],
+  ['how-many', {}, /beats “Single agent \(full budget\)” at every size.*“Decentralized” peaks at 6 agents/],
   ['how-many', { bell: 0 }, /and “Single agent \(full budget\)” are about equal at every size/],
   ['gossip', { lost: 0.05 }, /Broadcast: with .* nodes, some nodes are never reached/],
 ])('%s at %j has the textbook result', (id, values, text) =>
