@@ -26,10 +26,11 @@ test('the page works offline after the first visit', async ({ lab, page, context
   await context.setOffline(true);
   await page.reload();
   await lab.open('analysts?agents=5');
-  await expect(lab.answer).toContainText(/^With 5 analysts/);
+  await expect(lab.answer).toContainText('“Independent forecasts” wins at every size');
   // The workers are cached too, so a changed scenario can be measured.
   await lab.open('analysts?agents=10&environment.limit=5');
-  await expect(lab.answer).toContainText(/^With 10 analysts, .* \d+%/);
+  await expect(page.getByText('Modified.')).toBeVisible();
+  await expect(lab.answer.locator('[data-stale=false]')).toContainText('As the group grows');
   await lab.open('overview');
   await expect(page.locator('.miniature')).toHaveCount(6);
   await context.setOffline(false);
