@@ -79,6 +79,7 @@ export function QuestionCurve({ isSmall = false, ...props }: PlotProps & { isSma
   return (
     <LawChart
       {...{ curves, dots, landmarks, actions }}
+      name={`${metric.label} against ${axis.label}`}
       x={chartAxisOf(axis)}
       axes={metric.logScale ? 'log-y' : 'linear'}
       subject={subjectOfSweep(question)}

@@ -43,7 +43,7 @@ export interface ReferenceLine extends FormulaLine {
 
 interface LawChartProps
   extends CurveStyle,
-    Pick<ChartProps, 'x' | 'markers' | 'ghost' | 'setting' | 'named' | 'scrub' | 'holdsAxis'> {
+    Pick<ChartProps, 'x' | 'name' | 'markers' | 'ghost' | 'setting' | 'named' | 'scrub' | 'holdsAxis'> {
   curves: readonly ColouredCurve[];
   /** Means over runs of which many failed. They are left out of speed-up and efficiency charts. */
   failing?: readonly FailingPoints[];
@@ -177,6 +177,7 @@ export function LawChart(props: LawChartProps): ReactNode {
           limit,
           domain: limits,
         }}
+        name={props.name}
         series={all}
         subtitle={props.hidesLaws && subject.better === 'less' ? 'lower is better' : undefined}
         shadesGap={dots.length > 0 && curves.length === 2 && props.hidesLaws}
