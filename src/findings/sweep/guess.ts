@@ -5,7 +5,7 @@ import { allDesigns, type SweepMetric } from '../../analysis/studies/sweep/sweep
 import type { Question } from '../../content/questions/question.ts';
 import { formatReading } from '../format.ts';
 import { beats, type Column, type Comparison, findResult, rankResults, type Result } from './comparison.ts';
-import { findPrompted, readQuestionFinding } from './question.ts';
+import { promptedDesign, readQuestionFinding } from './question.ts';
 
 /** The field names are those of the stored format. */
 export interface Guess {
@@ -17,9 +17,6 @@ export interface Guess {
   side?: string;
 }
 
-/** The design that the prompt is about. */
-export const promptedDesign = ({ guess, designs }: Question): string => guess.design ?? designs[0].id;
-
 export function describeGuess(question: Question, { at, value, side }: Guess): string {
   const { axis, metric, guess } = question;
   const design = allDesigns(question).find(({ id }) => id === side);
@@ -29,9 +26,7 @@ export function describeGuess(question: Question, { at, value, side }: Guess): s
 
 /** The axis value that answers a guess of one: where the prompted design peaks, levels off or breaks down. */
 export function findTurn(question: Question, comparison: Comparison): number | undefined {
-  const label = findPrompted(question)?.label;
-  const { designs = [] } = readQuestionFinding(question, comparison, question.guess.at)?.swept ?? {};
-  const line = designs.find((design) => design.label === label);
+  const line = readQuestionFinding(question, comparison, question.guess.at)?.line(promptedDesign(question));
   const { peak, bend, holdsTo = Infinity } = line?.shape ?? {};
   return peak ?? bend ?? line?.points.find(({ at }) => at > holdsTo)?.at;
 }

@@ -8,8 +8,8 @@ import {
   inSentence,
 } from '../../analysis/studies/sweep/format.ts';
 import { type DesignLabel, type Sweep, sweptValues } from '../../analysis/studies/sweep/sweep.ts';
-import { type Finding, say, type Wording } from '../../content/examples/finding.ts';
-import type { Design, Question } from '../../content/questions/question.ts';
+import { type DesignResult, type Finding, say, type Wording } from '../../content/examples/finding.ts';
+import type { Question } from '../../content/questions/question.ts';
 import { replies } from '../../content/questions/replies.ts';
 import { withDesignName } from '../curves/reading.ts';
 import { type Line, readFinding } from '../finding.ts';
@@ -60,15 +60,15 @@ function findDuel(question: Question, comparison: Comparison, present: number): 
   return duel.length === 2 ? duel : undefined;
 }
 
-/** The design that the guess is about. Undefined where a lesson shows only another. */
-export const findPrompted = ({ guess, designs }: Question): Design | undefined =>
-  designs.find(({ id }) => id === (guess.design ?? id));
+/** The id of the design that the guess is about. A lesson may show only another. */
+export const promptedDesign = ({ guess, designs }: Question): string => guess.design ?? designs[0].id;
 
 /** The two lines that a headline describes: a duel's `team` or the one that ends best, and the one asked about or the worst. */
 function listFeatured(question: Question, comparison: Comparison, team?: DesignLabel): string[] {
   const { axis, designs, guess } = question;
   const ranked = rankDesigns(comparison, designs, axis.values[axis.values.length - 1]);
-  const asked = guess.kind === 'design' ? undefined : findPrompted(question);
+  const asked =
+    guess.kind === 'design' ? undefined : designs.find(({ id }) => id === promptedDesign(question));
   const main = team ?? ranked.at(0);
   const other = asked && asked !== main ? asked : ranked.findLast((design) => design !== main);
   return [main, other].flatMap((design) => design?.label ?? []);
@@ -88,8 +88,8 @@ function describeUnfinished(comparison: Comparison, design: DesignLabel): string
 export interface QuestionReading {
   /** The designs that compete for the lead. */
   contest: Finding;
-  /** The designs that change along the axis, which are all but the baselines. */
-  swept: Finding;
+  /** The line of a design, by its id. Baselines do not change along the axis, and have none. */
+  line(id: string): DesignResult | undefined;
   headline: Wording;
 }
 
@@ -122,9 +122,11 @@ export function readQuestionFinding(
   const duel = findDuel(question, comparison, present);
   const contest = read(duel ?? [...designs, ...baselines.filter(({ unranked }) => !unranked)]);
   const swept = read(designs);
+  const line = (id: string): DesignResult | undefined =>
+    swept.designs.find(({ label }) => label === designs.find((design) => design.id === id)?.label);
 
   const reply = replies[question.id]?.({
-    line: (id) => swept.designs.find(({ label }) => label === designs.find((one) => one.id === id)?.label),
+    line,
     relate(pair = duel?.map(({ id }) => id) ?? [], at = present) {
       const [first = [], second = []] = pair.map((id) => findResult(comparison, id, at)?.outcomes);
       return metric.better === 'more'
@@ -148,5 +150,5 @@ export function readQuestionFinding(
     swept.designs.length > 0 ? wordShapes(swept, topic) : [],
     ...designs.map((design) => say`${describeUnfinished(comparison, design)}`),
   ]);
-  return { contest, swept, headline };
+  return { contest, line, headline };
 }
