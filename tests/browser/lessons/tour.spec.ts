@@ -193,6 +193,18 @@ test('in the first tour, the closing sentence waits for the effect, and leaving 
   await expect(page.getByRole('slider', { name: 'Liars: on' })).toBeVisible();
 });
 
+test('a touch on a curve of the summary stays in the tour, and its heading opens the system', async ({
+  lab,
+  page,
+}) => {
+  await lab.open(`lessons/when-and-why/${steps.length}`);
+  const system = page.locator('.overview-system').first();
+  await system.locator('.overview-plot').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(steps[steps.length - 1].title);
+  await system.getByRole('heading').getByRole('link').click();
+  await expect(page).toHaveURL(/#playground/);
+});
+
 test('the tour runs offline from one file', async ({ app, lab, openOffline }) => {
   await lab.open('lessons/when-and-why/1');
   await app.press('Share');
