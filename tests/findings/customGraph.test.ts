@@ -1,0 +1,31 @@
+import { describe, expect, it } from 'vitest';
+import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import { blankDocument } from '../../src/findings/document/presentation.ts';
+import { hasCurve, setUpScaling } from '../../src/findings/points/setup.ts';
+import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
+
+const scenario = { ...blankDocument.scenario, agents: 3, topology: { id: 'given', graph: 'a b\nb c' } };
+const kept = [{ label: 'Mine', scenario, commands: [] }];
+const againstLoss = { scaling: { against: 'network.loss' } };
+
+const setUp = (changes: Partial<PlaygroundDocument>) =>
+  setUpScaling(scenarioService, scenarioService.describe(), { ...blankDocument, ...changes }, 30);
+
+describe('a custom graph', () => {
+  it('has no curve against the number of agents, and says why', async () => {
+    const setup = await setUp({ scenario });
+    expect(hasCurve(setup)).toBe(false);
+    expect(setup.sizeless).toMatch(/sets the number of agents/);
+  });
+
+  it('has a curve against another parameter', async () => {
+    expect(hasCurve(await setUp({ scenario, view: againstLoss }))).toBe(true);
+  });
+
+  it('has a line beside a generated graph only along such a parameter', async () => {
+    const bySize = await setUp({ pinned: kept });
+    expect([hasCurve(bySize), bySize.variants.length, bySize.omitted]).toEqual([true, 1, 1]);
+    const byLoss = await setUp({ pinned: kept, view: againstLoss });
+    expect([byLoss.variants.length, byLoss.omitted]).toEqual([2, 0]);
+  });
+});
