@@ -41,8 +41,15 @@ const sized = ({ formatSize }: Topic, at: number): Wording => marked(at, formatS
 const join = (items: readonly Wording[], last = ' and '): Wording =>
   items.flatMap((item, i) => say`${i > 0 && (i === items.length - 1 ? last : ', ')}${item}`);
 
+type Stretch = Pick<Lead, 'from' | 'to'>;
+
+const wholeAxis = ({ standings }: Finding): Stretch => ({
+  from: standings[0].at,
+  to: standings[standings.length - 1].at,
+});
+
 /** "at every size", "from 8 agents on", "up to 8 agents" or "with 8 to 16 agents". */
-function wordStretch(finding: Finding, topic: Topic, { from, to }: Pick<Lead, 'from' | 'to'>): Wording {
+function wordStretch(finding: Finding, topic: Topic, { from, to }: Stretch): Wording {
   const { standings, designs } = finding;
   if (from === to) return say`with ${sized(topic, to)}`;
   // A line that ends early leaves open what happens after it.
@@ -76,7 +83,7 @@ function wordNoLead(finding: Finding, topic: Topic): Wording {
     (other) =>
       other.noLead?.kind === noLead.kind && other.noLead.between.every((one) => noLead.between.includes(one)),
   );
-  const whole = { from: standings[0].at, to: standings[standings.length - 1].at };
+  const whole = wholeAxis(finding);
   const here = { from: at, to: at };
   const where = wordStretch(finding, topic, isSame ? whole : here);
   const [first, second] = noLead.between.map(quoted);
@@ -97,6 +104,21 @@ function nameWinning({ designs }: Finding, { isNeutral, isTime, better }: Topic)
   return isTime && better === 'less' ? `is fast${ending}` : 'wins';
 }
 
+/** Whether a design that does not win everywhere has the best mean everywhere, and only noise keeps it from winning. */
+function isAheadWithinNoise(
+  { standings, designs }: Finding,
+  design: DesignResult,
+  { better }: Topic,
+): boolean {
+  const sign = better === 'more' ? 1 : -1;
+  const hasBestMean = (at: number): boolean =>
+    designs.every(
+      (other) => other === design || sign * (pointAt(design, at).mean - pointAt(other, at).mean) > 0,
+    );
+  const others = standings.filter(({ winner }) => winner !== design);
+  return others.length > 0 && others.every(({ at, noLead }) => noLead?.kind === 'close' && hasBestMean(at));
+}
+
 /** Who leads where: the lead at the visitor's size or else the longest, and that of another design. */
 export function wordContest(finding: Finding, topic: Topic): Wording {
   const { standings, leads, at } = finding;
@@ -111,6 +133,12 @@ export function wordContest(finding: Finding, topic: Topic): Wording {
   const loser = topic.namesLoser && finding.designs.find((design) => design !== main.design);
   if (loser)
     return say`${quoted(main.design)} beats ${quoted(loser)} ${where}${rival && say`, but loses ${elsewhere}`}.`;
+  // "Wins up to 8 agents" would suggest that the lines meet there.
+  if (isAheadWithinNoise(finding, main.design, topic)) {
+    const isAhead = topic.isNeutral ? nameWinning(finding, topic) : 'is ahead';
+    const everywhere = wordStretch(finding, topic, wholeAxis(finding));
+    return say`${quoted(main.design)} ${isAhead} ${everywhere}, and clearly so ${where}.`;
+  }
   const crossing = rival && say`, and ${quoted(rival.design)} ${elsewhere}`;
   return say`${quoted(main.design)} ${nameWinning(finding, topic)} ${where}${crossing}.`;
 }

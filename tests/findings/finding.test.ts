@@ -104,6 +104,15 @@ describe('the general wording', () => {
     expect(textOf(success, [a, a], [b, b])).toContain(text);
   });
 
+  it('does not suggest that a lead ends where only the noise grows', () => {
+    const rival = [20, 20, [20, 60]];
+    expect(textOf(throughput, [80, 80, [150, 50]], rival)).toMatch(
+      /^“A” is ahead at every size, and clearly so up to 2 agents\./,
+    );
+    expect(textOf(throughput, [80, 80, [60, 10]], rival)).toMatch(/^“A” wins up to 2 agents\./);
+    expect(textOf(throughput, [80, 80, 41], [20, 20, 40])).toMatch(/^“A” wins up to 2 agents\./);
+  });
+
   it('names no winner by a metric without a direction', () => {
     expect(textOf({ ...throughput, isNeutral: true }, [80, 80], [20, 20])).toMatch(
       /^“A” is higher at every size/,
