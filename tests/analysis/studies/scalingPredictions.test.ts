@@ -115,8 +115,8 @@ describe('two systems', () => {
       'rate',
       [
         [1, 10],
-        [4, 25],
-        [4, 35],
+        [4, 26],
+        [4, 34],
       ],
       '"b" scales better than "a": from n = 1 to 4, their speedups are 3 and 2.',
     ],
@@ -124,10 +124,20 @@ describe('two systems', () => {
       'rate',
       [
         [1, 10],
-        [4, 20],
-        [4, 40],
+        [4, 24],
+        [4, 36],
       ],
       '"b" and "a" are too close to call: from n = 1 to 4, their speedups are 3 and 2.',
+    ],
+    [
+      'rate',
+      [
+        [1, 1],
+        [1, 27],
+        [4, 400],
+        [4, 460],
+      ],
+      '"b" and "a" are too close to call: from n = 1 to 4, their speedups are 31 and 2.',
     ],
     [
       'time',

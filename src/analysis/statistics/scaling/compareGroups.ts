@@ -4,7 +4,17 @@ import { groupBySize, type Measurement, type Size, varianceOfMean } from './size
 
 const STANDARD_ERRORS = 2;
 
-const relativeVariance = (size: Size): number => varianceOfMean(size) / size.mean ** 2;
+/** A positive figure, with its variance as a share of its square. */
+interface Estimate {
+  value: number;
+  relativeVariance: number;
+}
+
+function compare(a: Estimate, b: Estimate): Relation {
+  const variance = a.value ** 2 * a.relativeVariance + b.value ** 2 * b.relativeVariance;
+  const gap = { mean: a.value - b.value, half: STANDARD_ERRORS * Math.sqrt(variance) };
+  return relate(gap, defaultMargin(a.value, b.value));
+}
 
 /** One system's results at the smallest and the largest size that all share. */
 interface Scaling {
@@ -12,23 +22,22 @@ interface Scaling {
   name: string;
   first: Size;
   last: Size;
-  lastSpeed: number;
-  speedup: number;
-  /** The relative variance of the speedup. */
-  variance: number;
+  lastSpeed: Estimate;
+  speedup: Estimate;
 }
 
 function measureScaling(name: string, sizes: readonly Size[], kind: 'rate' | 'time'): Scaling {
-  const speedOf = ({ mean }: Size): number => (kind === 'rate' ? mean : 1 / mean);
+  const speedOf = (size: Size): Estimate => ({
+    value: kind === 'rate' ? size.mean : 1 / size.mean,
+    relativeVariance: varianceOfMean(size) / size.mean ** 2,
+  });
   const [first, last] = [sizes[0], sizes[sizes.length - 1]];
-  return {
-    name: `"${name}"`,
-    first,
-    last,
-    lastSpeed: speedOf(last),
-    speedup: speedOf(last) / speedOf(first),
-    variance: relativeVariance(first) + relativeVariance(last),
+  const [firstSpeed, lastSpeed] = [first, last].map(speedOf);
+  const speedup = {
+    value: lastSpeed.value / firstSpeed.value,
+    relativeVariance: firstSpeed.relativeVariance + lastSpeed.relativeVariance,
   };
+  return { name: `"${name}"`, first, last, lastSpeed, speedup };
 }
 
 /**
@@ -47,16 +56,13 @@ export function compareSpeedups(
   if (shared[0].length < 2) return '';
   const [best, next] = shared
     .map((sizes, i) => measureScaling(groups[i].name, sizes, kind))
-    .sort((a, b) => b.speedup - a.speedup);
+    .sort((a, b) => b.speedup.value - a.speedup.value);
   return describeBestTwo(best, next, sizeName);
 }
 
 function describeBestTwo(best: Scaling, next: Scaling, sizeName: string): string {
-  const relativeError = STANDARD_ERRORS * Math.sqrt(best.variance + next.variance);
-  const compare = (a: number, b: number): Relation =>
-    relate({ mean: a - b, half: relativeError * b }, defaultMargin(a, b));
   const relation = compare(best.speedup, next.speedup);
-  const [high, low] = [best, next].map(({ speedup }) => Number(speedup.toPrecision(2)));
+  const [high, low] = [best, next].map(({ speedup }) => Number(speedup.value.toPrecision(2)));
   const figures = `from ${sizeName} = ${best.first.n} to ${best.last.n}, their speedups are ${high} and ${low}`;
   if (relation !== 'ahead')
     return `${best.name} and ${next.name} ${relation === 'tied' ? 'scale about equally' : 'are too close to call'}: ${figures}.`;
