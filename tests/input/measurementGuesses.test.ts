@@ -130,9 +130,25 @@ describe('the curves', () => {
   });
 });
 
+describe('the lengths of runs in a model’s own table', () => {
+  const warningsOf = (name: string, lengths: string) =>
+    read(csv({ agents: '2 2 4 4 8 8', [name]: lengths }), { y: name }).warnings;
+
+  it('are doubted if they pile up at the highest', () => {
+    expect(warningsOf('ticks', '500 500 500 412 230 198')).toEqual([
+      '3 runs ended at exactly step 500, and were read as finished. If that is the experiment’s time limit, remove them.',
+    ]);
+  });
+
+  it('are not doubted otherwise, and neither is another result', () => {
+    expect(warningsOf('ticks', '500 480 450 412 230 198')).toEqual([]);
+    expect(warningsOf('deliveries', '500 500 500 412 230 198')).toEqual([]);
+  });
+});
+
 describe('cells that cannot be used', () => {
   it.each([
-    ['9 5 - NA', []],
+    ['9 5 - NA', ['Left out 2 rows without a value of "time", the first on line 4.']],
     ['9 5 3 crash', ['Line 5, time: "crash" is not a number and was left out.']],
     ['9s 5s 3s 2MB', ['Line 5, time: "2MB" is not in s and was left out.']],
     ['9s 5s 300ms 2', ['Line 5, time: "2" has no unit and was left out.']],

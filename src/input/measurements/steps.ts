@@ -2,7 +2,7 @@
 import { columnKey, isIndexName, type TextRow } from '../delimited.ts';
 import { countOf, quote } from '../report.ts';
 import { type CellTable, groupRows, withoutColumns } from '../tables/cells.ts';
-import { isLabelName, sizeNameScore } from './names.ts';
+import { isLabelName, isStepName, sizeNameScore } from './names.ts';
 import type { Reading } from './table.ts';
 
 /** The rows of one run. */
@@ -86,7 +86,7 @@ const accumulates = (run: Run, column: number): boolean =>
 export function collapseTimeSeries(table: CellTable, given: Partial<Reading>): CellTable {
   const findColumns = (test: (name: string) => boolean): number[] =>
     table.names.flatMap((name, column) => (test(name) ? [column] : []));
-  const clock = findColumns((name) => /^(?:(?:time)?step|tick)s?$/.test(columnKey(name))).at(0);
+  const clock = findColumns(isStepName).at(0);
   if (clock === undefined) return table;
   const labels = findColumns(isLabelName);
   const runs = groupRows(table.rows, labels).flatMap((rows) => splitAtRestarts(rows, clock));

@@ -7,7 +7,8 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import type { TextRow } from '../delimited.ts';
 import { countOf } from '../report.ts';
 import { type CellTable, groupRows } from '../tables/cells.ts';
-import { isSeedName, sizeNameScore } from './names.ts';
+import type { Column } from './columns.ts';
+import { isSeedName, isStepName, sizeNameScore } from './names.ts';
 
 /** Runs that are shorter than this often end at the same step by themselves. */
 const MIN_STEP_LIMIT = 20;
@@ -26,6 +27,12 @@ function pilesUp(ends: readonly number[], limit: number): boolean {
   const isRound = limit % 10 === 0;
   return limit >= MIN_STEP_LIMIT && atLimit >= 2 * commonestOther && (atLimit > 2 || isRound);
 }
+
+const describePile = (count: number, limit: number): string =>
+  `${countOf(count, 'runs')} ended at exactly step ${formatNumber(limit)}`;
+
+const doubtLimit = (count: number, limit: number): string =>
+  `${describePile(count, limit)}, and were read as finished. If that is the experiment’s time limit, remove them.`;
 
 /**
  * Empties the lengths of the runs that reached the experiment's limit while others ended by themselves. Their other
@@ -47,16 +54,14 @@ export function withoutCappedLengths(table: CellTable): CellTable {
   );
   const affected = groupRows(rows, settings).filter((repeats) => repeats.some(isCapped));
   const isPartial = affected.some((repeats) => !repeats.every(isCapped));
-  const found = `${countOf(rows.filter(isCapped).length, 'runs')} ended at exactly step ${formatNumber(limit)}`;
+  const count = rows.filter(isCapped).length;
   // One setting may always take equally long, as a single agent does that works through a list.
-  if (affected.length === 1 && !isPartial) {
-    const doubt = `${found}, and were read as finished. If that is the experiment’s time limit, remove them.`;
-    return { ...table, warnings: [...table.warnings, doubt] };
-  }
+  if (affected.length === 1 && !isPartial)
+    return { ...table, warnings: [...table.warnings, doubtLimit(count, limit)] };
   const bias = isPartial
     ? ' Where only some repeats finished, the remaining lengths are too short on average.'
     : '';
-  const warning = `${found}, which was assumed to be the experiment’s time limit. Their lengths were left out.${bias}`;
+  const warning = `${describePile(count, limit)}, which was assumed to be the experiment’s time limit. Their lengths were left out.${bias}`;
   const withoutLength = ({ line, cells }: TextRow): TextRow => ({
     line,
     cells: cells.map((cell, column) => (clocks.includes(column) ? '' : cell)),
@@ -66,6 +71,15 @@ export function withoutCappedLengths(table: CellTable): CellTable {
     rows: rows.map((row) => (isCapped(row) ? withoutLength(row) : row)),
     warnings: [...table.warnings, warning],
   };
+}
+
+/** In a table of no known format, only its name suggests that a column holds the runs' lengths, so they all stay. */
+export function doubtCappedLengths({ name, values }: Column): string[] {
+  if (!isStepName(name)) return [];
+  const ends = values.filter((value) => value !== null);
+  const limit = max(ends) ?? 0;
+  if (!pilesUp(ends, limit)) return [];
+  return [doubtLimit(ends.filter((end) => end === limit).length, limit)];
 }
 
 /**
