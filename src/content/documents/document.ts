@@ -69,7 +69,7 @@ export interface ScalingSettings {
   mapBy?: { path: string; from: number; to: number; steps: number; log: boolean };
   /** One sentence on why the number of agents means nothing in this scenario. */
   sizeless?: string;
-  /** Shows a small curve with the picture. Default: only with the stage. */
+  /** Shows a small curve with the picture. Default: true, but in a lesson only with the stage. */
   tile?: boolean;
 }
 
