@@ -42,7 +42,6 @@ export const given: Topology<typeof params> = {
   params,
   size: (_n, values) => atOnce(parseOrThrow(values.graph)).names.length,
   build: (n, values) => buildFromText(values.graph, n),
-  scaling: () => ({ sizeless: 'A custom graph sets the number of agents, so that number cannot be varied.' }),
 };
 
 /** Reads an edge list or node-link JSON. An error names the location, the value and what was expected. */

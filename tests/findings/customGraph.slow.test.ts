@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import { examples } from '../../src/content/examples/index.ts';
 import { blankDocument } from '../../src/findings/document/presentation.ts';
 import { hasCurve, setUpScaling } from '../../src/findings/points/setup.ts';
 import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
@@ -20,6 +21,13 @@ describe('a custom graph', () => {
 
   it('has a curve against another parameter', async () => {
     expect(hasCurve(await setUp({ scenario, view: againstLoss }))).toBe(true);
+  });
+
+  it('has one line on the start page, whose alternatives are other graphs', async () => {
+    const { document } = examples.find(({ id }) => id === 'hidden-picture')!;
+    expect((await setUp(document)).variants).toHaveLength(3);
+    const edited = { ...document.scenario, agents: 3, topology: scenario.topology };
+    expect((await setUp({ ...document, scenario: edited })).variants).toHaveLength(1);
   });
 
   it('has a line beside a generated graph only along such a parameter', async () => {
