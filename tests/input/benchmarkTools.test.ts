@@ -292,7 +292,7 @@ it('separates commands whose size is attached to a flag, and says which scales b
   const { table, reading } = readMeasurements(lines('command,threads,seconds', rows));
   const [pack, zip] = groupsOf(table, reading);
   expect(compareSpeedups([zip, pack], 'time', 'threads')).toBe(
-    '"pack -p N" scales better than "zip -TN": from threads = 1 to 4, their speedups are 4 and 1.6. At 4, "zip -TN" is still the faster.',
+    '"pack -p N" scales better than "zip -TN": from threads = 1 to 4, their speedups are 4 and 1.6. At 4, "zip -TN" is still the faster. Without repeats, the noise is unknown.',
   );
   expect(compareSpeedups([pack, { ...pack, name: 'copy' }], 'time', 'threads')).toContain('about equally');
 });

@@ -109,7 +109,7 @@ describe('two systems', () => {
         [1, 10],
         [4, 23],
       ],
-      '"b" scales better than "a": from n = 1 to 4, their speedups are 2.3 and 2.',
+      '"b" scales better than "a": from n = 1 to 4, their speedups are 2.3 and 2. Without repeats, the noise is unknown.',
     ],
     [
       'rate',
@@ -145,7 +145,7 @@ describe('two systems', () => {
         [1, 90],
         [4, 30],
       ],
-      '"b" scales better than "a": from n = 1 to 4, their speedups are 3 and 0.5. At 4, "a" is still the faster.',
+      '"b" scales better than "a": from n = 1 to 4, their speedups are 3 and 0.5. At 4, "a" is still the faster. Without repeats, the noise is unknown.',
     ],
     [
       'cost',
@@ -173,5 +173,12 @@ describe('two systems', () => {
     ],
   ])('are ranked by a %s of %j only beyond the noise', (kind, pairs, sentence) => {
     expect([compare(kind, base, pairs), compare(kind, pairs)]).toEqual([sentence, '']);
+  });
+
+  it('are compared up to a size at which a third has no throughput', () => {
+    const line = (...values: number[]) => values.map((value, i): [number, number] => [2 ** i, value]);
+    expect(compare('rate', line(10, 20, 8), line(10, 20, 40), line(10, 5, 0))).toMatch(
+      /^"b" scales better than "a": from n = 1 to 4, their speedups are 4 and 0.8\./,
+    );
   });
 });

@@ -4,16 +4,20 @@ import { groupBySize, type Measurement, type Size, varianceOfMean } from './size
 
 const STANDARD_ERRORS = 2;
 
-/** A positive figure, with its variance as a share of its square. */
 interface Estimate {
   value: number;
-  relativeVariance: number;
+  variance: number;
 }
 
 function compare(a: Estimate, b: Estimate): Relation {
-  const variance = a.value ** 2 * a.relativeVariance + b.value ** 2 * b.relativeVariance;
-  const gap = { mean: a.value - b.value, half: STANDARD_ERRORS * Math.sqrt(variance) };
+  const gap = { mean: a.value - b.value, half: STANDARD_ERRORS * Math.sqrt(a.variance + b.variance) };
   return relate(gap, defaultMargin(a.value, b.value));
+}
+
+/** The ratio of two independent estimates, with its variance to first order. */
+function divide(top: Estimate, bottom: Estimate): Estimate {
+  const value = top.value / bottom.value;
+  return { value, variance: (top.variance + value ** 2 * bottom.variance) / bottom.value ** 2 };
 }
 
 /** One system's results at the smallest and the largest size that all share. */
@@ -27,17 +31,13 @@ interface Scaling {
 }
 
 function measureScaling(name: string, sizes: readonly Size[], kind: 'rate' | 'time'): Scaling {
-  const speedOf = (size: Size): Estimate => ({
-    value: kind === 'rate' ? size.mean : 1 / size.mean,
-    relativeVariance: varianceOfMean(size) / size.mean ** 2,
-  });
+  function speedOf(size: Size): Estimate {
+    const measured = { value: size.mean, variance: varianceOfMean(size) };
+    return kind === 'rate' ? measured : divide({ value: 1, variance: 0 }, measured);
+  }
   const [first, last] = [sizes[0], sizes[sizes.length - 1]];
-  const [firstSpeed, lastSpeed] = [first, last].map(speedOf);
-  const speedup = {
-    value: lastSpeed.value / firstSpeed.value,
-    relativeVariance: firstSpeed.relativeVariance + lastSpeed.relativeVariance,
-  };
-  return { name: `"${name}"`, first, last, lastSpeed, speedup };
+  const lastSpeed = speedOf(last);
+  return { name: `"${name}"`, first, last, lastSpeed, speedup: divide(lastSpeed, speedOf(first)) };
 }
 
 /**
@@ -50,9 +50,14 @@ export function compareSpeedups(
   sizeName: string,
 ): string {
   if (groups.length < 2 || (kind !== 'rate' && kind !== 'time')) return '';
-  const curves = groups.map(({ pairs }) => groupBySize(pairs).filter(({ mean }) => mean > 0));
+  // A throughput may fall to 0, but no speedup can start from there.
+  const isUsable = ({ mean }: Size): boolean => mean > 0 || (mean === 0 && kind === 'rate');
+  const curves = groups.map(({ pairs }) => groupBySize(pairs).filter(isUsable));
   const isShared = ({ n }: Size): boolean => curves.every((sizes) => sizes.some((size) => size.n === n));
-  const shared = curves.map((sizes) => sizes.filter(isShared));
+  const common = curves.map((sizes) => sizes.filter(isShared));
+  const start = common[0].findIndex((_, i) => common.every((sizes) => sizes[i].mean > 0));
+  if (start < 0) return '';
+  const shared = common.map((sizes) => sizes.slice(start));
   if (shared[0].length < 2) return '';
   const [best, next] = shared
     .map((sizes, i) => measureScaling(groups[i].name, sizes, kind))
@@ -66,7 +71,11 @@ function describeBestTwo(best: Scaling, next: Scaling, sizeName: string): string
   const figures = `from ${sizeName} = ${best.first.n} to ${best.last.n}, their speedups are ${high} and ${low}`;
   if (relation !== 'ahead')
     return `${best.name} and ${next.name} ${relation === 'tied' ? 'scale about equally' : 'are too close to call'}: ${figures}.`;
-  const verdict = `${best.name} scales better than ${next.name}: ${figures}.`;
   const isNextFaster = compare(next.lastSpeed, best.lastSpeed) === 'ahead';
-  return isNextFaster ? `${verdict} At ${best.last.n}, ${next.name} is still the faster.` : verdict;
+  const hasRepeats = [best, next].some(({ first, last }) => first.values.length + last.values.length > 2);
+  return [
+    `${best.name} scales better than ${next.name}: ${figures}.`,
+    ...(isNextFaster ? [`At ${best.last.n}, ${next.name} is still the faster.`] : []),
+    ...(hasRepeats ? [] : ['Without repeats, the noise is unknown.']),
+  ].join(' ');
 }
