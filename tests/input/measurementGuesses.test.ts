@@ -130,6 +130,16 @@ describe('the curves', () => {
   });
 });
 
+it.each([
+  'threads,time\n1,9.5\n2,5.5\n4,3.5\n',
+  '"BehaviorSpace results (NetLogo 7.0.4)","Table version 2.0"\nModel.nlogox\n"[run number]","agents","[step]","food"\n"1","2","9","5"\n"2","4","9","7"\n"3","8","9","12"',
+])('reads a table whose lines a spreadsheet saved as single cells as it reads the original', (text) => {
+  const asCell = (line: string): string => (line.includes(',') ? `"${line.replaceAll('"', '""')}"` : line);
+  const saved = text.split('\n').map(asCell).join('\r\n');
+  expect(read(saved)).toEqual(read(text));
+  expect(looksLikeMeasurements(saved)).toBe(true);
+});
+
 describe('the lengths of runs in a model’s own table', () => {
   const warningsOf = (name: string, lengths: string) =>
     read(csv({ agents: '2 2 4 4 8 8', [name]: lengths }), { y: name }).warnings;
