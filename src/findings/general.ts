@@ -153,7 +153,7 @@ function wordCourse(design: DesignResult, topic: Topic, isPlural: boolean): Word
   if (peak !== undefined)
     return say`${topic.better === 'more' ? `peak${s}` : `bottom${s} out`} at ${sized(topic, peak)}`;
   if (kind === 'flat') return say`change${s} little`;
-  if (kind === 'unclear') return say`show${s} no steady trend`;
+  if (kind === 'unclear') return say`show${s} no clear trend`;
   if (topic.isNeutral) return say`${rises(design) ? 'rise' : 'fall'}${s}`;
   if (holdsTo !== undefined) return say`get${s} worse beyond ${sized(topic, holdsTo)}`;
   return say`${kind === 'improves' ? `improve${s}` : `get${s} worse`}`;

@@ -72,7 +72,7 @@ describe('the general wording', () => {
     [[50, 50], 'Throughput stays at 50 between 1 and 2 agents.', undefined],
     [
       [80, 20, 80],
-      'Throughput shows no steady trend between 1 and 4 agents, with means from 20 to 80.',
+      'Throughput shows no clear trend between 1 and 4 agents, with means from 20 to 80.',
       undefined,
     ],
     [[50], 'Too few points for a curve.', undefined],
