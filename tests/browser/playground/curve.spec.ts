@@ -126,3 +126,15 @@ test('Why? gives the cause in one click', async ({ playground, page }) => {
   await expect(playground.button('Why?')).toHaveCount(0);
   await expect(playground.view).not.toContainText('at n =');
 });
+
+test('Scaling stays legible after a change of size, though no run catches up behind it', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('how-far');
+  await playground.show('Scaling');
+  await page.getByRole('button', { name: /^Try/ }).click();
+  await expect(playground.view).toContainText('Watch the run with 48 servers');
+  await expect(page.locator('[data-ahead]')).toHaveCount(0);
+  await expect(playground.view).toHaveCSS('opacity', '1');
+});

@@ -34,7 +34,9 @@ export function useCurveFirst(
     // A new run is first adopted and then sent to its starting time, so the mark waits for both.
     const mark = (): void =>
       queueMicrotask(() => {
-        isAhead = isAheadOfRun(store.getState()) || (isAhead && clock.status.getState().caughtUp !== null);
+        const { caughtUp, isSuspended } = clock.status.getState();
+        // The clock is suspended while no run is on screen, and then none catches up.
+        isAhead = !isSuspended && (isAheadOfRun(store.getState()) || (isAhead && caughtUp !== null));
         box.current?.toggleAttribute('data-ahead', isAhead);
       });
     const subscriptions = [store.subscribe(mark), clock.status.subscribe(mark)];
