@@ -3,7 +3,7 @@ import { say, type Wording } from '../../content/examples/finding.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import { MAX_PROCESS_AGENTS, SECONDS_PER_HOUR } from '../../engine/contract/processSteps.ts';
 import { formatStepTime } from '../../engine/contract/processText.ts';
-import { countAgents } from './changes.ts';
+import { type Change, countAgents } from './changes.ts';
 import { WORTHWHILE } from './diagnosis.ts';
 import type {
   ArrivalsFinding,
@@ -125,6 +125,17 @@ function wordBatch(finding: BatchFinding): Wording {
   return say`${who} ${what} in about ${formatStepTime(seconds, 2)}.\n${wordBatchSize(finding)}`;
 }
 
+/** The fix for too many arrivals may also raise limits at steps that the headline has not blamed. */
+function nameRemedy(finding: ArrivalsFinding, fix: Change, colour: number): Wording {
+  const { process, diagnosis } = finding;
+  const changed = [...process.steps.keys()].filter(
+    (index) => fix.process.steps[index] !== process.steps[index],
+  );
+  return changed.every((index) => diagnosis.cause?.steps.includes(index))
+    ? bold(fix.short, colour)
+    : say`${bold('higher limits', colour)} at ${nameSteps(finding, changed)}`;
+}
+
 function wordOverload(finding: ArrivalsFinding, colour: number): Wording {
   const { diagnosis, process, fix, sizeWithFix = Infinity } = finding;
   const { most, cause } = diagnosis;
@@ -144,7 +155,7 @@ function wordOverload(finding: ArrivalsFinding, colour: number): Wording {
   const remedy =
     fix &&
     sizeWithFix < Infinity &&
-    say`\nWith ${bold(fix.short, colour)}, ${countAgents(sizeWithFix)} would keep up.`;
+    say`\nWith ${nameRemedy(finding, fix, colour)}, ${countAgents(sizeWithFix)} would keep up.`;
   return say`No number of agents keeps up: ${limit}.${remedy}`;
 }
 

@@ -139,6 +139,13 @@ describe('arrivals', () => {
     );
   });
 
+  it('name a second step whose limit the fix must raise too', async () => {
+    const { process } = start('Coding agents');
+    expect(await headlineOf(16, { ...process, arrivalsPerHour: 40 })).toMatch(
+      /: Run tests copes with 11\.3 arrivals an hour, not 40\.\nWith higher limits at Run tests and Review, \d+ agents/,
+    );
+  });
+
   it('are counted in the period in which they are a whole number', async () => {
     expect(await headlineOf(5, { arrivalsPerHour: 400 / 24, steps: [{ seconds: 360, limit: 1 }] })).toContain(
       '240 arrivals a day, not 400',
