@@ -46,7 +46,9 @@ test('a bad entry keeps the answer and the other fields, and a good one is read 
   await enter(page, 'Limit of Write code', '1.5M tokens a min');
   await expect(fieldOf(page, 'Amount of the limit that each pass uses')).toBeFocused();
   await enter(page, 'Amount of the limit that each pass uses', '2M');
-  await expect(page.getByRole('alert')).toContainText('expected at most its rate limit');
+  await expect(page.getByRole('alert')).toHaveText(
+    /^A pass of “Write code” .*expected at most its rate limit/,
+  );
   await expect(curveOf(page)).toContainText('Simulated');
   await expect(headlineOf(page)).toContainText('queue at Review');
 });

@@ -3,9 +3,11 @@ import type { ReactNode } from 'react';
 import { formatShare } from '../../../engine/contract/format.ts';
 import type { Process, Step } from '../../../engine/contract/processSteps.ts';
 import { formatAmount, formatRate, formatStepTime } from '../../../engine/contract/processText.ts';
+import { errorText } from '../../../engine/contract/values.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { Select } from '../../common/controls/Select.tsx';
 import { Slider } from '../../common/controls/Slider.tsx';
+import { capitalize } from '../../common/format.ts';
 import { showError } from '../../common/store/errors.ts';
 import { openStep } from '../../views/environment/store/openStep.ts';
 import { useController } from '../context.ts';
@@ -19,6 +21,13 @@ const TIME_STOPS = [
   ...[2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 45, 60, 90, 120].map((minutes) => 60 * minutes),
 ];
 
+/** The engine's message starts with the parameter's path, which means nothing beside its own field. */
+function throwWithoutPath(error: unknown): never {
+  const text = errorText(error);
+  const reason = text.replace(/^environment\.\w+: /, '');
+  throw reason === text ? error : new RangeError(capitalize(reason));
+}
+
 /** Sets those of a step's values that differ, as one undo step. A limit acts on the running simulation. */
 export function useStepSetter(index: number): (values: Partial<Step>) => Promise<void> {
   const controller = useController();
@@ -26,7 +35,7 @@ export function useStepSetter(index: number): (values: Partial<Step>) => Promise
   return async (values) => {
     const changed = Object.entries(values).filter(([key, value]) => step[key] !== value);
     const set = Object.fromEntries(changed.map(([key, value]) => [`environment.${key}${index + 1}`, value]));
-    if (changed.length > 0) await controller.apply({ set });
+    if (changed.length > 0) await controller.apply({ set }).catch(throwWithoutPath);
   };
 }
 
