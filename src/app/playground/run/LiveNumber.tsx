@@ -115,7 +115,7 @@ export function LiveNumber({ run, isCaption }: LiveNumberProps & { isCaption?: b
         {label}
         {recent}
         {figure?.spansChange && ', since start'}
-        {before && ` (${before})`}
+        {before && <span className="playground-before"> ({before})</span>}
         {hasAssumedKinds(scenario) && ', assumed'}
       </span>
     </p>
