@@ -202,7 +202,8 @@ test('a touch on a curve of the summary stays in the tour, and its heading opens
   await system.locator('.overview-plot').click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(steps[steps.length - 1].title);
   await system.getByRole('heading').getByRole('link').click();
-  await expect(page).toHaveURL(/#playground/);
+  await expect(page.locator('.tour')).toHaveCount(0);
+  await expect(page.getByRole('tab', { name: 'Scaling' })).toBeVisible();
 });
 
 test('the tour runs offline from one file', async ({ app, lab, openOffline }) => {
