@@ -1,9 +1,11 @@
 /** Each guess about a table of measurements, with a table that calls for it and one that does not. */
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { kindFromName } from '../../src/input/measurements/names.ts';
 import { looksLikeMeasurements } from '../../src/input/measurements/read.ts';
 import { previewTable } from '../../src/input/tables/cells.ts';
 import { flatten, parseJsonOrLines } from '../../src/input/tables/json.ts';
+import { unitInName } from '../../src/input/tables/quantity.ts';
 import { checkTextRows } from '../../src/input/tables/rowLimit.ts';
 import { readTextTable } from '../../src/input/tables/textTable.ts';
 import { read } from './measurementHelpers.ts';
@@ -140,6 +142,16 @@ it.each([
   expect(looksLikeMeasurements(saved)).toBe(true);
 });
 
+it.each([
+  ['tasks per hour', '', 'rate'],
+  ['req_per_s', '', 'rate'],
+  ['time per task ms', 'ms', 'time'],
+  ['latency_per_request_ms', 'ms', 'latency'],
+  ['sim time per wall s', 's', 'rate'],
+])('reads “%s” with the unit “%s”, as a %s', (name, unit, kind) => {
+  expect([unitInName(name), kindFromName(name)]).toEqual([unit, kind]);
+});
+
 describe('the lengths of runs in a model’s own table', () => {
   const warningsOf = (name: string, lengths: string) =>
     read(csv({ agents: '2 2 4 4 8 8', [name]: lengths }), { y: name }).warnings;
@@ -186,6 +198,12 @@ describe('cells that cannot be used', () => {
     ['peak', '<10 low low', []],
   ])('are reported for a whole column %s of %s only if it seems a measurement', (name, cells, warnings) => {
     expect(read(csv({ threads, time: falling, [name]: cells })).warnings).toEqual(warnings);
+  });
+
+  it('include a size whose only result is blank', () => {
+    expect(read('agents,throughput\n1,10\n2,19\n4,\n8,61').warnings).toEqual([
+      'Left out 1 row without a value of "throughput", the first on line 4.',
+    ]);
   });
 
   it('include rows without a size', () => {

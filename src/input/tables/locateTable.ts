@@ -71,7 +71,10 @@ export function locateByNumbers(text: string): Layout {
   const split = splitLines(text);
   const first = findFirstData(split.rows);
   if (first < 0) throw new RangeError(NO_TABLE);
-  const isData = (row: TextRow): boolean => hasQuantity(row) && countFilled(row) > 1;
+  // A row such as "8," is a size whose result is missing.
+  const lacksResults = ({ cells }: TextRow): boolean =>
+    cells.length === split.rows[first].cells.length && isQuantity(cells[0]);
+  const isData = (row: TextRow): boolean => hasQuantity(row) && (countFilled(row) > 1 || lacksResults(row));
   return { split, header: findHeader(split.rows, first), first, isData };
 }
 

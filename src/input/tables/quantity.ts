@@ -123,7 +123,10 @@ export const isKnownUnit = (word: string): boolean =>
 /** The unit in a name such as "Time (ms)", "Mean [s]" or "wall_ms", or an empty string. */
 export function unitInName(name: string): string {
   const bracketed = /[[(]([^[\]()]{1,20})[\])]$/.exec(name)?.[1];
-  const last = bracketed ?? name.split(/[ _.]/).at(-1) ?? '';
+  const words = name.split(/[ _.]/);
+  // "Tasks per hour" are not measured in hours.
+  if (!bracketed && words.at(-2)?.toLowerCase() === 'per') return '';
+  const last = bracketed ?? words.at(-1) ?? '';
   // These are more often a minimum or a variable than a duration.
   return isKnownUnit(last) && (bracketed || !/^(?:min|m|d|x)$/i.test(last)) ? last : '';
 }
