@@ -68,9 +68,14 @@ export interface TeamStructure {
    */
   rule?: 'vote' | 'lead' | 'check' | 'cascade' | 'debate' | 'join';
   lead?: number;
+  /** The workers of a tree also check each other. */
+  hasPeerChecks?: boolean;
 }
 
-/** How a task ended. `saved` and `spoiled` compare its answer with a plain vote on the first answers. */
+/**
+ * How a task ended. `saved` and `spoiled` compare its answer with a plain vote on the first answers. A `caught` task was
+ * solved with a step that one agent overlooked, and a `misrouted` one failed at a specialist in another skill.
+ */
 export type TaskOutcome =
   | 'solved'
   | 'failed'
@@ -78,6 +83,8 @@ export type TaskOutcome =
   | 'spoiled'
   | 'sharedMistake'
   | 'notChosen'
+  | 'caught'
+  | 'misrouted'
   | CauseKind;
 
 export interface OutcomeFilter {
@@ -105,6 +112,8 @@ export interface TaskReplay extends TeamStructure {
   /** An agent that was down from the start has a crash at `startedAt`. */
   crashes: readonly { agent: number; at: number }[];
   steps: readonly ReplayStep[];
+  /** The steps that the first agent overlooked, and a teammate noticed. */
+  caught?: readonly number[];
   /** The periods in which agents read the task. */
   readings: readonly ReplayEvent[];
   /** In the order in which they ended. */
@@ -117,8 +126,40 @@ export interface TaskReplay extends TeamStructure {
   messages: readonly ReplayMessage[];
   /** Why the task failed, root cause first. Empty if it was solved. */
   causes: readonly Cause[];
-  /** Every outcome under which the metrics count the task. */
+  /** Every outcome under which the task counts. */
   outcomes?: readonly TaskOutcome[];
   /** Each step rewrites the same item, instead of adding a part. */
   isRelay?: boolean;
+}
+
+type Assignment = Pick<ReplayAttempt, 'agent' | 'step'>;
+
+export const isMatched = ({ specialties, steps }: TaskReplay, { agent, step }: Assignment): boolean =>
+  specialties?.[agent] === steps[step].skill;
+
+/** Whether a step went to a specialist in another skill. */
+export const isMisrouted = (replay: TaskReplay, assignment: Assignment): boolean =>
+  (replay.specialties?.[assignment.agent] ?? -1) >= 0 && !isMatched(replay, assignment);
+
+/** The tasks that have the same outcomes and, if a handoff lost them, were lost at the same agent. */
+export interface TaskGroup {
+  count: number;
+  latest: TaskReplay;
+}
+
+export interface FlowQuery {
+  /** The tasks that ended after `from` and by `to` are counted. */
+  from: number;
+  to: number;
+  /** Ascending times, between each two of which one task is sampled. */
+  times: readonly number[];
+}
+
+/** Many tasks at once. */
+export interface TaskFlow {
+  groups: TaskGroup[];
+  /** The share of the attempts that an expert in the step's skill made. NaN without attempts. */
+  matchedShare: number;
+  /** The last task to end in each period, if any did. */
+  sample: (TaskReplay | null)[];
 }

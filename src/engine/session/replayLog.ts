@@ -1,4 +1,12 @@
-import { hasOutcome, type OutcomeFilter, type TaskReplay } from '../contract/replay.ts';
+import {
+  type FlowQuery,
+  hasOutcome,
+  isMatched,
+  type OutcomeFilter,
+  type TaskFlow,
+  type TaskGroup,
+  type TaskReplay,
+} from '../contract/replay.ts';
 
 /** The oldest tasks are dropped beyond this many events, which take about 20 MB. */
 const MAX_EVENTS = 200_000;
@@ -44,6 +52,26 @@ export class ReplayLog {
         found = replay;
     }
     return found;
+  }
+
+  /** Counts and samples the tasks that are still kept. */
+  readFlow({ from, to, times }: FlowQuery): TaskFlow {
+    const tasks = [...this.tasks.values()].sort((a, b) => a.endedAt - b.endedAt);
+    const listBetween = (start: number, end: number): TaskReplay[] =>
+      tasks.filter(({ endedAt }) => endedAt > start && endedAt <= end);
+    const groups = new Map<string, TaskGroup>();
+    let [attempts, matches] = [0, 0];
+    for (const task of listBetween(from, to)) {
+      const key = [task.outcomes, hasOutcome(task, { has: 'stateLost' }) && task.causes[0]?.agent].join();
+      groups.set(key, { count: (groups.get(key)?.count ?? 0) + 1, latest: task });
+      attempts += task.attempts.length;
+      matches += task.attempts.filter((attempt) => isMatched(task, attempt)).length;
+    }
+    return {
+      groups: [...groups.values()],
+      matchedShare: matches / attempts,
+      sample: times.slice(1).map((end, i) => listBetween(times[i], end).at(-1) ?? null),
+    };
   }
 
   /** A command changes what follows it. */

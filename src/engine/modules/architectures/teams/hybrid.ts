@@ -36,6 +36,7 @@ export const hybrid = defineTeam<typeof params>(
   },
   {
     ...createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator, rules: ['peerCheck'] }),
+    structure: ({ tests, peerChecks }) => ({ links: 'tree', hasPeerChecks: !tests && peerChecks > 0 }),
     isPeerCheck({ currentStep, groups, owners }, { tests, peerChecks }, agent, step = currentStep[agent]) {
       if (tests || step < 0) return false;
       // The owner makes a step's first attempt, and the next `peerChecks` attempts by others are checks.

@@ -68,7 +68,9 @@ function drawIsOverlooked(
     // If their errors are correlated on this step, all miss it when the best reader does.
     if (commonDraws) allMiss = Math.min(allMiss, cache.probability);
     else allMiss *= cache.probability;
-    if (draw >= allMiss) return false;
+    if (draw < allMiss) continue;
+    if (i > 0) run.trail?.caught.push(step);
+    return false;
   }
   return true;
 }

@@ -1,8 +1,9 @@
 /** Turns the record of a finished task (its trail) into the animation that the team view (the stage) replays. */
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
-import type { TaskOutcome, TaskReplay } from '../../../../contract/replay.ts';
+import { isMisrouted, type TaskOutcome, type TaskReplay } from '../../../../contract/replay.ts';
 import type { StepModels } from '../../../../contract/task.ts';
 import { agentSkill } from '../../../tasks/success.ts';
+import { overlookedByAll } from './coverage.ts';
 import type { Design } from './design.ts';
 import { oddsOf } from './modelAttempts.ts';
 import type { TeamValues } from './params.ts';
@@ -46,6 +47,20 @@ export function listOutcomes({ run }: Team, failure: FailureCause | undefined): 
   return outcomes;
 }
 
+/** Agents that plan apart catch what the first of them left out. */
+function listCaught(team: Team, trail: Trail): number[] {
+  const missing = overlookedByAll(team);
+  const missedByFirst = new Set([...trail.caught, ...(team.run.groups[0]?.overlooked ?? [])]);
+  return [...missedByFirst].filter((step) => !missing.includes(step));
+}
+
+/** The outcomes that no metric counts, because only a recorded run knows them. */
+function listRecordedOutcomes(replay: TaskReplay): TaskOutcome[] {
+  const root = replay.causes.at(0);
+  if (!root) return replay.caught?.length ? ['caught'] : [];
+  return replay.outcomes?.includes('error') && isMisrouted(replay, root) ? ['misrouted'] : [];
+}
+
 export function createReplay<V extends TeamValues>(
   team: Team<V>,
   design: Design<V>,
@@ -61,7 +76,7 @@ export function createReplay<V extends TeamValues>(
   const managerOf = (agent: number): number =>
     agent === 0 ? 0 : (design.managerOf?.(agent, host.n, designValues) ?? 0);
   const structure = run.isSolo ? undefined : design.structure?.(designValues);
-  return {
+  const replay: TaskReplay = {
     ...structure,
     ...outcome,
     serial: run.task.serial,
@@ -75,6 +90,7 @@ export function createReplay<V extends TeamValues>(
     models: models && describeModels(team, models, agents),
     dishonest: run.isSolo ? [] : agents.filter((agent) => isDishonest(host, agent)),
     crashes: listCrashes(team, trail, agents),
+    caught: listCaught(team, trail),
     readings,
     attempts,
     aborted,
@@ -82,4 +98,6 @@ export function createReplay<V extends TeamValues>(
     debates,
     messages,
   };
+  replay.outcomes = replay.outcomes?.concat(listRecordedOutcomes(replay));
+  return replay;
 }
