@@ -1,5 +1,6 @@
 import { formatRounded, formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import {
   type CardFinding,
   type DesignResult,
@@ -71,6 +72,13 @@ function explainCrowd({ designs, at }: Finding): Evidence {
   };
 }
 
+function noteCrowding({ setting, value }: LiveRun): CauseNote {
+  if (value('world.alive') === 1) return { text: 'A lone boat harms nobody' };
+  return setting(FEE) === 0
+    ? { text: 'Each boat lowers the others’ catch, at no cost to itself', isBad: true }
+    : { text: 'A fee keeps boats in port when the sea is crowded' };
+}
+
 export const commonsExamples = defineExamples([
   {
     id: 'commons',
@@ -86,6 +94,7 @@ export const commonsExamples = defineExamples([
       why: explainCrowd,
       metrics: [AT_SEA],
     },
+    cause: noteCrowding,
     suggestion: 'lower Boats to 7.',
     action: { set: { agents: 7 } },
     nameRun(setting) {

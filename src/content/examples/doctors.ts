@@ -1,6 +1,6 @@
 import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
 import { defineExamples } from './define.ts';
-import type { Example } from './example.ts';
+import type { CauseNote, Example, LiveRun } from './example.ts';
 import {
   type CardFinding,
   type DesignResult,
@@ -11,7 +11,7 @@ import {
   type Wording,
 } from './finding.ts';
 import { because, findFinalLead, findFirstLead, pointAt, sizeOf } from './lines.ts';
-import { count } from './resultPhrases.ts';
+import { capitalize, count } from './resultPhrases.ts';
 
 const HOUR = 3600;
 const HELPED = 'environment.helped';
@@ -22,12 +22,12 @@ const CORRECT = 'environment.correct';
 
 const triage = { id: 'triage', perHour: 15, refer: 'anyone' };
 
+/** From this percentage of patients seen in time, a clinic keeps up. */
+const MOST_IN_TIME = 80;
 const NUMBERS = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 const nameOpinions = (opinions: number): string =>
   `${NUMBERS[opinions - 1]} opinion${opinions === 1 ? '' : 's'}`;
-
-const capitalize = (text: string): string => text.replace(/^./, (first) => first.toUpperCase());
 
 const opinionsOf = ({ setting }: DesignResult): number => Number(setting(OPINIONS));
 
@@ -70,6 +70,16 @@ function explainOpinions({ designs, at }: Finding): Evidence {
   };
 }
 
+function noteWaiting({ setting, value }: LiveRun): CauseNote {
+  const hasMany = Number(setting(OPINIONS)) > 1;
+  if (value(IN_TIME) < MOST_IN_TIME)
+    return {
+      text: `${hasMany ? 'Extra opinions take time' : 'Clinicians are too few'}, so patients wait too long`,
+      isBad: true,
+    };
+  return { text: hasMany ? 'Extra opinions outvote mistakes' : 'One opinion is quick, but nobody checks it' };
+}
+
 export const doctorExamples: Example[] = defineExamples([
   {
     id: 'doctors',
@@ -84,6 +94,7 @@ export const doctorExamples: Example[] = defineExamples([
       why: explainOpinions,
       metrics: [IN_TIME, CORRECT],
     },
+    cause: noteWaiting,
     suggestion: 'raise Clinicians to 16.',
     action: { set: { agents: 16 } },
     sliderStops: {

@@ -1,6 +1,6 @@
 import { formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
-import type { Example } from './example.ts';
+import type { CauseNote, Example, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, endsAhead, lastPoint, sizeOf, worsens } from './lines.ts';
 import { count } from './resultPhrases.ts';
@@ -43,6 +43,14 @@ function explainDelivery({ designs: [coded, plain] }: Finding): Evidence {
   };
 }
 
+function noteLoss({ setting }: LiveRun): CauseNote {
+  if (setting(LOSS) === 0) return { text: 'The network loses no packet' };
+  const spares = Number(setting(SPARES));
+  return spares === 0
+    ? { text: 'One lost packet cuts off a whole branch', isBad: true }
+    : { text: `Spare (parity) packets replace up to ${count(spares, 'lost one')}` };
+}
+
 export const erasureCodingExamples: Example[] = defineExamples([
   {
     id: 'erasure-coding',
@@ -58,6 +66,7 @@ export const erasureCodingExamples: Example[] = defineExamples([
       why: explainDelivery,
       metrics: [ARRIVED, MENDED],
     },
+    cause: noteLoss,
     suggestion: 'lower Packet loss to 0%.',
     action: { set: { [LOSS]: 0 } },
     sliderStops: {
@@ -66,10 +75,6 @@ export const erasureCodingExamples: Example[] = defineExamples([
       [SPARES]: [1, 2, 3, 4, 5],
     },
     curveRanges: { coverage: [0, 100] },
-    runNotes: {
-      'Erasure coding': 'Spare packets, called parity, replace lost ones',
-      'No error correction': 'Every packet must arrive',
-    },
     mainFigure: REACHED,
     labels: { [REACHED]: 'Agents reached', coverage: 'Agents reached', [SPARES]: 'Spare packets' },
     stillAt: 2.1,

@@ -1,4 +1,5 @@
 import type { PlaygroundDocument } from '../documents/document.ts';
+import type { FlowNote } from '../../engine/contract/flowPicture.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Answer, Reading } from './answer.ts';
 
@@ -18,6 +19,14 @@ export interface TryAction {
 
 /** A run's present value of a parameter, by its path. Undefined if the run has no such parameter. */
 export type ReadSetting = Reading['setting'];
+
+/** A run at the instant on screen. A metric that has no value yet is NaN. */
+export interface LiveRun {
+  setting: ReadSetting;
+  value: (metric: string) => number;
+}
+
+export type CauseNote = Pick<FlowNote, 'text' | 'isBad'>;
 
 /** In the order of the Examples page. `gallery/chapters.ts` has their titles and findings. */
 export const chapterIds = [
@@ -66,6 +75,11 @@ export interface Example {
    * here, a run keeps its own until a setting changes that sets it apart and is not a main slider.
    */
   nameRun?: (setting: ReadSetting, others: readonly ReadSetting[]) => string | undefined;
+  /**
+   * One line above a run's picture on why it gets its result, unless the picture has such a note. It must hold at every
+   * setting of the example's controls, and is not shown after any other change.
+   */
+  cause?: (run: LiveRun, others: readonly LiveRun[]) => CauseNote | undefined;
   /** Extra search terms, separated by commas. */
   keywords: string;
   document: PlaygroundDocument;

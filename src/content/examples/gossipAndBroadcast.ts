@@ -1,4 +1,5 @@
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, doublingFactor, lastPoint, nameFactor, SLIGHT, worsens } from './lines.ts';
 import { count, roughly } from './resultPhrases.ts';
@@ -33,6 +34,12 @@ function explainSpread({ designs: [gossip, broadcast] }: Finding): Evidence {
   };
 }
 
+function noteTellers({ setting, value }: LiveRun, others: readonly LiveRun[]): CauseNote {
+  if (setting('protocol.id') === 'gossip') return { text: 'Every listener passes it on' };
+  const isBad = others.some((other) => other.value(COVERAGE) > value(COVERAGE));
+  return { text: 'One sender tells each in turn', isBad };
+}
+
 export const gossipAndBroadcastExamples = defineExamples([
   {
     id: 'gossip',
@@ -48,6 +55,7 @@ export const gossipAndBroadcastExamples = defineExamples([
       why: explainSpread,
       metrics: [BUSIEST, SENT],
     },
+    cause: noteTellers,
     suggestion: 'raise Sending limit to 1 MB/s.',
     action: { set: { [BANDWIDTH]: 1_000_000 } },
     mainFigure: ELAPSED,
@@ -59,7 +67,6 @@ export const gossipAndBroadcastExamples = defineExamples([
       [SENT]: 'Messages sent or queued',
       [BUSIEST]: 'Busiest agent queued',
     },
-    runNotes: { Gossip: 'Every listener becomes a teller', Broadcast: 'One sender tells each in turn' },
     sliderStops: {
       agents: [8, 16, 32, 64, 125, 250, 500, 750, 1000],
       [BANDWIDTH]: [20_000, 30_000, 50_000, 100_000, 200_000, 500_000, 1_000_000],

@@ -1,4 +1,5 @@
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, endsAhead, gains, lastPoint, upToBend } from './lines.ts';
 
@@ -44,6 +45,18 @@ function explainHerding({ designs: [hearing, independent], at }: Finding): Evide
   };
 }
 
+function noteClues({ setting, value }: LiveRun): CauseNote {
+  if (setting('environment.order') !== 'sequence')
+    return Number(setting(ONE_SOURCE)) > 0
+      ? { text: 'Nobody copies, but some clues repeat one source' }
+      : { text: 'Nobody copies, so every clue counts' };
+  if (setting(DISCLOSURE) === 1) return { text: 'All show their clues, so every clue counts' };
+  const [used, analysts] = [Math.round(value(CLUES_USED)), value('world.alive')];
+  return used < analysts
+    ? { text: `Later analysts copy, so about ${used} of ${analysts} clues count`, isBad: true }
+    : { text: 'Each hears the earlier forecasts' };
+}
+
 export const herdingExamples = defineExamples([
   {
     id: 'herding',
@@ -55,6 +68,7 @@ export const herdingExamples = defineExamples([
     summary:
       'Analysts who hear earlier forecasts copy them, which costs accuracy unless they show their clues.',
     answer: { word: wordHerding, why: explainHerding, metrics: [CLUES_USED] },
+    cause: noteClues,
     suggestion: 'let all show their clues.',
     action: { set: { [DISCLOSURE]: 1 } },
     labels: {

@@ -1,7 +1,7 @@
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import type { Obstacle } from '../documents/display.ts';
 import { defineExamples } from './define.ts';
-import { answerHiddenPicture, sendingLimit } from './hiddenPictureResult.ts';
+import { answerHiddenPicture, noteSharing, sendingLimit } from './hiddenPictureResult.ts';
 import { hiddenPictureScenario } from './hiddenPictureScenario.ts';
 
 /** Only liars harm a picture that is already learned, so the other obstacles start a new one. */
@@ -72,6 +72,7 @@ export const [hiddenPicture] = defineExamples([
     description: 'Like AI agents that split a task, each sees only a part, and must guess the whole.',
     summary: 'A group learns a picture that no member could. Break it in four ways, and repair it.',
     answer: answerHiddenPicture(obstacles),
+    cause: (run) => noteSharing(run, obstacles),
     suggestion: 'switch on Liars.',
     action: { set: { 'faults.1.enabled': true } },
     keywords:

@@ -2,6 +2,7 @@
 import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
 import type { Answer, Reading } from './answer.ts';
 import type { NamedLimit, NamedSwitch, Obstacle } from '../documents/display.ts';
+import type { CauseNote } from './example.ts';
 import {
   type DesignPoint,
   type DesignResult,
@@ -13,7 +14,7 @@ import {
   type Wording,
 } from './finding.ts';
 import { findEnough, pointAt, sizeOf } from './lines.ts';
-import { count, listOf } from './resultPhrases.ts';
+import { capitalize, count, listOf } from './resultPhrases.ts';
 
 const LIARS = 'faults.1.enabled';
 const CRASHES = 'faults.3.enabled';
@@ -89,6 +90,13 @@ function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = fa
   if (links === 'all' && isLimited(run) && (losesRounds || agents >= CROWDED_AGENTS))
     return { text: LIMIT_IN_WORDS };
   return reason ?? { text: POOLING, helps: true };
+}
+
+/** The headline's reason, as a note above the picture. */
+export function noteSharing(run: Settings, obstacles: readonly Obstacle[]): CauseNote | undefined {
+  const reason = explain(run, obstacles);
+  if (reason?.text === POOLING) return { text: 'Each sees a few pixels, and they share their guesses' };
+  return reason && { text: capitalize(reason.text), isBad: !reason.helps };
 }
 
 const SHARING: Readonly<Record<string, string>> = {

@@ -1,4 +1,5 @@
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import {
   type CardFinding,
   type DesignResult,
@@ -52,6 +53,17 @@ function explainChains({ designs: [fixed, growing], at }: Finding): Evidence {
   };
 }
 
+function noteChain({ setting, value }: LiveRun, others: readonly LiveRun[]): CauseNote {
+  if (value('world.alive') === 1) return { text: 'One agent does every step in turn' };
+  const isBad = others.some((other) => other.value(LARGEST) > value(LARGEST));
+  if (!hasFixedChain({ setting }))
+    return { text: 'A larger task has a longer chain, and the team waits for it', isBad };
+  const steps = count(Number(setting(CHAIN)), 'step');
+  return isBad
+    ? { text: `Even in a small task, the team waits for a chain of ${steps}`, isBad }
+    : { text: `The chain stays at ${steps}, so the team shares all added work` };
+}
+
 export const largerTasksExamples = defineExamples([
   {
     id: 'larger-tasks',
@@ -63,6 +75,7 @@ export const largerTasksExamples = defineExamples([
     summary:
       'If the steps that must go in order are fixed, the task can grow with the team. If they grow too, they soon fill the time.',
     answer: { word: wordChains, why: explainChains, metrics: [IDLE] },
+    cause: noteChain,
     suggestion: 'lengthen the fixed chain to 10 steps.',
     action: { set: { [CHAIN]: 10 } },
     nameRun(setting, others) {
@@ -70,10 +83,6 @@ export const largerTasksExamples = defineExamples([
       const agents = Number(setting('agents'));
       if (others.some((other) => other('agents') !== agents)) return count(agents, 'agent');
       return hasFixedChain({ setting }) ? 'Fixed chain' : 'Growing chain';
-    },
-    runNotes: {
-      'Fixed chain': 'The chain keeps its length, however large the task',
-      'Growing chain': 'The chain is a share of the task, so it grows with it',
     },
     mainFigure: LARGEST,
     labels: {

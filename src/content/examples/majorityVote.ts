@@ -1,6 +1,6 @@
 import { formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
-import type { Example, ReadSetting } from './example.ts';
+import type { CauseNote, Example, LiveRun, ReadSetting } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, gains, upToBend, worsens } from './lines.ts';
 import { count } from './resultPhrases.ts';
@@ -47,6 +47,14 @@ function explainVote({ designs: [vote, single], at }: Finding): Evidence {
   };
 }
 
+function noteVote({ setting, value }: LiveRun): CauseNote {
+  if (givesOneAnswer(setting) || value('world.alive') < 3)
+    return { text: 'Nobody outvotes a mistake', isBad: true };
+  return value(RIGHT) < 50
+    ? { text: 'Each is usually wrong, so right answers are outvoted', isBad: true }
+    : { text: 'The majority outvotes the mistakes of a few' };
+}
+
 export const majorityVoteExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
@@ -62,6 +70,7 @@ export const majorityVoteExamples: Example[] = defineExamples([
       why: explainVote,
       metrics: [TOKENS],
     },
+    cause: noteVote,
     suggestion: 'raise Difficulty to 0.75.',
     action: { set: { [DIFFICULTY]: 0.75 } },
     labels: {
@@ -69,7 +78,6 @@ export const majorityVoteExamples: Example[] = defineExamples([
       success: 'Correct answers',
       [CORRELATION]: 'How often all think alike',
     },
-    runNotes: { Vote: 'Agents can disagree', 'Single answer': 'Every agent repeats the same one' },
     sliderStops: {
       agents: [3, 5, 7, 9, 11, 15],
       [CORRELATION]: [0, 0.1, 0.25, 0.4, 0.5, 0.6, 0.75, 0.9, 1],

@@ -34,7 +34,9 @@ export function relationOf(metric: string, a: Reading, b: Reading): Relation {
   return arePaired ? relateSeeds(seeds[0], seeds[1], margin) : relateEstimates(first, second, margin);
 }
 
-export const asSentence = (clause: string): string => `${clause[0].toUpperCase()}${clause.slice(1)}.`;
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const asSentence = (clause: string): string => `${capitalize(clause)}.`;
 
 /** "Yes: the facts." One seed settles no question, so it gets only the facts. */
 export function conclude(run: Reading, metric: string, verdict: string | undefined, facts: string): string {

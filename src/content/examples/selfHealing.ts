@@ -1,6 +1,6 @@
 import { formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
-import type { Example } from './example.ts';
+import type { CauseNote, Example, LiveRun } from './example.ts';
 import {
   type CardFinding,
   type Evidence,
@@ -51,6 +51,16 @@ function explainRepair({ designs: [healing, none] }: Finding): Evidence {
   };
 }
 
+function noteRepair({ setting, value }: LiveRun): CauseNote {
+  if (!(value('world.alive') < Number(setting('agents')))) return { text: 'Hubs hold the network together' };
+  if (value(NEW_LINKS) > 0) return { text: 'Survivors link up across the gaps' };
+  if (value(CONNECTED) >= WHOLE) return { text: 'The remaining links are enough' };
+  if (setting(HOPS) === undefined) return { text: 'Nothing replaces the lost hubs', isBad: true };
+  return setting(HOPS) === 1
+    ? { text: 'Survivors cannot find each other', isBad: true }
+    : { text: 'Survivors look for new links' };
+}
+
 export const selfHealingExamples: Example[] = defineExamples([
   {
     id: 'self-healing',
@@ -66,6 +76,7 @@ export const selfHealingExamples: Example[] = defineExamples([
       why: explainRepair,
       metrics: [NEW_LINKS],
     },
+    cause: noteRepair,
     suggestion: 'lower Links per new agent to 1.',
     action: { set: { [LINKS]: 1 }, from: 4 },
     labels: {

@@ -1,4 +1,5 @@
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, endsAhead, gains, lastPoint, upToBend } from './lines.ts';
 
@@ -34,6 +35,15 @@ function explainMistakes({ designs: [sharing, alone] }: Finding): Evidence {
   };
 }
 
+function noteLuck({ setting, value }: LiveRun): CauseNote {
+  if (setting(NOISE) === 0) return { text: 'Without noise, one try is enough' };
+  if (setting('topology.id') === 'gnp' || value('world.alive') === 1)
+    return { text: 'Alone, an unlucky try misleads an agent', isBad: true };
+  return Number(setting('network.loss')) > 0.5
+    ? { text: 'Agents share tries, but most are lost' }
+    : { text: 'Shared tries average out the luck' };
+}
+
 export const sharedLearningExamples = defineExamples([
   {
     id: 'shared-learning',
@@ -49,6 +59,7 @@ export const sharedLearningExamples = defineExamples([
       why: explainMistakes,
       metrics: [MISLED, MESSAGES],
     },
+    cause: noteLuck,
     suggestion: 'lower Noise in each try to 0.',
     action: { set: { [NOISE]: 0 } },
     runNotes: { Sharing: 'Each agent first tries every option itself' },

@@ -1,4 +1,5 @@
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, endsAhead, gains, lastPoint, upToBend } from './lines.ts';
 import { count, roughly } from './resultPhrases.ts';
@@ -48,6 +49,13 @@ function explainTrips({ designs: [sharing, alone] }: Finding): Evidence {
   };
 }
 
+function noteTeaching({ setting, value }: LiveRun): CauseNote {
+  if (setting('learner.shares') !== 'episode' || value('world.alive') === 1)
+    return { text: 'Each must find the way alone', isBad: true };
+  if (Number(setting(LOSS)) > 0.5) return { text: 'Most shared trips get lost', isBad: true };
+  return { text: 'One agent’s find teaches the rest' };
+}
+
 export const sharedQLearningExamples = defineExamples([
   {
     id: 'shared-q-learning',
@@ -63,6 +71,7 @@ export const sharedQLearningExamples = defineExamples([
       why: explainTrips,
       metrics: [TRIPS, MESSAGES],
     },
+    cause: noteTeaching,
     suggestion: 'raise Packet loss to 75%.',
     action: { set: { [LOSS]: 0.75 }, from: 32 },
     mainFigure: STEPS,

@@ -1,5 +1,6 @@
 import { formatQuantity } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, doublingFactor, endsAhead, lastPoint, nameFactor, SLIGHT, worsens } from './lines.ts';
 
@@ -29,6 +30,12 @@ function explainShortcuts({ designs: [rewired, ring] }: Finding): Evidence | und
   };
 }
 
+function noteShortcuts({ setting }: LiveRun): CauseNote {
+  return Number(setting(REWIRED)) > 0
+    ? { text: 'Shortcuts let it jump across' }
+    : { text: 'It must creep round the ring', isBad: true };
+}
+
 export const smallWorldExamples = defineExamples([
   {
     id: 'small-world-gossip',
@@ -43,6 +50,7 @@ export const smallWorldExamples = defineExamples([
       why: explainShortcuts,
       metrics: [DOUBLING],
     },
+    cause: noteShortcuts,
     suggestion: 'lower Agents to 20.',
     action: { set: { agents: 20 } },
     sliderStops: {

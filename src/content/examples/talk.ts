@@ -1,8 +1,9 @@
 import { formatQuantity } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { doublingFactor, endsAhead, lastPoint, nameFactor, worsens } from './lines.ts';
-import { roughly } from './resultPhrases.ts';
+import { capitalize, roughly } from './resultPhrases.ts';
 
 const SENT = 'world.sent';
 const BYTES = 'world.bytes';
@@ -10,6 +11,7 @@ const BUSIEST = 'world.busiest';
 const ELAPSED = 'environment.elapsed';
 const BUNDLING = 'protocol.hubSeconds';
 const SOURCES = 'environment.own';
+const COMPLETE = 'environment.complete';
 
 function wordMessages(finding: CardFinding): Wording {
   const [hub, all] = finding.designs;
@@ -30,6 +32,17 @@ function explainMessages({ designs: [hub, all, gossip] }: Finding): Evidence {
   };
 }
 
+function noteMessages({ setting, value }: LiveRun, others: readonly LiveRun[]): CauseNote {
+  const isFewest = value(COMPLETE) > 0 && others.every((other) => other.value(SENT) > value(SENT));
+  const isMost = others.every((other) => other.value(SENT) < value(SENT));
+  let way = setting(SOURCES) === 1 ? 'everyone tells everyone' : 'each source tells everyone';
+  if (setting('protocol.id') === 'gossip') way = 'random pairs swap news';
+  if (setting('topology.id') === 'star')
+    way = isFewest ? 'the hub bundles the news' : 'all news goes by the hub';
+  if (others.length === 0 || !(isFewest || isMost)) return { text: capitalize(way) };
+  return { text: `${isMost ? 'Most' : 'Fewest'}: ${way}`, isBad: isMost };
+}
+
 export const talkExamples = defineExamples([
   {
     id: 'talk',
@@ -45,6 +58,7 @@ export const talkExamples = defineExamples([
       why: explainMessages,
       metrics: [BYTES, BUSIEST, ELAPSED],
     },
+    cause: noteMessages,
     suggestion: 'let the hub wait only 1 ms.',
     action: { set: { [BUNDLING]: 0.001 } },
     mainFigure: SENT,
@@ -90,7 +104,7 @@ export const talkExamples = defineExamples([
     view: {
       main: 'environment',
       panel: 'Who told whom',
-      charts: [SENT, 'environment.complete'],
+      charts: [SENT, COMPLETE],
       scaling: { measure: 'messages', cost: BYTES, axes: 'linear', seeds: 12 },
       controls: ['agents', BUNDLING, SOURCES],
       pace: 0.4,

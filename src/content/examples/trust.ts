@@ -1,5 +1,6 @@
 import { formatFixed, formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import {
   type CardFinding,
   type Evidence,
@@ -71,6 +72,20 @@ function explainTrust({ designs: [guarded, open], at }: Finding): Evidence {
   };
 }
 
+function noteLiars({ setting, value }: LiveRun): CauseNote {
+  if (setting(DISHONEST) === 0) return { text: 'Nobody lies' };
+  if (setting('remedies.0.most') === 0)
+    return value(OUTNUMBERED) > 50 && value(SOLVED) < 50
+      ? { text: 'Liars keep their vote, and outvote the honest', isBad: true }
+      : { text: 'Liars keep their vote', isBad: true };
+  const gap = value(TRUST_IN_HONEST) - value(TRUST_IN_LIARS);
+  if (gap < -CLEAR_GAP) return { text: 'Liars win the vote, and so earn the trust', isBad: true };
+  const judge = Number(setting(CHECKED)) > 0 ? 'An answer key' : 'The vote';
+  return gap > CLEAR_GAP && value(QUARANTINED) > 0
+    ? { text: `${judge} exposes liars, and they lose their vote` }
+    : { text: `${judge} grades each agent, to find the liars` };
+}
+
 export const trustExamples = defineExamples([
   {
     id: 'trust',
@@ -86,6 +101,7 @@ export const trustExamples = defineExamples([
       why: explainTrust,
       metrics: [TRUST_IN_HONEST, TRUST_IN_LIARS, OUTNUMBERED],
     },
+    cause: noteLiars,
     suggestion: 'take the answer key away.',
     action: { set: { [CHECKED]: 0 } },
     mainFigure: SOLVED,
