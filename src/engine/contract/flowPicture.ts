@@ -1,4 +1,5 @@
 /** The facts of a `flow` scene, in which still shapes show a result and a note names its cause. Times are simulated seconds. */
+import type { FullName } from './fullName.ts';
 
 export interface FlowNote {
   text: string;
@@ -26,9 +27,9 @@ export interface StarFlow {
   /** A step waits for every worker. */
   hasBarrier: boolean;
   /** The metric that counts the model's steps. */
-  steps: string;
+  steps: FullName;
   /** The first of these metrics that has a value places the model on the slope. `goal` names its zero. */
-  errors: readonly { metric: string; goal: string }[];
+  errors: readonly { metric: FullName; goal: string }[];
 }
 
 /** Machines that hold copies of services in their memory, and take requests from one stream. */
@@ -82,7 +83,7 @@ export interface FunnelFlow {
   capacity: number;
   offered: number;
   /** The metric of the requests that they do serve a second. */
-  served: string;
+  served: FullName;
   /** The latest. */
   answers: readonly { id: number; at: number }[];
 }

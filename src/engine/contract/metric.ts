@@ -2,6 +2,8 @@ import type { MetricInfo, Verdict } from './frame.ts';
 import type { Host } from './host.ts';
 import type { Resumable } from './resumable.ts';
 
+export type { FullName } from './fullName.ts';
+
 /**
  * A metric of a module. `read` must not change state, and returns NaN while there is no value, such as the
  * mean of no tasks.
@@ -39,9 +41,6 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
   } = declared;
   return isRegression && regressionLabel ? { ...info, label: regressionLabel } : info;
 }
-
-/** A metric's full id: its layer's path or "world", then its id, as in "environment.stepsRight". */
-export type FullName = `${string}.${string}`;
 
 /** The counters that every simulation has. */
 export interface Counts {
