@@ -109,9 +109,9 @@ describe('compared pictures', () => {
   const arrange = (count: number, aspect: number, room = laptop, minHeight = 0) =>
     arrangePanes(count, { aspect, minHeight }, room);
 
-  it('stand side by side if square, beside their titles if wide, and under them if very wide', () => {
+  it('stand side by side if square, and in rows if wide', () => {
     expect(arrange(2, 1)).toMatchObject({ columns: 2, legend: 'below' });
-    expect(arrange(2, 1.5)).toMatchObject({ columns: 1, title: 'gutter', legend: 'gutter' });
+    expect(arrange(2, 1.5)).toMatchObject({ columns: 1, title: 'line', legend: 'below' });
     expect(arrange(2, 3)).toMatchObject({ columns: 1, title: 'line' });
   });
 
@@ -126,11 +126,6 @@ describe('compared pictures', () => {
       columns: 2,
       legend: 'below',
     });
-  });
-
-  it('keep their titles above them if they can use the whole width', () => {
-    for (const kind of [{ isElastic: true }, { widens: true }])
-      expect(arrangePanes(2, { aspect: 1.5, minHeight: 0, ...kind }, laptop).title).toBe('line');
   });
 
   it('become tabs in a low, narrow room, unless they can shrink', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describePaneFigure } from '../../../src/app/playground/run/paneFigure.ts';
+import { describeBefore, describePaneFigure } from '../../../src/app/playground/run/paneFigure.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { blankDocument } from '../../../src/findings/document/presentation.ts';
 import { takeSnapshot } from '../../../src/findings/runs/snapshot.ts';
@@ -35,4 +35,14 @@ it('a run that is catching up has no figure', () => {
   const shown = new Map();
   expect(read(card, [share], shown)).toBe('30% requests missed so far');
   expect(read(card, [], shown)).toBe('– requests missed');
+});
+
+it.each<[string, (time: number) => number]>([
+  ['60% and already rising before the crash', (time) => 6 * time],
+  ['40% and already falling before the crash', (time) => 100 - 6 * time],
+  ['60% before the crash', (time) => 59 + time / 10],
+  ['60% before the crash', (time) => Math.min(60, 8 * time)],
+  ['', () => NaN],
+])('the figure before an action reads “%s”', (expected, readAt) => {
+  expect(describeBefore({ time: 10, do: 'crash', agent: 0 }, readAt, '%')).toBe(expected);
 });

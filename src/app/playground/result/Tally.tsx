@@ -1,8 +1,9 @@
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { useController, useOptionalSession, usePlayground } from '../context.ts';
-import { findAction, nameAction } from '../../../findings/document/settle.ts';
+import { findAction } from '../../../findings/document/settle.ts';
 import { followsSwitch } from '../../../findings/document/switches.ts';
+import { describeBefore } from '../run/paneFigure.ts';
 
 /** Seconds of playback by which a run may trail the clock, as it does just after a swap, and still give its figure. */
 const MAX_LAG = 0.5;
@@ -34,7 +35,8 @@ export function Tally(): ReactNode {
   if (!tally) return null;
   const total = session?.data.recording.metrics.find(({ id }) => id === tally.of);
   const action = applied.length > 0 ? findAction(document, applied[applied.length - 1].time) : undefined;
-  const before = action && Math.round(session?.data.metricAt(tally.score ?? '', action.time) ?? NaN);
+  const scoreAt = (time: number): number => session?.data.metricAt(tally.score ?? '', time) ?? NaN;
+  const before = action && describeBefore(action, scoreAt, '%');
   return (
     <p className="playground-tally" title={total?.help}>
       {Number.isFinite(score) ? (
@@ -45,9 +47,7 @@ export function Tally(): ReactNode {
         <strong>{isBehind ? '–' : figure}</strong>
       )}{' '}
       {tally.text}
-      {action && !cause && Number.isFinite(before) && (
-        <small className="muted">{` (${before}% before ${nameAction(action)})`}</small>
-      )}
+      {before && !cause && <small className="muted">{` (${before})`}</small>}
       {cause && <small className="muted"> (a new start, to show {cause.label.toLowerCase()})</small>}
     </p>
   );

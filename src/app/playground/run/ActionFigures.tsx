@@ -20,12 +20,12 @@ function ActionFigure({ run }: { run: number }): ReactNode {
   );
 }
 
-/** The figures before the user's action and now, for the runs that have no pane: a lone one, and those on the stage. */
+/** The figures before the user's action and now, for the runs on the stage. */
 export function ActionFigures({ main }: { main: ViewName }): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  if (!findAction(document)) return null;
-  if (isPicture(main) || main === 'stage') return <ActionFigure run={0} />;
+  if (!findAction(document) || isPicture(main)) return null;
+  if (main === 'stage') return <ActionFigure run={0} />;
   return (
     isStaged(catalog, document) && runsOf(document).map((_, run) => <ActionFigure key={run} run={run} />)
   );

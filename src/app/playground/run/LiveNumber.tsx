@@ -6,6 +6,7 @@ import { formatQuantity } from '../../common/format.ts';
 import { useCharts, useOptionalSession, usePlayground, useRunLabels, useSession } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { describePaneFigure, type PaneFigure } from './paneFigure.ts';
+import './header.css';
 
 interface LiveNumberProps {
   /** 0 is the current run. */

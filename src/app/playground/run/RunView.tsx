@@ -25,6 +25,9 @@ import {
 } from '../context.ts';
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import { sceneEditors } from '../editScene/editors.ts';
+import { hasSteps } from '../../../findings/document/presentation.ts';
+import { useSource } from '../answer/source.ts';
+import { LoneHeader } from './LoneHeader.tsx';
 
 export const loadEnvironment = async () => (await import('./RunEnvironment.tsx')).RunEnvironment;
 export const loadStage = async () => (await import('../stage/Stage.tsx')).Stage;
@@ -107,7 +110,11 @@ export function RunView({
   const session = other ?? current;
   const isCurrent = session === current;
   const selection = usePlayground('selection');
-  const { view, display } = usePlayground('document');
+  const catalog = usePlayground('catalog');
+  const { scenario, view, display } = usePlayground('document');
+  const { hidesCharts } = useSource();
+  // A tally is a header already, and a table of steps has its figures in the picture.
+  const hasOwnFigure = (display?.tally && picture === 'network') || hasSteps(catalog, scenario);
   const canAct = use(ActionsContext) && isCurrent;
   const canEditScene = !use(FixedScenarioContext) && canAct;
   const canEditNetwork = use(EditableContext) && isCurrent && !appearance.compact;
@@ -117,6 +124,8 @@ export function RunView({
   const shared = {
     caption: useCaption(),
     ...appearance,
+    run,
+    Header: appearance.compact || hasOwnFigure || hidesCharts ? undefined : LoneHeader,
     data: session.data,
     clock: controller.clock,
     selection: (selection?.run ?? 0) === run ? selection : null,
@@ -139,7 +148,7 @@ export function RunView({
       <WholeRunContext key={picture} value={showsWholeRun}>
         <Lazy
           load={loadEnvironment}
-          props={{ ...shared, run, panel: chosen, onPanelChange, editTarget, editors, onShape }}
+          props={{ ...shared, panel: chosen, onPanelChange, editTarget, editors, onShape }}
         />
       </WholeRunContext>
     );

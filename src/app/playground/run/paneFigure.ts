@@ -1,5 +1,6 @@
 /** The one figure in a pane's header, in words. The page and exported pictures share it. */
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
+import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { hasAssumedKinds } from '../../../findings/document/customWorkflow.ts';
 import { mainFigureOf, RATE_PREFIX } from '../../../findings/document/presentation.ts';
@@ -9,6 +10,10 @@ import type { Figure } from '../../../findings/runs/figure.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
 import { formatReading, formatTime } from '../../common/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
+
+/** A figure has a trend if it moves one way between these shares of the time, by more than this share of itself. */
+const TREND_TIMES = [0.6, 0.8, 1];
+const MIN_TREND = 0.05;
 
 export interface PaneFigure {
   /** "24%", or a dash while there is none. */
@@ -36,7 +41,7 @@ function describePeriod(snapshot: Snapshot, run: number, { span }: Figure): stri
 
 /** The same in a few words. A share or a total is "so far", and a level is "now". */
 function namePeriod(
-  { document, horizon }: Snapshot,
+  { document, time, horizon }: Snapshot,
   { span }: Figure,
   metric: MetricInfo,
   hasBefore: boolean,
@@ -48,15 +53,21 @@ function namePeriod(
   }
   if (!span.seconds) return span.restarted ? 'since the change' : 'so far';
   if (hasBefore || span.restarted || document.view.xAxis) return 'now';
+  if (span.seconds >= time) return 'so far';
   return `in the last ${formatTime(span.seconds, horizon).replace(' ', '\u00a0')}`;
 }
 
-/** "94% before the crash", once the user has acted on the runs. Empty if the figure had no value then. */
-function describeBefore(snapshot: Snapshot, run: number, { id, unit }: MetricInfo): string {
-  const action = findAction(snapshot.document, snapshot.time);
-  if (!action || action.time === 0) return '';
-  const { value } = snapshot.readEarlier(run, id, action.time);
-  return Number.isFinite(value) ? `${formatReading(value, unit)} before ${nameAction(action)}` : '';
+/**
+ * "94% before the crash", or empty if the figure had no value then. One that was on its way up or down says so, or else
+ * the rest of that way would look like the action's effect.
+ */
+export function describeBefore(action: Command, readAt: (time: number) => number, unit: string): string {
+  const [early, late, value] = TREND_TIMES.map((share) => readAt(share * action.time));
+  if (action.time === 0 || !Number.isFinite(value)) return '';
+  const isMoving =
+    (late - early) * (value - late) > 0 && Math.abs(value - early) > MIN_TREND * Math.abs(value);
+  const trend = isMoving ? ` and already ${value > early ? 'rising' : 'falling'}` : '';
+  return `${formatReading(value, unit)}${trend} before ${nameAction(action)}`;
 }
 
 /** A card's curve measures whole runs, and so does its figure, until an action calls for a recent value. */
@@ -79,7 +90,9 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   // Such a time, as "Time to full coverage", has no period, and its earlier reading only says when the user acted.
   const isStopwatch =
     metric.id === mainFigureOf(document) && metric.unit === 's' && !metric.cumulative && !figure.span;
-  const before = isStopwatch ? '' : describeBefore(snapshot, run, metric);
+  const action = findAction(document, snapshot.time);
+  const readAt = (time: number): number => snapshot.readEarlier(run, metric.id, time).value;
+  const before = action && !isStopwatch ? describeBefore(action, readAt, metric.unit) : '';
   const hasBefore = before !== '';
   const words = [
     inSentence(document.display?.labels?.[metric.id] ?? metric.short ?? metric.label),

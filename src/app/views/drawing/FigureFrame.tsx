@@ -1,7 +1,8 @@
-import { type ReactNode, type Ref, use, useState } from 'react';
+import { type ComponentType, type ReactNode, type Ref, use, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { GeneralNotes, LegendItem } from './draw/legend.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
+import type { RunHeader } from '../export/draw/header.ts';
 import { ExportMenu } from '../export/ExportMenu.tsx';
 import { FigureGroupContext } from '../export/figureGroup.ts';
 import { ViewLegend } from './SharedLegend.tsx';
@@ -23,6 +24,10 @@ export interface FigureProps {
   toolbarTarget?: HTMLElement | null;
   /** Distinguishes this figure from other runs' figures of the same name in the View menu. */
   runName?: string;
+  /** The index of that run. 0 is the current one. */
+  run?: number;
+  /** The header of a run that is shown alone. Exports repeat what it gives its `ref`. */
+  Header?: ComponentType<{ ref: Ref<RunHeader> }>;
   /** False hides the toolbar and the export menu. */
   toolbar?: boolean;
 }
@@ -55,15 +60,17 @@ interface FigureFrameProps extends FigureProps {
 
 /** The heading, toolbar, legend and export menu around a picture. */
 export function FigureFrame(props: FigureFrameProps): ReactNode {
-  const { name, runName, heading, note, noteInLegend, toolbarTarget, plotRef } = props;
+  const { name, run = 0, runName, Header, heading, note, noteInLegend, toolbarTarget, plotRef } = props;
+  // Figures of runs that are shown side by side register with a group, so that they can be exported together.
+  const group = use(FigureGroupContext);
+  const ownHeader = useRef<RunHeader>(null);
   const figure = useLatest((): ExportableFigure => {
     const own = props.getFigure();
     const captionWithFullStop = props.caption?.replace(/[^.!?]$/, '$&.');
     const remarks = [own.caption, own.note ?? note].filter(Boolean).join(' ');
-    return { ...own, remarks, caption: [captionWithFullStop, remarks].filter(Boolean).join(' ') };
+    const runHeader = group && runName ? { run, runName, header: group.readHeader(run) } : ownHeader.current;
+    return { ...own, runHeader, remarks, caption: [captionWithFullStop, remarks].filter(Boolean).join(' ') };
   });
-  // Figures of runs that are shown side by side register with a group, so that they can be exported together.
-  const group = use(FigureGroupContext);
   const joinGroup = (element: HTMLElement): (() => void) => {
     if (runName !== undefined) group?.figures.set(element, { runName, figure });
     return () => group?.figures.delete(element);
@@ -82,6 +89,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   return (
     <figure ref={joinGroup} className={`viz ${props.className}`} aria-label={name}>
       <div className="viz-header">
+        {Header && <Header ref={ownHeader} />}
         {heading && (
           <span className="viz-heading">
             {props.lead && <b>{props.lead}: </b>}

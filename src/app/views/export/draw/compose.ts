@@ -2,6 +2,7 @@ import { drawSwatch, type LegendItem, swatchWidth } from '../../drawing/draw/leg
 import type { Point, Size, Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, truncate, wrapText } from '../../drawing/draw/text.ts';
 import type { ExportableFigure } from './figure.ts';
+import { drawHeader, NAME_HEIGHT } from './header.ts';
 
 const MARGIN = 24;
 const LINE_HEIGHT = 20;
@@ -42,13 +43,14 @@ function layOutLegend(items: readonly LegendItem[], width: number, top: number):
 
 /** Lays out a figure that stands alone: title, picture, legend and caption on an opaque background. */
 export function composeFigure(figure: ExportableFigure): Composition {
-  const { palette } = figure;
+  const { palette, runHeader } = figure;
   const width = Math.max(figure.size.width, 360);
   const title = wrapText(figure.title, width, TITLE_FONT);
   const caption = wrapText(figure.caption, width);
+  const top = MARGIN + title.length * LINE_HEIGHT;
   const picture = {
     x: MARGIN + (width - figure.size.width) / 2,
-    y: MARGIN + title.length * LINE_HEIGHT + 8,
+    y: top + (runHeader ? NAME_HEIGHT : 0) + 8,
     width: figure.size.width,
     height: figure.size.height,
   };
@@ -64,6 +66,7 @@ export function composeFigure(figure: ExportableFigure): Composition {
     title.forEach((line, i) =>
       surface.text(line, MARGIN, MARGIN + 6 + i * LINE_HEIGHT, { ...TITLE_FONT, fill: palette.ink }),
     );
+    if (runHeader) drawHeader(surface, palette, runHeader, { x: MARGIN, y: top }, width);
     surface.clip(picture, () => figure.draw(surface), { x: 0, y: 0 });
     for (const entry of legend) {
       drawSwatch(surface, entry.item, entry.x, entry.y);

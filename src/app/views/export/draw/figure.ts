@@ -1,6 +1,7 @@
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import type { Size, Surface } from '../../drawing/draw/surface.ts';
+import type { RunHeader } from './header.ts';
 
 export type Cell = string | number;
 
@@ -12,6 +13,8 @@ export interface DataTable {
 /** What a view supplies so that it can be exported as SVG, PNG, CSV and video. */
 export interface ExportableFigure {
   title: string;
+  /** Stands between the title and the picture of one run. */
+  runHeader?: RunHeader | null;
   caption: string;
   /** The caption without the run's name, if it has one. */
   remarks?: string;

@@ -1,23 +1,13 @@
 import { groups, max } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { drawRunLine } from '../../drawing/draw/runStyle.ts';
-import type { Point, Surface } from '../../drawing/draw/surface.ts';
-import { baselineOffset, textWidth, truncate } from '../../drawing/draw/text.ts';
+import type { Surface } from '../../drawing/draw/surface.ts';
 import type { ExportableFigure } from './figure.ts';
+import { drawHeader, NAME_HEIGHT, type RunHeader } from './header.ts';
 
 const GAP = 24;
-const NAME_HEIGHT = 28;
-const NAME_FONT = { size: 15, bold: true };
-const VALUE_FONT = { size: 22, bold: true };
-const MEASURE_FONT = { size: 14 };
 const MAX_COLUMNS = 3;
 
-export interface NamedFigure {
-  /** 0 is the current run. */
-  run: number;
-  runName: string;
-  /** The large figure after the name, and its measure. */
-  header?: { value: string; measure: string };
+export interface NamedFigure extends RunHeader {
   figure: ExportableFigure;
 }
 
@@ -35,22 +25,6 @@ function listRemarks(runs: readonly NamedFigure[]): string[] {
   return remarks.map((text, index) => text && `${runs[index].runName}: ${text}`);
 }
 
-function drawHeader(surface: Surface, { run, runName, header, figure }: NamedFigure, { x, y }: Point): void {
-  const { palette, size } = figure;
-  const parts = [
-    { text: runName, ...NAME_FONT, fill: drawRunLine(surface, palette, run, { x, y: y + 2 }) },
-    { text: header?.value, ...VALUE_FONT, fill: palette.ink },
-    { text: header?.measure, ...MEASURE_FONT, fill: palette.ink },
-  ];
-  const baseline = y + NAME_HEIGHT - 6;
-  let indent = 0;
-  for (const { text = '', ...style } of parts) {
-    const shown = truncate(text, size.width - indent, style);
-    if (shown) surface.text(shown, x + indent, baseline - baselineOffset(style), style);
-    indent += textWidth(shown, style) + 8;
-  }
-}
-
 /** The pictures of compared runs as one figure, each under its run's name and all under one legend. */
 export function joinFigures(runs: readonly NamedFigure[], caption: string): ExportableFigure {
   const { palette } = runs[0].figure;
@@ -63,7 +37,7 @@ export function joinFigures(runs: readonly NamedFigure[], caption: string): Expo
     for (const [index, { figure }] of runs.entries()) {
       const x = (index % columns) * cell.width;
       const y = Math.floor(index / columns) * cell.height;
-      drawHeader(surface, runs[index], { x, y });
+      drawHeader(surface, palette, runs[index], { x, y }, figure.size.width);
       surface.clip({ x, y: y + NAME_HEIGHT, ...figure.size }, () => figure.draw(surface), { x: 0, y: 0 });
     }
   };

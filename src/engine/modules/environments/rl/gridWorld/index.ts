@@ -131,7 +131,6 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
     {
       id: 'fallRate',
       label: 'Episodes with a fall',
-      short: 'Falls',
       unit: '%',
       help: `Share of the last ${RECENT_EPISODES} episodes, over all agents, with a fall off the cliff.`,
       better: 'less',

@@ -1,0 +1,30 @@
+import { type ReactNode, type Ref, useImperativeHandle } from 'react';
+import { modulesOf } from '../../../findings/document/parameters.ts';
+import { shownFamily } from '../../../findings/document/presentation.ts';
+import { runStyle } from '../../views/drawing/draw/runStyle.ts';
+import type { RunHeader } from '../../views/export/draw/header.ts';
+import { usePlayground, useRunLabels } from '../context.ts';
+import { LiveNumber, usePaneFigure } from './LiveNumber.tsx';
+
+/** A run without a name of its own is named after its main module. */
+function useRunName(): string {
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
+  const [label] = useRunLabels();
+  if (document.label || document.pinned.length > 0) return label;
+  const subject = modulesOf(catalog, document.scenario).find(({ path }) => path === shownFamily(document));
+  return subject?.description.label ?? label;
+}
+
+/** The header of a run that is shown alone. `ref` gets its words, for exports. */
+export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
+  const runName = useRunName();
+  const figure = usePaneFigure(0);
+  useImperativeHandle(ref, () => ({ run: 0, runName, header: figure }));
+  return (
+    <div className="playground-lone-header" style={runStyle(0)}>
+      <span className="playground-run-name">{runName}</span>
+      <LiveNumber run={0} />
+    </div>
+  );
+}
