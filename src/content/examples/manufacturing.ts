@@ -1,4 +1,5 @@
 import { defineExamples } from './define.ts';
+import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, sizeOf, worsens } from './lines.ts';
 import { count } from './resultPhrases.ts';
@@ -57,6 +58,17 @@ function explainPlanning({ designs: [local, plan] }: Finding): Evidence {
   };
 }
 
+function notePlanning({ setting, value }: LiveRun, others: readonly LiveRun[]): CauseNote {
+  const isBehind = others.some((other) => other.value(DELAY) < value(DELAY));
+  if (setting(RULE) === 'plan')
+    return isBehind && value(HELD) > 0
+      ? { text: 'The plan keeps machines waiting for late jobs', isBad: true }
+      : { text: 'Looks ahead, and keeps machines free for urgent jobs' };
+  return isBehind
+    ? { text: 'Nobody looks ahead, so a job gets stuck in queues', isBad: true }
+    : { text: 'No machine waits while a job is ready for it' };
+}
+
 export const manufacturingExamples = defineExamples([
   {
     id: 'manufacturing',
@@ -72,6 +84,7 @@ export const manufacturingExamples = defineExamples([
       why: explainPlanning,
       metrics: [LAST_WAIT, HELD],
     },
+    cause: notePlanning,
     suggestion: 'let each break down every 30 minutes.',
     action: { set: { [BETWEEN_BREAKDOWNS]: HOUR / 2 } },
     labels: {
@@ -107,8 +120,8 @@ export const manufacturingExamples = defineExamples([
       controls: [BETWEEN_BREAKDOWNS, 'agents', 'environment.jobs'],
       scaling: { measure: DELAY, seeds: 24, axes: 'linear' },
       pace: 450,
-      // Both shops are about to finish, which marks their last jobs.
-      start: 1.5 * HOUR,
+      // The second shop is about to finish, which marks its last job.
+      start: 1.8 * HOUR,
       duration: 6 * HOUR,
     },
   },

@@ -102,7 +102,7 @@ describe('analysts, who forecast in sequence or independently', () => {
     const [heard, alone] = BOTH_RUNS.map((run) => open('herding', run));
     const { start = 0 } = examples.find(({ id }) => id === 'herding')?.document.view ?? {};
     // Just before each of the first ten problems ends.
-    const times = range(10).map((problem) => start + 8.75 * problem + 8.6);
+    const times = range(10).map((problem) => 8.75 * (Math.floor(start / 8.75) + problem) + 8.6);
     const verdicts = times.map((time) => {
       const [first, second] = [heard, alone].map(({ sceneAt }) => sceneAt('row', time));
       expect(first.items.map(({ above }) => above)).toEqual(second.items.map(({ above }) => above));
@@ -230,10 +230,11 @@ describe('a job shop, with local dispatching or a plan', () => {
     'splits the last job’s time in run %d into the work and the wait that the metrics report',
     (run) => {
       const { data, sceneAt } = open('manufacturing', run);
-      const [{ bars, finish }] = sceneAt('schedule', 6000).schedules;
+      const [{ bars, finish, route = [] }] = sceneAt('schedule', 6000).schedules;
       const [work, wait] = bars.filter(({ lane }) => lane === MACHINES);
       expect([work.from, wait.from, wait.to]).toEqual([0, work.to, finish]);
       expect(wait.text).toBe(`queues ${Math.round(data.metricAt('environment.last-wait', 6000))} min`);
+      expect(sum(route, ({ from, to }) => to - from)).toBeCloseTo(wait.to - wait.from);
       // The operations of ft06 take 197 minutes in all.
       const operations = bars.filter(({ lane, style }) => lane < MACHINES && style.label !== HELD);
       expect(sum(operations, ({ from, to }) => to - from) / 60).toBeCloseTo(197);

@@ -2,16 +2,16 @@
  * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
  * arrows for messages between two lanes.
  */
-import { max, sort, sum } from 'd3';
+import { max, pairs, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
-import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { BLUE, hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
-import { formatCount, formatQuantity, formatTime } from '../../../common/format.ts';
+import { capitalize, formatCount, formatQuantity, formatTime } from '../../../common/format.ts';
 import { barOf, type Lanes, timeTicks } from '../../timeline/lanes.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { counterparts, keepNumber, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
@@ -35,6 +35,7 @@ const BAR_SHARE = { plain: 0.8, withFlights: 0.6 };
 const MIN_FLIGHT_LANE_HEIGHT = 24;
 /** A failure whose bar is narrower than this is widened to it. */
 const FAILURE_MARK_SIZE = 14;
+const MAX_WAIT_HEIGHT = 6;
 
 const countLanes = ({ lanes }: Schedule): number =>
   sum(lanes, ({ isSummary }) => (isSummary ? SUMMARY_LANES : 1));
@@ -100,6 +101,27 @@ function drawBars(
     ];
     return { rect: bar, agent, describe };
   });
+}
+
+/** One job's way from lane to lane. Its waits lie over the bars that it waits for. */
+function drawRoute(surface: Surface, palette: Palette, lanes: Lanes, { route = [] }: Schedule): HitArea[] {
+  const fill = resolveColour(palette, hueColours.wrong);
+  const height = Math.min(MAX_WAIT_HEIGHT, BAR_SHARE.plain * lanes.laneHeight);
+  // In a high lane, they keep clear of the bars' texts.
+  const drop = (BAR_SHARE.plain * lanes.laneHeight - height) / 2;
+  const waits = route.map(({ lane, from, to, text }) => {
+    const bar = barOf(lanes, { agent: lane, from, to }, height);
+    return {
+      rect: { ...bar, y: bar.y + drop, width: to > from ? bar.width : 0 },
+      describe: () => [capitalize(text)],
+    };
+  });
+  for (const [{ rect: left }, { rect: next }] of pairs(waits))
+    surface.path({ stroke: palette.series[BLUE] }, (path) =>
+      segment(path, next.x, left.y + height / 2, next.x, next.y + height / 2),
+    );
+  for (const { rect } of waits) surface.path({ fill }, (path) => roundedRect(path, rect, 1));
+  return waits;
 }
 
 /** Marks the failures that ended too soon for their bars to be seen. */
@@ -242,6 +264,7 @@ function drawSchedules(
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     drawLaneNames(surface, palette, lanes, schedule);
     areas.push(drawBars(surface, painter, palette, lanes, schedule));
+    areas.push(drawRoute(surface, palette, lanes, schedule));
     drawBracket(surface, palette, lanes, schedule);
     drawBriefFailures(painter, lanes, schedule);
     if (showsFlights(schedule, lanes)) drawFlights(surface, palette, lanes, schedule);

@@ -30,9 +30,11 @@ const MAX_NUMBERED_JOBS = 8;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
 const HORIZON_FACTOR = 1.5;
 const WORKING: SceneStyle = { label: 'Working', colour: 'blue', pale: true };
+/** Once the last job is known, the others step back. */
+const OTHER_JOBS: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
 const LAST_JOB: SceneStyle = { label: 'Last job', colour: 'blue' };
-const QUEUEING: SceneStyle = { label: 'Queueing', colour: 'grey' };
-const HELD: SceneStyle = { label: 'Held for the plan', colour: 'ochre' };
+const QUEUEING: SceneStyle = { label: 'Queueing', colour: 'wrong' };
+const HELD: SceneStyle = { label: 'Held for the plan', colour: 'ochre', pale: true };
 const TO_DO: SceneStyle = { label: 'Still to do', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'ink', glyph: '×', isMissing: true };
@@ -89,9 +91,10 @@ const findLastJob = ({ shop, jobsDone, lastJob }: JobShopState): number =>
 /** Each operation, and each wait for the plan up to the time `end`. An idle machine leaves a gap. */
 function listMachineBars(state: JobShopState, operations: readonly Operation[], end: number): Bar[] {
   const lastJob = findLastJob(state);
+  const others = lastJob < 0 ? WORKING : OTHER_JOBS;
   const bars = operations.map(({ machine: lane, job, from, to }): Bar => {
     const text = state.shop.jobs.length <= MAX_NUMBERED_JOBS ? `Job ${job + 1}` : undefined;
-    return { lane, from, to, style: job === lastJob ? LAST_JOB : WORKING, text };
+    return { lane, from, to, style: job === lastJob ? LAST_JOB : others, text };
   });
   for (const { machine: lane, from, to } of listHolds(state, end)) bars.push({ lane, from, to, style: HELD });
   return bars.filter(({ from, to }) => to > from).slice(-MAX_BARS);
@@ -110,6 +113,16 @@ function listJobBars(state: JobShopState, operations: readonly Operation[], end:
     { lane, from: 0, to: work, style: lastJob < 0 ? WORKING : LAST_JOB, text: `works ${formatWork(work)}` },
     { lane, from: work, to: total, style: QUEUEING, text: `queues ${formatWork(total - work)}` },
   ].filter(({ from, to }) => to - from > ROUNDING_SECONDS);
+}
+
+/** Where the last job waited before each of its operations. */
+function listLastWaits(state: JobShopState, operations: readonly Operation[]): Schedule['route'] {
+  const lastJob = findLastJob(state);
+  const own = operations.filter(({ job }) => job === lastJob);
+  return own.map(({ machine: lane, from: to }, i) => {
+    const from = i === 0 ? 0 : own[i - 1].to;
+    return { lane, from, to, text: `queues ${formatWork(to - from)}` };
+  });
 }
 
 /** A bar on each machine of a crashed agent, up to the time `end`. */
@@ -144,6 +157,7 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
       ...listBreakdownBars(state, host, end),
       ...listJobBars(state, operations, end),
     ],
+    route: listLastWaits(state, operations),
     finish,
   };
   return {
@@ -151,6 +165,7 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
     label: 'Schedule',
     caption: CAPTIONS[rule],
     main: true,
+    isLabelled: true,
     horizon: HORIZON_FACTOR * makespanLowerBound(shop) * unitSeconds,
     schedules: [schedule],
   };
