@@ -1,6 +1,6 @@
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
-import type { Example } from './example.ts';
+import type { CauseNote, Example, LiveRun } from './example.ts';
 import {
   type CardFinding,
   type DesignPoint,
@@ -60,6 +60,18 @@ function explainTrips(finding: Finding): Evidence {
   };
 }
 
+function noteDistance({ setting }: LiveRun, others: readonly LiveRun[]): CauseNote {
+  const side = Number(setting(SIDE));
+  if (Number(setting(REPLAYS)) > 0) return { text: 'Replays spread news of the goal' };
+  const sides = others.map((other) => Number(other.setting(SIDE)));
+  if (sides.some((other) => other < side)) return { text: 'Far goal: many long, blind trips', isBad: true };
+  return {
+    text: sides.some((other) => other > side)
+      ? 'Near goal: a few short trips'
+      : 'Each trip teaches about one cell',
+  };
+}
+
 export const largerWorldExamples: Example[] = defineExamples([
   {
     id: 'larger-world',
@@ -71,6 +83,7 @@ export const largerWorldExamples: Example[] = defineExamples([
     summary:
       'Yes: a route that is five times as long takes over a hundred times the steps to learn. Replaying past steps saves most of them.',
     answer: { word: wordGrowth, why: explainTrips, metrics: [TRIPS] },
+    cause: noteDistance,
     suggestion: 'raise Replays per step to 10.',
     action: { set: { [REPLAYS]: 10 }, from: 30 },
     mainFigure: STEPS,
@@ -113,6 +126,8 @@ export const largerWorldExamples: Example[] = defineExamples([
       charts: ['environment.routed'],
       scaling: { against: SIDE, axes: 'linear', seeds: 8 },
       controls: [SIDE, REPLAYS, 'agents'],
+      // The small grid is learned, while the large one's first trip goes on.
+      start: 25,
       pace: 5,
       fastForward: [30, 3000],
       duration: 4000,

@@ -28,8 +28,8 @@ export const FALL_ROWS = 3;
 const DISC_SHARE = 0.92;
 /** A trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
 const SCATTER = 0.3;
-const TRAIL_OPACITY = 0.3;
-/** A longer trail has a thinner line. */
+const TRAIL_OPACITY = 0.35;
+/** A longer trail is one device pixel wide, which a canvas strokes many times faster than any wider line. */
 const MAX_BOLD_STEPS = 100;
 /** The widths of the column for the steps and of the bar in it, as shares of the grid's. */
 export const STEPS_SHARE = 0.56;
@@ -97,7 +97,7 @@ export function drawTrail(
   // The line stops short of a last cell that has a label, such as the goal.
   const lastCell = trail[trail.length - 1];
   const drawn = cellKinds[cells[lastCell]] === 'floor' ? points : points.slice(0, -1);
-  const width = trail.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
+  const width = trail.length > MAX_BOLD_STEPS ? 1 / (surface.ratio ?? 1) : clamp(size / 11, 1.25, 5);
   surface.path({ stroke: palette.soft, width, opacity: TRAIL_OPACITY }, (path) => {
     for (const [step, { x, y }] of drawn.entries()) {
       const [from, to] = [findJoint(step, step - 1), findJoint(step, step + 1)];
