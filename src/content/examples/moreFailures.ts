@@ -76,8 +76,8 @@ export const moreFailuresExamples: Example[] = defineExamples([
       scaling: { measure: IN_TIME, axes: 'linear', seconds: 45, seeds: 10 },
       controls: ['agents', RESTART, BETWEEN],
       pace: 1,
-      // A run of crashes is under way.
-      start: 34.5,
+      // The first run of crashes is under way.
+      start: 7.5,
       duration: 90,
       window: 30,
     },

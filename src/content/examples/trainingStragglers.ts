@@ -17,7 +17,8 @@ const LONG_WAIT = 25;
  */
 const parameterServer = {
   id: 'parameter-server',
-  // The best of the slider's rates for synchronous training on 8 machines.
+  // On 16 machines, synchronous training does best at 0.5 and asynchronous at 0.15. At this rate, the one that is further
+  // from its best error is closest to it.
   rate: 0.3,
   localSteps: 1,
   stepSeconds: 0.5,
@@ -45,7 +46,7 @@ function wordTraining(finding: CardFinding): Wording {
 
 function explainTraining({ designs: [waiting, free] }: Finding): Evidence {
   return {
-    phrase: say`${named(waiting, 'Synchronous')} workers wait for ${Math.round(waiting.now.metric(WAITING))}% of their time. An ${named(free, 'asynchronous')} update comes from a model that is ${formatNumber(free.now.metric(STALENESS), 2)} versions old on average. Its weight is divided by its age, so the first, fresh ones give a head start. Large steps overshoot.`,
+    phrase: say`${named(waiting, 'Synchronous')} workers wait for ${Math.round(waiting.now.metric(WAITING))}% of their time. An ${named(free, 'asynchronous')} update comes from a model that is ${formatNumber(free.now.metric(STALENESS), 2)} versions old on average. Its weight is divided by its age, so the first, fresh ones give a head start. Large steps overshoot, so the two designs do best at different rates.`,
     metric: WAITING,
   };
 }
@@ -66,7 +67,7 @@ export const stragglerExamples = defineExamples([
       metrics: [WAITING, STALENESS],
     },
     suggestion: 'raise Learning rate to 0.5.',
-    action: { set: { [RATE]: 0.5 }, from: 14 },
+    action: { set: { [RATE]: 0.5 }, from: 16 },
     labels: { agents: 'Machines', [ERROR]: 'Model error' },
     sliderStops: {
       agents: [4, 8, 12, 16, 20, 24],
