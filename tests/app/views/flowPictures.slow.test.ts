@@ -1,6 +1,9 @@
 /** The flow pictures of the systems' cards, against what their runs measure. */
 import { sum } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { Marks } from '../../../src/app/views/drawing/draw/marks.ts';
+import { blankSurface } from '../../../src/app/views/drawing/draw/surface.ts';
+import { hidesLinks } from '../../../src/app/views/environment/draw/availability.ts';
 import { assignPlanks } from '../../../src/app/views/environment/draw/flow/bridge.ts';
 import { flowPanel } from '../../../src/app/views/environment/draw/flow/panel.ts';
 import type { FlowOf } from '../../../src/app/views/environment/draw/flow/shared.ts';
@@ -108,6 +111,16 @@ describe('training', () => {
     expect(errors.at(-1)).toBe(metric('learner.off-optimum'));
   });
 
+  it('blames stale updates from Try to the end of the run', () => {
+    const { set, from = 0 } = findExample(CARDS.star).action ?? {};
+    for (const time of [from, 18, 20]) {
+      const runs = [0, 1].map((run) => look('star', time, { run, set }));
+      const [together, free] = runs.map(({ data, scene }) => readDescent(data, scene, time).recent);
+      expect(together).toBeLessThan(0.9 * free);
+      expect(runs[1].scene.drawback?.text).toBe('Updates are stale');
+    }
+  });
+
   it('blames a crashed server, and opens under its former title', () => {
     const { data, scene } = look('star', 1, { crashed: [0] });
     expect(scene.note.text).toBe('The server is down');
@@ -213,4 +226,21 @@ it('recommenders have one pool only if each hears all others', () => {
   const ring = look('pools', 3.98, { changes: { topology: { id: 'ring' } } }).scene;
   expect(ring.pooled).toBeUndefined();
   expect(ring.note.text).toMatch(/^Each learns from about/);
+});
+
+it.each([
+  ['complete', false],
+  ['ring', true],
+])('recommenders on the topology %s need the network view: %s', (id, expected) => {
+  const { data, scene } = look('pools', 1, { changes: { topology: { id } }, crashed: [2] });
+  expect(hidesLinks(data, scene.label)).toBe(expected);
+});
+
+it('a pile’s key follows its scale', () => {
+  const marks = new Marks(blankSurface, palette, { width: 630, height: 135 });
+  const room = { x: 0, y: 0, width: 90, height: 40 };
+  const keys = [10, 35].map(
+    (count) => marks.pileKey(marks.planPile(room, count, count).perPiece, 'task').label,
+  );
+  expect(keys).toEqual(['= 1 task', '= 4 tasks']);
 });

@@ -7,7 +7,7 @@ import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
 import type { PictureShape } from '../../views/environment/draw/arrange.ts';
-import { hasEnvironment } from '../../views/environment/draw/availability.ts';
+import { hasEnvironment, hidesLinks } from '../../views/environment/draw/availability.ts';
 import { WholeRunContext } from '../../views/drawing/wholeRun.ts';
 import { focusMainView } from '../../common/focus.ts';
 import type { Picture } from '../store/views.ts';
@@ -137,7 +137,9 @@ export function RunView({
   const showsWholeRun = isShowingCounterexample(controller);
 
   const wantedPanel = panel ?? (appearance.compact ? undefined : view.panel);
-  if (picture === 'environment' && !lacksPanel(wantedPanel, session.data)) {
+  // Only a compared pane is given a `panel`. A lone run has the network as a view of its own.
+  const needsNetwork = lacksPanel(wantedPanel, session.data) || hidesLinks(session.data, panel);
+  if (picture === 'environment' && !needsNetwork) {
     // A panel that was chosen for a comparison (`view.compared`) is not meant for a single run. The panel of a demo,
     // which has a `subject`, always applies. The degree picture needs a full view.
     const appliesAlone = view.panel === DEGREE_PICTURE ? !appearance.compact : view.subject || !view.compared;

@@ -1,7 +1,9 @@
 /** The marks that pictures of flowing work share: the river, its end, the piece of work, the pile and the note. */
 import { cumsum, range, scaleLinear } from 'd3';
 import type { FlowNote } from '../../../../engine/contract/flowPicture.ts';
+import { formatCount } from '../../../common/format.ts';
 import { fitLabel } from './labels.ts';
+import type { LegendItem } from './legend.ts';
 import { BLUE, mix, ORANGE, type Palette } from './palette.ts';
 import { cross, roundedRect } from './shapes.ts';
 import {
@@ -132,6 +134,18 @@ export class Marks {
       };
     });
     return { places, top: floor - pitch * Math.ceil(pieces / columns), perPiece };
+  }
+
+  /** The legend's entry for a pile, such as "= 8 late requests". */
+  pileKey(perPiece: number, noun: string): LegendItem {
+    return {
+      label: `= ${formatCount(perPiece, noun)}`,
+      quantity: noun,
+      mark: 'box',
+      glyph: '×',
+      colour: this.pieceColour('lost'),
+      secondColour: this.palette.paper,
+    };
   }
 
   /** Names a mark, in place of a legend's entry. */

@@ -19,3 +19,12 @@ export function hasTimeAxis(data: RunData): boolean {
   const { activities, stepArrivals } = data.recording;
   return activities.count > 0 || stepArrivals.length > 0 || activityChannel(data) >= 0;
 }
+
+/** Whether the chosen `panel` draws no links, although not all agents are linked. */
+export const hidesLinks = (data: RunData, panel?: string): boolean =>
+  data
+    .scenesAt(data.end)
+    .some(
+      (scene) =>
+        scene.label === panel && scene.kind === 'flow' && scene.layout === 'pools' && !scene.isComplete,
+    );

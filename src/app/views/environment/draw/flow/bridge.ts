@@ -219,12 +219,14 @@ export const bridgeLayout: FlowLayout<Scene> = {
         { x: right - 6, y: deck.y + 0.9 * wordSize },
         { fill: palette.series[BLUE], anchor: 'end' },
       );
+    const legend = [marks.pileKey(pile.perPiece, 'late request')];
+    if (scene.quorum) legend.push({ label: 'A vote that is needed', mark: 'box', colour: palette.ink });
     return {
       areas: [
         ...members.flatMap((one) => agentArea(context, one.agent, one, capitalize(one.state))),
         { rect: gorge, describe: () => [late, `A square stands for up to ${formatNumber(pile.perPiece)}`] },
       ],
-      legend: scene.quorum ? [{ label: 'A vote that is needed', mark: 'box', colour: palette.ink }] : [],
+      legend,
       description: `Agents: ${countStates(members)}. ${formatCount(scene.late, 'request')} too late so far.`,
     };
   },

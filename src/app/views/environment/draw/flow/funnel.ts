@@ -6,7 +6,7 @@ import { type Course, type Marks, traceCourse } from '../../../drawing/draw/mark
 import { BLUE } from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Rect } from '../../../drawing/draw/surface.ts';
-import { agentArea, type PanelContext } from '../panel.ts';
+import { agentArea } from '../panel.ts';
 import {
   compareFlows,
   countStates,
@@ -16,6 +16,7 @@ import {
   noteSample,
   placeOnRing,
   progressSince,
+  readFigure,
 } from './shared.ts';
 
 type Scene = FlowOf<'funnel'>;
@@ -81,12 +82,6 @@ function drawQueue(marks: Marks, room: Rect, length: number, capacity: number): 
   }
 }
 
-/** The figure on the page, or else that since the start. */
-function readServed({ figures, data, time }: PanelContext, { served }: Scene): number {
-  const shown = figures?.read(figures.run, served).value ?? NaN;
-  return Number.isFinite(shown) ? shown : data.metricAt(served, time) || 0;
-}
-
 export const funnelLayout: FlowLayout<Scene> = {
   aspect: 4,
   minHeight: 36,
@@ -99,7 +94,7 @@ export const funnelLayout: FlowLayout<Scene> = {
     const y = Math.min(ring.y, rect.y + rect.height - 1.4 * noteSize - fullWidth / 2);
     const [start, end] = [ring.x + radius, rect.x + (1 - END_WIDTH) * rect.width];
     const lock = { x: rect.x + LOCK_AT * rect.width, y, radius: Math.min(0.45 * fullWidth, 1.8 * pieceSize) };
-    const served = Math.min(readServed(context, scene), scene.capacity);
+    const served = Math.min(readFigure(context, scene.served), scene.capacity);
     const toWidth = scaleLinear(
       [0, max(compareFlows(context, scene), ({ capacity }) => capacity) || 1],
       [0, fullWidth],
@@ -172,7 +167,7 @@ export const funnelLayout: FlowLayout<Scene> = {
         { label: 'Request (a sample)', mark: 'box', colour: marks.pieceColour('moving') },
       ],
       note: noteSample(workers.length, scene.workerCount, 'worker'),
-      description: `${scene.rule?.text ?? 'No lock'}. Workers: ${countStates(workers)}. They serve ${formatReading(readServed(context, scene))} requests a second.`,
+      description: `${scene.rule?.text ?? 'No lock'}. Workers: ${countStates(workers)}. They serve ${formatReading(readFigure(context, scene.served))} requests a second.`,
     };
   },
   table: ({ workers }) => ({

@@ -259,6 +259,7 @@ export const machinesLayout: FlowLayout<Scene> = {
     drawMemoryAxis(marks, row, scene.memory);
 
     const legend: LegendItem[] = [
+      marks.pileKey(pile.perPiece, 'missed request'),
       {
         label: `1 request in ${formatNumber(sample.stride)}`,
         mark: 'box',

@@ -7,6 +7,7 @@ import { type Course, type Marks, pointAlong, traceCourse } from '../../../drawi
 import { BLUE, ORANGE } from '../../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect } from '../../../drawing/draw/shapes.ts';
 import type { Point, Rect } from '../../../drawing/draw/surface.ts';
+import { textWidth } from '../../../drawing/draw/text.ts';
 import { agentArea } from '../panel.ts';
 import {
   compareFlows,
@@ -16,6 +17,7 @@ import {
   glideTo,
   noteSample,
   progressSince,
+  readFigure,
 } from './shared.ts';
 
 type Scene = FlowOf<'pools'>;
@@ -27,6 +29,8 @@ const GROUP_GAP = 0.4;
 /** In seconds of playback. */
 const SINKING_SECONDS = 1.2;
 const CURVE_STEPS = 16;
+/** A lower picture has no room for the bar of picks. */
+const MIN_HEIGHT_WITH_BAR = 170;
 
 const isWrong = ({ guess, favourite }: Learner): boolean => guess >= 0 && guess !== favourite;
 const nameOption = ({ options }: Scene, option: number): string => options[option] ?? 'Nothing yet';
@@ -117,15 +121,39 @@ function drawCatchment(marks: Marks, seats: readonly Seat[], pool: Place): void 
   marks.riverBetween(bank(-1), bank(1));
 }
 
+/** All picks as one bar, of which `share` were the audience's favourite. */
+function drawPicks(marks: Marks, bar: Rect, share: number): void {
+  const { surface, palette, wordSize } = marks;
+  const split = share * bar.width;
+  const parts = [
+    { ...bar, width: split - 1, hue: BLUE, name: 'favourite' },
+    { ...bar, x: bar.x + split + 1, width: bar.width - split - 1, hue: ORANGE, name: 'wrong' },
+  ];
+  const style = { fill: palette.paper, size: wordSize, bold: true, anchor: 'middle' } as const;
+  for (const { hue, name, ...box } of parts.filter(({ width }) => width > 0)) {
+    surface.path({ fill: palette.series[hue] }, (path) => roundedRect(path, box, 4));
+    if (textWidth(name, style) + 4 < box.width)
+      marks.word(name, { x: box.x + box.width / 2, y: box.y + box.height / 2 }, style);
+  }
+}
+
 const describeMisfits = (count: number): string =>
   `${count === 1 ? '1 audience prefers' : `${count} audiences prefer`} another show`;
 
 export const poolsLayout: FlowLayout<Scene> = {
   aspect: 2.4,
   minHeight: 72,
-  draw(marks, rect, scene, context) {
+  draw(marks, room, scene, context) {
     const { surface, palette, noteSize, wordSize } = marks;
     const { pooled } = scene;
+    const barRoom = room.height < MIN_HEIGHT_WITH_BAR ? 0 : 1.9 * wordSize;
+    const rect = { ...room, y: room.y + barRoom, height: room.height - barRoom };
+    if (barRoom > 0 && scene.learners.some(({ guess }) => guess >= 0))
+      drawPicks(
+        marks,
+        { ...room, y: room.y + 2, height: 0.75 * barRoom },
+        readFigure(context, scene.picked) / 100,
+      );
     const places = seatLearners(marks, rect, scene);
     const seats = glideTo(marks, context, scene, places);
     const [middle, bottom] = [rect.x + rect.width / 2, rect.y + rect.height];

@@ -1,5 +1,6 @@
 /** What the layouts of a flow scene share. */
 import { groups } from 'd3';
+import type { FullName } from '../../../../../engine/contract/fullName.ts';
 import type { FlowScene } from '../../../../../engine/contract/scene.ts';
 import { formatCount } from '../../../../common/format.ts';
 import { drawLeaving, type Place } from '../../../drawing/draw/glide.ts';
@@ -22,6 +23,12 @@ export interface FlowLayout<S> {
 /** `scene`, and those of the compared runs with which it shares its scales. */
 export const compareFlows = <S extends FlowScene>(context: PanelContext, scene: S): S[] =>
   counterparts(context, scene).filter(({ layout }) => layout === scene.layout);
+
+/** The figure on the page, or else that since the start. */
+export function readFigure({ figures, data, time }: PanelContext, metric: FullName): number {
+  const shown = figures?.read(figures.run, metric).value ?? NaN;
+  return Number.isFinite(shown) ? shown : data.metricAt(metric, time) || 0;
+}
 
 /** Clockwise from the top, inside `bounds`, and as large as they can be without touching. */
 export function placeOnRing<T>(items: readonly T[], bounds: Place): (T & Place)[] {

@@ -57,8 +57,8 @@ export function showsScene(state: Audiences, host: Host): FlowScene {
   );
   const counts = learners.flatMap(({ agent, tries }) => (host.alive[agent] ? (tries ?? []) : []));
   const known = Math.round(sum(counts) / counts.length);
-  const isPooled =
-    known > state.steps && learners.every(({ agent }) => degree(host.graph, agent) === host.n - 1);
+  const isComplete = learners.every(({ agent }) => degree(host.graph, agent) === host.n - 1);
+  const isPooled = isComplete && known > state.steps;
   return {
     kind: 'flow',
     layout: 'pools',
@@ -67,6 +67,8 @@ export function showsScene(state: Audiences, host: Host): FlowScene {
     note: nameCause(state.steps, known, isPooled),
     options: Array.from({ length: state.armCount }, (_, arm) => SHOWS.at(arm) ?? `Show ${arm + 1}`),
     learners,
+    picked: 'environment.optimal',
+    isComplete,
     pooled: isPooled ? known : undefined,
     sample: state.recentTries,
   };
