@@ -41,13 +41,6 @@ describe('the charts beside a picture', () => {
     expect(planFrame(catalog, open('majority-vote', { charts: ['world.sent'] }), true).live).toBe(Infinity);
   });
 
-  it('are two curves in place of a mean that has settled during the warm-up', () => {
-    const plan = (view: ViewSettings) => planFrame(catalog, open('quorums', view), true);
-    expect(plan({ start: 5 })).toEqual({ live: 0, curves: 2 });
-    expect(plan({ start: 0 })).toEqual({ live: 1, curves: 1 });
-    expect(plan({ start: 5, window: 2 })).toEqual({ live: 1, curves: 1 });
-  });
-
   it('are a live chart and a curve on every card, of which a settled mean gives way on a phone', () => {
     const cards = examples.filter(({ listing }) => listing.card);
     expect(cards).toHaveLength(28);

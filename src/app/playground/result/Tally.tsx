@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useController, useOptionalSession, usePlayground } from '../context.ts';
 import { findAction } from '../../../findings/document/settle.ts';
 import { followsSwitch } from '../../../findings/document/switches.ts';
+import { CauseNote } from '../run/CauseNote.tsx';
 import { describeBefore } from '../run/paneFigure.ts';
 
 /** Seconds of playback by which a run may trail the clock, as it does just after a swap, and still give its figure. */
@@ -49,6 +50,7 @@ export function Tally(): ReactNode {
       {tally.text}
       {before && !cause && <small className="muted">{` (${before})`}</small>}
       {cause && <small className="muted"> (a new start, to show {cause.label.toLowerCase()})</small>}
+      <CauseNote run={0} />
     </p>
   );
 }

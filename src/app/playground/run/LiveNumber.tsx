@@ -5,6 +5,7 @@ import { chartMetric } from '../../../findings/runs/chartMetric.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { useCharts, useOptionalSession, usePlayground, useRunLabels, useSession } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
+import { CauseNote } from './CauseNote.tsx';
 import { describePaneFigure, type PaneFigure } from './paneFigure.ts';
 import './header.css';
 
@@ -59,6 +60,7 @@ export function LiveFigures({ run }: LiveNumberProps): ReactNode {
     });
   return (
     <>
+      <CauseNote run={run} />
       {note && <p>{note}</p>}
       {lines}
     </>

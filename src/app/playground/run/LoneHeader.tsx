@@ -4,6 +4,7 @@ import { shownFamily } from '../../../findings/document/presentation.ts';
 import { runStyle } from '../../views/drawing/draw/runStyle.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
 import { usePlayground, useRunLabels } from '../context.ts';
+import { CauseNote } from './CauseNote.tsx';
 import { LiveNumber, usePaneFigure } from './LiveNumber.tsx';
 
 /** A run without a name of its own is named after its main module. */
@@ -25,6 +26,7 @@ export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
     <div className="playground-lone-header" style={runStyle(0)}>
       <span className="playground-run-name">{runName}</span>
       <LiveNumber run={0} />
+      <CauseNote run={0} />
     </div>
   );
 }

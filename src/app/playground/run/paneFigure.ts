@@ -49,7 +49,10 @@ function namePeriod(
   if (!span) {
     const isRate = metric.id.startsWith(RATE_PREFIX);
     const isTotal = metric.cumulative || (metric.id === mainFigureOf(document) && metric.unit !== '%');
-    return isTotal && !isRate && !hasBefore ? 'so far' : 'now';
+    if (isRate || hasBefore) return 'now';
+    if (isTotal) return 'so far';
+    // A duration may be long over, like the time without a leader.
+    return metric.unit === 's' || metric.unit === 'min' ? '' : 'now';
   }
   if (!span.seconds) return span.restarted ? 'since the change' : 'so far';
   if (hasBefore || span.restarted || document.view.xAxis) return 'now';
