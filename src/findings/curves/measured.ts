@@ -24,6 +24,8 @@ interface HeadlineStyle {
   named: boolean;
   show?: Presentation;
   kind: string;
+  /** The curve's finding, if the caller has read it already. */
+  finding?: Finding;
 }
 
 /** A share is compared by its points, whether it is written from 0 to 100 or from 0 to 1. */
@@ -55,9 +57,13 @@ function describeFitted(curve: ScalingCurve, subject: Subject): string | undefin
   return limit === undefined ? undefined : `The fitted law has a limit of ${format(limit)}.`;
 }
 
-function describeLine(curve: ScalingCurve, subject: Subject): string {
+function describeLine(
+  curve: ScalingCurve,
+  subject: Subject,
+  finding = readMeasuredFinding(curve, subject),
+): string {
   const law = findGrowthLaw(curve, !subject.parameter);
-  const shape = wordShapes(readMeasuredFinding(curve, subject), {
+  const shape = wordShapes(finding, {
     ...subject,
     pace: law && describePace(law),
   });
@@ -90,9 +96,10 @@ function describeSpeedUp(
 export function describeCurve(
   curve: ScalingCurve,
   subject: Subject,
-  { named, show, kind }: HeadlineStyle,
+  { named, show, kind, finding }: HeadlineStyle,
 ): string {
   if (curve.points.length < 2) return 'Too few points for a curve.';
-  const shape = show === 'speed-up' ? describeSpeedUp(curve, subject, kind) : describeLine(curve, subject);
+  const shape =
+    show === 'speed-up' ? describeSpeedUp(curve, subject, kind) : describeLine(curve, subject, finding);
   return named ? withDesignName(curve.label, shape) : shape;
 }

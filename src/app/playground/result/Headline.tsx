@@ -1,24 +1,10 @@
-import { type CSSProperties, type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { plainText } from '../../../content/examples/finding.ts';
 import type { AnswerHeadline } from '../../../findings/answer.ts';
 import { useSource } from '../answer/source.ts';
 import { useController } from '../context.ts';
 import { shownResults } from '../workspace/store/announcements.ts';
 import { Phrase } from './Phrase.tsx';
-
-/** A headline with line breaks has the size of a text of this many letters, unless one of its lines is too long. */
-const USUAL_LETTERS = 112;
-const LETTERS_PER_LINE_LETTER = 1.95;
-
-/** The length that sets the font size. */
-function countLetters(text: string): number {
-  const lengths = text.split('\n').map((line) => line.length);
-  if (lengths.length === 1) return text.length || 1;
-  return Math.max(
-    USUAL_LETTERS,
-    Math.min(LETTERS_PER_LINE_LETTER * Math.max(...lengths), 1.25 * text.length),
-  );
-}
 
 interface HeadlineProps {
   headline: AnswerHeadline;
@@ -41,7 +27,6 @@ export function Headline({ headline, className = '', children }: HeadlineProps):
   return (
     <p
       className={`playground-result ${className}`}
-      style={{ '--letters': Math.max(countLetters(text), children ? USUAL_LETTERS : 0) } as CSSProperties}
       data-stale={isStale}
       data-basis={isStale && (text || progress) ? updating : basis}
       title={method}

@@ -6,11 +6,13 @@ import {
 } from '../../../analysis/studies/scaling/costCurves.ts';
 import { roughen } from '../../../analysis/studies/scaling/findings.ts';
 import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
+import { say } from '../../../content/examples/finding.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController } from '../context.ts';
 import { runPoint } from './runPoint.ts';
+import { ScalingHeadline } from './ScalingHeadline.tsx';
 import { isLogX, isLogY, presentationFor } from '../../../findings/points/axis.ts';
 import { describeMethod, subjectOf } from '../../../findings/curves/reading.ts';
 import { fitPercentages } from './draw/axisShape.ts';
@@ -34,12 +36,15 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
   return (
     <>
       {isFinal && curves.length > 0 ? (
-        <p className="scaling-answer" role="status">
-          {describeAtEqualCost(curves, subject, formatCost)}{' '}
-          <span className="scaling-cause">{describeBestValue(curves, subject, formatCost)}</span>
-        </p>
+        <ScalingHeadline
+          wording={say`${describeAtEqualCost(curves, subject, formatCost)}`}
+          remark={describeBestValue(curves, subject, formatCost)}
+        />
       ) : (
-        <p className="scaling-answer muted">{isFinal ? 'No run finished with a cost.' : 'Measuring…'}</p>
+        <ScalingHeadline
+          wording={isFinal ? say`No run finished with a cost.` : say`Measuring…`}
+          isStale={!isFinal}
+        />
       )}
       <div className="scaling-charts" aria-busy={!isDrawn}>
         {curves.length > 0 && (

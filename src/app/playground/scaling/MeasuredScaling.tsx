@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import type { MeasuredData, ScalingSettings } from '../../../content/documents/document.ts';
+import { say } from '../../../content/examples/finding.ts';
 import { MIN_SIZES } from '../../../analysis/statistics/scaling/fit.ts';
 import { describeParts } from '../../../analysis/studies/scaling/causeSentences.ts';
 import { describePrediction, type Subject } from '../../../analysis/studies/scaling/findings.ts';
@@ -11,6 +12,7 @@ import { sizeAxis } from './LawChart.tsx';
 import { LawDisplay } from './LawDisplay.tsx';
 import { measuredBreakdowns, measuredCurves } from './measured.ts';
 import { OwnForecast } from './OwnForecast.tsx';
+import { ScalingHeadline } from './ScalingHeadline.tsx';
 import { presentationFor } from '../../../findings/points/axis.ts';
 import { shapeToExplain } from '../../../findings/curves/explanation.ts';
 import { describeCurve, readMeasuredFinding } from '../../../findings/curves/measured.ts';
@@ -77,23 +79,20 @@ export function MeasuredScaling({
     (prediction ? [...points, prediction] : points).map(({ n }) => n),
   );
   const x = sizeAxis(capitalize(sizeName), sizes, axes);
+  const named = (data.group ?? []).length > 0;
+  const finding = readMeasuredFinding(curve, subject);
   const caption = `Measured data from ${data.name}. Lines are fitted; dashes are predicted.`;
   return (
     <>
       {curve.forecast ? (
         <OwnForecast curve={curve} data={data} />
       ) : (
-        <p className="scaling-answer" role="status">
-          {describeCurve(curve, subject, { named: (data.group ?? []).length > 0, show, kind })}{' '}
-          <span className="scaling-cause">
-            {breakdown &&
-              describeParts(
-                breakdown,
-                shapeToExplain(curve, readMeasuredFinding(curve, subject).current.shape),
-                subject,
-              )}
-          </span>
-        </p>
+        <ScalingHeadline
+          wording={say`${describeCurve(curve, subject, { named, show, kind, finding })}`}
+          remark={
+            breakdown && describeParts(breakdown, shapeToExplain(curve, finding.current.shape), subject)
+          }
+        />
       )}
       <TooFewPoints curve={curve} data={data} />
       <LawDisplay

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
 import type { MeasuredData } from '../../../content/documents/document.ts';
+import { say } from '../../../content/examples/finding.ts';
 import { formatScore } from '../../../analysis/attempts/describe.ts';
 import type { ColouredCurve } from './draw/series.ts';
+import { ScalingHeadline } from './ScalingHeadline.tsx';
 
 /**
  * The Scaling tab's answer for the user's own evaluation, in which each task was attempted several times. It states
@@ -12,11 +14,8 @@ export function OwnForecast({ curve, data }: { curve: ColouredCurve; data: Measu
   const recorded = curve.points.at(-1);
   if (!recorded) return null;
   const subject = `In your evaluation, ${data.y.replace(' (%)', '')}`;
-  return (
-    <p className="scaling-answer">
-      {predicted
-        ? `${subject} is forecast to solve ${formatScore(predicted.value)} with ${predicted.n} attempts (90% interval: ${formatScore(predicted.low)} to ${formatScore(predicted.high)}).`
-        : `${subject} solved ${formatScore(recorded.mean)} with ${recorded.n} attempts.`}
-    </p>
-  );
+  const text = predicted
+    ? `${subject} is forecast to solve ${formatScore(predicted.value)} with ${predicted.n} attempts (90% interval: ${formatScore(predicted.low)} to ${formatScore(predicted.high)}).`
+    : `${subject} solved ${formatScore(recorded.mean)} with ${recorded.n} attempts.`;
+  return <ScalingHeadline wording={say`${text}`} />;
 }
