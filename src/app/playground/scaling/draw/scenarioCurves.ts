@@ -35,6 +35,8 @@ import { chartGhost, dotOf, type EarlierCurves, formatMean, valuesOf } from './c
 const MIN_COST_SPAN = 4;
 /** Values that span less than this ratio are easier to read on a linear axis. */
 const LOG_RATIO = 30;
+/** A line needs this share of a linear axis. */
+const MIN_LINEAR_SHARE = 0.25;
 /** On a logarithmic axis, larger sizes serve as ticks only if they are powers of two. */
 const MAX_ODD_TICK = 16;
 /** The path of a learner's step limit, and the id of the metric that counts its steps. */
@@ -100,14 +102,23 @@ export const isAgainstCost = ({ variants, settings }: ScalingSetup): boolean =>
 /** The curves that choose between linear and logarithmic axes. The earlier ones do, so that the choice stays. */
 const shapingCurves = ({ ghost, curves }: ChartInputs): readonly SimulatedCurve[] => ghost?.curves ?? curves;
 
+const cutAt = <Curve extends SimulatedCurve>(curves: readonly Curve[], end: number): Curve[] =>
+  curves.map((curve) => ({ ...curve, points: curve.points.filter(({ n }) => n <= end) }));
+
+/** Earlier lines also end with the present axis, or they would squeeze the new ones into a corner. */
 function withinReach(inputs: ChartInputs): ChartInputs {
-  const { curves, ghost, reach = Infinity } = inputs;
-  const cut = <Curve extends SimulatedCurve>(curve: Curve): Curve => ({
-    ...curve,
-    points: curve.points.filter(({ n }) => n <= reach),
-  });
-  return { ...inputs, curves: curves.map(cut), ghost: ghost && { ...ghost, curves: ghost.curves.map(cut) } };
+  const { setup, curves, ghost, reach = Infinity } = inputs;
+  const end = Math.min(reach, Math.max(...setup.axis.values));
+  return {
+    ...inputs,
+    curves: cutAt(curves, reach),
+    ghost: ghost && { ...ghost, curves: cutAt(ghost.curves, end) },
+  };
 }
+
+/** Whether a line's runs fail so early that a linear axis would leave it no room. */
+const endsEarly = ({ isFinal, points }: SimulatedCurve, { axis }: ScalingSetup): boolean =>
+  isFinal && points.every(({ n }) => n < MIN_LINEAR_SHARE * Math.max(...axis.values));
 
 /** The chart of the measure, and then that of a cost if the setup plots one. */
 export function scenarioCurves(whole: ChartInputs): AnswerCurve[] {
@@ -120,10 +131,12 @@ export function scenarioCurves(whole: ChartInputs): AnswerCurve[] {
   const plotted = [measureQuantity(inputs, isLogY(axes))];
   if (plottedCost) plotted.push(costQuantity(inputs, plottedCost));
   return plotted.map((y) => {
-    const lines = shapingCurves(inputs).map((curve) => ({
-      x: curve.points.map(({ n }) => n),
-      y: y.ofCurve(curve),
-    }));
+    const lines = shapingCurves(inputs)
+      .filter((curve) => !endsEarly(curve, inputs.setup))
+      .map((curve) => ({
+        x: curve.points.map(({ n }) => n),
+        y: y.ofCurve(curve),
+      }));
     // A share levels off at 100%, and so is never mistaken for exponential growth.
     const wouldBend =
       !settings.axes && !limits && !y.axis.log && y.axis.unit !== '%' && lines.some(growsLinearly);

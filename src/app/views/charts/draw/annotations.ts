@@ -1,7 +1,7 @@
 /** What `drawChart` adds to the series: markers, reference lines, labels of points and the playhead. */
 import { cross as cartesianProduct, least } from 'd3';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
-import { type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { type Colour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import type { Point, Rect, Surface, TextStyle } from '../../drawing/draw/surface.ts';
 import { isPlottable } from './axis.ts';
@@ -182,16 +182,21 @@ export function drawGuides(surface: Surface, palette: Palette, layout: ChartLayo
 }
 
 /** A cross above the x-axis for each gap. Those at one x are stacked. */
-export function drawGaps(surface: Surface, palette: Palette, layout: ChartLayout): void {
-  const { gaps = [] } = layout.spec;
+export function placeGaps({ spec: { gaps = [] }, x, plot }: ChartLayout): { box: Rect; colour: Colour }[] {
   const { arm, step } = CROSS;
-  for (const [index, gap] of gaps.entries()) {
+  return gaps.map((gap, index) => {
     const below = gaps.slice(0, index).filter((other) => other.x === gap.x).length;
-    const x = layout.x.scale(gap.x);
-    const y = layout.plot.y + layout.plot.height - 2 * arm - below * step;
-    surface.path({ stroke: resolveColour(palette, gap.colour), width: 2 }, (path) => {
-      segment(path, x - arm, y - arm, x + arm, y + arm);
-      segment(path, x - arm, y + arm, x + arm, y - arm);
+    const y = plot.y + plot.height - 3 * arm - below * step;
+    return { box: { x: x.scale(gap.x) - arm, y, width: 2 * arm, height: 2 * arm }, colour: gap.colour };
+  });
+}
+
+export function drawGaps(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  for (const { box, colour } of placeGaps(layout)) {
+    const { x, y, width, height } = box;
+    surface.path({ stroke: resolveColour(palette, colour), width: 2 }, (path) => {
+      segment(path, x, y, x + width, y + height);
+      segment(path, x, y + height, x + width, y);
     });
   }
 }

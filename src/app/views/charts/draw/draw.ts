@@ -6,7 +6,7 @@ import { clamp, padRect, type Rect, type Surface, TICK_PADDING } from '../../dra
 import { formatNumber } from '../../../common/format.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { drawAnnotations, drawGaps, drawGuides, drawValueLabels } from './annotations.ts';
+import { drawAnnotations, drawGaps, drawGuides, drawValueLabels, placeGaps } from './annotations.ts';
 import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { shadeGap } from './gap.ts';
@@ -298,6 +298,7 @@ export function drawChart(
   // The names of lines may reach into the margins above and beside the plot.
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x - 5, height: plot.height + 8 };
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
+  for (const { box } of placeGaps(layout)) labels.reserve(box);
   drawLineLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);

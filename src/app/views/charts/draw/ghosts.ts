@@ -88,7 +88,7 @@ function pointToGhost(palette: Palette, layout: ChartLayout, ghost: GhostLine, p
   if (place) placer.write(text, place[1], place[0], style);
 }
 
-/** Writes "before" beside each ghost that has room, as near to the setting as possible. */
+/** Writes "before" beside the first ghost that has room, as near to the setting as possible. */
 export function nameGhosts(palette: Palette, layout: ChartLayout, placer: LabelPlacer): void {
   const { setting = NaN } = layout.spec;
   const earlier = ghostLayout(layout);
@@ -105,14 +105,17 @@ export function nameGhosts(palette: Palette, layout: ChartLayout, placer: LabelP
     crossesVertical(layout, [setting], padRect(area, RING_RADIUS));
   const target = layout.x.scale(setting) || layout.width;
   const styles = (['start', 'end'] as const).map((anchor) => ({ fill: palette.soft, anchor }));
+  let isNamed = false;
   for (const series of layout.ghosts.keys()) {
     const inSight = sampleLine(earlier, series).filter((point) => contains(padRect(layout.plot, 1), point));
     if (inSight.length === 0) pointToGhost(palette, layout, layout.ghosts[series], placer);
+    if (isNamed) continue;
     const points = sort(inSight, ({ x }) => Math.abs(x - target));
     const places = cross(points, [-11, 11], ({ x, y }, dy) =>
       styles.map((style) => ({ x, y: y + dy, style })),
     );
     const place = places.flat().find(({ x, y, style }) => placer.fits('before', x, y, style, isBlocked));
     if (place) placer.write('before', place.x, place.y, place.style);
+    isNamed = place !== undefined;
   }
 }

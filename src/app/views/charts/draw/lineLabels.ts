@@ -8,6 +8,7 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import { clamp, contains, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { baselineOffset, textWidth } from '../../drawing/draw/text.ts';
+import { placeGaps } from './annotations.ts';
 import { findEnds } from './directLabels.ts';
 import {
   type ChartLayout,
@@ -158,7 +159,8 @@ export function layOutLineLabels(
       .map((at) => padRect({ ...at, width: 0, height: 0 }, DOT_RADIUS + 1));
   });
   const labels = listLineLabels(layout, styles);
-  const places = placeLabels(layout, labels, room, dots);
+  const crosses = placeGaps(layout).map(({ box }) => padRect(box, 1));
+  const places = placeLabels(layout, labels, room, [...dots, ...crosses]);
   return labels.map((label, i) => ({ label, place: places[i] }));
 }
 
