@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest';
 import { planFrame } from '../../../src/app/playground/charts/store/frame.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import { examples } from '../../../src/content/examples/index.ts';
 import { demoScenario } from '../../../src/engine/contract/demo.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
-import { blankDocument, findDemo, headingOf } from '../../../src/findings/document/presentation.ts';
+import {
+  blankDocument,
+  findDemo,
+  headingOf,
+  showsCurve,
+} from '../../../src/findings/document/presentation.ts';
 import { reviseDocument } from '../../../src/findings/document/revise.ts';
 import { catalog } from '../../helpers/demos.ts';
 import { findExample } from './tweaks.ts';
@@ -24,6 +30,14 @@ const change = (document: PlaygroundDocument, changes: Partial<Scenario>): Playg
 it('keeps a curve and one time chart when a fault is added', () => {
   for (const opened of [findExample('hot-service').document, blankDocument, openDemo('epsilon-greedy')])
     expect(planFrame(catalog, change(opened, crashes), true, opened)).toEqual(CARD_FRAME);
+});
+
+it('gives every example with a curve the same frame, also after a change of module', () => {
+  const documents = examples.map(({ document }) => document).filter(showsCurve);
+  expect(documents.length).toBeGreaterThan(50);
+  for (const opened of documents)
+    for (const document of [opened, change(opened, { topology: { id: 'torus' } })])
+      expect(planFrame(catalog, document, true, opened), opened.example).toEqual(CARD_FRAME);
 });
 
 it('shows all charts of a demo once the user has chosen one', () => {

@@ -233,7 +233,7 @@ describe('a module', () => {
     }),
   );
 
-  it('that mitigates gets a chart, up to three, and is removed alone', async () => {
+  it('that mitigates leaves the charts as they are, and is removed alone', async () => {
     const services = {
       ...raft,
       protocol: { id: 'flooding' },
@@ -246,7 +246,7 @@ describe('a module', () => {
       expect(controller.state.added).toBe(`remedies.${index}`);
     }
     const { scenario, view } = controller.state.document;
-    expect(view.charts).toEqual(['world.sent', 'world.bytes', 'remedies.0.turned-away']);
+    expect(view.charts).toEqual(['world.sent', 'world.bytes']);
     const [, second] = modulesOf(controller.state.catalog, scenario).filter(
       ({ family }) => family === 'remedies',
     );

@@ -1,5 +1,5 @@
 import { type ReactNode, use, useState } from 'react';
-import { asksForCurve, exampleOfCharts } from '../../../findings/document/presentation.ts';
+import { asksForCurve } from '../../../findings/document/presentation.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
@@ -65,8 +65,7 @@ export function FrameCharts({ offered, limit = Infinity }: FrameChartsProps): Re
   const planned = useFramePlan(offered);
   const { revealsCurve } = use(ChartOverridesContext);
   const [isUnfolded, setUnfolded] = useState(false);
-  // An example that plots only curves has no time chart to fold.
-  const isFlat = planned.live > 0 ? isLiveChartMinor(catalog, document) : !exampleOfCharts(document);
+  const isFlat = planned.live === 0 || isLiveChartMinor(catalog, document);
   const { companion } = useSource();
   if (companion && planned.curves > 0)
     return (

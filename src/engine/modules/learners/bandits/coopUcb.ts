@@ -18,6 +18,7 @@ import {
   type ObservedAveraging,
   observeAveraging,
 } from './averagingScene.ts';
+import { ALL_AGENTS } from './demos.ts';
 
 /** The only kind of message: an index into `messages`. */
 const ESTIMATES = 0;
@@ -222,6 +223,7 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     opensRules: true,
     view: {
       main: 'environment',
+      panel: ALL_AGENTS,
       charts: ['environment.optimal', 'environment.regret'],
       controls: ['learner.mixing', 'agents', 'network.loss'],
       xAxis: 'learner.rounds',
