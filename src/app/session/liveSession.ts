@@ -5,6 +5,7 @@ import type { LogLine, ProgramFamily } from '../../engine/contract/program.ts';
 import type { OutcomeFilter, TaskReplay } from '../../engine/contract/replay.ts';
 import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.ts';
 import { errorText } from '../../engine/contract/values.ts';
+import type { Warning } from '../../engine/kernel/warnings.ts';
 import type { SessionOptions } from '../../engine/session/session.ts';
 import type { Connection } from '../../worker/session/connection.ts';
 import type { OpenedSession } from '../../worker/session/service.ts';
@@ -47,7 +48,7 @@ export class LiveSession implements RunSource {
   readonly data: LiveData;
   /** What it was opened with. */
   readonly spec: RunSpec;
-  readonly warnings: string[];
+  readonly warnings: Warning[];
   /** The modules' actions that apply in this scenario. */
   readonly actions: readonly ActionInfo[];
   /** Why the run stopped early: a limit or a failure. */
@@ -224,7 +225,7 @@ export class LiveSession implements RunSource {
   }
 
   /** Unlike `warnings`, these allow for the changes that have been played. */
-  readWarnings(): Promise<string[] | null> {
+  readWarnings(): Promise<Warning[] | null> {
     return this.enqueue(async () => {
       await this.reachTarget();
       return this.connection.call((service) => service.readWarnings(this.id));

@@ -41,6 +41,7 @@ import { Message } from './transport/message.ts';
 import type { StopCheck } from './stopCheck.ts';
 import type { EventTimes } from './recording/eventTimes.ts';
 import { Transport } from './transport/transport.ts';
+import { listWarnings } from './warnings.ts';
 
 /** A running simulation, fully determined by scenario, seed and commands. Time passes only within `advance`. */
 export class World implements WorldContext {
@@ -139,11 +140,7 @@ export class World implements WorldContext {
 
   /** Computed on demand, because some warnings search the whole graph. */
   get warnings(): string[] {
-    const modules = this.layers.map(({ module }) => module);
-    const fromModules = this.layers.flatMap(
-      ({ module, host, values }) => module.warnings?.(host, values, this.scenario, modules) ?? [],
-    );
-    return [...(this.graph.warnings ?? []), ...fromModules];
+    return listWarnings(this).map(({ text }) => text);
   }
 
   /** True if no event remains but the next metric sample. */

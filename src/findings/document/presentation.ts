@@ -249,6 +249,9 @@ export function leadingControls(module: ScenarioModule, count: number): string[]
     favouriteKeys.has(path.slice(`${module.path}.`.length));
   const parameters = parametersOf(module);
   const otherNumbers = parameters.filter((one) => !isFavourite(one) && one.param.kind === 'number');
+  // Those that only matter under some settings come last.
+  const mayBeIdle = ({ param }: Parameter): number => Number(Boolean(param.needs ?? param.caveat));
+  otherNumbers.sort((a, b) => mayBeIdle(a) - mayBeIdle(b));
   return [...parameters.filter(isFavourite), ...otherNumbers].slice(0, count).map(({ path }) => path);
 }
 

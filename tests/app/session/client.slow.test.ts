@@ -287,7 +287,9 @@ it('drops a warning once a live change has removed its cause', async () => {
     architecture: { id: 'microservices', retries: 3, timeoutSeconds: 1, retryBudget: 0 },
   };
   const session = await LiveSession.open(connect(), { scenario, commands: [] });
-  expect(session.warnings).toEqual([expect.stringContaining('without a retry budget')]);
+  expect(session.warnings).toEqual([
+    { text: expect.stringContaining('without a retry budget'), owner: 'architecture' },
+  ]);
   await session.seek(1);
   await session.command({ do: 'set', path: 'architecture.retryBudget', value: 0.1 });
   expect(await session.readWarnings()).toEqual([]);

@@ -19,6 +19,7 @@ import { MainField } from './ParameterField.tsx';
 import { AlternativePicker, ObstacleAmount, ObstacleTable } from './Switches.tsx';
 import { PRESETS } from '../../../content/documents/presets.ts';
 import { PresetMenu } from './PresetMenu.tsx';
+import { WarningsAt } from './Warnings.tsx';
 
 const loadPicker = async () => (await import('./ModuleControls.tsx')).ModulePicker;
 const loadListed = async () => (await import('./ModuleControls.tsx')).ListedModule;
@@ -80,6 +81,7 @@ export function NamedControl({ path }: { path: string }): ReactNode {
     <div className="playground-group">
       <span>{section.label}</span>
       <Lazy load={loadPicker} props={{ section, scenario }} />
+      <WarningsAt path={path} />
       {listed.map((module) => (
         <ListedControls
           key={module.path}

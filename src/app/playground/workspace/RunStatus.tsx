@@ -176,7 +176,7 @@ export function RunStatus({ hasCharts, children }: { hasCharts: boolean; childre
   const outcome = useOutcomeText();
   const isOutdated = useIsOutdated();
 
-  const warnings = useWarnings();
+  const warnings = useWarnings().map(({ text }) => text);
   const count = formatCount(warnings.length, 'warning');
   // The editor has their whole text among its controls.
   const isEditor = use(EditableContext);

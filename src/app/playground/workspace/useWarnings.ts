@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { findParameter } from '../../../findings/document/parameters.ts';
 import { showError } from '../../common/store/errors.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { editModeStore } from '../editNetwork/store/editMode.ts';
+import { type PlacedWarning, placeWarning } from './store/warningPlaces.ts';
 
 /** The engine's warnings about the settings at the playhead. A live change can end one, or cause one. */
-export function useWarnings(): string[] {
+export function useWarnings(): PlacedWarning[] {
   const session = useSession();
   const catalog = usePlayground('catalog');
   const { scenario, commands } = usePlayground('document');
@@ -24,10 +24,10 @@ export function useWarnings(): string[] {
 
   const { warnings } = change && latest.session === session ? latest : session;
   const { notes, names } = session.data.recording;
-  const cautions = notes.filter(({ kind }) => kind === 'caution').map(({ text }) => text);
-  // A warning may begin with the path of its parameter.
-  const labelOf = (path: string): string => findParameter(catalog, scenario, path)?.param.label ?? path;
-  return [...new Set([...warnings, ...cautions])].map((text) =>
-    withAgentNames(text, names).replace(/^[\w.]+(?=: )/, labelOf),
-  );
+  const cautions = notes.filter(({ kind }) => kind === 'caution');
+  return [...warnings, ...cautions]
+    .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index)
+    .map((warning) =>
+      placeWarning(catalog, scenario, { ...warning, text: withAgentNames(warning.text, names) }),
+    );
 }

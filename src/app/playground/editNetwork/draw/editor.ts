@@ -281,9 +281,7 @@ export class NetworkEditor {
     }
     const { document, notices } = editDocument(catalog, current, change);
     if (
-      session?.warnings.some((warning) =>
-        Object.values(IGNORED_IN_GRAPH).some((end) => warning.endsWith(end)),
-      )
+      session?.warnings.some(({ text }) => Object.values(IGNORED_IN_GRAPH).some((end) => text.endsWith(end)))
     )
       notices.push(WEIGHTS_DROPPED);
     if (keepsRingLayout(current, change.edit, drawing.sheet)) document.view.layout = 'ring';

@@ -1,0 +1,34 @@
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import type { Warning } from '../../../../engine/kernel/warnings.ts';
+import {
+  type Catalog,
+  findParameter,
+  modulesOf,
+  ownerOf,
+  parametersOf,
+} from '../../../../findings/document/parameters.ts';
+
+/** The place under all controls. */
+export const COLUMN_END = 'end';
+
+export interface PlacedWarning {
+  text: string;
+  /** The paths of the controls and modules under which it may stand, the best first. */
+  places: string[];
+}
+
+/** A warning belongs to the parameter whose path begins it, or else to one that it names, or else to its module. */
+export function placeWarning(catalog: Catalog, scenario: Scenario, { text, owner }: Warning): PlacedWarning {
+  const subject = findParameter(catalog, scenario, /^[\w.]+(?=: )/.exec(text)?.[0] ?? '');
+  if (subject) {
+    const { path, param } = subject;
+    return { text: text.replace(path, param.label), places: [path, ownerOf(path), COLUMN_END] };
+  }
+  const module = modulesOf(catalog, scenario).find(({ path }) => path === owner);
+  if (!module) return { text, places: [COLUMN_END] };
+  const parameters = parametersOf(module);
+  const named = parameters.filter(({ param }) => text.toLowerCase().includes(param.label.toLowerCase()));
+  // A graph is shaped by all of its parameters together.
+  const subjects = owner === 'topology' ? [...named, ...parameters.toReversed()] : named;
+  return { text, places: [...subjects.map(({ path }) => path), module.path, COLUMN_END] };
+}

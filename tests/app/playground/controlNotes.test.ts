@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import {
+  describeDisabled,
+  describeFirstChoice,
+  describeReplaced,
+} from '../../../src/app/playground/controls/store/consequences.ts';
+import { findIdleOption } from '../../../src/app/playground/controls/store/idleOption.ts';
+import { COLUMN_END, placeWarning } from '../../../src/app/playground/workspace/store/warningPlaces.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
+import { openWorld } from '../../../src/engine/open.ts';
+import { modulesOf } from '../../../src/findings/document/parameters.ts';
+import { blankDocument } from '../../../src/findings/document/presentation.ts';
+import { afterChoosing, catalog, stateOf } from '../../helpers/demos.ts';
+
+const blank = blankDocument.scenario;
+
+describe('a module’s entry in a menu', () => {
+  it('names what its demo replaces, and not what stays', async () => {
+    const team = await afterChoosing(stateOf(), 'architecture', 'decentralized');
+    const scenario = {
+      ...team.document.scenario,
+      faults: [{ id: 'byzantine' }, { id: 'crash' }],
+      remedies: [{ id: 'quarantine' }],
+    };
+    const built = { ...team, document: { ...team.document, scenario } };
+    const note = describeReplaced(built, 'learner', 'q-learning');
+    for (const name of ['Decentralized', 'LLM team tasks', 'Byzantine agents', 'Trust'])
+      expect(note).toContain(name);
+    const { document } = await afterChoosing(built, 'learner', 'q-learning');
+    expect(document.scenario.faults).toMatchObject([{ id: 'crash' }]);
+    for (const { description } of modulesOf(catalog, document.scenario))
+      expect(note).not.toContain(description.label);
+  });
+
+  it('names a fault that it would leave without effect', async () => {
+    const { document } = await afterChoosing(stateOf(), 'learner', 'coop-ucb');
+    const scenario = { ...document.scenario, faults: [{ id: 'loss' }, { id: 'crash' }] };
+    expect(describeDisabled(catalog, scenario, 'learner', 'ucb1')).toBe('Disables Packet loss bursts.');
+    expect(describeDisabled(catalog, scenario, 'topology', 'star')).toBe('');
+  });
+
+  it('says that a team uses no protocol', () => {
+    expect(describeFirstChoice(catalog, blank, 'architecture', 'decentralized')).toContain('no protocol');
+    expect(describeFirstChoice(catalog, blank, 'learner', 'q-learning')).toBe('Starts from its demo.');
+  });
+});
+
+it('offers to share observations only where there are some', () => {
+  const idleIn = (id: string) => findIdleOption(catalog, { ...blank, environment: { id } }, 'learner.shares');
+  expect(idleIn('bandit')).toBe('sensation');
+  expect(idleIn('pursuit')).toBeUndefined();
+});
+
+describe('a warning', () => {
+  function placesIn(changes: Partial<Scenario>): string[] {
+    const scenario = { ...blank, ...changes };
+    return placeWarning(catalog, scenario, listWarnings(openWorld(scenario))[0]).places;
+  }
+
+  it('belongs to the parameter that it names, or else to its module', () => {
+    expect(placesIn({ agents: 4, topology: { id: 'random-regular', degree: 4 } })[0]).toBe('topology.degree');
+    expect(placesIn({ remedies: [{ id: 'quarantine' }] }).slice(-2)).toEqual(['remedies.0', COLUMN_END]);
+  });
+
+  it('has a label in place of the path that begins it', () => {
+    expect(placeWarning(catalog, blank, { text: 'network.loss: too high.', owner: 'protocol' })).toEqual({
+      text: 'Packet loss: too high.',
+      places: ['network.loss', 'network', COLUMN_END],
+    });
+  });
+});
