@@ -1,6 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { PlaybackClock } from '../../../../src/app/session/clock.ts';
 import { LiveSession } from '../../../../src/app/session/liveSession.ts';
+import { isShown } from '../../../../src/app/views/stage/draw/paint.ts';
+import { planStage } from '../../../../src/app/views/stage/draw/stage.ts';
 import { StagePlayer } from '../../../../src/app/views/stage/store/player.ts';
 import type { Cause } from '../../../../src/engine/contract/causes.ts';
 import { connect } from '../../session/helpers.ts';
@@ -137,12 +139,24 @@ it('takes good and bad outcomes in turn, with the same task in both rows', async
   clock.play();
   for (const expected of ['saved', 'spoiled', 'solved', 'failed', 'saved']) {
     player.advance(10);
-    await vi.waitUntil(() => player.position === 0, { timeout: 20_000 });
+    await vi.waitUntil(() => player.position < 4, { timeout: 20_000 });
     const { outcome, replays } = player.store.getState();
     expect(outcome?.has).toBe(expected);
     expect(replays[0]?.outcomes).toContain(expected);
     expect(serials()[1]).toBe(serials()[0]);
   }
+});
+
+it('plays a vote from its first answers on, so that no frame has only question marks', async () => {
+  const { clock, player } = await open(false, ['checker', 'vote']);
+  clock.play();
+  await player.select();
+  const { rows, duration } = planStage([5, 5], player.store.getState().replays, { width: 640, height: 500 });
+  const showAnswers = (time: number) =>
+    rows.map(({ script }) => script?.tiles.some((tile) => isShown(tile, time) && tile.look.text !== '?'));
+  expect(showAnswers(0)).toEqual([false, false]);
+  expect(showAnswers(player.position)).toEqual([true, true]);
+  expect(player.position).toBeLessThan(duration / 2);
 });
 
 it('opens on the finished picture of a task with a reason, and holds it', async () => {
@@ -172,7 +186,7 @@ it('shows a reason in a task that the other row solves, if a recent one is such'
   player.setPlan({ duration: 4, moments: [] }, [outcomeOf('spoiled')]);
   // The new runs first show a finished task.
   expect(player.position).toBe(Infinity);
-  player.advance(4);
+  player.advance(5);
   await vi.waitUntil(() => player.store.getState().outcome);
   expect(player.store.getState().replays.map((replay) => replay?.serial)).toEqual([8, 8]);
 });

@@ -2,7 +2,7 @@
  * Turns the replay of one task into the script of its animation. A `Draft` holds the script, the list of timed
  * marks, while it is being built (see script.ts).
  */
-import { max, range } from 'd3';
+import { max, min, range } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Rect } from '../../drawing/draw/surface.ts';
@@ -13,7 +13,7 @@ import { stagePipeline } from './pipeline.ts';
 import { placeNotes } from './placeNotes.ts';
 import { type Draft, isAnswer, type Script, type StageScale } from './script.ts';
 import { stageShelves } from './shelves.ts';
-import type { Timing } from './timing.ts';
+import { createTiming, type Timing } from './timing.ts';
 
 /** The part of a row that a task is drawn in. */
 export interface StageRoom {
@@ -86,6 +86,16 @@ export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom,
   chooseLayout(replay)(draft);
   placeNotes(draft, noteArea, reserved);
   return draft.script;
+}
+
+/**
+ * Where playback enters a task. Agents that answer one question show only question marks while they think, so it enters
+ * once every row has an answer, and the last result stays until then.
+ */
+export function findEntry(replays: readonly TaskReplay[]): number {
+  if (replays.some((replay) => chooseLayout(replay) !== stageAnswers)) return 0;
+  const timing = createTiming(replays);
+  return max(replays, (replay) => min(replay.attempts, ({ to }) => timing(replay, to))) ?? 0;
 }
 
 /** When the last mark has come to rest. */

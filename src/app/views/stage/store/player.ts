@@ -5,6 +5,7 @@ import type { OutcomeFilter, TaskReplay } from '../../../../engine/contract/repl
 import type { PlaybackClock } from '../../../session/clock.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { clamp } from '../../drawing/draw/surface.ts';
+import { findEntry } from '../draw/writeScript.ts';
 import { keyOf, OutcomeTurns, type RowOutcome } from './turns.ts';
 
 /** How long the final picture of a task stays, since it shows the whole outcome. */
@@ -59,6 +60,8 @@ export class StagePlayer {
   readonly store = createStore<Staged>(() => ({ replays: [], isEmpty: true, isOpening: true }));
   /** Seconds into the task on stage. Infinity is its last moment. */
   position = Infinity;
+  /** The seconds that playback skips at the start of a task. Its result stays for that much longer. */
+  private entry = 0;
   /** What the view made of the task: its length, and where stepping stops. */
   private plan: { duration: number; moments: readonly number[] } = { duration: 0, moments: [] };
   /** Whether a chosen task plays although the run is paused. */
@@ -165,7 +168,8 @@ export class StagePlayer {
     const { playing, speed } = this.clock.status.getState();
     if (!playing && !this.isReplaying) return;
     const { duration } = this.plan;
-    const from = this.position === Infinity ? duration : Math.min(this.position, duration + HOLD_SECONDS);
+    const from =
+      this.position === Infinity ? duration : Math.min(this.position, duration + this.entry + HOLD_SECONDS);
     this.position = from + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
     this.isReplaying &&= !playing && this.position <= duration;
     this.sincePoll += seconds;
@@ -179,9 +183,10 @@ export class StagePlayer {
     const lacksTask = (row: number): boolean => isEmpty || !replays[row];
     const isUndebated =
       replays.some((one) => one?.rule === 'debate') && !replays.some((one) => one?.debates.length);
-    const isOver = this.position > duration + (isUndebated ? UNDEBATED_HOLD_SECONDS : HOLD_SECONDS);
+    const played = this.position - this.entry;
+    const isOver = played > duration + (isUndebated ? UNDEBATED_HOLD_SECONDS : HOLD_SECONDS);
     const wantsNext = !this.isStill() && (isOver || !this.reflectsLastChange(replays));
-    const wantsChoice = wantsNext || (!outcome && this.position < OPENING_SECONDS);
+    const wantsChoice = wantsNext || (!outcome && played < OPENING_SECONDS);
     if (!wantsChoice && !this.sources.some((source, row) => source && lacksTask(row))) return;
     this.sincePoll = 0;
     const findNext = async (): Promise<Choice | null> => {
@@ -294,16 +299,18 @@ export class StagePlayer {
     return isInEveryRow && this.reflectsLastChange(shared) ? shared : own;
   }
 
-  /** Only the latest request is shown. By default, a task plays from its start unless the run is paused. */
+  /** Only the latest request is shown. By default, a task plays from its entry unless the run is paused. */
   private async load(read: () => Promise<Choice | null>, position?: number): Promise<void> {
     const request = ++this.request;
     this.isLoading = true;
     const choice = await read().catch(() => null);
     if (request !== this.request) return;
     this.isLoading = false;
-    const start = position ?? (this.clock.status.getState().playing ? 0 : Infinity);
-    if (choice?.outcome) this.turns.record(choice.outcome);
-    if (choice) this.show(choice, this.isStill() ? Infinity : start);
+    if (!choice) return;
+    this.entry = findEntry(choice.replays.filter((replay) => replay !== null));
+    const start = position ?? (this.clock.status.getState().playing ? this.entry : Infinity);
+    if (choice.outcome) this.turns.record(choice.outcome);
+    this.show(choice, this.isStill() ? Infinity : start);
   }
 
   private show({ replays, outcome }: Choice, position: number): void {
