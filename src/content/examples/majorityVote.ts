@@ -108,7 +108,8 @@ export const majorityVoteExamples: Example[] = defineExamples([
       controls: ['agents', CORRELATION, DIFFICULTY],
       pace: 6,
       duration: 1200,
-      start: 240,
+      // After 200 questions, both scores are close to their means.
+      start: 600,
       window: 0,
     },
   },

@@ -309,7 +309,7 @@ function measureMinHeight(scene: MatrixScene): number {
     return measureHeader(scene) + gaps + TEXT_ROW_HEIGHT * length;
   const labelledHeight = LABELLED_ROW_HEIGHT * length;
   if (gaps > 0) return MIN_SUMMARY_HEIGHT + gaps + labelledHeight;
-  return MIN_SUMMARY_HEIGHT + clamp(STRIPE_HEIGHT * length, Math.min(60, labelledHeight), 120);
+  return MIN_SUMMARY_HEIGHT + clamp(STRIPE_HEIGHT * length, Math.min(isDense ? 48 : 60, labelledHeight), 120);
 }
 
 function measureFill(scene: MatrixScene, { width, height }: Size): Size {

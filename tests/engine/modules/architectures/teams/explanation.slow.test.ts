@@ -47,7 +47,14 @@ it('the vote row has the accuracy of the submitted answers, and agents that alwa
   // A percentage here would cover another window than the result above the grid.
   expect(independent.rows.filter(({ note }) => note)).toEqual([]);
   expect(countPatterns(independent)).toBeGreaterThan(3);
-  expect(vote(1).rows.map(({ label }) => label)).toEqual([expect.stringMatching(/^All \d+$/)]);
+  expect(vote(1).rows.map(({ label }) => label)).toEqual([expect.stringMatching(/^All \d+ alike$/)]);
+  // A mistake is pale exactly if the group was right in spite of it.
+  const mistakes = independent.rows[0].cells.flatMap((cell, task) =>
+    cell?.style?.colour === 'wrong'
+      ? [[cell.style.pale, independent.rows.at(-1)?.cells[task]?.style?.colour].join()]
+      : [],
+  );
+  expect(new Set(mistakes)).toEqual(new Set(['true,blue', ',wrong']));
 });
 
 it('the votes on a benchmark mark the hard tasks, and name the models of a cascade', () => {

@@ -11,7 +11,8 @@ import { resultIndex, type Team } from './state.ts';
 
 /** The grid has a row for this many agents at most. */
 export const MAX_SCENE_AGENTS = 16;
-export const SHOWN_BALLOTS = 10;
+/** With much fewer, chance would often make the worse of two teams look better. */
+export const SHOWN_BALLOTS = 30;
 
 /** The vote on one step. A result is OPEN, RIGHT or the number of an error. */
 export interface Ballot {

@@ -12,11 +12,10 @@ import { NO_ANSWER } from './modelAttempts.ts';
 import type { TeamValues } from './params.ts';
 
 const CORRECT: SceneStyle = { label: 'Correct', colour: 'blue', pale: true };
-const WRONG: SceneStyle = {
-  label: 'Wrong (same letter, same answer)',
-  colour: 'wrong',
-  glyph: 'a',
-};
+const WRONG: SceneStyle = { label: 'Wrong', colour: 'wrong', glyph: '×' };
+const LETTERED: SceneStyle = { ...WRONG, label: 'Wrong (same letter, same answer)', glyph: 'a' };
+/** Pale, so that only the mistakes that cost a task stand out. */
+const OVERRULED: SceneStyle = { ...WRONG, label: 'Wrong, but overruled', pale: true };
 const SUBMITTED_CORRECT: SceneStyle = { label: 'Group correct', colour: 'blue', glyph: '✓' };
 const MISSING: SceneStyle = { label: 'No answer', colour: 'grey', pale: true, glyph: '–' };
 const NOT_ASKED: SceneStyle = { label: 'Not asked', colour: 'grey', pale: true, glyph: '·' };
@@ -47,8 +46,18 @@ export function teamScenes(
   );
   // Agents that always think alike give one answer, however many they are.
   if (correlation === 1 && host.n > 1 && !isBenchmark(latest) && ballots.every(isUnanimous)) {
-    const rows = [{ ...createSubmittedRow(ballots, false), label: `All ${host.n}`, agent: 0 }];
-    return [{ kind: 'matrix', label: 'Votes', caption: 'no one outvotes a mistake', columns, rows }];
+    const rows = [{ ...createSubmittedRow(ballots, false), label: `All ${host.n} alike`, agent: 0 }];
+    return [
+      {
+        kind: 'matrix',
+        label: 'Votes',
+        caption: 'no one outvotes a mistake',
+        isLabelled: true,
+        isDense: true,
+        columns,
+        rows,
+      },
+    ];
   }
   const isPluralityVote = latest.isPlurality && host.n > 1;
   const rows: MatrixRow[] = [];
@@ -61,7 +70,8 @@ export function teamScenes(
   if (host.n > 1) rows.push(createSubmittedRow(ballots, isPluralityVote));
   const omitted = host.n > MAX_SCENE_AGENTS ? `; first ${MAX_SCENE_AGENTS} of ${host.n} agents` : '';
   const caption = describeRule(latest, isPluralityVote, voting === 'record') + omitted;
-  return [{ kind: 'matrix', label: 'Votes', caption, columns, rows }];
+  const isLabelled = isPluralityVote && voting !== 'record' && !omitted;
+  return [{ kind: 'matrix', label: 'Votes', caption, isLabelled, isDense: true, columns, rows }];
 }
 
 /**
@@ -89,14 +99,16 @@ function describeRule(ballot: Ballot, isPluralityVote: boolean, isWeighted: bool
 
 const isError = (result: number): boolean => result !== OPEN && result !== RIGHT && result !== NO_ANSWER;
 
-/** A wrong answer gets a letter, which it shares with the equal answers in its column. */
+/** On a benchmark, or where a column's wrong answers differ, equal ones share a letter. */
 function createAnswerCell(ballot: Ballot, result: number): MatrixCell {
   if (result === RIGHT) return { style: CORRECT };
   if (result === OPEN && isBenchmark(ballot)) return { style: NOT_ASKED };
   if (!isError(result)) return { style: MISSING };
   const distinctErrors = [...new Set([...ballot.byAgent, ballot.winner])].filter(isError);
+  const isOverruled = ballot.winner === RIGHT;
+  if (distinctErrors.length === 1 && !isBenchmark(ballot)) return { style: isOverruled ? OVERRULED : WRONG };
   const letter = String.fromCharCode('a'.charCodeAt(0) + distinctErrors.indexOf(result));
-  return { style: WRONG, text: letter };
+  return { style: isOverruled ? OVERRULED : LETTERED, text: letter };
 }
 
 /** The answers that the team submitted, with the tied votes on a benchmark marked. */
