@@ -23,12 +23,16 @@ const PROBLEM_SECONDS = 8.75;
 function wordHerding(finding: CardFinding): Wording {
   const [hearing, independent] = finding.designs;
   const losesClues = lastPoint(hearing).metric(CLUES_USED) < lastPoint(independent).metric(CLUES_USED);
-  if (endsAhead(hearing, independent)) {
+  if (!endsAhead(independent, hearing)) {
     const repeatsSource = losesClues && Number(hearing.setting(ONE_SOURCE)) > 0;
     const cause = because(finding, repeatsSource, 'their vote counts one source many times');
+    if (!endsAhead(hearing, independent))
+      return cause
+        ? say`With many analysts, ${named(independent, 'independent forecasts')} have no clear lead over those ${named(hearing, 'in sequence')}${cause}.`
+        : finding.general;
     return say`In a large group, ${named(independent, 'independent forecasts')} fall behind those ${named(hearing, 'in sequence')}${cause}.`;
   }
-  if (!gains(independent) || !endsAhead(independent, hearing)) return finding.general;
+  if (!gains(independent)) return finding.general;
   const pace = upToBend(independent, 'analyst');
   const course = hearing.shape.kind === 'levelsOff' ? 'level off' : 'fall behind';
   const cause = because(finding, losesClues, 'later analysts copy earlier ones');
@@ -84,7 +88,7 @@ export const herdingExamples = defineExamples([
       [ONE_SOURCE]: [0, 0.1, 0.2, 0.3, 0.5],
     },
     curveRanges: { [RIGHT]: [50, 100] },
-    stillAt: 176 * PROBLEM_SECONDS + 8,
+    stillAt: 182 * PROBLEM_SECONDS + 8,
     slidersReplayFrom: 0,
     keywords: 'information cascade, wisdom of crowds, markets, groupthink, sycophancy, yes men',
     scenario: {
@@ -108,8 +112,8 @@ export const herdingExamples = defineExamples([
       scaling: { measure: RIGHT, seeds: 12, axes: 'linear' },
       pace: 1.5,
       duration: 1800,
-      // The next problem ends in a wrong cascade, as three of the next ten do. The totals so far are typical.
-      start: 176 * PROBLEM_SECONDS,
+      // A wrong cascade has begun, as in three of the next ten problems. The totals so far are typical.
+      start: 182 * PROBLEM_SECONDS + 1.5,
       window: 0,
     },
   },

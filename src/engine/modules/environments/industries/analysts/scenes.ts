@@ -23,6 +23,7 @@ const MAX_ROW_ANALYSTS = 200;
 /** The row leaves out whether a forecast is a rise or a fall, since only its truth matters. */
 const RIGHT_CALL: SceneStyle = { label: 'Right', colour: 'blue', pale: true };
 const WRONG_CALL: SceneStyle = { label: 'Wrong', colour: 'wrong', glyph: '×' };
+const RIGHT_VERDICT: SceneStyle = { label: 'Right', colour: 'blue', glyph: '✓' };
 const OVERRULED_CORRECT: SceneStyle = {
   label: 'Against own clue',
   colour: 'blue',
@@ -48,6 +49,9 @@ function forecastStyle(forecast: number, truth: number): SceneStyle | undefined 
   if (forecast === SILENT) return undefined;
   return forecast === truth ? RIGHT_CALL : WRONG_CALL;
 }
+
+const verdictStyle = ({ group, truth }: PastDecision): SceneStyle | undefined =>
+  group === truth ? RIGHT_VERDICT : forecastStyle(group, truth);
 
 /** Marks a forecast that comes with the analyst's own signal, or goes against it. */
 function reportStyle(state: AnalystsState, agent: number, truth: number): SceneStyle | undefined {
@@ -102,7 +106,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
   const truth = toForecast(state.truth);
   const isSequential = values.order === 'sequence';
   const ties = values.evidence === 'binary' && values.tie === 'coin' ? '; a coin breaks ties' : '';
-  const outcome = state.isOpen ? undefined : state.pastDecisions.at(-1);
+  const verdicts = state.pastDecisions.map(verdictStyle);
   const speakers = state.sequence.slice(0, MAX_ROW_ANALYSTS).map((agent) => ({
     name: `Analyst ${agent}`,
     above: forecastStyle(toForecast(state.signal[agent]), truth),
@@ -127,7 +131,13 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
     isLinked: isSequential,
     items: [...speakers, ...absent].slice(0, MAX_ROW_ANALYSTS),
     spans: isSequential ? bracketCascade(state) : bracketReports(state),
-    results: [{ label: 'Group', style: outcome && forecastStyle(outcome.group, truth) }],
+    results: [
+      {
+        label: 'Group',
+        style: state.isOpen ? undefined : verdicts.at(-1),
+        earlier: state.isOpen ? verdicts : verdicts.slice(0, -1),
+      },
+    ],
   };
 }
 
