@@ -13,7 +13,7 @@ import {
   say,
   type Wording,
 } from './finding.ts';
-import { findEnough, pointAt, sizeOf } from './lines.ts';
+import { endsAhead, findEnough, pointAt, sizeOf } from './lines.ts';
 import { capitalize, count, listOf } from './resultPhrases.ts';
 
 const LIARS = 'faults.1.enabled';
@@ -128,7 +128,8 @@ function wordAlternative(finding: Finding): Wording | undefined {
   if (winner === everyone && isUnlimited(current))
     return say` Without a sending limit, sharing with ${nameSharing(everyone)} wins.`;
   const better = winner ?? [neighbours, everyone].find((other) => other.beats(current));
-  if (better && better !== current) return say` Sharing with ${nameSharing(better)} does better.`;
+  if (better && better !== current)
+    return say` Sharing with ${nameSharing(better)} does better${endsAhead(current, better) && ' at this size'}.`;
   const crowd = findCrowd(finding);
   if (crowd === undefined) return undefined;
   return say` From ${sizeOf(crowd)} on, a sending limit slows sharing with ${nameSharing(everyone)}.`;
@@ -156,7 +157,10 @@ function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording 
   if (scaling) return scaling;
   const reason = text && `, ${isWhole === helps ? 'because' : 'although'} ${text}`;
   const deadline = !isWhole && losesRounds && ' in time';
-  const subject = at === 1 ? 'One agent' : say`Sharing with ${nameSharing(current)}`;
+  const present = obstacles.filter((one) => isSwitchedOn(current, one));
+  const faults = present.length > 1 ? 'these faults' : present.at(0)?.label.toLowerCase();
+  const opening = faults && !reason ? `With ${faults}, sharing` : 'Sharing';
+  const subject = at === 1 ? 'One agent' : say`${opening} with ${nameSharing(current)}`;
   return say`${subject} ${isWhole ? 'finds' : part} the picture${deadline}${reason}.${wordAlternative(finding)}`;
 }
 
