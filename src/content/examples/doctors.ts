@@ -70,14 +70,17 @@ function explainOpinions({ designs, at }: Finding): Evidence {
   };
 }
 
-function noteWaiting({ setting, value }: LiveRun): CauseNote {
+function noteWaiting({ setting, value }: LiveRun, others: readonly LiveRun[]): CauseNote {
   const hasMany = Number(setting(OPINIONS)) > 1;
   if (value(IN_TIME) < MOST_IN_TIME)
     return {
       text: `${hasMany ? 'Extra opinions take time' : 'Clinicians are too few'}, so patients wait too long`,
       isBad: true,
     };
-  return { text: hasMany ? 'Extra opinions outvote mistakes' : 'One opinion is quick, but nobody checks it' };
+  if (hasMany) return { text: 'Extra opinions outvote mistakes' };
+  return others.some((other) => other.value(HELPED) > value(HELPED))
+    ? { text: 'Nobody checks a single opinion', isBad: true }
+    : { text: 'One opinion is quick, so few wait too long' };
 }
 
 export const doctorExamples: Example[] = defineExamples([
