@@ -125,8 +125,8 @@ export const largerTasksExamples = defineExamples([
       charts: [LARGEST],
       controls: ['agents', CHAIN, PARALLEL],
       scaling: { measure: LARGEST, seeds: 2, axes: 'linear' },
-      // Both teams are about to begin 48 steps, the first task whose growing chain is too long.
-      start: 12,
+      // Both teams have nearly found their largest task, so the sizes on screen are the result.
+      start: 88,
       pace: 2,
       duration: 240,
     },

@@ -109,7 +109,7 @@ export const sharedQLearningExamples = defineExamples([
       controls: ['agents', STEP_REWARD, LOSS],
       pace: 1.5,
       // The route is about to spread among the agents that share. The lone ones need minutes more.
-      start: 22,
+      start: 25,
       fastForward: [32, 600],
       duration: 600,
     },

@@ -136,8 +136,8 @@ export const trustExamples = defineExamples([
       colour: 'standing',
       controls: [CHECKED, DISHONEST, 'population.skill'],
       pace: 6,
-      // The liars' scores are falling, and two tasks later they go into quarantine.
-      start: 14,
+      // Enough tasks are done for a figure. The liars were released, and are about to go into quarantine again.
+      start: 120,
       duration: 300,
       window: 0,
     },

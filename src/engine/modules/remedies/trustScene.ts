@@ -162,7 +162,7 @@ function noteDishonest(columns: readonly Column[], isFull: boolean): Landmark[] 
     {
       at: [Math.min(middle, 1 - (isSplit ? LONG_NOTE_MARGIN : NOTE_MARGIN)), 0.99],
       text,
-      colour: atWork > 0 ? DISHONEST.colour : 'ink',
+      colour: atWork >= held ? DISHONEST.colour : 'ink',
       isLarge: true,
     },
   ];

@@ -15,7 +15,7 @@ const MAX_AGENTS_DRAWN = 256;
 const LEFT = 0.18;
 const TOP = 0.8;
 /** Wide enough that compared runs stand in rows, where a longer band is a larger task. */
-const ASPECT = 4.2;
+const ASPECT = 4.8;
 /** Tiles have one size in all runs, unless a band has more steps than places. */
 const TILE = { width: 0.022, height: 0.16 };
 const PARALLEL = { left: LEFT, columns: 22, rows: 4 };
@@ -97,8 +97,19 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
       ...drawClock(Math.min(1, (now - arrivedAt) / allowed)),
     ],
     landmarks: [
-      { at: [0, 0.92], text: waiting > 0 ? `${waiting} idle` : 'All busy', isLarge: true, anchor: 'start' },
-      { at: [LEFT, 0.92], text: `This task: ${formatQuantity(steps.length, 'steps')}`, anchor: 'start' },
+      {
+        at: [0, 0.92],
+        text: waiting > 0 ? `${waiting} idle` : 'All busy',
+        colour: waiting > 0 ? 'wrong' : 'ink',
+        isLarge: true,
+        anchor: 'start',
+      },
+      {
+        at: [LEFT, 0.92],
+        text: `This task: ${formatQuantity(steps.length, 'steps')}`,
+        colour: 'blue',
+        anchor: 'start',
+      },
       {
         at: [1, 0.92],
         text: `${inOrder.length} must go in order`,
