@@ -24,7 +24,7 @@ export const teams: BuiltInLesson = {
         title: 'A task that divides',
         text: 'A task has five independent parts and a sixth that combines them. We give it to an orchestrator with three simulated LLM workers, and to a single agent that makes one pass.',
         ...fromExample('team-designs', {
-          changes: { environment: divisibleTask },
+          changes: { seed: 1, environment: divisibleTask },
           label: 'Team',
           pinned: { 'Single agent': singleAgent },
           views: comparisonViews,
@@ -55,6 +55,7 @@ export const teams: BuiltInLesson = {
         text: 'The agents are the same, but now each of the six parts needs the result of the one before, as in a plan or a proof. Each worker takes two parts, so the work changes hands twice.',
         ...fromExample('sequential-task', {
           changes: {
+            seed: 1,
             agents: 4,
             architecture: { id: 'centralized', budget: 1000, tests: false },
             environment: { difficulty: 0.45, spread: 0.45 },
@@ -82,7 +83,7 @@ export const teams: BuiltInLesson = {
           outcome: 'With perfect handoffs, most of the gap closes.',
         },
         notes:
-          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click an orange part of the team’s bar to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
+          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click an orange end of the team’s river to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
       },
       {
         title: 'What real LLM teams did',
@@ -121,6 +122,7 @@ export const teams: BuiltInLesson = {
         ...fromExample('team-designs', {
           changes: {
             title: 'A centralized team with a deadline',
+            seed: 1,
             agents: 2,
             environment: { ...divisibleTask, steps: 12, deadlineSeconds: 8, difficulty: 0.3 },
             architecture: { budget: 30 },

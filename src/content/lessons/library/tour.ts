@@ -51,9 +51,9 @@ const steps: readonly Step[] = [
   },
   {
     title: 'A team of AI agents',
-    text: 'Rows replay one simulated task. With independent parts, the team solves more tasks overall. Slide to 0% to chain the parts.',
+    text: 'Simulated tasks flow through both rows. With independent parts, the team solves more. Slide to 0% to chain the parts.',
     ...playableExample('team-designs', {
-      changes: { environment: divisibleTask },
+      changes: { seed: 1, environment: divisibleTask },
       keepsPinned: true,
       views: ['compare'],
       view: {
