@@ -1,6 +1,6 @@
 import { defineExamples } from './define.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
-import { because, findFinalLead, findFirstLead, lastPoint, sizeOf } from './lines.ts';
+import { because, findFinalLead, findFirstLead, lastPoint, pointAt, sizeOf } from './lines.ts';
 import { taskStream, teamNetwork } from './teamSettings.ts';
 
 const SOLVED = 'environment.allRight';
@@ -25,7 +25,17 @@ function wordTeams(finding: CardFinding): Wording {
     );
     return say`${named(narrow, 'Specialists')} win from ${sizeOf(large.from)} on${cause}. A team of up to ${small.to} does better with ${named(broad, 'generalists')}.`;
   }
-  if (small?.to !== lastPoint(broad).at) return finding.general;
+  if (!small) return finding.general;
+  if (small.to !== lastPoint(broad).at) {
+    const [ofNarrow, ofBroad] = [narrow, broad].map((one) => pointAt(one, small.to).metric(PARTS_RIGHT));
+    const cause = because(
+      finding,
+      isBetterInSpecialty && ofNarrow < ofBroad,
+      'too few parts reach an expert',
+    );
+    const beyond = finding.leads.length === 1 && ' In a larger team, neither clearly leads.';
+    return say`${named(broad, 'Generalists')} win in a team of up to ${sizeOf(small.to)}${cause}.${beyond}`;
+  }
   const cause = because(
     finding,
     isBetterInSpecialty && partsLead < 0,
@@ -50,7 +60,7 @@ export const specialistExamples = defineExamples([
     title: 'Specialists and generalists',
     question: 'Do specialists beat generalists?',
     description:
-      'Every part needs one skill, shown as a letter. It goes astray if that is misjudged, or if its experts are busy.',
+      'Every part needs one skill, shown as a shape. It goes astray if that is misjudged, or if its experts are busy.',
     summary:
       'Specialists win if each part reaches the right one. In a small team, or with poor routing, generalists win.',
     answer: {
