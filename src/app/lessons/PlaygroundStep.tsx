@@ -110,7 +110,12 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   useEffect(() => () => controller.close(), [controller]);
   const { ranges } = document.view;
   const overrides = useMemo(
-    (): ChartOverrides => ({ hidesCurves: isLocked, curvesOnRequest: true, presetRanges: ranges }),
+    (): ChartOverrides => ({
+      hidesCurves: isLocked,
+      hidesRiver: isLocked,
+      curvesOnRequest: true,
+      presetRanges: ranges,
+    }),
     [isLocked, ranges],
   );
   const panel = (

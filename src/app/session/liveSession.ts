@@ -2,7 +2,7 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { ActionInfo } from '../../engine/contract/action.ts';
 import type { Inspection, InspectTarget } from '../../engine/contract/inspection.ts';
 import type { LogLine, ProgramFamily } from '../../engine/contract/program.ts';
-import type { OutcomeFilter, TaskReplay } from '../../engine/contract/replay.ts';
+import type { FlowQuery, OutcomeFilter, TaskFlow, TaskReplay } from '../../engine/contract/replay.ts';
 import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import type { Warning } from '../../engine/kernel/warnings.ts';
@@ -237,6 +237,14 @@ export class LiveSession implements RunSource {
     return this.enqueue(async () => {
       await this.reachTarget();
       return this.connection.call((service) => service.readReplay(this.id, maxSerial, filter));
+    });
+  }
+
+  /** Counts and samples the finished tasks, once the run has caught up with a seek. */
+  readFlow(query: FlowQuery): Promise<TaskFlow | null> {
+    return this.enqueue(async () => {
+      await this.reachTarget();
+      return this.connection.call((service) => service.readFlow(this.id, query));
     });
   }
 

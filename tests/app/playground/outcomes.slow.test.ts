@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import {
   type ComparedRun,
   roundShares,
-  listOutcomeParts,
+  listBranches,
   readOutcomes,
 } from '../../../src/app/playground/stage/outcomes.ts';
-import { labelPart } from '../../../src/app/views/stage/draw/figures.ts';
+import { describeBranch, namesCause } from '../../../src/app/views/stage/draw/figures.ts';
 import { hasOutcome, type TaskReplay } from '../../../src/engine/contract/replay.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { runToEnd } from '../../helpers/teams.ts';
@@ -35,7 +35,7 @@ function compare(...scenarios: Scenario[]) {
       ...runs[run],
       outcomes,
       ...roundShares(outcomes),
-      labels: listOutcomeParts(outcomes).flatMap((part) => labelPart(part) ?? []),
+      labels: listBranches(outcomes).filter(namesCause).map(describeBranch),
     };
   });
 }
@@ -44,7 +44,7 @@ it.each([...everyDesign(1), ...everyDesign(4)])(
   '%s counts each task once, under the outcome that replays it',
   (_, scenario) => {
     const [{ outcomes, replays }] = compare(scenario);
-    const parts = listOutcomeParts(outcomes).flatMap(({ outcome }) => outcome ?? []);
+    const parts = listBranches(outcomes).map(({ outcome }) => outcome);
     expect(parts).not.toEqual([]);
     for (const part of parts)
       expect(replays.filter((replay) => hasOutcome(replay, part)).length, part.label).toBe(part.percent);

@@ -8,6 +8,10 @@ test('the stage replays a failed task, steps, and keeps its example across desig
   const stage = page.getByRole('figure', { name: 'Stage' });
   const picture = stage.getByRole('img').first();
   await expect(picture).toHaveAccessibleName(
+    /^Team: 4 agents\..*% saved by a teammate.*% overlook a part.*assumed/,
+  );
+  await playground.click('Follow one task');
+  await expect(picture).toHaveAccessibleName(
     /^Team: 4 agents made \d+ attempts at task (\d+):.* Single agent: 1 agent .* at task \1:/,
   );
   await expect(stage.getByRole('region', { name: 'Team' })).toContainText(/\d+% solved.*tokens a task/);
@@ -25,11 +29,12 @@ test('the stage replays a failed task, steps, and keeps its example across desig
   await page.mouse.move(0, 0);
   await picture.press('Escape');
   await expect(stage).toContainText(`Task ${task}, an example of how “Single agent” fails`);
+  await playground.click('Show all tasks');
   await picture.press('ArrowRight');
   await expect(stage.getByRole('tooltip')).toContainText('Worker 1');
 
   await playground.click('Decentralized');
-  await expect(stage.getByRole('region', { name: 'Team' })).toContainText('Decentralized, 4 agents');
+  await expect(picture).toHaveAccessibleName(/^Team: 4 agents\..*Decentralized/);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/When does a team beat one agent/);
   await expect(stage.getByRole('region', { name: 'Single agent' })).toContainText('solved');
 });

@@ -16,7 +16,7 @@ import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
 import { NetworkRunState } from '../../../src/app/views/network/draw/runState.ts';
 import * as layoutClient from '../../../src/app/views/network/store/client.ts';
 import { useNetworkSettings } from '../../../src/app/views/network/useNetworkSettings.tsx';
-import { paintStage, planStage } from '../../../src/app/views/stage/draw/stage.ts';
+import { paintStage } from '../../../src/app/views/stage/draw/stage.ts';
 import type { RunSpec, ViewSettings } from '../../../src/content/documents/document.ts';
 import { timeAfter } from '../../../src/content/documents/pacing.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
@@ -26,6 +26,7 @@ import { partsOf } from '../../../src/engine/open.ts';
 import { Session } from '../../../src/engine/session/session.ts';
 import { forceLayout } from '../../../src/worker/layout/force.ts';
 import { layeredLayout } from '../../../src/worker/layout/layered.ts';
+import { composeStage } from '../../helpers/stage.ts';
 import { SvgWriter } from './svg.ts';
 
 /** Seconds of playback, for examples without a `stillAt`, and for learners, which take long to reach theirs. */
@@ -139,15 +140,11 @@ function drawGraph(surface: Surface, size: Size, { view, clock, peers }: Still, 
   renderToString(createElement(View));
 }
 
-/** Each run's latest task, at its end. */
-function drawStage(surface: Surface, size: Size, { clock, sessions, peers }: Still): void {
-  const replays = sessions.map((session) => session.replays.find(clock.time, Infinity));
-  const plan = planStage(
-    peers.map(({ n }) => n),
-    replays,
-    size,
-  );
-  paintStage(surface, palette, plan, plan.duration);
+/** The flow at rest, or else each run's latest task at its end. */
+function drawStage(surface: Surface, size: Size, { sessions, peers }: Still): void {
+  const runs = sessions.map((session, i) => ({ session, data: peers[i] }));
+  const { plan, time, statuses } = composeStage(runs, size);
+  paintStage(surface, palette, plan, time, statuses);
 }
 
 const PAINTERS: Record<string, typeof drawGraph> = {

@@ -1,18 +1,16 @@
-/**
- * A run's score and cost on the stage, which is the animated picture of a team, each with the parts that its bar
- * shows.
- */
-import { range, sum } from 'd3';
-import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
-import type { BarPart, StageFigure } from '../../views/stage/draw/figures.ts';
+/** A run's figures on the stage, which is the animated picture of a team: its score, its cost and its river. */
+import { sum } from 'd3';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
+import { formatCount, formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
+import type { StageFigure, StageFigures } from '../../views/stage/draw/figures.ts';
+import { describePaneFigure } from '../run/paneFigure.ts';
 import {
   type ComparedRun,
   countsTasks,
-  listOutcomeParts,
+  listBranches,
   type ReadMetric,
   readOutcomes,
-  type Team,
+  TASK_SCORES,
 } from './outcomes.ts';
 
 const TOKENS = 'environment.tokens';
@@ -27,16 +25,13 @@ function formatValue(id: string, value: number, unit: string): string {
   return id === TOKENS ? formatNumber(Number(value.toPrecision(3))) : formatQuantity(value, unit, 2);
 }
 
-/** The parts of the bar of an amount, as shares of the `largest` in any run. Only tokens have parts, and so a bar. */
-function splitAmount(read: ReadMetric, id: string, largest: number): BarPart[] {
-  if (id !== TOKENS) return [];
-  return TOKEN_PARTS.map(({ kind, metrics }) => ({ kind, share: sum(metrics, read) / largest }));
-}
-
 /** "Of these: work 70%, messages 20%, redo 10%." */
-function describeParts(parts: readonly BarPart[]): string {
-  const total = sum(parts, ({ share }) => share);
-  return `Of these: ${parts.map(({ kind, share }) => `${kind} ${formatReading((100 * share) / total, '%')}`).join(', ')}.`;
+function describeTokens(read: ReadMetric): string {
+  const amounts = TOKEN_PARTS.map(({ metrics }) => sum(metrics, read));
+  const shares = TOKEN_PARTS.map(
+    ({ kind }, i) => `${kind} ${formatReading((100 * amounts[i]) / sum(amounts), '%')}`,
+  );
+  return `Of these: ${shares.join(', ')}.`;
 }
 
 function nounOf(id: string, short: string): string {
@@ -46,46 +41,45 @@ function nounOf(id: string, short: string): string {
   return id === TOKENS ? 'tokens a task' : 'a task';
 }
 
-/** The text and bar of the metric `id` in one run. Bars of amounts share one scale across the first `runs` runs. */
-export function readFigure(
-  snapshot: Snapshot,
-  run: number,
-  runs: number,
-  id: string,
-  teams: readonly (Team | null)[],
-): StageFigure | undefined {
+function readScore(snapshot: Snapshot, run: number, id: string): StageFigure | undefined {
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
-  const { unit, label, short = label, help, better } = metric;
-  const { value, margin, span, isStale } = snapshot.read(run, id);
-  const compared = range(runs).map(
-    (one): ComparedRun => ({
-      read: (other) => snapshot.read(one, other).value,
-      team: teams[one],
-    }),
-  );
-  const outcomes = readOutcomes(id, compared, run);
-  const largest = Math.max(...compared.map(({ read }) => read(id) || 0));
-  let parts = splitAmount(compared[run].read, id, largest);
-  if (outcomes) parts = listOutcomeParts(outcomes);
-  else if (unit === '%') parts = [{ kind: better === 'more' ? 'right' : 'cost', share: value / 100 }];
-  const points = Math.max(1, Math.round(margin));
+  const figure = describePaneFigure(snapshot, run, countsTasks(id) ? { ...metric, short: 'solved' } : metric);
+  const { margin } = snapshot.read(run, id);
+  const interval =
+    metric.unit === '%' && margin > 0
+      ? ` The 95% interval is ± ${formatCount(Math.max(1, Math.round(margin)), 'point')}.`
+      : '';
+  return { ...figure, help: `${figure.method}.${interval}` };
+}
+
+function readCost(snapshot: Snapshot, run: number, id: string, read: ReadMetric): StageFigure | undefined {
+  const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
+  if (!metric) return undefined;
+  const { unit, label, short = label, help } = metric;
+  const { value, isStale } = snapshot.read(run, id);
   return {
     value: formatValue(id, snapshot.runs.at(run)?.isRecomputing ? NaN : value, unit),
-    noun: nounOf(id, short),
-    margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
-    isSinceStart: !span?.seconds && !span?.restarted,
-    help: id === TOKENS && value > 0 ? `${help} ${describeParts(parts)}` : help,
+    measure: nounOf(id, short),
+    help: id === TOKENS && value > 0 ? `${help} ${describeTokens(read)}` : help,
     isStale,
-    parts: parts.filter(({ share }) => share > 1e-6),
   };
 }
 
-/** What the figures are counted over. */
-export function describeSample(snapshot: Snapshot | undefined, id: string): string {
-  const { span } = snapshot?.read(0, id) ?? {};
-  const recent = span?.seconds
-    ? `Tasks of the last ${formatQuantity(span.seconds, 's', 2)}`
-    : 'All tasks so far';
-  return span?.restarted ? 'Since your change' : recent;
+/** The score and the cost are the metrics of the first two `charts`. `teams` has each compared run's records. */
+export function readFigures(
+  snapshot: Snapshot,
+  run: number,
+  [score = '', cost = '']: readonly string[],
+  teams: readonly Omit<ComparedRun, 'read'>[],
+): StageFigures {
+  const compared = teams.map(
+    (team, one): ComparedRun => ({ ...team, read: (id) => snapshot.read(one, id).value }),
+  );
+  const outcomes = [score, ...TASK_SCORES].map((id) => readOutcomes(id, compared, run)).find(Boolean);
+  return {
+    score: readScore(snapshot, run, score),
+    cost: readCost(snapshot, run, cost, compared[run].read),
+    branches: outcomes ? listBranches(outcomes) : [],
+  };
 }

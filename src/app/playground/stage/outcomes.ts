@@ -1,11 +1,18 @@
 /** Divides a run's tasks by why they were solved or failed, from its metrics. */
-import { greatest, max } from 'd3';
-import type { TaskOutcome, TaskReplay } from '../../../engine/contract/replay.ts';
-import type { BarPart } from '../../views/stage/draw/figures.ts';
+import { greatest, sum } from 'd3';
+import {
+  hasOutcome,
+  type TaskGroup,
+  type TaskOutcome,
+  type TaskReplay,
+} from '../../../engine/contract/replay.ts';
+import type { Branch } from '../../views/stage/draw/figures.ts';
 
 /** The percentage of tasks solved: by a team, and by attempts at a benchmark. */
 const TEAM_SCORE = 'environment.allRight';
 const ATTEMPT_SCORE = 'environment.success';
+export const TASK_SCORES = [ATTEMPT_SCORE, TEAM_SCORE];
+const WRONG_PART = 'architecture.failedByError';
 /** A relay's score: the percentage of items that arrive intact. */
 const INTACT = 'architecture.intact';
 const NOT_CHOSEN = 'environment.notChosen';
@@ -14,17 +21,21 @@ const CORRECTED = 'architecture.votesCorrected';
 const SPOILED = 'architecture.votesSpoiled';
 /** A smaller percentage rounds to 0. */
 const MIN_PERCENT = 0.5;
+/** A run that is behind by fewer points may be so by chance. */
+const MIN_EXCESS = 4;
 /** Fewer spoiled tasks than this share of the saved ones count among the other failures. */
 const MIN_SPOILED_SHARE = 0.25;
 
 /** A metric's value in one run, or NaN. */
 export type ReadMetric = (id: string) => number;
-export type Team = Pick<TaskReplay, 'agents' | 'rule'>;
+type Team = Pick<TaskReplay, 'agents' | 'rule' | 'specialties'>;
 
 export interface ComparedRun {
   read: ReadMetric;
   /** Unknown until the run has finished a task. */
   team?: Team | null;
+  /** Its recorded tasks, where they have been counted. */
+  groups?: readonly TaskGroup[];
 }
 
 interface Reason {
@@ -32,8 +43,6 @@ interface Reason {
   label: string;
   /** Of all tasks. */
   percent: number;
-  /** The task lacks a part, instead of having a wrong one. */
-  isMissing?: boolean;
   outcome: TaskOutcome;
 }
 
@@ -41,7 +50,7 @@ interface Reason {
 export interface Outcomes {
   solved: number;
   solvedLabel?: string;
-  /** Those of the solved tasks that a plain vote would have failed. */
+  /** Those of the solved tasks that a plain vote would have failed, or in which a teammate caught an omission. */
   saved?: Reason;
   /** The failures that are particular to the way of working. */
   lost?: Reason;
@@ -52,10 +61,10 @@ export interface Outcomes {
 /** By metric, why a team fails besides a plain error. */
 const TEAM_REASONS: Readonly<Record<string, Omit<Reason, 'percent'>>> = {
   'architecture.failedByStateLost': { label: 'lost at a handoff', outcome: 'stateLost' },
-  'architecture.failedByOverlooked': { label: 'overlook a part', outcome: 'overlooked', isMissing: true },
-  'architecture.failedByDeadline': { label: 'run out of time', outcome: 'deadline', isMissing: true },
-  'architecture.failedByBudget': { label: 'run out of tokens', outcome: 'budget', isMissing: true },
-  'architecture.failedByCrash': { label: 'lost in a crash', outcome: 'crash', isMissing: true },
+  'architecture.failedByOverlooked': { label: 'overlook a part', outcome: 'overlooked' },
+  'architecture.failedByDeadline': { label: 'run out of time', outcome: 'deadline' },
+  'architecture.failedByBudget': { label: 'run out of tokens', outcome: 'budget' },
+  'architecture.failedByCrash': { label: 'lost in a crash', outcome: 'crash' },
 };
 
 /** The rules that can overrule a vote on the first answers. */
@@ -65,7 +74,7 @@ const OVERRULERS: Partial<Record<NonNullable<Team['rule']>, string>> = {
   cascade: 'the strong model',
 };
 
-export const countsTasks = (score: string): boolean => score === TEAM_SCORE || score === ATTEMPT_SCORE;
+export const countsTasks = (score: string): boolean => TASK_SCORES.includes(score);
 
 const withRest = (solved: number, lost?: Reason): Outcomes => ({
   solved,
@@ -77,22 +86,50 @@ const withRest = (solved: number, lost?: Reason): Outcomes => ({
   },
 });
 
+/** Of the recorded tasks with one outcome, the share that also has another. */
+function shareOf({ groups = [] }: ComparedRun, part: TaskOutcome, whole: TaskOutcome): number {
+  const count = (has: TaskOutcome): number =>
+    sum(groups, (group) => (hasOutcome(group.latest, { has }) ? group.count : 0));
+  return count(part) / Math.max(1, count(whole));
+}
+
 /** One wrong part fails a task, so a few wrong parts fail many. */
-function explainErrors(read: ReadMetric): Reason {
-  const percent = read('architecture.failedByError');
-  const wrongParts = Math.round(100 - read('environment.stepsRight'));
+function explainErrors(run: ComparedRun): Reason {
+  const percent = run.read(WRONG_PART);
+  const misrouted = percent * shareOf(run, 'misrouted', 'error');
+  if (misrouted > 0) return { label: 'fail at a wrong expert', percent: misrouted, outcome: 'misrouted' };
+  if (run.team?.specialties?.every((skill) => skill < 0) && run.groups)
+    return { label: 'fail at a generalist', percent, outcome: 'error' };
+  const wrongParts = Math.round(100 - run.read('environment.stepsRight'));
   const label = wrongParts >= 5 ? `fail, as ${wrongParts}% of parts are wrong` : 'get a part wrong';
   return { label, percent, outcome: 'error' };
 }
 
-/** The commonest reason in any run is named in all of them, so that the rows can be compared. */
-function splitTeamTasks({ read }: ComparedRun, runs: readonly ComparedRun[]): Outcomes {
-  const peakOf = (metric: string): number => max(runs, (other) => other.read(metric)) ?? 0;
-  const present = Object.keys(TEAM_REASONS).filter((metric) => peakOf(metric) >= MIN_PERCENT);
-  const named = greatest(present, peakOf);
-  const solved = read(TEAM_SCORE);
-  if (!named) return withRest(solved, explainErrors(read));
-  return withRest(solved, { ...TEAM_REASONS[named], percent: read(named) });
+function findOwnReason({ read }: ComparedRun): Reason | undefined {
+  const metric = greatest(Object.keys(TEAM_REASONS), (id) => read(id));
+  return metric && read(metric) >= MIN_PERCENT
+    ? { ...TEAM_REASONS[metric], percent: read(metric) }
+    : undefined;
+}
+
+/** Every run makes plain errors, so they are named only where they put it behind, or if no run has another reason. */
+function splitTeamTasks(run: ComparedRun, runs: readonly ComparedRun[]): Outcomes {
+  const solved = run.read(TEAM_SCORE);
+  const best = greatest(runs, ({ read }) => read(TEAM_SCORE)) ?? run;
+  const own = findOwnReason(run);
+  const excess = Math.min(run.read(WRONG_PART) - best.read(WRONG_PART), best.read(TEAM_SCORE) - solved);
+  const blamesErrors = excess > Math.max(MIN_EXCESS, own?.percent ?? 0) || !runs.some(findOwnReason);
+  const lost = blamesErrors ? explainErrors(run) : own;
+  const caught = solved * shareOf(run, 'caught', 'solved');
+  // Routing, a crash or a limit is then what the picture is about.
+  const hasOtherSubject =
+    run.team?.specialties || (own && own.outcome !== 'overlooked' && own.outcome !== 'stateLost');
+  if (caught === 0 || hasOtherSubject) return withRest(solved, lost);
+  return {
+    ...withRest(solved, lost && lost.percent >= MIN_SPOILED_SHARE * caught ? lost : undefined),
+    saved: { label: 'saved by a teammate', percent: caught, outcome: 'caught' },
+    solvedLabel: 'solved without a catch',
+  };
 }
 
 /** A vote's failures are explained in the terms of what it is compared with. */
@@ -124,7 +161,7 @@ function splitAttempts({ read, team }: ComparedRun, runs: readonly ComparedRun[]
 
 function splitItems({ read }: ComparedRun): Outcomes {
   const solved = read(INTACT);
-  const lost: Reason = { label: 'lost', percent: 100 - solved, outcome: 'failed', isMissing: true };
+  const lost: Reason = { label: 'lost', percent: 100 - solved, outcome: 'failed' };
   return { ...withRest(solved, lost), solvedLabel: 'intact' };
 }
 
@@ -154,23 +191,23 @@ export function roundShares({
   };
 }
 
-/** The parts of a score's bar that round to at least 1%, each with the filter that finds its tasks. */
-export function listOutcomeParts(outcomes: Outcomes): BarPart[] {
+/** The branches of a score's river that round to at least 1%, each with the filter that finds its tasks. */
+export function listBranches(outcomes: Outcomes): Branch[] {
   const { saved, lost, failed, solvedLabel = 'solved' } = outcomes;
   const shares = roundShares(outcomes);
-  const parts: BarPart[] = [];
+  const parts: Branch[] = [];
   const add = (
-    kind: BarPart['kind'],
+    kind: Branch['kind'],
     percent: number,
     label: string,
     has: TaskOutcome,
     lacks?: TaskOutcome,
   ): void => {
-    if (percent > 0) parts.push({ kind, share: percent / 100, outcome: { label, percent, has, lacks } });
+    if (percent > 0) parts.push({ kind, outcome: { label, percent, has, lacks } });
   };
   add('right', shares.solved, solvedLabel, 'solved', saved?.outcome);
   if (saved) add('saved', shares.saved, saved.label, saved.outcome);
-  if (lost) add(lost.isMissing ? 'missing' : 'wrong', shares.lost, lost.label, lost.outcome);
+  if (lost) add('lost', shares.lost, lost.label, lost.outcome);
   add('other', shares.failed, failed.label, failed.outcome, lost?.outcome);
   return parts;
 }

@@ -18,7 +18,7 @@ function useExplained(sources: Sources): { row: number; failure: Failure } | und
   return failure ? { row: findRow(), failure } : undefined;
 }
 
-/** A player that follows the clock's seeks, takes over its steps, and replays the failure that is being explained. */
+/** A player that follows the clock's seeks, and replays the failure that is being explained. */
 export function useStagePlayer(
   clock: PlaybackClock,
   sources: Sources,
@@ -28,7 +28,6 @@ export function useStagePlayer(
   const failure = explained?.failure;
   useEffect(() => void player.setSources(sources));
   useEffect(() => clock.onJump(() => void player.select()), [clock, player]);
-  useEffect(() => clock.takeSteps((direction) => player.step(direction)), [clock, player]);
   useEffect(() => void player.replay(failure?.serial), [player, failure]);
   return { player, explained };
 }

@@ -30,12 +30,11 @@ interface Framing {
 
 const framings: Record<string, Framing> = {
   // Moments at which the task on stage shows the example's mechanism.
-  'team-designs': { time: 1420 },
   'sequential-task': { isAlone: true },
   'finding-and-choosing': { isAlone: true },
   'cheap-or-strong': { width: 540, time: 45.1 },
   'debate-or-vote': { time: 31.1 },
-  specialists: { width: 540, time: 39.1 },
+  specialists: { width: 540 },
   trust: { keepsSeeds: true },
   gossip: { time: 1.1 },
   quorums: { time: 28 },
@@ -82,7 +81,7 @@ async function takeThumbnails(example: Example, page: Page, address: string): Pr
         overflow: hidden; color: inherit; background: var(--paper); outline: ${2 * box.margin}px solid var(--paper)`;
       // A rule also hides the notes that only appear at the new size.
       const sheet = new CSSStyleSheet();
-      sheet.replaceSync('.viz-note, .on-hover, .stage-figures { visibility: hidden }');
+      sheet.replaceSync('.viz-note, .on-hover, .stage-row p { visibility: hidden }');
       document.adoptedStyleSheets.push(sheet);
     },
     { width: width - 2 * MARGIN, height: height - 2 * MARGIN, margin: MARGIN },

@@ -2,7 +2,6 @@ import { range, sort } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { isStaged } from '../../../../src/findings/document/presentation.ts';
 import { listMarks } from '../../../../src/app/views/stage/draw/describe.ts';
-import { paintFigures } from '../../../../src/app/views/stage/draw/figures.ts';
 import { isShown } from '../../../../src/app/views/stage/draw/paint.ts';
 import {
   paintStage,
@@ -83,18 +82,4 @@ it('a relay shows one item, which starts intact and stays lost', () => {
     return isLost;
   });
   expect(new Set(losses).size).toBe(2);
-});
-
-it('an exported figure has a bar that follows its share', () => {
-  const [row] = planStage([3], [], SIZE).rows;
-  const figure = { value: '', noun: 'solved', help: '', isSinceStart: true, isStale: false };
-  const [short, long] = [0.2, 0.9].map((share) =>
-    capture((surface) =>
-      paintFigures(surface, palette, row, { run: 0, name: 'Vote' }, [
-        { ...figure, parts: [{ kind: 'right', share }] },
-      ]),
-    ).paths.filter(({ fill }) => fill),
-  );
-  expect(short).toHaveLength(1);
-  expect(long).not.toEqual(short);
 });

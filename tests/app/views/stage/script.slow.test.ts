@@ -10,7 +10,7 @@ import { contains, overlaps } from '../../../../src/app/views/drawing/draw/surfa
 import { capture, palette } from '../helpers.ts';
 import { attempts, everyDesign, runTasks, TASKS, team } from './cases.ts';
 
-const WIDE = { width: 948, height: 170 };
+const WIDE = { width: 948, height: 178 };
 const PHONE = { width: 358, height: 150 };
 
 function stage(replay: TaskReplay, size = WIDE) {

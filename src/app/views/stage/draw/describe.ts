@@ -9,6 +9,7 @@ import type { RunData } from '../../../session/runData.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
 import type { DataTable } from '../../export/draw/figure.ts';
 import { describeFailure } from '../../failure/sentences.ts';
+import { type Branch, describeBranch } from './figures.ts';
 import { isShown, stateOf } from './paint.ts';
 import { type DiscState, isAnswer, type Script, showsOneItem, type TileLook } from './script.ts';
 
@@ -51,6 +52,17 @@ export function describeReplay(names: Names, replay: TaskReplay): string {
   const failure = { serial, first: 0, startedAt, endedAt, causes: [...causes], otherSteps: [] };
   return `${work}: ${counts}. The task failed. ${describeFailure(names, failure)}`;
 }
+
+/** "Of all tasks: 31% solved, 24% caught by a teammate, 45% wrong." */
+export const describeBranches = (branches: readonly Branch[]): string =>
+  branches.length > 0 ? `Of all tasks: ${branches.map(describeBranch).join(', ')}.` : '';
+
+export const outcomeTable = (rows: readonly { name: string; branches: readonly Branch[] }[]): DataTable => ({
+  headers: ['Run', 'Outcome', 'Share of tasks (%)'],
+  rows: rows.flatMap(({ name, branches }) =>
+    branches.map(({ outcome }) => [name, outcome.label, outcome.percent]),
+  ),
+});
 
 export interface StageMark extends Point {
   radius: number;

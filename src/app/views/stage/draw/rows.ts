@@ -1,157 +1,70 @@
-/** Divides the stage into one row per run: its name, its scene and its figures (the run's metrics). */
+/** Divides the stage into one row per run: a header above its scene, and the river's ends at the right. */
 import { sum } from 'd3';
-import { clamp, type Rect, type Size } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect, type Size } from '../../drawing/draw/surface.ts';
 import type { StageRoom } from './writeScript.ts';
 
-/** Below this width, the name and the figures share a line above the scene. */
-const MIN_WIDE = 560;
 /** A scene below this width has smaller marks and fewer words. */
-const MIN_WIDE_SCENE = 440;
-const NAME_WIDTH = 104;
-const NAME_HEIGHT = 52;
-const NARROW_HEADER = 22;
-/** At this height of a scene, three rows fit on a phone above the chart. */
-const LOW_NARROW_SCENE = 68;
-/** Above a lower one, the name and the score have this share of the width. */
-const LOW_HEADER_SHARE = 0.55;
-const COLUMN_GAP = 36;
+const MIN_WIDE_SCENE = 380;
+const MIN_WIDE_STAGE = 480;
+const HEADER = { usual: 30, small: 22 };
+/** A lower row has the small header. */
+const MIN_TALL_ROW = 125;
+/** At this height of a row, three fit on a phone above the chart. */
+const MIN_ROW = 90;
 const PADDING = 4;
-/** A row gains nothing from more height than this multiple of its preferred height. */
-const MAX_GROWTH = 3;
-/** How far a row may shrink, as a share of its preferred height. */
-const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
-/** From this mean size of a row, its figures give the reasons for its score. */
-const REASONS = { minWidth: 680, minHeight: 94 };
-/** If such rows are low and wide, the name takes a column. */
-const LOW_ROW = { maxHeight: 125, minWidth: 880 };
-/** A stage of at least this size has each run's figures and their reasons above a scene of the full width. */
-const FRAMED = { minWidth: 430, minHeight: 300, minRowHeight: 112, header: 50, nameShare: 0.36 };
-/** Unless it is this wide and its rows are this low, as in an export, when they stand beside the scene. */
-const FLAT = { minWidth: 900, maxRowHeight: 200 };
+/** Under a header, a room of this size has marks of their usual size. */
+const USUAL_ROOM = { width: 632, height: 200 };
+/** A replay's river leaves the answer's tray, and is no wider than that. */
+const USUAL_RIVER = 50;
 
 export interface StageRow extends StageRoom {
-  /** The name and the figures are above the scene. */
-  isStacked: boolean;
-  /** So they are here, but in a header that has room for the reasons. */
-  isFramed?: boolean;
-  /** The figures have room for the reasons for the score. */
-  hasReasons: boolean;
-  hidesCost?: boolean;
-  isNameAbove: boolean;
   bounds: Rect;
-  name: Rect;
-  figures: Rect;
+  header: Rect;
+  hasSmallHeader: boolean;
+  /** The size of marks, as a multiple of the usual one. All rows share it. */
+  unit: number;
+  /** The width of a river that carries all tasks. */
+  riverWidth: number;
+  /** Where the middle of the river leaves the scene. */
+  outlet: Point;
+  /** The room of the river's ends and their names. */
+  shore: Rect;
 }
 
-/** The height at which a run of this many agents looks best. A crowd of dots needs less than a column of discs. */
-function preferredHeight(agents: number): number {
-  if (agents === 1) return 130;
-  return agents > 9 ? 150 : 120 + 10 * Math.min(agents, 4);
-}
+export const isNarrowStage = (width: number): boolean => width < MIN_WIDE_STAGE;
 
-const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
+export const minStageHeight = (rows: number): number => rows * MIN_ROW;
 
-export function minStageHeight(agents: readonly number[], width: number): number {
-  if (!isNarrowStage(width)) return sum(agents, (n) => preferredHeight(n) * MIN_HEIGHT_SHARE.wide);
-  if (agents.length > 2) return agents.length * (NARROW_HEADER + LOW_NARROW_SCENE);
-  return sum(agents, (n) => NARROW_HEADER + clamp(preferredHeight(n) * MIN_HEIGHT_SHARE.narrow, 82, 124));
-}
-
-/** `agents` has each run's number of agents. */
-export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {
-  const meanHeight = height / agents.length;
-  const isFlat = width >= FLAT.minWidth && meanHeight <= FLAT.maxRowHeight;
-  const fitsFrames =
-    width >= FRAMED.minWidth && height >= FRAMED.minHeight && meanHeight >= FRAMED.minRowHeight;
-  if (fitsFrames && !isFlat)
-    return agents.map((_, row) => layOutFramed({ x: 0, y: row * meanHeight, width, height: meanHeight }));
-  const hasReasons = width >= REASONS.minWidth && meanHeight >= REASONS.minHeight;
-  const isNameAbove = hasReasons && (meanHeight > LOW_ROW.maxHeight || width < LOW_ROW.minWidth);
-  const isStacked = isNarrowStage(width);
-  const header = isStacked ? NARROW_HEADER : 0;
-  const weights = agents.map(hasReasons ? () => 1 : preferredHeight);
-  const fullGrowth = (height - header * agents.length) / sum(weights);
-  const growth = hasReasons ? fullGrowth : Math.min(MAX_GROWTH, fullGrowth);
-  const isLow = meanHeight < NARROW_HEADER + LOW_NARROW_SCENE;
+/** The rows' heights are in proportion to their `weights`. */
+export function layOutRows(weights: readonly number[], { width, height }: Size): StageRow[] {
+  const meanHeight = height / weights.length;
+  const hasSmallHeader = isNarrowStage(width) || meanHeight < MIN_TALL_ROW;
+  const headerHeight = hasSmallHeader ? HEADER.small : HEADER.usual;
+  const padding = hasSmallHeader ? PADDING / 2 : PADDING;
+  const margin = headerHeight + 2 * padding;
+  // Marks shrink more slowly than a low row does, and take the gaps between them.
+  const fit = (Math.max(0, meanHeight - margin) / USUAL_ROOM.height) ** 0.75;
+  const unit = clamp(Math.min(width / USUAL_ROOM.width, fit), 0.2, 1.6);
+  const shoreWidth = Math.min(0.235 * width, 190);
+  const sceneWidth = width - shoreWidth - (isNarrowStage(width) ? 0.05 : 0.085) * width;
   let y = 0;
   return weights.map((weight) => {
-    const bounds = { x: 0, y, width, height: header + weight * growth };
+    const bounds = { x: 0, y, width, height: (height * weight) / sum(weights) };
+    const area = { x: 1, y: y + headerHeight + padding, width: sceneWidth, height: bounds.height - margin };
     y += bounds.height;
-    if (!isStacked) return layOutSideBySide(bounds, hasReasons, isNameAbove);
-    return isLow ? layOutLow(bounds) : layOutStacked(bounds);
+    return {
+      bounds,
+      header: { ...bounds, height: headerHeight },
+      hasSmallHeader,
+      area,
+      noteArea: area,
+      reserved: [],
+      isFirst: bounds.y === 0,
+      isNarrow: sceneWidth < MIN_WIDE_SCENE,
+      unit,
+      riverWidth: USUAL_RIVER * unit,
+      outlet: { x: area.x + area.width, y: area.y + area.height / 2 },
+      shore: { ...area, x: width - shoreWidth, width: shoreWidth },
+    };
   });
-}
-
-function layOutFramed(bounds: Rect): StageRow {
-  const row = layOutStacked(bounds, FRAMED.header);
-  const nameWidth = FRAMED.nameShare * bounds.width;
-  return {
-    ...row,
-    isNarrow: bounds.width < MIN_WIDE_SCENE,
-    isStacked: false,
-    isFramed: true,
-    hasReasons: true,
-    name: { ...row.name, width: nameWidth },
-    figures: { ...row.figures, x: nameWidth, width: bounds.width - nameWidth },
-  };
-}
-
-/** The notes have no room in so low a scene, and take that of the cost. */
-function layOutLow(bounds: Rect): StageRow {
-  const row = layOutStacked(bounds);
-  const name = { ...row.name, width: LOW_HEADER_SHARE * bounds.width };
-  const noteArea = { ...row.area, y: bounds.y + PADDING, height: bounds.height - 2 * PADDING };
-  return { ...row, name, noteArea, reserved: [name], figures: name, hidesCost: true };
-}
-
-function layOutStacked(bounds: Rect, headerHeight = NARROW_HEADER): StageRow {
-  const header = { ...bounds, height: headerHeight };
-  const area = {
-    x: 1,
-    y: bounds.y + headerHeight + PADDING,
-    width: bounds.width - 2,
-    height: bounds.height - headerHeight - 2 * PADDING,
-  };
-  return {
-    bounds,
-    isFirst: bounds.y === 0,
-    isNarrow: true,
-    isStacked: true,
-    hasReasons: false,
-    isNameAbove: true,
-    area,
-    noteArea: area,
-    reserved: [],
-    name: header,
-    figures: header,
-  };
-}
-
-function layOutSideBySide(bounds: Rect, hasReasons: boolean, isNameAbove: boolean): StageRow {
-  const { y, width, height } = bounds;
-  const figuresWidth = clamp(width * 0.26, hasReasons ? 220 : 150, 280);
-  const sceneLeft = isNameAbove ? 1 : NAME_WIDTH;
-  const sceneRight = width - figuresWidth - COLUMN_GAP;
-  const sceneTop = PADDING + (isNameAbove ? NARROW_HEADER : 0);
-  const name = isNameAbove
-    ? { x: 0, y, width: sceneRight, height: sceneTop }
-    : { x: 0, y, width: NAME_WIDTH - 6, height: hasReasons ? height : NAME_HEIGHT };
-  return {
-    bounds,
-    isFirst: bounds.y === 0,
-    isNarrow: sceneRight - sceneLeft < MIN_WIDE_SCENE,
-    isStacked: false,
-    hasReasons,
-    isNameAbove,
-    name,
-    area: {
-      x: sceneLeft,
-      y: y + sceneTop,
-      width: sceneRight - sceneLeft,
-      height: height - sceneTop - PADDING,
-    },
-    noteArea: { y: y + 2, height: height - 4, x: 0, width: sceneRight + COLUMN_GAP / 2 },
-    reserved: [name],
-    figures: { ...bounds, x: sceneRight + COLUMN_GAP, width: figuresWidth },
-  };
 }

@@ -40,6 +40,7 @@ export function planSubtasks(team: Team, group: Group, readers: readonly number[
     const isOverlooked = drawIsOverlooked(team, workload, readers, step, cache);
     if (isOverlooked && group.overlooked.length < maxOverlooked) group.overlooked.push(step);
   }
+  if (group === run.groups[0]) run.trail?.missedByFirst.push(...group.overlooked);
   // An overlooked step counts as done once it is ready, so that the steps that depend on it can start.
   for (const step of group.overlooked) if (steps[step].needs.length === 0) acceptStep(team, group, step);
 }
@@ -69,7 +70,7 @@ function drawIsOverlooked(
     if (commonDraws) allMiss = Math.min(allMiss, cache.probability);
     else allMiss *= cache.probability;
     if (draw < allMiss) continue;
-    if (i > 0) run.trail?.caught.push(step);
+    if (i > 0) run.trail?.missedByFirst.push(step);
     return false;
   }
   return true;

@@ -47,11 +47,11 @@ export function listOutcomes({ run }: Team, failure: FailureCause | undefined): 
   return outcomes;
 }
 
-/** Agents that plan apart catch what the first of them left out. */
-function listCaught(team: Team, trail: Trail): number[] {
+/** What a lone agent finds in a later pass is no teammate's catch. */
+function listCaught(team: Team, { planners, missedByFirst }: Trail): number[] {
+  if (planners.every((agent) => agent === planners[0])) return [];
   const missing = overlookedByAll(team);
-  const missedByFirst = new Set([...trail.caught, ...(team.run.groups[0]?.overlooked ?? [])]);
-  return [...missedByFirst].filter((step) => !missing.includes(step));
+  return [...new Set(missedByFirst)].filter((step) => !missing.includes(step));
 }
 
 /** The outcomes that no metric counts, because only a recorded run knows them. */

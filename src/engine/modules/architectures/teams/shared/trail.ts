@@ -12,8 +12,8 @@ export interface Trail {
   readings: ReplayEvent[];
   /** The agents that read the task in time to point out a missing subtask. */
   planners: number[];
-  /** The subtasks that the first of them overlooked, and another noticed. */
-  caught: number[];
+  /** The subtasks that the first of them overlooked, whether or not another noticed them. */
+  missedByFirst: number[];
   attempts: ReplayAttempt[];
   reviews: ReplayReview[];
   /** Attempts that a crash cut short. */
@@ -32,7 +32,7 @@ export interface Trail {
 export const createTrail = (steps: number): Trail => ({
   readings: [],
   planners: [],
-  caught: [],
+  missedByFirst: [],
   attempts: [],
   reviews: [],
   aborted: [],
