@@ -90,6 +90,7 @@ async function walk(
   }
 }
 
+// A presentation starts without the reader's answers, so only a walk of its own reaches the slides that show them.
 // A lesson's second walk follows its first at once, and so finds its curves measured and its code compiled.
 test('lesson steps play through on a laptop and a phone, and as slides', async ({ app, lab, page }) => {
   const chosen = sampled(steps, ({ link }) => link, 12);
