@@ -21,7 +21,7 @@ function stage(replay: TaskReplay, size = WIDE) {
 }
 
 const answerAt = ({ trays, tiles }: Script, time: number) =>
-  trays[1].cells.map((cell) =>
+  (trays.at(1) ?? trays[0]).cells.map((cell) =>
     tiles
       .filter((tile) => isShown(tile, time) && tile.route.length === 1 && tile.route[0] === cell)
       .map(({ look }) => look.state),

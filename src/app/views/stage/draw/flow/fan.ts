@@ -124,6 +124,7 @@ function drawMessages(
   age: number,
   radius: number,
 ): void {
+  if (age < MESSAGES.from || age > MESSAGES.from + 1 + MESSAGES.flight) return;
   const findShare = (sender: number, recipient: number): number => {
     const sent = task.messages.find((one) => one.sender === sender && one.recipients.includes(recipient));
     const delay = sent ? (sent.from - task.startedAt) / (task.endedAt - task.startedAt) : Infinity;
