@@ -100,6 +100,8 @@ export const hotServiceExamples = defineExamples([
     keywords:
       'microservices scale better than a monolith, independent scaling, autoscaling, hot spot, memory',
     scenario: {
+      // Of the seeds 1 to 24, its misses by 30 s and by 70 s are nearest to their means, by least squares over both designs.
+      seed: 17,
       agents: 8,
       network: { id: 'exponential', meanSeconds: 0.01 },
       environment: {
