@@ -141,3 +141,12 @@ test('compared pictures are exported as one figure, with its formats under their
   const svg = await readFile(await (await saved).path(), 'utf8');
   expect(svg).toMatch(new RegExp(names.map((name) => `>${name}<`).join('.*')));
 });
+
+test('a lone run has a header, which its export repeats', async ({ playground, page }) => {
+  await playground.openExample('raft');
+  const header = page.locator('.playground-lone-header');
+  await expect(header).toHaveText(/^Raft\d+.ms time without a leader/);
+  await playground.click('Export Network');
+  const svg = String(await download(page, 'SVG image'));
+  expect(svg).toMatch(/>Raft<.*>\d+.ms<.*>time without a leader</);
+});

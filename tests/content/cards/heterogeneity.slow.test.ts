@@ -91,11 +91,12 @@ it('training-stragglers opens where asynchronous training also leads with each d
   expect(Math.min(...free.means)).toBeLessThan(0.9 * Math.min(...waiting.means));
 });
 
-it('training-stragglers opens at the rate that suits synchronous training best at its best size', async () => {
-  const { present, values, lines } = (await openCard('training-stragglers')).trackOf('learner.rate', {
-    agents: 8,
-  });
-  expect(values[lines[0].means.indexOf(Math.min(...lines[0].means))]).toBe(present);
+it('training-stragglers opens at the rate that keeps both designs nearest to their best errors', async () => {
+  const { present, values, lines } = (await openCard('training-stragglers')).trackOf('learner.rate');
+  const handicaps = values.map((_, i) =>
+    Math.max(...lines.map(({ means }) => means[i] / Math.min(...means))),
+  );
+  expect(values[handicaps.indexOf(Math.min(...handicaps))]).toBe(present);
 });
 
 it.each<[string, ByPath, RegExp]>([

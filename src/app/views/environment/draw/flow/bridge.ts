@@ -202,7 +202,9 @@ export const bridgeLayout: FlowLayout<Scene> = {
     drawRequests(marks, rect, deck, gaps, pile.top - pieceSize / 2, scene, context.time);
 
     const noteWidth = (SPAN.middle - SPAN.width / 2) * rect.width - 4;
-    marks.wrappedNote(scene.note, { x: rect.x, y: rect.y + 0.7 * noteSize }, noteWidth);
+    marks.wrappedNote(scene.note, { x: rect.x, y: rect.y + 0.7 * noteSize }, noteWidth, {
+      halo: palette.paper,
+    });
     drawMembers(marks, members, rect.height > 10 * wordSize);
     const isCatchingUp = !context.data.finished && context.data.end < context.time - scene.timeout;
     const late = isCatchingUp ? 'too late' : `${formatNumber(scene.late)} too late`;
