@@ -28,7 +28,7 @@ function readNotes(document: PlaygroundDocument, time: number): string[] {
 
 it.each<[string, Record<string, Value>, number, RegExp[]]>([
   ['majority-vote', {}, 300, [/^The majority outvotes/, /^!Nobody/]],
-  ['majority-vote', { 'environment.difficulty': 0.75 }, 300, [/^!Each is usually wrong/, /^!Nobody/]],
+  ['majority-vote', { 'environment.difficulty': 0.75 }, 300, [/^!Each is usually wrong/, /^Nobody.*right/]],
   ['larger-tasks', {}, 88, [/^The chain stays at 4/, /^!.*longer chain/]],
   [
     'larger-tasks',

@@ -48,9 +48,12 @@ function explainVote({ designs: [vote, single], at }: Finding): Evidence {
 }
 
 function noteVote({ setting, value }: LiveRun): CauseNote {
+  const isUsuallyWrong = value(RIGHT) < 50;
   if (givesOneAnswer(setting) || value('world.alive') < 3)
-    return { text: 'Nobody outvotes a mistake', isBad: true };
-  return value(RIGHT) < 50
+    return isUsuallyWrong
+      ? { text: 'Nobody outvotes a right answer' }
+      : { text: 'Nobody outvotes a mistake', isBad: true };
+  return isUsuallyWrong
     ? { text: 'Each is usually wrong, so right answers are outvoted', isBad: true }
     : { text: 'The majority outvotes the mistakes of a few' };
 }

@@ -15,7 +15,7 @@ const MAX_AGENTS_DRAWN = 256;
 const LEFT = 0.18;
 const TOP = 0.8;
 /** Wide enough that compared runs stand in rows, where a longer band is a larger task. */
-const ASPECT = 4.8;
+const ASPECT = 4.2;
 /** Tiles have one size in all runs, unless a band has more steps than places. */
 const TILE = { width: 0.022, height: 0.16 };
 const PARALLEL = { left: LEFT, columns: 22, rows: 4 };
