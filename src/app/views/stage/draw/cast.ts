@@ -295,6 +295,11 @@ export function labelModel(draft: Draft, cast: Cast): void {
   const { area } = draft;
   if (y + 6 <= area.y + area.height)
     addLabel(draft, `${model}${price}${agents.length > 1 ? ' each' : ''}`, at);
-  else if (!isCrowd && !draft.showsPrices && draft.script.trays[0].y - area.y > CAPTION_HEIGHT)
+  else if (
+    !isCrowd &&
+    !draft.showsPrices &&
+    !draft.isNarrow &&
+    draft.script.trays[0].y - area.y > CAPTION_HEIGHT
+  )
     addLabel(draft, `${price} a call`, shift(area, 0, CAPTION_HEIGHT / 2), { anchor: 'start' });
 }

@@ -165,13 +165,7 @@ function drawTileText(
   surface.path({ stroke: colour, width: 1.2 }, (path) => cross(path, badgeX, badgeY, radius * 0.42));
 }
 
-export function drawDisc(
-  surface: Surface,
-  palette: Palette,
-  disc: Disc,
-  time: number,
-  live: LiveAgents,
-): void {
+function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number, live: LiveAgents): void {
   const { x, y, radius, text, decides, isDot, isDishonest } = disc;
   const state = stateOf(disc, time, live.alive);
   const ring = (stroke: string, gap: number): void =>

@@ -33,7 +33,9 @@ const MIN_CAPTION_WIDTH = 44;
 /** A move to the answer that is longer than this takes more time. */
 const FAR_MOVE = { pixels: 220, seconds: 0.8 };
 export const PILL_FONT = { size: 14, bold: true };
-export const PILL_HEIGHT = 32;
+const PILL_HEIGHT = 32;
+/** A scene below this height has a low pill, which leaves room for a line above and below it. */
+const LOW = { scene: 90, pill: 20 };
 
 /** The largest grid of `count` cells within `room`, with the middle of its left edge at (`x`, `middle`). */
 export function layOutTray(count: number, x: number, middle: number, room: Size, largest = MAX_TILE): Tray {
@@ -76,7 +78,8 @@ export interface Ends {
   xAt(share: number): number;
 }
 
-export function addTrays(draft: Draft, room?: Size): Ends {
+/** Without `showsTask`, the scene begins at the left edge. */
+export function addTrays(draft: Draft, room?: Size, showsTask = true): Ends {
   const { area, axis, replay, script, isNarrow, sharedHeight } = draft;
   const count = replay.steps.length;
   const size = room ?? {
@@ -87,13 +90,15 @@ export function addTrays(draft: Draft, room?: Size): Ends {
   const task = layOutTray(count, area.x, axis, size, largest);
   const captionOverhang = Math.max(1, (MIN_CAPTION_WIDTH - task.width) / 2);
   const answer = layOutTray(count, area.x + area.width - task.width - captionOverhang, axis, size, largest);
-  script.trays.push(task, answer);
+  if (showsTask) script.trays.push(task);
+  script.trays.push(answer);
   const fitsLongCaption = task.width > 84 && !isNarrow;
   if (draft.namesTrays) {
-    addLabel(draft, count > 1 && fitsLongCaption ? `Task in ${count} parts` : 'Task', captionPoint(task));
+    if (showsTask)
+      addLabel(draft, count > 1 && fitsLongCaption ? `Task in ${count} parts` : 'Task', captionPoint(task));
     addLabel(draft, 'Answer', captionPoint(answer));
   }
-  const [start, end] = [task.x + task.width, answer.x].map((x) => ({ x, y: axis }));
+  const [start, end] = [showsTask ? task.x + task.width : area.x, answer.x].map((x) => ({ x, y: axis }));
   return { task, answer, start, end, xAt: (share) => start.x + share * (end.x - start.x) };
 }
 
@@ -137,6 +142,7 @@ function nameRule({ rule, lead }: TaskReplay): string {
 export interface Pill extends Point {
   entry: Point;
   exit: Point;
+  height: number;
 }
 
 /** The team's rule, with its right edge at `right`. With `end`, a dotted line leads there. */
@@ -144,8 +150,9 @@ export function addPill(draft: Draft, right: number, end?: Point): Pill {
   const { replay, axis, script, isNarrow } = draft;
   const text = nameRule(replay);
   const width = textWidth(text, PILL_FONT) + (isNarrow ? 16 : 26);
-  script.pills.push({ text, x: right - width, y: axis - PILL_HEIGHT / 2, width, height: PILL_HEIGHT });
+  const height = draft.sharedHeight < LOW.scene ? LOW.pill : PILL_HEIGHT;
+  script.pills.push({ text, x: right - width, y: axis - height / 2, width, height });
   const exit = { x: right, y: axis };
   if (end) addLink(draft, 'dotted', [exit, end], ALWAYS);
-  return { ...shift(exit, -width / 2), entry: shift(exit, -width), exit };
+  return { ...shift(exit, -width / 2), entry: shift(exit, -width), exit, height };
 }

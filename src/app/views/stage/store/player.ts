@@ -51,7 +51,7 @@ export interface Staged {
 type Choice = Pick<Staged, 'replays' | 'outcome'>;
 
 /** The time of the latest command, crash or restart. A task that began earlier would not show it. */
-export function lastChange({ commands, recording: { alive } }: RunData, time: number): number {
+function lastChange({ commands, recording: { alive } }: RunData, time: number): number {
   const times = [commands.findLast((one) => one.time <= time)?.time, alive.at.findLast((at) => at <= time)];
   return max(times, (at) => at) ?? 0;
 }

@@ -9,7 +9,7 @@ export interface RowOutcome extends Outcome {
 }
 
 export const keyOf = ({ row, has, lacks }: RowOutcome): string => [row, has, lacks].join();
-const isGood = ({ has }: Outcome): boolean => has === 'solved' || has === 'saved';
+const isGood = ({ has }: Outcome): boolean => has === 'solved' || has === 'saved' || has === 'caught';
 
 export class OutcomeTurns {
   private readonly lastTurns = new Map<string, number>();

@@ -7,7 +7,7 @@ import { range } from 'd3';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { bow, shift } from '../routes.ts';
 import { addLabel, addLink, type Draft, moveFrom, ONLY_STEP, since } from '../script.ts';
-import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
+import { addPill, type Ends, submitTile } from '../trays.ts';
 import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, sendToPill } from './voters.ts';
 
 /** How far the way around the strong agent rises above the axis, if the row has room. */
@@ -34,7 +34,7 @@ export function addCascade(draft: Draft, ends: Ends): Cast['centre'] {
   const [strongAnswer] = addAttempts(draft, strong, replay.attempts);
 
   // Two routes lead from the decision to the answer: through the strong agent, and in a bow above it.
-  const pillTop = shift(pill, 0, -PILL_HEIGHT / 2);
+  const pillTop = shift(pill, 0, -pill.height / 2);
   const peak = Math.max(area.y + 6, axis - BYPASS_HEIGHT);
   const bypass = bow(
     pillTop,

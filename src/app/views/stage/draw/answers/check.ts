@@ -9,7 +9,7 @@ import type { Point } from '../../../drawing/draw/surface.ts';
 import type { Cast } from '../cast.ts';
 import { shift } from '../routes.ts';
 import { addLabel, type Draft, isAnswer, moveFrom, ONLY_STEP, resultLook } from '../script.ts';
-import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
+import { addPill, type Ends, submitTile } from '../trays.ts';
 import { addPiles, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, sendToPill } from './voters.ts';
 
@@ -40,12 +40,12 @@ const isRight = ({ result }: Checked): boolean => result === RIGHT;
 
 export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly Answer[]): void {
   const { replay, isNarrow, when } = draft;
-  const pill = addPill(draft, ends.xAt(isNarrow ? 0.84 : 0.76), ends.end);
+  const pill = addPill(draft, ends.xAt(0.84), ends.end);
   const arrivals = sendToPill(draft, cast, answers, pill);
   const verdicts = sortByVerdict(answers, arrivals);
 
   const tileSize = chooseTileSize(draft, cast);
-  const offset = (PILL_HEIGHT + tileSize) / 2 + 5;
+  const offset = (pill.height + tileSize) / 2 + (isNarrow ? 2 : 5);
   const room = ends.end.x - pill.entry.x - 18;
   const isLow = cast.isCrowd && offset + tileSize > draft.area.height / 2;
   const width = isLow ? room / 2 : room;
@@ -78,7 +78,7 @@ function sortByVerdict(answers: readonly Answer[], arrivals: readonly number[]):
 }
 
 function chooseTileSize({ isNarrow, area }: Draft, { isCrowd }: Cast): number {
-  if (isNarrow) return 16;
+  if (isNarrow) return 14;
   return isCrowd ? 18 : Math.min(26, area.height / 4);
 }
 
@@ -129,5 +129,5 @@ function addVerdictNotes(
   else if (passed.length === 0 && rejected.length > 0)
     addNote(draft, 'none passed: most common wins', 'ink', answeredAt, above);
   else if (passed.length > 0 && caughtCount > passed.length)
-    addNote(draft, 'one right answer wins', 'right', answeredAt, above);
+    addNote(draft, 'one right answer wins', 'right', answeredAt, above, 'wins');
 }

@@ -20,9 +20,10 @@ const MAX_DIRECT_VOTERS = 4;
 const pileShare = ({ replay }: Draft): number => (replay.rule === 'debate' ? 0.59 : 0.42);
 
 export function stageAnswers(draft: Draft): void {
-  const { replay } = draft;
-  const ends = addTrays(draft);
-  addWaitingTiles(draft, ends.task, new Map());
+  const { replay, isNarrow } = draft;
+  // A narrow scene needs the room of the question mark for its piles.
+  const ends = addTrays(draft, undefined, !isNarrow);
+  if (!isNarrow) addWaitingTiles(draft, ends.task, new Map());
   if (replay.rule === 'cascade') {
     const centreOf = addCascade(draft, ends);
     return noteLieOrCrash(draft, centreOf);

@@ -185,7 +185,7 @@ export function addVote(
   );
   const completedAt = piles.map(({ deliveries }) => max(deliveries, ({ to }) => to) ?? 0);
   for (const [i, edge] of pileEnds.entries())
-    addLink(draft, 'solid', curve(edge, pill.entry), since(completedAt[i]));
+    addLink(draft, 'solid', curve(edge, pill.entry), since(piles[i].deliveries[0].from));
   const countedAt = Math.max(when(replay.endedAt), ...completedAt);
   const notePlaces = pileEnds.map((edge) => shift(edge, -8));
   addVoteNotes(draft, grouped, notePlaces, countedAt);

@@ -70,7 +70,7 @@ export function addAttempts(draft: Draft, cast: Cast, attempts: readonly ReplayA
   }));
 }
 
-/** Places the agents next to the task, and links them to it. */
+/** Places the agents next to the task, and links them to it where it is drawn. */
 export function addVoters(
   draft: Draft,
   ends: Ends,
@@ -79,9 +79,10 @@ export function addVoters(
 ): Cast {
   const width = (ends.end.x - ends.start.x) * (draft.replay.rule === 'debate' ? 0.19 : 0.26);
   const cast = placeAgents(draft, agents, columnBox(draft, ends.xAt(VOTER_SHARE), width), { attempts });
+  labelModel(draft, cast);
+  if (draft.isNarrow) return cast;
   if (cast.isCrowd) addLink(draft, 'dotted', [ends.start, { x: cast.bounds.x - 2, y: draft.axis }]);
   else for (const agent of agents) addLink(draft, 'dotted', curve(ends.start, cast.entry(agent)));
-  labelModel(draft, cast);
   return cast;
 }
 
