@@ -1,0 +1,42 @@
+/** The pace, the moment and the selection with which a new session comes on screen. */
+import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
+import { originalOf } from '../../../content/documents/exampleLink.ts';
+import type { Catalog } from '../../../findings/document/parameters.ts';
+import { learningPace } from '../../../findings/document/presentation.ts';
+import { prefersReducedMotion } from '../../common/store/motion.ts';
+import { followAgent } from '../../session/agentNames.ts';
+import type { LiveSession } from '../../session/liveSession.ts';
+import type { PlaygroundState } from './state.ts';
+import type { OpenOptions } from './turn.ts';
+
+/** Simulated seconds per second of playback at 1×. */
+export function choosePace(
+  catalog: Catalog,
+  { data: { recording } }: LiveSession,
+  { view, scenario }: PlaygroundDocument,
+): number {
+  return view.pace ?? learningPace(catalog, recording.scenario ?? scenario) ?? recording.pace ?? 1;
+}
+
+/** The moment that an example shows with reduced motion. A link keeps its own start, and a revision skips nothing. */
+export function chooseStill(
+  document: PlaygroundDocument,
+  time: number,
+  { isRevision }: OpenOptions,
+): number | undefined {
+  const { stillAt, replayAt } = document.display ?? {};
+  if (stillAt === undefined || !prefersReducedMotion()) return undefined;
+  const isDue = isRevision ? time >= stillAt : document === originalOf(document);
+  return isDue || replayAt === 'endless' ? stillAt : undefined;
+}
+
+/** The agent to select in a new session. A revision keeps the selected one, whose index may have changed. */
+export function chooseAgent(
+  { selection, session: outgoing }: PlaygroundState,
+  session: LiveSession,
+  view: ViewSettings,
+  { isRevision }: OpenOptions,
+): number | undefined {
+  if (!isRevision || !outgoing || selection?.kind !== 'agent') return view.agent;
+  return followAgent(outgoing.data, session.data, selection.agent);
+}

@@ -1,0 +1,156 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import { initialHorizon } from '../../../findings/document/presentation.ts';
+import { clearError } from '../../common/store/errors.ts';
+import { openSession } from '../../session/client.ts';
+import type { PlaybackClock } from '../../session/clock.ts';
+import type { LiveSession } from '../../session/liveSession.ts';
+import { type AutoReplay, hasEarlyEvent } from './autoReplay.ts';
+import type { EditQueue } from './editQueue.ts';
+import type { KeyEvents } from './keyEvents.ts';
+import { catchUp, openChangedPins, openingOf, type PreparedPins, swapTime } from './offScreen.ts';
+import { keepValidCommands } from './revision.ts';
+import { chooseAgent, choosePace } from './runStart.ts';
+import type { PlaygroundState } from './state.ts';
+import type { Gesture, Revision } from './turn.ts';
+
+/** A slider's run that takes longer to open says so, and gives way to the next value. */
+const SLOW_OPENING_MS = 800;
+
+/** The parts of the controller that a swap shares with a restart. */
+interface SwapHost {
+  store: StoreApi<PlaygroundState>;
+  clock: PlaybackClock;
+  queue: EditQueue;
+  replay: AutoReplay;
+  keyEvents: KeyEvents;
+  preparedPins: PreparedPins;
+  isAtEnd(): boolean;
+  /** Whether a revision of the present run would play. */
+  playsOn(): boolean;
+  keepOutgoingRun(revised: PlaygroundDocument): PlaygroundState['previousRun'];
+  keepSelection(session: LiveSession, agent: number | undefined): void;
+  recordUndoStep(gesture: Gesture, control?: string): void;
+  releaseSession(): void;
+  connect(session: LiveSession): void;
+}
+
+/** Replaces the runs on screen with those of a slider's new value, without rewinding. */
+export class RunSwapper {
+  private readonly host: SwapHost;
+
+  constructor(host: SwapHost) {
+    this.host = host;
+  }
+
+  private get state(): PlaygroundState {
+    return this.host.store.getState();
+  }
+
+  /** Playing the old runs meanwhile would take the time that the new ones need. */
+  swap(gesture: Gesture, revise: (base: PlaygroundState) => Revision, control: string): Promise<void> {
+    return this.host.clock.standStillFor(this.replaceRuns(gesture, revise, control));
+  }
+
+  /** Opens revised runs off screen, and shows them together at the clock's time. */
+  private async replaceRuns(
+    gesture: Gesture,
+    revise: (base: PlaygroundState) => Revision,
+    control: string,
+  ): Promise<void> {
+    const { signal, grab = {} } = gesture;
+    const { clock } = this.host;
+    const before = this.state;
+    const beganAt = performance.now();
+    signal.throwIfAborted();
+    const isFirst = (['commands', 'pinned'] as const).some(
+      (key) => grab.shown?.[key] !== before.document[key],
+    );
+    if (isFirst || !grab.start)
+      grab.start = {
+        state: before,
+        time: clock.time,
+        wasAtEnd: this.host.isAtEnd(),
+        plays: this.host.playsOn(),
+      };
+    const { start } = grab;
+    const reviseInView = (): Revision =>
+      revise({ ...start.state, document: { ...start.state.document, view: this.state.document.view } });
+    const revision = reviseInView();
+    const session = await this.openQuietly(revision.document, signal);
+    const { document, report } = keepValidCommands(before.catalog, revision, session);
+    const opening = openingOf(document, session);
+    // A run that ends early has pulled the clock back, which must not hold for the drag's later values.
+    const findTime = (): number =>
+      swapTime(this.host.isAtEnd() ? Math.max(start.time, clock.time) : clock.time, opening, document);
+
+    const pins = await openChangedPins(document, this.state, signal);
+    const sessions = [session, ...pins.filter((pin) => pin !== undefined)];
+    if (!clock.status.getState().isSuspended && !signal.aborted)
+      await catchUp(sessions, findTime(), performance.now() - beganAt);
+    if (signal.aborted) for (const one of sessions) one.close();
+    signal.throwIfAborted();
+
+    const { view } = this.state.document.view === before.document.view ? document : reviseInView().document;
+    const play = clock.status.getState().playing || (this.host.isAtEnd() && start.plays);
+    const previousRun = isFirst ? this.host.keepOutgoingRun(document) : this.state.previousRun;
+    if (isFirst) this.host.recordUndoStep(gesture, gesture.grab ? undefined : control);
+    grab.shown = { ...document, view };
+    this.takeOver(session, pins, findTime(), { document: grab.shown, report, previousRun });
+    if (!play) return;
+    if (!this.host.isAtEnd()) clock.play();
+    this.host.replay.plan(
+      document.display?.slidersResumeAt ?? opening,
+      start.wasAtEnd || hasEarlyEvent(document),
+    );
+  }
+
+  /** Sets no `draft` unless it is slow, so that the next value of a drag waits for this one instead of cancelling it. */
+  private openQuietly(document: PlaygroundDocument, signal: AbortSignal): Promise<LiveSession> {
+    const timer = setTimeout(() => {
+      if (signal.aborted) return;
+      const { edits } = this.state;
+      if (edits.length > 1 && edits[1].key === edits[0].key) this.host.queue.cancel([edits[0]]);
+      else this.host.store.setState({ draft: document });
+    }, SLOW_OPENING_MS);
+    return openSession(document, {
+      signal,
+      horizon: document.view.duration,
+      skipsInvalidCommands: true,
+    }).finally(() => clearTimeout(timer));
+  }
+
+  /** Replaces the running sessions without stopping the clock. */
+  private takeOver(
+    session: LiveSession,
+    pins: readonly (LiveSession | undefined)[],
+    time: number,
+    shown: Pick<PlaygroundState, 'document' | 'report' | 'previousRun'>,
+  ): void {
+    const { clock } = this.host;
+    const { view } = shown.document;
+    const pace = choosePace(this.state.catalog, session, shown.document);
+    const agent = chooseAgent(this.state, session, view, { isRevision: true });
+    // A question's new runs may be shorter. Whoever has played on past the duration is not stopped there again.
+    const stopsAtDuration = this.host.isAtEnd() || this.state.horizon === this.state.document.view.duration;
+    const reachedDuration = stopsAtDuration && time === view.duration;
+    clearError();
+    this.host.releaseSession();
+    this.host.preparedPins.replace(pins);
+    if (reachedDuration) clock.pause();
+    // The time comes first, so that the timeline does not grow to hold the old one.
+    void clock.seek(time);
+    this.host.store.setState({
+      ...shown,
+      session,
+      draft: null,
+      reachedDuration,
+      horizon: initialHorizon(view, pace),
+    });
+    this.host.connect(session);
+    clock.setPace(pace);
+    this.host.keepSelection(session, agent);
+    this.host.keyEvents.pauseAtNext(view.pauseAt);
+    if (clock.status.getState().isSuspended && time > 0) session.postponeSeek();
+  }
+}
