@@ -2,6 +2,7 @@
 import type { RunSpec } from '../../content/documents/document.ts';
 import { type Command, namesMessage } from '../../engine/contract/command.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
+import { commandsWithout } from './differences.ts';
 import { isListFamily, ownerOf } from './parameters.ts';
 
 /** The id of the module that owns the parameter at a path. */
@@ -25,16 +26,22 @@ export function carryCommands({ scenario, commands }: RunSpec, next: Scenario, a
   });
 }
 
-const countActions = (commands: readonly Command[]): number =>
-  commands.filter((command) => command.do !== 'set').length;
+/** A notice names this many actions, and counts the others. */
+const MAX_NAMED = 3;
 
 /** A notice about the actions that a restart has lost, if there are any. */
-export function describeLostActions(before: readonly Command[], after: readonly Command[]): string[] {
-  const lost = countActions(before) - countActions(after);
-  if (lost <= 0) return [];
+export function describeLostActions(
+  before: readonly Command[],
+  after: readonly Command[],
+  describe: (command: Command) => string,
+): string[] {
+  const lost = commandsWithout(before, after).filter((command) => command.do !== 'set');
+  if (lost.length === 0) return [];
+  const names = lost.slice(0, MAX_NAMED).map((command) => `“${describe(command)}”`);
+  if (lost.length > MAX_NAMED) names.push(`${lost.length - MAX_NAMED} more`);
   return [
-    lost === 1
-      ? 'One action no longer applies and was removed from the timeline. Undo brings it back.'
-      : `${lost} actions no longer apply and were removed from the timeline. Undo brings them back.`,
+    lost.length === 1
+      ? `${names[0]} no longer applies and was removed from the timeline. Undo brings it back.`
+      : `${new Intl.ListFormat('en-GB').format(names)} no longer apply and were removed from the timeline. Undo brings them back.`,
   ];
 }

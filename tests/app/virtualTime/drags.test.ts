@@ -75,6 +75,24 @@ it('is one undo step however slow it is, and keeps a crash through a group witho
   expect(controller.state.document).toMatchObject({ scenario: { agents: 5 }, commands });
 });
 
+it('names the crashes that a smaller group has lost', async () => {
+  const { page, controller, holdAt, release } = await openAt(2);
+  await holdAt(8);
+  release();
+  const name = (agent: number): string => `“${controller.state.session?.data.agentName(agent)} crashed”`;
+  const crashed = [7, 6, 5, 4, 3, 1];
+  const names = crashed.map(name);
+  for (const agent of crashed) page.attempt(controller.send({ do: 'crash', agent }));
+  await holdAt(3);
+  expect(controller.state.report?.lines[0]).toContain(
+    `${names.slice(0, 3).join(', ')} and 2 more no longer apply`,
+  );
+  await holdAt(7);
+  expect(controller.state.report?.lines).toEqual([
+    `${names[0]} no longer applies and was removed from the timeline. Undo brings it back.`,
+  ]);
+});
+
 it('keeps the last valid run if a value is refused, and says why', async () => {
   const { visit, page, controller, holdAt, release } = await openAt(2);
   await holdAt(6);

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { carryCommands, describeLostActions } from '../../../findings/document/carriedCommands.ts';
 import { commandsWithout } from '../../../findings/document/differences.ts';
 import { followCommands } from '../../../findings/document/linkedRuns.ts';
+import { describeCommand } from '../../../findings/document/markers.ts';
 import { reviseDocument } from '../../../findings/document/revise.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { PlaygroundState } from './state.ts';
@@ -29,12 +30,17 @@ export function reviseRuns(
 
 /** Takes out the commands that a session has dropped, because its scenario does not allow them. */
 export function keepValidCommands(
-  catalog: PlaygroundState['catalog'],
+  { catalog, document: earlier, session: outgoing }: PlaygroundState,
   { document, carriedFrom }: Revision,
   { data: { commands } }: LiveSession,
   notices: readonly string[] = [],
 ): Pick<PlaygroundState, 'document' | 'report'> {
-  const lines = [...notices, ...describeLostActions(carriedFrom, commands)];
+  // An action keeps the label that it had on the timeline. One from a link has had none.
+  const describe = (command: Command): string =>
+    outgoing && earlier.commands.includes(command)
+      ? describeCommand(catalog, earlier.scenario, command, (agent) => outgoing.data.agentName(agent))
+      : describeCommand(catalog, document.scenario, command);
+  const lines = [...notices, ...describeLostActions(carriedFrom, commands, describe)];
   return {
     document: { ...document, commands, pinned: followCommands(catalog, document, commands) },
     report: lines.length > 0 ? { lines } : null,

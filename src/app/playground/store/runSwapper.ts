@@ -78,7 +78,7 @@ export class RunSwapper {
       revise({ ...start.state, document: { ...start.state.document, view: this.state.document.view } });
     const revision = reviseInView();
     const session = await this.openQuietly(revision.document, signal);
-    const { document, report } = keepValidCommands(before.catalog, revision, session);
+    const { document, report } = keepValidCommands(start.state, revision, session);
     const opening = openingOf(document, session);
     // A run that ends early has pulled the clock back, which must not hold for the drag's later values.
     const findTime = (): number =>

@@ -23,7 +23,7 @@ export interface OpenOptions {
   /** For a restart: view settings that change with it, in the same undo step. */
   view?: Partial<ViewSettings>;
   report?: Report | null;
-  /** The commands before a restart. With it, invalid commands are left out, and a notice counts the losses. */
+  /** The commands before a restart. With it, invalid commands are left out, and a notice names the losses. */
   carriedFrom?: readonly Command[];
   /** The document is a user's own work, so Reset keeps its switches and drawing as if they had just been set. */
   isOwnWork?: boolean;
