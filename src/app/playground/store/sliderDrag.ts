@@ -1,11 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { findParameter } from '../../../findings/document/parameters.ts';
+import { afterPaint, delay } from '../../common/delay.ts';
 import { showError } from '../../common/store/errors.ts';
 import { currentSettings, type PlaygroundState } from './state.ts';
 import type { Grab } from './turn.ts';
 
-/** The curve gets this long to be painted, before the runs take the page's time. */
-const CURVE_HEAD_START_MS = 20;
 /** Swaps that are closer together would hold the curve back. */
 const SWAP_INTERVAL_MS = 150;
 
@@ -25,7 +24,7 @@ interface Held {
   applied?: Promise<void>;
   /** In wall-clock milliseconds. */
   sentAt: number;
-  timer?: ReturnType<typeof setTimeout>;
+  isWaiting?: boolean;
 }
 
 /** The slider under the finger. The results get each value at once, as `dragged`, and the runs a few a second. */
@@ -56,12 +55,7 @@ export class SliderDrag {
     };
     const { held } = this;
     this.store.setState({ dragged: { path, value } });
-    if (held.follower.waitsForRelease) return;
-    const wait = Math.max(CURVE_HEAD_START_MS, held.sentAt + SWAP_INTERVAL_MS - performance.now());
-    held.timer ??= setTimeout(() => {
-      held.timer = undefined;
-      this.send()?.catch(showError);
-    }, wait);
+    if (!held.follower.waitsForRelease && !held.isWaiting) this.sendAfterCurve(held).catch(showError);
   }
 
   /** Resolves once the runs have the last value, and rejects if that is refused. */
@@ -75,9 +69,18 @@ export class SliderDrag {
   /** Ends the drag, and drops a value that the runs have not been given. */
   cancel(): void {
     if (!this.held) return;
-    clearTimeout(this.held.timer);
     this.held = undefined;
     this.store.setState({ dragged: null });
+  }
+
+  /** The curve is painted before the runs take the page's time. */
+  private async sendAfterCurve(held: Held): Promise<void> {
+    held.isWaiting = true;
+    const restMs = held.sentAt + SWAP_INTERVAL_MS - performance.now();
+    if (restMs > 0) await delay(restMs);
+    await afterPaint();
+    held.isWaiting = false;
+    if (held === this.held) await this.send();
   }
 
   private send(): Promise<void> | undefined {
