@@ -51,7 +51,9 @@ export class NetworkPainter {
 
   paint(canvas: HTMLCanvasElement, frame: NetworkFrame, ratio: number): void {
     const surface = new CanvasSurface(canvas, frame.projection, ratio);
-    if (frame.data.n <= MAX_UNCACHED_AGENTS) return drawNetwork(surface, frame);
+    // While the agents glide, no layer would serve a second frame.
+    const isGliding = frame.leaving !== undefined && !usesRaster(frame.projection);
+    if (isGliding || frame.data.n <= MAX_UNCACHED_AGENTS) return drawNetwork(surface, frame);
     const { width, height } = canvas;
     if (usesRaster(frame.projection)) {
       const raster = this.raster.get([width, height, ratio], () => new RasterRenderer(width, height, ratio));
