@@ -7,7 +7,7 @@ import { openTimed } from '../../browser/movingPicture.mjs';
 
 /** @typedef {import('playwright').Page} Page */
 /** @typedef {import('playwright').Locator} Locator */
-/** @typedef {{ point: number, whole: number }} Latency */
+/** @typedef {{ point: number, provisional: number, whole: number }} Latency */
 
 /** By page and slider, values between its stops. @type {Record<string, Record<string, string[]>>} */
 const TYPED = {
@@ -25,7 +25,8 @@ const TIMEOUT_MS = 60_000;
 
 /**
  * Runs in the page. Times the next event of a `type` to the end of the first frame with the final values on the dots
- * (`point`), and with the final curve and headline (`whole`). Null if the curve stays the same.
+ * (`point`), with a seed of every point (`provisional`), and with the final curve and headline (`whole`).
+ * Null if the curve stays the same.
  * @param {{ type: string, selector: string, stableMs: number, timeoutMs: number }} options
  */
 function watchAnswer({ type, selector, stableMs, timeoutMs }) {
@@ -37,12 +38,11 @@ function watchAnswer({ type, selector, stableMs, timeoutMs }) {
       path.getAttribute('d'),
     );
     const curve = description + paths.join();
+    const hasLines = tile?.getAttribute('data-outdated') === 'false';
     const isComplete =
-      tile?.getAttribute('data-outdated') === 'false' &&
-      tile.ariaBusy === 'false' &&
-      headline?.getAttribute('data-stale') === 'false';
+      hasLines && tile?.ariaBusy === 'false' && headline?.getAttribute('data-stale') === 'false';
     const point = description.match(/is now .+? at [\d,]+/g)?.join();
-    return { curve, isComplete, point, whole: [curve, headline?.textContent, isComplete].join() };
+    return { curve, hasLines, isComplete, point, whole: [curve, headline?.textContent, isComplete].join() };
   }
 
   async function measure() {
@@ -51,7 +51,7 @@ function watchAnswer({ type, selector, stableMs, timeoutMs }) {
     const { timeStamp } = await new Promise((resolve) =>
       addEventListener(type, resolve, { capture: true, once: true }),
     );
-    const latency = { point: 0, whole: 0 };
+    const latency = { point: 0, provisional: 0, whole: 0 };
     for (let last = before; performance.now() - timeStamp < timeoutMs; ) {
       await new Promise(requestAnimationFrame);
       const shown = read();
@@ -59,6 +59,7 @@ function watchAnswer({ type, selector, stableMs, timeoutMs }) {
       const elapsed = performance.now() - timeStamp;
       // A dot may keep its value while the rest of the curve changes.
       if (shown.point !== last.point || last.curve === before.curve) latency.point = elapsed;
+      if (!last.hasLines || last === before) latency.provisional = elapsed;
       if (shown.whole !== last.whole || last === before) latency.whole = elapsed;
       last = shown;
       if (shown.isComplete && elapsed - latency.whole > stableMs)
@@ -162,6 +163,7 @@ await withBrowser(async (bench) => {
       printRow(`Page: switch to curve and headline, ${id}`, summarize(flips, 'whole'), '≤ 100 ms');
     const typed = await typeValues(page, TYPED[id]);
     printRow(`Page: typed value to its point, ${id}`, summarize(typed, 'point'), '≤ 1,000 ms');
+    printRow(`Page: typed value to a provisional curve, ${id}`, summarize(typed, 'provisional'), '');
     printRow(`Page: typed value to curve and headline, ${id}`, summarize(typed, 'whole'), '');
     await page.close();
   }
