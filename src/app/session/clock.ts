@@ -26,6 +26,8 @@ const MAX_STANDSTILL = 0.5;
  * and shrinks by `fall` per second played, up to `max` seconds.
  */
 const RELIEF = { rise: 0.3, fall: 0.02, max: 0.045 };
+/** While drawing gives way to other work: real seconds between updates of `status.time`, and how long that may last. */
+const GIVING_WAY = { statusInterval: 0.24, maxSeconds: 8 };
 /** Real seconds between a playing run's updates. Pictures move on every frame, since they are drawn for the clock's time. */
 const UPDATE_INTERVAL = 0.03;
 /** Playback is choppy while frames take this many times as long as at 60 a second, or at a slower display's rate. */
@@ -60,7 +62,7 @@ export interface ClockStatus {
 export class PlaybackClock {
   /** Simulated seconds. */
   time = 0;
-  /** The same, as `RELIEF` sets it. */
+  /** The least real seconds between frames, as `RELIEF` sets it. */
   private reliefInterval = 0;
   /** Playback waits until every run has reached this time, that of the latest seek or new run. */
   private jumpTime = 0;
@@ -109,6 +111,8 @@ export class PlaybackClock {
   private pendingSteps = 0;
   /** See `standStillFor`. */
   private holds = 0;
+  /** See `giveWay`. */
+  private readonly urgentWork = new Set<object>();
 
   /** Adds a run and brings it to the clock's time. Returns a function that removes it. */
   attach(source: RunSource): () => void {
@@ -172,6 +176,15 @@ export class PlaybackClock {
     return work;
   }
 
+  /** Plays at the same speed with fewer frames, for a few seconds at most. Returns a function that ends this. */
+  giveWay(): () => void {
+    const work = {};
+    const end = (): void => void this.urgentWork.delete(work);
+    this.urgentWork.add(work);
+    setTimeout(end, 1000 * GIVING_WAY.maxSeconds);
+    return end;
+  }
+
   /** Jumps to a time, which may be beyond `end`. Resolves when every run is there. */
   async seek(time: number): Promise<void> {
     const isJump = time !== this.time;
@@ -227,7 +240,8 @@ export class PlaybackClock {
     this.sinceStatus.frames += 1;
     if (seconds > 0) this.measureDisplay(seconds);
     const wasCatchingUp = this.status.getState().caughtUp !== null;
-    if (!this.isRunning || wasCatchingUp || this.sinceStatus.seconds >= STATUS_INTERVAL) this.updateStatus();
+    const interval = this.urgentWork.size > 0 ? GIVING_WAY.statusInterval : STATUS_INTERVAL;
+    if (!this.isRunning || wasCatchingUp || this.sinceStatus.seconds >= interval) this.updateStatus();
     this.frames.notify(this.time);
   }
 
@@ -335,8 +349,8 @@ export class PlaybackClock {
     requestAnimationFrame((now) => {
       const seconds = Math.min(MAX_FRAME, (now - (this.lastFrameAt ?? now)) / 1000);
       this.frameRequested = false;
-      if (this.isRunning && this.lastFrameAt !== null && seconds < this.reliefInterval)
-        return this.requestFrame();
+      const interval = this.urgentWork.size > 0 ? RELIEF.max : this.reliefInterval;
+      if (this.isRunning && this.lastFrameAt !== null && seconds < interval) return this.requestFrame();
       this.lastFrameAt = this.isRunning ? now : null;
       if (this.isRunning) this.requestFrame();
       if (this.caughtUp !== null && now < this.quietUntil) return this.advanceAwaitedRuns();
