@@ -71,11 +71,12 @@ export const sequentialTaskExamples = defineExamples([
     },
     curveRanges: { success: [0, 100] },
     slidersReplayFrom: 0,
-    stillAt: 381,
     keywords:
       'handoff, error propagation, context loss, planning, Gantt chart, LLM, compounding errors, step accuracy, forgotten instructions, long chain',
     scenario: {
       ...team,
+      // Both runs of this seed stay near the curve's means.
+      seed: 7,
       agents: 3,
       architecture: { id: 'chain', ...effort, ...oneLoss },
       environment: { id: 'tasks', arrivals: 'one', steps: 6, difficulty: 0.3, parallelShare: 0, spread: 0.1 },
@@ -89,6 +90,7 @@ export const sequentialTaskExamples = defineExamples([
     },
     view: {
       ...teamView,
+      start: 1000,
       colour: 'lastResult',
       scaling: { axes: 'linear', seeds: 20 },
       controls: ['agents', LOSS, STEPS],

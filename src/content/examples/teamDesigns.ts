@@ -102,6 +102,8 @@ export const teamDesignExamples = defineExamples([
       'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
     scenario: {
       ...team,
+      // Both runs of this seed stay near the curve's means.
+      seed: 8,
       agents: 4,
       architecture: { id: 'centralized', ...effort },
       environment: { id: 'tasks', arrivals: 'one', steps: 6, difficulty: 0.516, parallelShare: 1, tools: 5 },
@@ -110,8 +112,8 @@ export const teamDesignExamples = defineExamples([
     pinned: { 'Single agent': singleAgent },
     view: {
       ...teamView,
-      // Before about a hundred tasks, the panes' success rates are mostly noise. This task shows an overlooked part.
-      start: 1420,
+      // Before about a hundred tasks, the panes' success rates are mostly noise.
+      start: 1000,
       // Several tasks have leads of 5 to 8 points, which fewer runs would call a tie.
       scaling: { axes: 'linear', seeds: 60 },
       controls: ['agents', OVERLOOK],
