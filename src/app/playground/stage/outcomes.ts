@@ -105,9 +105,10 @@ function explainErrors(run: ComparedRun): Reason {
   return { label, percent, outcome: 'error' };
 }
 
-function findOwnReason({ read }: ComparedRun): Reason | undefined {
+/** Where parts are routed by skill, a rare other failure would hide what the routing does. */
+function findOwnReason({ read, team }: ComparedRun): Reason | undefined {
   const metric = greatest(Object.keys(TEAM_REASONS), (id) => read(id));
-  return metric && read(metric) >= MIN_PERCENT
+  return metric && read(metric) >= (team?.specialties ? MIN_EXCESS : MIN_PERCENT)
     ? { ...TEAM_REASONS[metric], percent: read(metric) }
     : undefined;
 }

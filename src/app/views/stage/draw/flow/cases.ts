@@ -6,13 +6,23 @@ import type { Rect } from '../../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../../drawing/draw/text.ts';
 import { type End, HUES } from '../ends.ts';
 import { shift } from '../routes.ts';
-import { drawBrokenTask, drawPart, drawSkill, drawTask, fitTray, listFinalStates } from './parts.ts';
+import {
+  drawBrokenTask,
+  drawPart,
+  drawSkill,
+  drawTask,
+  findLostStep,
+  fitTray,
+  listFinalStates,
+} from './parts.ts';
 
 const CAPTION_SIZE = 13;
 const LINE = 15;
 
-export const describeLoss = ({ causes: [{ step }] }: TaskReplay): string =>
-  `Lost track of ${step > 1 ? `parts 1–${step}` : 'part 1'}`;
+export function describeLoss(task: TaskReplay): string {
+  const done = findLostStep(task);
+  return `Lost track of ${done > 1 ? `parts 1–${done}` : 'part 1'}`;
+}
 
 function describeCase(task: TaskReplay): string {
   if (hasOutcome(task, { has: 'caught' })) return 'One missed it, another saw it';
@@ -26,7 +36,7 @@ function describeCase(task: TaskReplay): string {
 /** One part, its worker and its result: the part that failed the task, or else one that reached its expert. */
 function drawRouting(marks: Marks, room: Rect, task: TaskReplay, stroke: string): void {
   const { surface, palette } = marks;
-  const isSolved = task.causes.length === 0;
+  const isSolved = hasOutcome(task, { has: 'solved' });
   const event = isSolved ? task.attempts.find((attempt) => isMatched(task, attempt)) : task.causes[0];
   if (!event) return;
   const skill = task.specialties?.[event.agent] ?? -1;

@@ -42,7 +42,7 @@ interface Chain {
 
 /** The handoff before the agent that lost track of a task, or -1. */
 const findBreak = ({ handoffs }: Chain, task: TaskReplay): number =>
-  hasOutcome(task, LOST) ? clamp(task.causes[0].agent - 1, 0, handoffs.length - 1) : -1;
+  hasOutcome(task, LOST) ? clamp((task.causes.at(0)?.agent ?? 0) - 1, 0, handoffs.length - 1) : -1;
 
 /** By handoff: the width of the river that leaves there, and the latest task that did. */
 function listLeaks(chain: Chain, { flow, drained }: Pane): { width: number; task?: TaskReplay }[] {

@@ -17,6 +17,7 @@ import {
   drawPart,
   drawSkill,
   drawTask,
+  findLostStep,
   fitGrid,
   fitTray,
   listFinalStates,
@@ -73,8 +74,7 @@ function nameEvent(task: TaskReplay, step: number, state: PartState): string | u
   if (state === 'caught') return 'caught';
   if (state === 'astray') return 'wrong expert';
   if (isOverlooked(task, step)) return 'overlooked';
-  const isDropped =
-    state === 'lost' && hasOutcome(task, { has: 'stateLost' }) && task.causes[0].step === step;
+  const isDropped = state === 'lost' && hasOutcome(task, { has: 'stateLost' }) && findLostStep(task) === step;
   return isDropped ? 'lost track' : undefined;
 }
 
@@ -110,7 +110,6 @@ function drawDealt(marks: Marks, row: StageRow, layout: Lanes, task: TaskReplay,
     const fill = series[state === 'caught' ? GREEN : ORANGE];
     if (!word) continue;
     const style = { fill, bold: true, halo: paper, size: noteSizeOf(row) - 1 };
-    if (isRouted) return marks.word(word, shift(box, 0, box.height / 2), { ...style, anchor: 'end' });
     const y = box.y - 6 > row.area.y ? box.y - 6 : box.y + box.height + 5;
     return marks.word(word, { x, y }, { ...style, anchor: 'middle' });
   }

@@ -1,6 +1,7 @@
 /** A task as a tray of parts. */
 import { range } from 'd3';
 import type { TaskReplay } from '../../../../../engine/contract/replay.ts';
+import { STATE_LOST } from '../../../../../engine/contract/results.ts';
 import { OPEN, RIGHT } from '../../../../../engine/contract/work.ts';
 import { type Marks, traceCourse } from '../../../drawing/draw/marks.ts';
 import { GREEN, mix, ORANGE } from '../../../drawing/draw/palette.ts';
@@ -29,6 +30,10 @@ export const listFinalStates = (task: TaskReplay): PartState[] =>
 /** The agent that first attempted a step. */
 export const ownerOf = ({ attempts }: TaskReplay, step: number): number | undefined =>
   attempts.find((attempt) => attempt.step === step)?.agent;
+
+/** The step that a handoff left without the state of those before it. */
+export const findLostStep = ({ steps }: TaskReplay): number =>
+  steps.findIndex(({ code }) => code === STATE_LOST);
 
 export const boxAround = ({ x, y }: Point, width: number, height = width): Rect => ({
   x: x - width / 2,
@@ -109,7 +114,7 @@ export function drawBrokenTask(
   task: TaskReplay,
   { rows, pitch, height }: Grid,
 ): void {
-  const cut = Math.max(1, task.causes[0].step);
+  const cut = findLostStep(task);
   const states = listFinalStates(task);
   const [before, after] = [cut, states.length - cut].map((parts) => createGrid(parts, rows, pitch));
   const [gap, orange] = [0.3 * height, marks.palette.series[ORANGE]];

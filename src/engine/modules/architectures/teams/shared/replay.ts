@@ -57,8 +57,8 @@ function listCaught(team: Team, { planners, missedByFirst }: Trail): number[] {
 /** The outcomes that no metric counts, because only a recorded run knows them. */
 function listRecordedOutcomes(replay: TaskReplay): TaskOutcome[] {
   const root = replay.causes.at(0);
-  if (!root) return replay.caught?.length ? ['caught'] : [];
-  return replay.outcomes?.includes('error') && isMisrouted(replay, root) ? ['misrouted'] : [];
+  if (replay.outcomes?.includes('solved')) return replay.caught?.length ? ['caught'] : [];
+  return root && replay.outcomes?.includes('error') && isMisrouted(replay, root) ? ['misrouted'] : [];
 }
 
 export function createReplay<V extends TeamValues>(
