@@ -17,9 +17,9 @@ function readNotes(document: PlaygroundDocument, time: number): string[] {
   const metrics = runsOf(document).map(({ scenario, commands }) => {
     const world = openWorld(scenario, commands);
     world.advance(time, 1e8);
-    return metricValues(world);
+    return new Map(Object.entries(metricValues(world)));
   });
-  const read = (run: number, id: string) => ({ ...missingFigure, value: metrics[run][id] ?? NaN });
+  const read = (run: number, id: string) => ({ ...missingFigure, value: metrics[run].get(id) ?? NaN });
   return metrics.map((_, run) => {
     const note = nameCause(catalog, { document, time, read }, run);
     return `${note?.isBad ? '!' : ''}${note?.text}`;

@@ -95,7 +95,7 @@ function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = fa
 /** The headline's reason, as a note above the picture. */
 export function noteSharing(run: Settings, obstacles: readonly Obstacle[]): CauseNote | undefined {
   const reason = explain(run, obstacles);
-  if (reason?.text === POOLING) return { text: 'Each sees a few pixels, and they share their guesses' };
+  if (reason?.text === POOLING) return { text: 'Sharing pools each agent’s few clues' };
   return reason && { text: capitalize(reason.text), isBad: !reason.helps };
 }
 
