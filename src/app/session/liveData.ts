@@ -72,6 +72,8 @@ export class LiveData extends RunData {
   private readonly windows: Map<TableName, TableWindow>;
   /** Agent state, scenes and metrics at `time`. Null until an update has brought them. */
   private current: CurrentState | null = null;
+  /** When `current` was read. A busy worker leaves it out of some updates, so it can be older than `time`. */
+  private currentTime = 0;
 
   constructor(empty: Recording) {
     super(empty);
@@ -92,7 +94,10 @@ export class LiveData extends RunData {
     if (notes) next.notes = next.notes.slice(0, notes.start).concat(notes.rows.map(withViolationStated));
     if (links) next.links = links;
     if (commands) next.commands = commands;
-    if (current) this.current = reuseUnchanged(this.current, current);
+    if (current) {
+      this.current = reuseUnchanged(this.current, current);
+      this.currentTime = update.time;
+    }
     this.recording = next;
     this.time = update.time;
     this.end = update.end;
@@ -136,7 +141,10 @@ export class LiveData extends RunData {
   override metricAt(id: string, time: number): number {
     // `current` has the values at `this.time`. They also hold later if the run has gone no further than that.
     const isCurrent = time === this.time || (time > this.time && this.time === this.end);
-    if (!this.current || !isCurrent) return super.metricAt(id, time);
+    const hasNewerSample =
+      this.currentTime < this.time &&
+      this.recording.series.times.some((at) => at > this.currentTime && at <= time);
+    if (!this.current || !isCurrent || hasNewerSample) return super.metricAt(id, time);
     return this.current.metrics[this.recording.metrics.findIndex((metric) => metric.id === id)] ?? NaN;
   }
 
