@@ -156,6 +156,7 @@ function wordCourse(design: DesignResult, topic: Topic, isPlural: boolean): Word
   if (kind === 'unclear') return say`show${s} no clear trend`;
   if (topic.isNeutral) return say`${rises(design) ? 'rise' : 'fall'}${s}`;
   if (holdsTo !== undefined) return say`get${s} worse beyond ${sized(topic, holdsTo)}`;
+  if (topic.isTime && topic.better === 'less') return say`get${s} ${rises(design) ? 'slower' : 'faster'}`;
   return say`${kind === 'improves' ? `improve${s}` : `get${s} worse`}`;
 }
 
@@ -198,6 +199,11 @@ function wordSeveralLines(finding: Finding, topic: Topic): Wording {
     const alike = listed.filter((design) => textOf(design) === text);
     return say`${isShared ? all : join(alike.map(quoted))} ${wordCourse(alike[0], topic, alike.length > 1)}`;
   });
+  const nameTheirPlaces = listed.every(
+    ({ shape }) => (shape.bend ?? shape.peak ?? shape.holdsTo) !== undefined,
+  );
+  // "As checkpoint interval rises, both peak at a checkpoint every 10 turns" would name the axis twice.
+  if (parameter && nameTheirPlaces) return say`${isShared && 'They '}${join(clauses, ', and ')}.`;
   const opening = parameter
     ? `As ${parameter.name} ${conjugate(parameter.name, 'rise')}`
     : 'As the group grows';

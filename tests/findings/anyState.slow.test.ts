@@ -4,6 +4,9 @@ import { expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
 import { finderOf } from '../../src/engine/contract/description.ts';
 import { MAX_HEADLINE_LENGTH } from '../../src/findings/brief.ts';
+import { explainFaults, setUpWithoutFaults } from '../../src/findings/curves/faults.ts';
+import { simulatedCurves } from '../../src/findings/curves/reading.ts';
+import { type ScalingSetup, scalingStudies } from '../../src/findings/points/setup.ts';
 import { lineupOf, runLabels } from '../../src/findings/document/lineup.ts';
 import { followCommands } from '../../src/findings/document/linkedRuns.ts';
 import { reviseDocument } from '../../src/findings/document/revise.ts';
@@ -16,6 +19,7 @@ import { planFinding } from '../../src/findings/headline.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { unavailableReason } from '../../src/worker/playground/availability.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
+import { afterChoosing, stateOf } from '../helpers/demos.ts';
 
 const RAW = /[\p{L})]{3} [=→] |Enabled|, without \p{Lu}|and \d+ more|undefined|NaN|\bfalse\b|\.\./u;
 const faults = catalog.flatMap(({ family, parts }) => (family === 'faults' ? parts : []));
@@ -132,4 +136,35 @@ it('holds an added fault against the same seeds without it', async () => {
 it('does so too for a fault that has no switch', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
   expect(await headlineOf(addFault(start, skew.id))).toMatch(/^With clock skew .* without/);
+});
+
+it('answers “Why?” with the headline’s figures for a fault', async () => {
+  const document = addFault(start, 'byzantine');
+  const runner = runnerFor(document);
+  const whole = await runner.setUp(document);
+  const setup = { ...whole, seeds: 3, axis: { ...whole.axis, values: [8] } };
+  const curvesOf = async (one: ScalingSetup) =>
+    simulatedCurves(one, await runner.measure(scalingStudies(one), 'curve'));
+  const [curve] = await curvesOf(setup);
+  const [withIt, without] = (await headlineOf(document)).match(/[\d.]+%/g) ?? [];
+  expect(explainFaults(setup, curve, await curvesOf(setUpWithoutFaults(setup)!))).toContain(
+    `Byzantine agents lower match after 30 s from ${without} to ${withIt}`,
+  );
+});
+
+it('does not blame a fault for runs that fail without it too', async () => {
+  const lossy = tweak(findExample('talk').document, 'network.loss', 0.5);
+  expect(await headlineOf(addFault(lossy, 'duplication'))).toMatch(/with or without duplication/i);
+});
+
+it('says so if a team whose tokens it counts solves next to nothing', async () => {
+  const { document } = await afterChoosing(stateOf(), 'architecture', 'decentralized');
+  expect(await headlineOf(document)).not.toContain('solved');
+  expect(await headlineOf(tweak(document, 'environment.difficulty', 0.9))).toMatch(/But .* solved\.$/);
+});
+
+it('reads a run without a step limit at the most steps', async () => {
+  const { document } = await afterChoosing(stateOf(), 'learner', 'epsilon-greedy');
+  const { axis } = await runnerFor(document).setUp(document);
+  expect(await headlineOf(document)).toContain(`At ${axis.values[3].toLocaleString('en')} steps, `);
 });

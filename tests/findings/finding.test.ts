@@ -2,7 +2,7 @@ import { randomLcg, randomNormal, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
 import { namedSize, plainText } from '../../src/content/examples/finding.ts';
-import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
+import { type Circumstances, wordBriefly, wordLoneTrend } from '../../src/findings/brief.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { joinSentences, type Topic, wordContest, wordShapes } from '../../src/findings/general.ts';
 import type { Rules } from '../../src/findings/judge.ts';
@@ -86,6 +86,42 @@ describe('the headline of any scenario', () => {
     expect(briefOf(throughput, { A: [40, 40, 40], B: [10, 20, 80] })).toContain(
       'At 4 agents, the order is reversed.',
     );
+  });
+
+  it('leads with a fault that only the present run has', () => {
+    const faults = { name: 'crashes', areInFirstOnly: true };
+    expect(briefOf(time, { Now: [4, 8], Kept: [2, 4] }, { faults })).toMatch(
+      /^With crashes in a group of 2, time is 8 now, against 4 in the kept run without them\./,
+    );
+    expect(briefOf(time, { A: [4, 8], 'No crashes': [2, 4] }, { faults })).toContain(
+      'At 2 agents, crashes raise the time from 4 to 8.',
+    );
+  });
+
+  it('gives the figure of a run that was kept at another size too', () => {
+    expect(briefOf(time, { Now: [2, 4, 8], Kept: [3, 6, 12] }, { keptAt: 4 })).toContain(
+      '6 in the kept run (12 at 4 agents).',
+    );
+  });
+
+  it('does not call a wide gap close', () => {
+    const against = (mean: number) =>
+      briefOf(
+        time,
+        { A: [50, 50] },
+        { faults: { name: 'crashes', without: [{ mean, relation: 'unknown' }] } },
+      );
+    expect(against(45)).toContain('too close to call');
+    expect(against(25)).toContain('runs vary widely');
+  });
+
+  it('names the measure in a trend that stands alone, and the design unless all agree', () => {
+    const trendOf = (other: number[]) =>
+      plainText(
+        wordLoneTrend(readFinding([lineOf('A', [8, 4, 2]), lineOf('B', other)], time, 2), time, 4) ?? [],
+      );
+    expect(trendOf([16, 8, 4])).toBe('More agents lower the time.');
+    expect(trendOf([4, 8, 16])).toBe('More agents raise the time with B.');
   });
 
   it('claims nothing beyond the end of a line', () => {

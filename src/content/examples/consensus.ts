@@ -136,11 +136,11 @@ export const consensusExamples: Example[] = defineExamples([
       const [shortest, longest] = timeoutsOf(setting);
       if (timesOutEarly(setting))
         return others.some((other) => timeoutsOf(other)[1] < longest)
-          ? 'Longer, but under a round trip'
+          ? 'Longer, still too short'
           : 'Timeout under a round trip';
       if (longest > shortest && others.every((other) => timeoutsOf(other)[1] < longest))
         return 'Longer, random timeout';
-      return `Timeout of ${[...new Set([shortest, longest])].join(' to ')} s`;
+      return `Timeout of ${[...new Set([shortest, longest])].join('–')} s`;
     },
     stillAt: 3.7,
     keywords: 'livelock, dueling proposers, FLP, liveness, randomized backoff, ballot, pre-emption',

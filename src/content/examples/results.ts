@@ -6,8 +6,11 @@ import { describeRuns, isBroken, RUN_TIME } from './workflows.ts';
 /** Naming the best would hide what it costs. */
 const listAttempts = unlessMissing('environment.success', 'Tasks do not finish', (...runs) => {
   if (runs.length > 3) return undefined;
-  const results = runs.map((run) => `${run.text('environment.success')} for ${run.text('environment.cost')}`);
-  return `The runs, in order, solve ${listOf(results)} a task.`;
+  const results = runs.map((run, i) => {
+    const figures = `${run.text('environment.success')} for ${run.text('environment.cost')}`;
+    return `“${run.label}” ${i === 0 ? `solves ${figures} a task` : figures}`;
+  });
+  return `${listOf(results)}.`;
 });
 
 const RUN_COST = 'environment.dollars';

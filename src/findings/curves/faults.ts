@@ -1,12 +1,15 @@
 /** What the faults that a visitor has added do to a curve, against the same seeds without them. */
 import { meanOf } from '../../analysis/statistics/interval.ts';
+import { conjugate } from '../../analysis/studies/scaling/findings.ts';
+import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import type { Faults } from '../brief.ts';
+import { type Faults, isNamedAfter, wordDoubt, wordWithout } from '../brief.ts';
 import { type AddedFault, findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
 import { type Catalog, findParameter, ownerOf, withValue } from '../document/parameters.ts';
+import { formatReading } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
 import type { PlannedVariant, ScalingSetup } from '../points/setup.ts';
-import { outcomesAt, rulesOf, type SimulatedCurve } from './reading.ts';
+import { findQuotedSize, outcomesAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
 
 /** Leaves out a fault whose parameter is the axis, since the size then names it. */
 const faultsOf = ({ catalog, document, axis }: ScalingSetup, variant: PlannedVariant): AddedFault[] =>
@@ -23,11 +26,9 @@ function withoutFault(catalog: Catalog, scenario: Scenario, path: string): Scena
     : { ...scenario, faults: scenario.faults?.filter((_, i) => `faults.${i}` !== path) };
 }
 
-/** The experiment at the visitor's size alone, with the added faults turned off. Undefined if none is needed. */
+/** The experiment at the visitor's size alone, with the added faults turned off. Undefined if there are none. */
 export function setUpWithoutFaults(setup: ScalingSetup): ScalingSetup | undefined {
-  const { axis, parameter } = setup;
-  const values = axis.values.filter((at) => at === parameter.value);
-  if (!hasNewFault(setup) || values.length === 0) return undefined;
+  if (faultsOf(setup, setup.variants[0]).length === 0) return undefined;
   const variants = setup.variants
     .filter(({ choice }) => !choice)
     .map((variant) => {
@@ -37,8 +38,14 @@ export function setUpWithoutFaults(setup: ScalingSetup): ScalingSetup | undefine
       );
       return { ...variant, along: { ...variant.along, scenario } };
     });
-  return { ...setup, variants, axis: { ...axis, values } };
+  return { ...setup, variants, axis: { ...setup.axis, values: [findQuotedSize(setup)] } };
 }
+
+/** A curve's own design among the curves without added faults. */
+export const findTwin = (
+  curve: SimulatedCurve,
+  faultless: readonly SimulatedCurve[],
+): SimulatedCurve | undefined => faultless.find(({ variant }) => variant.design === curve.variant.design);
 
 /** The faults with which a sentence about one or two curves begins. `faultless` are those of `setUpWithoutFaults`. */
 export function readFaults(
@@ -50,13 +57,12 @@ export function readFaults(
   const shared = findSharedFaults(lists);
   const own = nameFaults(lists[0].filter((fault) => !shared.includes(fault)));
   // A run that is named after its fault needs no second mention of it.
-  if (own && !curves.some(({ label }) => label.toLowerCase().endsWith(own.toLowerCase())))
-    return { name: own, areInFirstOnly: true };
+  if (own && !isNamedAfter(curves[0].label, own)) return { name: own, areInFirstOnly: true };
   const name = nameFaults(shared);
   if (!name) return undefined;
-  const at = Number(setup.parameter.value);
+  const at = findQuotedSize(setup);
   const without = curves.flatMap((curve) => {
-    const twin = faultless.find(({ variant }) => variant.design === curve.variant.design);
+    const twin = findTwin(curve, faultless);
     const outcomes = twin ? outcomesAt(twin, at) : [];
     if (outcomes.length === 0) return [];
     return {
@@ -65,4 +71,25 @@ export function readFaults(
     };
   });
   return { name, without: without.length === curves.length ? without : undefined };
+}
+
+/** What the added faults do to a curve at the visitor's size, for “Why?”. Empty if the runs do not tell. */
+export function explainFaults(
+  setup: ScalingSetup,
+  curve: SimulatedCurve,
+  faultless: readonly SimulatedCurve[],
+): string {
+  const faults = readFaults(setup, [curve], faultless);
+  const without = faults?.without?.at(0);
+  if (!faults || !without) return '';
+  const { label, unit, formatSize } = subjectOf(setup);
+  const at = findQuotedSize(setup);
+  const state = (verb: string, rest: string): string =>
+    `At ${formatSize(at)}, ${faults.name} ${conjugate(faults.name, verb)} ${rest}.`;
+  const mean = curve.points.find(({ n }) => n === at)?.mean;
+  if (mean === undefined) return state('spoil', `runs that give a result ${wordWithout(faults)}`);
+  const [from, to] = [without.mean, mean].map((value) => formatReading(value, unit));
+  if (from === to || without.relation === 'tied') return state('make', 'little difference');
+  const doubt = without.relation === 'unknown' ? wordDoubt(mean, without.mean) : '';
+  return state(mean > without.mean ? 'raise' : 'lower', `${inSentence(label)} from ${from} to ${to}${doubt}`);
 }

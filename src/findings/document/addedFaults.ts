@@ -31,7 +31,7 @@ export function listAddedFaults(catalog: Catalog, document: PlaygroundDocument, 
 
 /** "crashes" or "these faults". Undefined if there is none. */
 export const nameFaults = (faults: readonly AddedFault[]): string | undefined =>
-  faults.length > 1 ? 'these faults' : faults.at(0)?.name;
+  new Set(faults.map(({ name }) => name)).size > 1 ? 'these faults' : faults.at(0)?.name;
 
 /** The faults of the first list that all the others have too. */
 export const findSharedFaults = ([first, ...others]: readonly AddedFault[][]): AddedFault[] =>

@@ -173,7 +173,7 @@ export function reviseDocument(
   const hasSameContrast = contrast(scenario, pinned) === contrast(document.scenario, document.pinned);
   const label = hasSameContrast
     ? labelAfterChange(catalog, document.label, document.scenario, scenario)
-    : undefined;
+    : keepDesignLabel(catalog, document, scenario, pinned);
   const { example, display } = document;
   const identity = relabel(document, document, document.label);
   const revised = { example, display, ...identity, scenario, commands, pinned, view };

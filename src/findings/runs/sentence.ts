@@ -45,6 +45,12 @@ const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0
 const asClause = (sentence: string): string =>
   inSentence(sentence.replace(/^((Yes|No)[:,] )?([Oo]verall, )?/, '')).replace(/^A /, 'a ');
 
+/** The faults come first, or else after a reply such as "Not yet:". */
+const withFaults = (faults: string, sentence: string): string =>
+  /^[^“]+: [a-z]/.test(asClause(sentence))
+    ? sentence.replace(': ', () => `: with ${faults}, `)
+    : `With ${faults}, ${asClause(sentence)}`;
+
 /** The wording for any scenario in this environment: one table describes a single run, and one compares several. */
 export const findEnvironmentStatement = ({
   scenario,
@@ -192,8 +198,7 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     if (hasAssumedKinds(document.scenario)) text = text.replace(/\.$/, ' (assumed).');
     // A figure without a span, such as a total, carries on through a change. Most means start again.
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
-    if (!isMixed && (seeds > 1 || moment))
-      return faults && !moment ? `With ${faults}, ${asClause(text)}` : text;
+    if (!isMixed && (seeds > 1 || moment)) return faults && !moment ? withFaults(faults, text) : text;
     // A script's answer tells what happens in the course of the run, and not its state at the end.
     const isScripted = statement === own && exampleOf(document)?.answer.source === 'script';
     const readsEnd = seeds === 1 && !moment && quoted.length > 0 && !isScripted;

@@ -104,6 +104,12 @@ function listShapes(swept: Finding, topic: Topic, asked?: string): Wording[] {
   return [both, one].map((names) => wordShapes(swept, { ...topic, featured: names }));
 }
 
+function leadWithFaults(wording: Wording, faults?: string): Wording {
+  if (!faults || wording.length === 0) return wording;
+  const [first, ...rest] = wording;
+  return say`With ${faults}, ${[{ ...first, text: inSentence(first.text) }, ...rest]}`;
+}
+
 export interface QuestionReading {
   /** The designs that compete for the lead. */
   contest: Finding;
@@ -114,13 +120,14 @@ export interface QuestionReading {
 
 /**
  * Undefined until every design has been measured. `present` is the visitor's value of the axis, and `runs` has the ids
- * of the designs on screen, whose colours their names take.
+ * of the designs on screen, whose colours their names take. `faults` names those that the visitor has added.
  */
 export function readQuestionFinding(
   question: Question,
   comparison: Comparison,
   present: number,
   runs: readonly (string | undefined)[] = [],
+  faults?: string,
 ): QuestionReading | undefined {
   if (!comparison.columns.every(({ isComplete }) => isComplete)) return undefined;
   const { designs, baselines = [], metric } = question;
@@ -176,7 +183,9 @@ export function readQuestionFinding(
     pair.length === 2 && plainText(failure) === ''
       ? [[wordBriefly(read(pair), topic)]]
       : [...shapes.map((shape) => [lead, shape, failure]), [main, failure]];
-  const headlines = ways.map((sentences) => joinSentences([say`${reply}`, ...sentences]));
+  const headlines = ways.map((sentences) =>
+    joinSentences([say`${reply}`, leadWithFaults(joinSentences(sentences), faults)]),
+  );
   const headline =
     headlines.find((one) => plainText(one).length <= MAX_HEADLINE_LENGTH) ?? headlines[headlines.length - 1];
   return { contest, line, headline };

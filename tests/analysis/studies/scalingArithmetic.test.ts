@@ -124,7 +124,7 @@ it.each([
   [[2, 2], [6, 6], '2 of 6 runs'],
   [[2, 6], [6, 6], '2 to 6 of 6 runs'],
   [[2, 1], [6, 1], '3 of 7 runs'],
-  [[1, 1], [1, 1], 'first run; no more were tried'],
+  [[1, 1], [1, 1], 'one trial run'],
 ])('counts %j missing results of %j', (counts, seeds, text) => {
   const missing = counts.map((count, i) => ({ n: i + 4, count, seeds: seeds[i] }));
   const failing = [

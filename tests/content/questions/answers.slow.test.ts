@@ -107,6 +107,12 @@ it.each(Object.keys(replies))('replies to the title of %s at its opening setting
   expect(shipped(id).headline()).toMatch(/^(Yes|No)[.,] /),
 );
 
+it('leads with a fault that the visitor has added', () => {
+  const { question, comparison } = shipped('services');
+  const { headline = [] } = readQuestionFinding(question, comparison, 6, [], 'stragglers') ?? {};
+  expect(plainText(headline)).toMatch(/^With stragglers, “Monolith” wins/);
+});
+
 it('has a cause for every question, and for nothing else', () => {
   expect(new Set(Object.keys(causes))).toEqual(new Set(questions.map(({ id }) => id)));
 });
@@ -191,5 +197,5 @@ it('describes the curve of one design when the question is narrowed to it', () =
   const narrowed = narrowQuestion(question, 'talk');
   expect(allDesigns(narrowed).map(({ id }) => id)).toEqual(['talk', 'alone']);
   const headline = readQuestionFinding(narrowed, compareDesigns(narrowed, samples), 6)?.headline ?? [];
-  expect(plainText(headline)).toContain('For “Decentralized”, steps correct peaks at 6 agents');
+  expect(plainText(headline)).toContain('For “Decentralized”, steps correct peak at 6 agents');
 });

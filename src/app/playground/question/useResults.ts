@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { Wording } from '../../../content/examples/finding.ts';
 import { interactiveStudy } from '../../../content/questions/study.ts';
+import { listAddedFaults, nameFaults } from '../../../findings/document/addedFaults.ts';
 import { type Comparison, compareDesigns } from '../../../findings/sweep/comparison.ts';
 import { readQuestionFinding } from '../../../findings/sweep/question.ts';
 import { useAsync } from '../../common/useAsync.ts';
@@ -29,7 +30,12 @@ export function useResults(
   const { question, setting, isGuessing } = experiment;
   const document = usePlayground('document');
   const { isCurrent: hasShipped } = useAsync(question.id, () => loadAnswers(question));
-  const study = interactiveStudy(question, setting, usePlayground('catalog'));
+  const catalog = usePlayground('catalog');
+  const study = interactiveStudy(question, setting, catalog);
+  const given = (question.scenario.faults ?? []).map((_, i) => `faults.${i}`);
+  const faults = nameFaults(
+    listAddedFaults(catalog, document, document).filter(({ path }) => !given.includes(path)),
+  );
   const measuring = useMeasurements([study], role === 'runs' && hasShipped && !isGuessing);
   const [{ samples, progress, error }] = measuring.results;
   const results = useMemo(() => {
@@ -39,9 +45,14 @@ export function useResults(
     const runs = runDesignIds(experiment, document);
     return {
       comparison,
-      headline: readQuestionFinding(worded, compareDesigns(worded, samples), experiment.setting.at, runs)
-        ?.headline,
+      headline: readQuestionFinding(
+        worded,
+        compareDesigns(worded, samples),
+        experiment.setting.at,
+        runs,
+        faults,
+      )?.headline,
     };
-  }, [experiment, soleDesign, document, samples, progress, error]);
+  }, [experiment, soleDesign, document, faults, samples, progress, error]);
   return { ...results, measuring };
 }

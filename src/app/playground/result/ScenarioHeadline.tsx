@@ -27,8 +27,14 @@ export function ScenarioHeadline(): ReactNode {
   const controller = useController();
   const code = useResultCode(() => import('./store/headlineFeed.ts'));
   const { subscribe, getSnapshot } = code?.headlineFeedOf(controller) ?? noFeed;
-  const { headline, isStale = true, progress } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
+  const {
+    headline,
+    withTrend,
+    isStale = true,
+    progress,
+  } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
   const document = usePlayground('document');
+  const applied = usePlayground('appliedCommands');
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
   const isMissing = !headline && !isStale;
   const hasActed = headline !== undefined && findAction(document) !== undefined;
@@ -40,7 +46,10 @@ export function ScenarioHeadline(): ReactNode {
     isMissing && isPlaying && exampleOf(document) ? NOT_COMPUTED : atPlayhead || (headline?.text ?? '');
   const remark = hasActed && !atPlayhead ? WITHOUT_ACTIONS : '';
   // A finding's curve names its runs, and a stop is no mean.
-  const basis = seeds > 1 && !isStop && !phrase && !remark ? `From ${seeds} full runs` : undefined;
+  const runCount = seeds > 1 && !isStop && !phrase && !remark ? `From ${seeds} full runs` : undefined;
+  // The run on screen began with other settings, so its figures can be far from the headline's.
+  const wasChanged = document.commands.slice(0, applied).some((one) => one.do === 'set' && one.time > 0);
+  const basis = wasChanged && seeds > 1 && !remark ? 'If set from the start' : runCount;
   const method =
     seeds > 1
       ? `From finished runs with these settings, over ${seeds} seeds`
@@ -48,7 +57,7 @@ export function ScenarioHeadline(): ReactNode {
   return (
     <Headline
       headline={{
-        wording: phrase ?? say`${text}`,
+        wording: phrase ?? (hasActed ? undefined : withTrend) ?? say`${text}`,
         remark,
         basis,
         method: headline?.text && !atPlayhead ? method : undefined,

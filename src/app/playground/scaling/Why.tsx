@@ -2,10 +2,17 @@ import { type ReactNode, useMemo } from 'react';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import type { Evidence } from '../../../content/examples/finding.ts';
 import { remedies } from '../../../content/overview/remedies.ts';
+import { explainFaults, setUpWithoutFaults } from '../../../findings/curves/faults.ts';
 import { explainFinding } from '../../../findings/curves/finding.ts';
-import { explainCurve, type SimulatedCurve, withLaw } from '../../../findings/curves/reading.ts';
+import {
+  explainCurve,
+  type SimulatedCurve,
+  simulatedCurves,
+  withLaw,
+} from '../../../findings/curves/reading.ts';
 import { findRemedy } from '../../../findings/curves/remedy.ts';
-import type { ScalingSetup } from '../../../findings/points/setup.ts';
+import { type ScalingSetup, scalingStudies } from '../../../findings/points/setup.ts';
+import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { useController } from '../context.ts';
 import { Phrase } from '../result/Phrase.tsx';
 
@@ -19,8 +26,21 @@ export interface WhyProps {
   isAsked?: boolean;
 }
 
-/** Explains the chosen curve: the cause that its runs support, and what helps. */
+/** What the visitor's faults do to a curve. Undefined while the runs without them are being computed. */
+function useFaultEffect(scaling: ScalingSetup, curve: SimulatedCurve, isNeeded: boolean): string | undefined {
+  const control = useMemo(() => (isNeeded ? setUpWithoutFaults(scaling) : undefined), [scaling, isNeeded]);
+  const { results, progress } = useMeasurements(
+    control ? scalingStudies(control) : [],
+    control !== undefined,
+    'point',
+  );
+  if (!control) return '';
+  return progress === 1 ? explainFaults(scaling, curve, simulatedCurves(control, results)) : undefined;
+}
+
+/** Explains the chosen curve: what added faults do to it, the cause that its runs support, and what helps. */
 export function Why({ scaling, curves, chosen, evidence, isAsked }: WhyProps): ReactNode {
+  const effect = useFaultEffect(scaling, chosen, Boolean(isAsked) && !evidence);
   if (evidence)
     return (
       <p className="scaling-why">
@@ -30,11 +50,13 @@ export function Why({ scaling, curves, chosen, evidence, isAsked }: WhyProps): R
     );
   const { cause, found } = explainCurve(scaling, chosen, curves);
   const remedy = found && findRemedy(scaling, chosen.variant, found);
-  if (!cause) return isAsked && <p className="scaling-why">These runs point to no single cause.</p>;
+  const text = [effect, cause].filter(Boolean).join(' ');
+  const lack = effect === undefined ? 'Measuring…' : 'These runs point to no single cause.';
+  if (!text) return isAsked && <p className="scaling-why">{lack}</p>;
   return (
     <p className="scaling-why">
       <strong>Why? </strong>
-      {curves.length > 1 ? `For “${chosen.label}”, ${inSentence(cause)}` : cause}{' '}
+      {curves.length > 1 ? `For “${chosen.label}”, ${inSentence(text)}` : text}{' '}
       {remedy && (
         <a className="link" href={`#overview?remedies=on&system=${remedy}`}>
           What helps: {remedies[remedy].action.toLowerCase()}

@@ -1,5 +1,6 @@
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { cacheKey } from '../../../../content/documents/longTexts.ts';
+import type { Wording } from '../../../../content/examples/finding.ts';
 import shipped from '../../../../content/examples/headlines.json';
 import { Listeners } from '../../../session/listeners.ts';
 import { afterFirstPicture } from '../../../views/drawing/firstPicture.ts';
@@ -10,6 +11,7 @@ import { exampleOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 import { hasDefaultSettings, settle, withoutViewChoices } from '../../../../findings/document/settle.ts';
 import { type RunHeadline } from '../../../../findings/headline.ts';
+import type { CurveWords } from './pageRunner.ts';
 
 const MAX_REMEMBERED = 100;
 const shippedHeadlines: Readonly<Partial<Record<string, RunHeadline>>> = shipped;
@@ -17,6 +19,8 @@ const shippedHeadlines: Readonly<Partial<Record<string, RunHeadline>>> = shipped
 export interface ShownHeadline {
   /** Undefined where no finished run is to be had. A paused run is then read at its playhead. */
   headline?: RunHeadline;
+  /** A headline about the present settings, followed by what more agents do. It comes when the curve is finished. */
+  withTrend?: Wording;
   /** True while the headline belongs to earlier settings. */
   isStale: boolean;
   /** From 0 to 1, while that of the new settings is being computed. */
@@ -40,8 +44,8 @@ export class HeadlineFeed {
   /** Identifies what is shown or being computed. */
   private key = '';
   private computation: AbortController | undefined;
-  /** The curve's headline, read from the store of results at once. Present once the document has shown a curve. */
-  private finding: { headline?: RunHeadline; stop?: () => void } | undefined;
+  /** The curve's words, read from the store of results at once. Present once the document has shown a curve. */
+  private finding: { words?: CurveWords; stop?: () => void } | undefined;
   private listenerCount = 0;
 
   constructor(controller: PlaygroundController) {
@@ -84,7 +88,9 @@ export class HeadlineFeed {
   }
 
   private show(headline: RunHeadline | undefined, isStale: boolean, progress?: number): void {
-    const shown = { headline, isStale, progress };
+    const continued =
+      headline?.text && !headline.isStop ? this.finding?.words?.addTrend?.(headline.text) : undefined;
+    const shown = { headline, withTrend: isStale ? this.shown.withTrend : continued, isStale, progress };
     if (isSameValue(shown, this.shown)) return;
     this.shown = shown;
     this.listeners.notify();
@@ -96,9 +102,10 @@ export class HeadlineFeed {
     await afterFirstPicture();
     const code = await import('./pageRunner.ts').catch(() => undefined);
     if (this.finding !== finding) return;
-    finding.stop = code?.watchFinding(this.controller, (headline) => {
-      finding.headline = headline;
+    finding.stop = code?.watchFinding(this.controller, (words) => {
+      finding.words = words;
       this.update();
+      if (words?.addTrend && !this.shown.isStale) this.show(this.shown.headline, false);
     });
   }
 
@@ -123,7 +130,7 @@ export class HeadlineFeed {
     }
     const hasCurve = showsCurve(state.document);
     if (!this.finding && hasCurve) void this.startFinding();
-    const found = hasCurve ? this.finding?.headline : undefined;
+    const found = hasCurve ? this.finding?.words?.headline : undefined;
     if (found || isChanging(state)) {
       this.cancel();
       return this.show(found ?? this.shown.headline, !found);

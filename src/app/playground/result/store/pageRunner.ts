@@ -8,13 +8,18 @@ import {
   type StudyPart,
 } from '../../../../findings/points/measurement.ts';
 import { exampleOf } from '../../../../content/documents/exampleLink.ts';
+import { say, type Wording } from '../../../../content/examples/finding.ts';
+import { appendIfShort } from '../../../../findings/brief.ts';
+import { wordCurveTrend } from '../../../../findings/curves/finding.ts';
+import { simulatedCurves } from '../../../../findings/curves/reading.ts';
 import { findEnvironmentStatement, readsCurves } from '../../../../findings/runs/sentence.ts';
 import { resultStore, scalingService } from '../../../results/workers.ts';
 import { prepareSetup } from '../../store/experiment/prepareSetup.ts';
-import { type ScalingSetup, withFurtherValues } from '../../../../findings/points/setup.ts';
+import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../../../findings/points/setup.ts';
 import { setupFeedOf } from '../../store/experiment/setupFeed.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import {
+  canState,
   type HeadlineRunner,
   planFinding,
   type RunHeadline,
@@ -82,29 +87,40 @@ export async function computeHeadline(
 const experimentOf = (settings?: ScalingSettings): string =>
   resultKey({ ...settings, show: undefined, axes: undefined, breakdown: undefined, tile: undefined });
 
-/** Undefined if a point is missing, or if the user has changed the Scaling tab's experiment, which the headline ignores. */
-function readStoredFinding(scaling: ScalingSetup): RunHeadline | undefined {
-  const { catalog, document, settings, original } = scaling;
-  if (!readsCurves(catalog, document)) return undefined;
-  if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
-  const plan = planFinding(withFurtherValues(scaling));
-  const results = plan.studies.map((study) => resultStore.read(study));
-  return areFinal(results) ? plan.state(results) : undefined;
+/** What a finished curve says: the whole headline, or else what more agents do, to follow the example's own. */
+export interface CurveWords {
+  headline?: RunHeadline;
+  /** The sentence and the trend, if that is short enough. */
+  addTrend?: (sentence: string) => Wording;
 }
 
-/** Reports the curve's headline for the value under the finger, whenever the store has its points. Returns a way to stop. */
+/** Undefined if a point is missing, or if the user has changed the Scaling tab's experiment, which the headline ignores. */
+function readStoredFinding(scaling: ScalingSetup): CurveWords | undefined {
+  const { catalog, document, settings, original } = scaling;
+  if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
+  const setup = withFurtherValues(scaling);
+  if (!canState(setup)) return undefined;
+  const plan = readsCurves(catalog, document) ? planFinding(setup) : undefined;
+  const results = (plan?.studies ?? scalingStudies(setup)).map((study) => resultStore.read(study));
+  if (!areFinal(results)) return undefined;
+  if (plan) return { headline: plan.state(results) };
+  const trend = wordCurveTrend(setup, simulatedCurves(setup, results));
+  return { addTrend: (sentence) => appendIfShort(say`${sentence}`, [trend]) };
+}
+
+/** Reports the curve's words for the value under the finger, whenever the store has its points. Returns a way to stop. */
 export function watchFinding(
   controller: PlaygroundController,
-  listener: (headline?: RunHeadline) => void,
+  listener: (words?: CurveWords) => void,
 ): () => void {
   const feed = setupFeedOf(controller);
   let answered: ScalingSetup | undefined;
   function update(): void {
     const { scaling } = feed.getSnapshot();
     if (scaling && scaling === answered) return;
-    const headline = scaling?.isCurrent ? readStoredFinding(scaling) : undefined;
-    answered = headline && scaling;
-    listener(headline);
+    const words = scaling?.isCurrent ? readStoredFinding(scaling) : undefined;
+    answered = words && scaling;
+    listener(words);
   }
   const subscriptions = [feed.subscribe(update), resultStore.changes.subscribe(update)];
   update();
