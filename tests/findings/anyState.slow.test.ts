@@ -168,3 +168,9 @@ it('reads a run without a step limit at the most steps', async () => {
   const { axis } = await runnerFor(document).setUp(document);
   expect(await headlineOf(document)).toContain(`At ${axis.values[3].toLocaleString('en')} steps, `);
 });
+
+it('puts the gap to a kept run down to a fault only if nothing else has changed', async () => {
+  const liars = flip(keep(start), LIARS);
+  expect(await headlineOf(liars)).toMatch(/^At 8 agents, liars lower the match/);
+  expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/^With liars and other changes, at 8 agents/);
+});

@@ -49,9 +49,11 @@ export function wordViolation(
   if (!isHere && !isUnsafe)
     return { phrase: say`At ${size}${run}, ${event} so far that runs stop.`, isHere, isUnsafe };
   const isOneOfSeveral = !isHere && all.filter((one) => one.curve === curve).length > 1;
+  const runs =
+    sample.outcomes.length > 1 ? `${sample.violated} of ${sample.outcomes.length} runs` : 'a trial run';
   const share = isOneOfSeveral
     ? `at several ${parameter ? 'values' : 'sizes'}, beginning at ${size}`
-    : `in ${sample.violated} of ${sample.outcomes.length} runs at ${size}`;
+    : `in ${runs} at ${size}`;
   const twin = findTwin(curve, faultless);
   const condition = twin && violates(twin) ? 'With or without' : 'With';
   const opening = faults ? `${condition} ${faults.name}, ${event}` : capitalize(event);

@@ -5,6 +5,7 @@ import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { type Faults, isNamedAfter, wordDoubt, wordWithout } from '../brief.ts';
 import { type AddedFault, findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
+import { scenarioDifferences } from '../document/differences.ts';
 import { type Catalog, findParameter, ownerOf, withValue } from '../document/parameters.ts';
 import { formatReading } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
@@ -57,7 +58,13 @@ export function readFaults(
   const shared = findSharedFaults(lists);
   const own = nameFaults(lists[0].filter((fault) => !shared.includes(fault)));
   // A run that is named after its fault needs no second mention of it.
-  if (own && !isNamedAfter(curves[0].label, own)) return { name: own, areInFirstOnly: true };
+  if (own && !isNamedAfter(curves[0].label, own)) {
+    const [first, second] = curves.map(({ variant }) => variant.along.scenario);
+    const hasOtherChanges = scenarioDifferences(setup.catalog, first, second).some(
+      ({ path }) => !path.startsWith('faults') && path !== setup.axis.path,
+    );
+    return { name: own, areInFirstOnly: true, hasOtherChanges };
+  }
   const name = nameFaults(shared);
   if (!name) return undefined;
   const at = findQuotedSize(setup);

@@ -51,7 +51,7 @@ const moduleIds = (scenario: Scenario, family: SingleFamily | SeveralFamily): st
 function followScenario(
   catalog: Catalog,
   run: PinnedRun,
-  before: Scenario,
+  { scenario: before, pinned }: PlaygroundDocument,
   after: Scenario,
   contrast: readonly string[],
 ): PinnedRun {
@@ -74,8 +74,9 @@ function followScenario(
       for (const { path, value } of modules.flatMap(parametersOf))
         if (!contrast.includes(path) && canFollow(catalog, run.scenario, before, path, value))
           scenario = withValue(scenario, path, value);
-    } else if (idsBefore === moduleIds(scenario, family)) {
-      // The label named a setting of a module that the current run no longer has.
+    } else if (pinned.length === 1 && idsBefore === moduleIds(scenario, family)) {
+      // The label named a setting of a module that the current run no longer has. Several runs still
+      // need theirs, to be told from each other.
       label = undefined;
     }
   }
@@ -114,7 +115,7 @@ export function followRestart(
     // If it equals the current run, following every change would leave nothing to compare, so it is unlinked.
     if (contrast.length === 0 && runDifferences(catalog, run, document).length === 0)
       return [{ scenario: run.scenario, commands: run.commands }];
-    const followed = followScenario(catalog, run, document.scenario, scenario, contrast);
+    const followed = followScenario(catalog, run, document, scenario, contrast);
     // The run's own actions may name agents that it no longer has.
     const commands = commandsWithout(run.commands, removed).filter(
       ({ agent = 0, from = 0, to = 0 }) =>

@@ -108,7 +108,7 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
       ...(measured && { measured }),
     };
   delete view.colour;
-  if (!view.charts?.every((chart) => hasChart(catalog, scenario, chart))) delete view.charts;
+  if (!view.charts?.some((chart) => hasChart(catalog, scenario, chart))) delete view.charts;
   return view;
 }
 

@@ -49,7 +49,7 @@ const asClause = (sentence: string): string =>
 const withFaults = (faults: string, sentence: string): string =>
   /^[^“]+: [a-z]/.test(asClause(sentence))
     ? sentence.replace(': ', () => `: with ${faults}, `)
-    : `With ${faults}, ${asClause(sentence)}`;
+    : `With ${faults}, ${asClause(sentence)}`.replace(`${faults}, with `, () => `${faults} and `);
 
 /** The wording for any scenario in this environment: one table describes a single run, and one compares several. */
 export const findEnvironmentStatement = ({
