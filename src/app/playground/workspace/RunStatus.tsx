@@ -166,7 +166,7 @@ export const StartingStatus = (): ReactNode => (
 );
 
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
-export function RunStatus({ hasCharts, children }: { hasCharts: boolean; children?: ReactNode }): ReactNode {
+export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const { background } = useController();
   const session = useSession();
   const { runs } = useStore(background.store);
@@ -185,7 +185,6 @@ export function RunStatus({ hasCharts, children }: { hasCharts: boolean; childre
 
   return (
     <div className="playground-status">
-      {children}
       <Caveats />
       <p data-replays={replay !== ''}>
         <span role="status" aria-label="Run status" aria-busy={isOutdated}>

@@ -61,6 +61,12 @@ export function drawPanels(
   };
 }
 
+/** From this many compared runs on, a pane is too small for panels that only fill spare room. */
+const CROWDED_RUNS = 3;
+
+export const dropFillers = (shown: Panel[], runs: number): Panel[] =>
+  runs < CROWDED_RUNS ? shown : shown.filter(({ main, isFooter }, i) => i === 0 || main || isFooter);
+
 /** The panel of the scene that is being edited, or else the one with the chosen title, or else the overview. */
 export function choosePanels(
   panels: Panel[],
