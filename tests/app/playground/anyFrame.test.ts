@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { planFrame } from '../../../src/app/playground/charts/store/frame.ts';
+import { suggestSmoothing } from '../../../src/app/playground/charts/store/smoothing.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { demoScenario } from '../../../src/engine/contract/demo.ts';
@@ -44,6 +45,14 @@ it('shows all charts of a demo once the user has chosen one', () => {
   const opened = openDemo('epsilon-greedy');
   const chosen = { ...opened, view: { ...opened.view, charts: ['world.sent', 'rate:world.sent'] } };
   expect(planFrame(catalog, chosen, true, opened).live).toBe(Infinity);
+});
+
+it('smooths a time chart that jumps at every sample, but no wave or constant', () => {
+  const smoothingOf = (valueAt: (i: number) => number) =>
+    suggestSmoothing([{ y: Array.from({ length: 300 }, (_, i) => valueAt(i)) }]);
+  expect(smoothingOf((i) => i % 2)).toBeGreaterThan(1);
+  expect(smoothingOf((i) => Math.sin(i / 10))).toBeUndefined();
+  expect(smoothingOf(() => 4)).toBeUndefined();
 });
 
 it('turns from one agent’s tables to the group, until the user turns back', () => {

@@ -11,7 +11,8 @@ import { Select } from '../../common/controls/Select.tsx';
 import { ChartRange } from '../charts/ChartRange.tsx';
 import { useCharts, useController, usePlayground, useSession } from '../context.ts';
 
-const smoothingWidths = [1, 5, 10, 25, 50];
+const smoothingWidths = [0, 1, 5, 10, 25, 50];
+const smoothingNames = ['auto', 'off'];
 const seedCounts = [1, 5, 10, 30];
 
 /** Charts of the numeric channels (values that each agent has), if the run keeps their history. */
@@ -119,11 +120,11 @@ function WindowSetting(): ReactNode {
   );
 }
 
-/** A drop-down list for a whole number among the view's settings, whose default is 1. */
+/** A drop-down list for a whole number among the view's settings, whose default is the first. */
 function CountSetting(props: { name: 'smoothing' | 'seeds'; options: number[]; help: string }): ReactNode {
   const { name, options, help } = props;
   const controller = useController();
-  const value = usePlayground('document').view[name] || 1;
+  const value = usePlayground('document').view[name] || options[0];
   return (
     <Select
       aria-label={capitalize(name)}
@@ -131,9 +132,9 @@ function CountSetting(props: { name: 'smoothing' | 'seeds'; options: number[]; h
       value={value}
       options={[...new Set([...options, value])].map((option) => ({
         value: option,
-        label: `${capitalize(name)}: ${name === 'smoothing' && option === 1 ? 'off' : option}`,
+        label: `${capitalize(name)}: ${(name === 'smoothing' && smoothingNames[option]) || option}`,
       }))}
-      onChange={(option) => controller.setView({ [name]: option })}
+      onChange={(option) => controller.setView({ [name]: option || undefined })}
     />
   );
 }
