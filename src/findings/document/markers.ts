@@ -30,7 +30,7 @@ function describeModuleAction(catalog: Catalog, scenario: Scenario, command: Com
   return `${action.event} ${formatParamValue(action.value, command.value)}`;
 }
 
-/** A command's label on the timeline and the charts, such as "Agent 2 crashed" or "Fanout → 3". */
+/** A command's label on the timeline and the charts, such as "Agent 2 crashed" or "Fanout: 3". */
 export function describeCommand(
   catalog: Catalog,
   scenario: Scenario,
@@ -46,7 +46,7 @@ export function describeCommand(
     return `${subject} ${describeModuleAction(catalog, scenario, command) ?? command.action ?? 'gets new input'}`;
   const verb = (past: string, present: string): string => (tense === 'past' ? past : present);
   const labels: Record<string, string> = {
-    set: param ? `${param.label} → ${formatParamValue(param, value)}` : path,
+    set: param ? `${param.label}: ${formatParamValue(param, value)}` : path,
     crash: `${subject} ${verb('crashed', 'crashes')}`,
     restart: `${subject} ${verb('recovered', 'recovers')}`,
     cut: `${subject} ${verb('cut', 'is cut')}`,
@@ -68,7 +68,7 @@ export function describeCommand(
   return labels[command.do];
 }
 
-/** Names a parameter as its slider does, in a text such as "Fanout = 3" or "Fanout → 3". */
+/** Names a parameter as its slider does, in a text such as "Fanout = 3" or "Fanout: 3". */
 export function withSliderLabel(
   text: string,
   { path = '' }: { path?: string },
@@ -76,7 +76,7 @@ export function withSliderLabel(
 ): string {
   const label = display?.labels?.[path];
   const setting = text.replace(/^(\S+)\sagents?$/, 'Agents = $1');
-  return label ? setting.replace(/^.+?(?= [=→] )/, () => label) : text;
+  return label ? setting.replace(/^.+?(?= = |: (?!.* = ))/, () => label) : text;
 }
 
 /** Dragging a slider sends many commands. Those less than `gap` seconds apart are represented by the last. */

@@ -250,9 +250,12 @@ export function leadingControls(module: ScenarioModule, count: number): string[]
   const parameters = parametersOf(module);
   const otherNumbers = parameters.filter((one) => !isFavourite(one) && one.param.kind === 'number');
   // Those that only matter under some settings come last.
-  const mayBeIdle = ({ param }: Parameter): number => Number(Boolean(param.needs ?? param.caveat));
-  otherNumbers.sort((a, b) => mayBeIdle(a) - mayBeIdle(b));
-  return [...parameters.filter(isFavourite), ...otherNumbers].slice(0, count).map(({ path }) => path);
+  const mayBeIdle = (one: Parameter): number =>
+    Number(Boolean(one.param.caveat ?? (!isFavourite(one) && one.param.needs)));
+  return [...parameters.filter(isFavourite), ...otherNumbers]
+    .sort((a, b) => mayBeIdle(a) - mayBeIdle(b))
+    .slice(0, count)
+    .map(({ path }) => path);
 }
 
 export function controlsOf(catalog: Catalog, { scenario, view }: PlaygroundDocument): readonly string[] {

@@ -21,7 +21,7 @@ it.each<[Omit<Command, 'time'>, string]>([
   [{ do: 'freeze', value: false }, 'All agents: learning on'],
   [{ do: 'exploit', value: true }, 'All agents: exploration off'],
   [{ do: 'exploit', value: false }, 'All agents: exploration on'],
-  [{ do: 'set', path: 'protocol.fanout', value: 3 }, 'Fanout → 3'],
+  [{ do: 'set', path: 'protocol.fanout', value: 3 }, 'Fanout: 3'],
   [{ do: 'set', path: 'protocol.unknown', value: 3 }, 'protocol.unknown'],
   [{ do: 'act', agent: 1, action: 'unknown' }, 'Agent 1 unknown'],
 ])('labels %j', (command, label) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LegendItem } from '../../../src/app/views/drawing/draw/legend.ts';
-import { choosePanels } from '../../../src/app/views/environment/draw/layout.ts';
+import { choosePanels, dropFillers } from '../../../src/app/views/environment/draw/layout.ts';
 import type { Panel } from '../../../src/app/views/environment/draw/panel.ts';
 import { SteadyLegend } from '../../../src/app/views/environment/draw/steadyLegend.ts';
 
@@ -17,6 +17,12 @@ it.each([
 ])('shows $shown for the choice $chosen while editing $edited.label', ({ chosen, edited, shown }) => {
   const room = { width: 800, height: 600 };
   expect(choosePanels(panels, room, chosen, edited).map(({ title }) => title)).toEqual(shown);
+});
+
+it('leaves out the panels that only fill room when three runs are compared', () => {
+  expect(dropFillers(panels, 2)).toEqual(panels);
+  expect(dropFillers(panels, 3)).toEqual(panels.slice(0, 2));
+  expect(dropFillers(panels.slice(2), 3)).toEqual(panels.slice(2));
 });
 
 it('keeps one legend entry for a ramp whose range changes', () => {

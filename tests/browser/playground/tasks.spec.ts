@@ -114,18 +114,18 @@ test('2. fanout and packet loss act in the middle of a run', async ({ playground
   await playground.seek(0.1);
   const time = await playground.clock.innerText();
   await page.getByRole('slider', { name: 'Fanout' }).click();
-  await expect(playground.chart('Coverage')).toContainText('Fanout →');
+  await expect(playground.chart('Coverage')).toContainText('Fanout:');
   await expect(playground.clock).toHaveText(time);
   await playground.seek(0.25);
   expect(await playground.lastValue('Coverage')).toBeGreaterThan(unchanged + 20);
 
   await playground.click('Undo');
   await playground.type('Packet loss', '87');
-  await expect(page.getByRole('group', { name: 'Playback' })).toContainText('Packet loss → 87%');
+  await expect(page.getByRole('group', { name: 'Playback' })).toContainText('Packet loss: 87%');
   await playground.seek(0.25);
   expect(await playground.lastValue('Coverage')).toBeLessThan(unchanged);
   await playground.field('Packet loss').press('Control+z');
-  await expect(page.getByRole('group', { name: 'Playback' })).not.toContainText('Packet loss →');
+  await expect(page.getByRole('group', { name: 'Playback' })).not.toContainText('Packet loss:');
 });
 
 test('3. Raft elects another leader after a crash, event by event', async ({ playground }) => {
