@@ -135,7 +135,7 @@ describe('sequential-task', () => {
 it.each<[string, RegExp]>([
   ['votes-level-off', /someone is right on (89|90|91)% of tasks, and the vote on 70%/],
   ['finding-and-choosing', /corrects the vote on \d+% of tasks, and spoils it on \d%/],
-  ['team-designs', /single agent fails 3\d% of tasks that way, and the team 0%/],
+  ['team-designs', /single agent fails 29% of tasks that way, and the team 0%/],
   ['sequential-task', /team fails [45]\d% of tasks at a handoff/],
 ])('“Why?” on %s gives the figures of its cause', async (id, cause) => {
   expect(await explainCard(id)).toMatch(cause);
