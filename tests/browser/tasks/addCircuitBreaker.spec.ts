@@ -10,5 +10,5 @@ test('a circuit breaker lets overloaded microservices recover', async ({ playgro
   await expect(playground.field('Failure threshold')).toBeVisible();
   await playground.seek(1);
   expect(await playground.lastValue(IN_TIME)).toBeGreaterThan(90);
-  await expect(playground.chart('Blocked traffic')).toBeVisible();
+  await expect(playground.chart('Blocked traffic')).toBeHidden();
 });
