@@ -81,8 +81,9 @@ export const hotServiceExamples = defineExamples([
     summary:
       'Microservices copy only the busy service, while a monolith runs out of memory for its workers. With enough memory, the monolith wins.',
     answer: { word: wordCopying, why: explainWorkers, metrics: [WORKERS, REPLICAS] },
-    suggestion: 'double Memory per machine to 32 GB.',
-    action: { set: { [MEMORY]: 32 } },
+    suggestion: 'set Memory to 32 GB on 6 machines.',
+    // On 8 machines both designs would cope, and nearly tie.
+    action: { set: { [MEMORY]: 32, agents: 6 } },
     labels: {
       agents: 'Machines',
       [MEMORY]: 'Memory per machine',

@@ -160,6 +160,12 @@ describe('the memory of machines', () => {
     expect(note.isBad).toBeUndefined();
   });
 
+  it('lets the monolith miss fewer requests after Try', () => {
+    const { set } = findExample(CARDS.machines).action ?? {};
+    const [split, whole] = [0, 1].map((run) => look('machines', 30, { run, set }).scene.missed);
+    expect(whole.count).toBeLessThan(0.8 * split.count);
+  });
+
   it('gets new copies after the spike, and then only the monolith spills', () => {
     const split = look('machines', 12.5);
     expect(countIn(split.scene.machines, 'starting')).toBeGreaterThan(0);
