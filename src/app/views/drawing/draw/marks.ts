@@ -1,5 +1,5 @@
 /** The marks that pictures of flowing work share: the river, its end, the piece of work, the pile and the note. */
-import { cumsum, range, scaleLinear } from 'd3';
+import { bisectLeft, cumsum, interpolateNumber, range } from 'd3';
 import type { FlowNote } from '../../../../engine/contract/flowPicture.ts';
 import { formatCount } from '../../../common/format.ts';
 import { fitLabel } from './labels.ts';
@@ -41,7 +41,12 @@ export function pointAlong(course: Course, share: number): Point {
   const lengths = cumsum(course, ({ x, y }, i) =>
     i === 0 ? 0 : Math.hypot(x - course[i - 1].x, y - course[i - 1].y),
   );
-  return scaleLinear(lengths, course).clamp(true)(share * lengths[course.length - 1]);
+  const distance = clamp(share, 0, 1) * lengths[course.length - 1];
+  if (!(distance > 0)) return course[0];
+  const next = bisectLeft(lengths, distance);
+  const [from, to] = [course[next - 1], course[next]];
+  const t = (distance - lengths[next - 1]) / (lengths[next] - lengths[next - 1]);
+  return { x: interpolateNumber(from.x, to.x)(t), y: interpolateNumber(from.y, to.y)(t) };
 }
 
 export function traceCourse(path: PathBuilder, course: Course): void {
