@@ -97,8 +97,11 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const readAt = (time: number): number => snapshot.readEarlier(run, metric.id, time).value;
   const before = action && !isStopwatch ? describeBefore(action, readAt, metric.unit) : '';
   const hasBefore = before !== '';
+  const name = inSentence(document.display?.labels?.[metric.id] ?? metric.short ?? metric.label);
+  // "276 steps per agent" needs its unit only once.
+  const unit = name.split(' ')[0] === metric.unit ? '' : metric.unit;
   const words = [
-    inSentence(document.display?.labels?.[metric.id] ?? metric.short ?? metric.label),
+    name,
     !isStopwatch && !isCatchingUp && namePeriod(snapshot, figure, metric, hasBefore),
     hasAssumedKinds(scenario) && '(assumed)',
     hasBefore && `(${before})`,
@@ -109,7 +112,7 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
     figure.seeds > 1 ? `mean of ${figure.seeds} runs` : 'in this run',
   ];
   return {
-    value: formatReading(isDown || isCatchingUp ? NaN : figure.value, metric.unit),
+    value: formatReading(isDown || isCatchingUp ? NaN : figure.value, unit),
     measure: words.filter(Boolean).join(' '),
     method: method.filter(Boolean).join(', '),
     isStale: figure.isStale || Boolean(snapshot.isProvisional),
