@@ -75,6 +75,24 @@ it('is one undo step however slow it is, and keeps a crash through a group witho
   expect(controller.state.document).toMatchObject({ scenario: { agents: 5 }, commands });
 });
 
+it('stays one drag and one undo step if its first value opens a document, as before a guess', async () => {
+  const { visit, controller, holdAt, release, wait } = await openAt(2);
+  const { document } = controller.state;
+  const revealed = { ...document, scenario: { ...document.scenario, agents: 6 } };
+  const apply = (agents: number): Promise<void> =>
+    agents === 6
+      ? controller.edit((turn) => turn.open(revealed, { undo: 'agents' }))
+      : controller.swapTo('agents', agents);
+  controller.slider.move('agents', 6, { apply });
+  await wait(3000);
+  expect(controller.state).toMatchObject({ opened: revealed, dragged: { value: 6 } });
+  await holdAt(7);
+  release();
+  controller.moveInHistory('undo');
+  await expectPlayback(visit);
+  expect(controller.state.document.scenario.agents).toBe(5);
+});
+
 it('names the crashes that a smaller group has lost', async () => {
   const { page, controller, holdAt, release } = await openAt(2);
   await holdAt(8);
