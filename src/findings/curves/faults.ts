@@ -2,6 +2,7 @@
 import { meanOf } from '../../analysis/statistics/interval.ts';
 import { conjugate } from '../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
+import { listOf } from '../../content/examples/resultPhrases.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { type Faults, isNamedAfter, wordDoubt, wordWithout } from '../brief.ts';
 import { type AddedFault, findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
@@ -91,8 +92,10 @@ export function explainFaults(
   if (!faults || !without) return '';
   const { label, unit, formatSize } = subjectOf(setup);
   const at = findQuotedSize(setup);
+  // The headline may give the effect of just one of them.
+  const names = listOf([...new Set(faultsOf(setup, curve.variant).map(({ name }) => name))]);
   const state = (verb: string, rest: string): string =>
-    `At ${formatSize(at)}, ${faults.name} ${conjugate(faults.name, verb)} ${rest}.`;
+    `At ${formatSize(at)}, ${names} ${conjugate(faults.name, verb)} ${rest}.`;
   const mean = curve.points.find(({ n }) => n === at)?.mean;
   if (mean === undefined) return state('spoil', `runs that give a result ${wordWithout(faults)}`);
   const [from, to] = [without.mean, mean].map((value) => formatReading(value, unit));
