@@ -13,6 +13,8 @@ import {
   TASK_SCORES,
 } from './outcomes.ts';
 
+/** The share of fewer tasks is mostly chance, so the header gives their number. */
+const FEW_TASKS = 50;
 const TOKENS = 'environment.tokens';
 const TOKEN_PARTS = [
   { kind: 'work', metrics: ['architecture.tokensFirstAttempts', 'architecture.tokensUnderstanding'] },
@@ -45,12 +47,14 @@ function readScore(snapshot: Snapshot, run: number, id: string): StageFigure | u
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
   const figure = describePaneFigure(snapshot, run, countsTasks(id) ? { ...metric, short: 'solved' } : metric);
-  const { margin } = snapshot.read(run, id);
+  const { margin, count } = snapshot.read(run, id);
   const interval =
     metric.unit === '%' && margin > 0
       ? ` The 95% interval is ± ${formatCount(Math.max(1, Math.round(margin)), 'point')}.`
       : '';
-  return { ...figure, help: `${figure.method}.${interval}` };
+  const isEarly = countsTasks(id) && count > 0 && count < FEW_TASKS && !figure.hasBefore;
+  const measure = isEarly ? `${figure.measure}, of only ${count}` : figure.measure;
+  return { ...figure, measure, help: `${figure.method}.${interval}` };
 }
 
 function readCost(snapshot: Snapshot, run: number, id: string, read: ReadMetric): StageFigure | undefined {

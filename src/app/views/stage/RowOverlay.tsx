@@ -15,7 +15,7 @@ interface RowOverlayProps {
   onReplay(outcome: Outcome): void;
 }
 
-/** The elements over a row of the canvas: its header, and on each end of its river a button that replays such a task. */
+/** The elements over a row of the canvas: its header, and on each boldly named end a button that replays such a task. */
 export function RowOverlay({
   run,
   row,
@@ -59,9 +59,11 @@ export function RowOverlay({
           </p>
         )}
       </header>
-      {pane.ends.map((end) =>
-        renderEnd(end, { ...end.label, height: end.label.height + (end.caseRoom?.height ?? 0) }),
-      )}
+      {pane.ends
+        .filter(({ kind }) => kind !== 'other')
+        .map((end) =>
+          renderEnd(end, { ...end.label, height: end.label.height + (end.caseRoom?.height ?? 0) }),
+        )}
       {pane.drained && renderEnd(pane.drained, underRiver)}
     </section>
   );
