@@ -33,7 +33,9 @@ const WORKING: SceneStyle = { label: 'Working', colour: 'blue', pale: true };
 /** Once the last job is known, the others step back. */
 const OTHER_JOBS: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
 const LAST_JOB: SceneStyle = { label: 'Last job', colour: 'blue' };
-const QUEUEING: SceneStyle = { label: 'Queueing', colour: 'wrong' };
+const QUEUEING: SceneStyle = { label: 'Queueing', colour: 'grey' };
+/** The last job's waits delay the whole shop, so they have the colour of a loss. */
+const TIME_LOST: SceneStyle = { label: 'Time lost in queues', colour: 'wrong' };
 const HELD: SceneStyle = { label: 'Held for the plan', colour: 'ochre', pale: true };
 const TO_DO: SceneStyle = { label: 'Still to do', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
@@ -111,7 +113,13 @@ function listJobBars(state: JobShopState, operations: readonly Operation[], end:
   const total = lastJob < 0 ? sum(leftAt) / shop.jobs.length : end;
   return [
     { lane, from: 0, to: work, style: lastJob < 0 ? WORKING : LAST_JOB, text: `works ${formatWork(work)}` },
-    { lane, from: work, to: total, style: QUEUEING, text: `queues ${formatWork(total - work)}` },
+    {
+      lane,
+      from: work,
+      to: total,
+      style: lastJob < 0 ? QUEUEING : TIME_LOST,
+      text: `queues ${formatWork(total - work)}`,
+    },
   ].filter(({ from, to }) => to - from > ROUNDING_SECONDS);
 }
 
