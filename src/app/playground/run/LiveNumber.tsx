@@ -4,6 +4,7 @@ import { mainFigureOf } from '../../../findings/document/presentation.ts';
 import { chartMetric } from '../../../findings/runs/chartMetric.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { useCharts, useOptionalSession, usePlayground, useRunLabels, useSession } from '../context.ts';
+import { useHeadlineMetric } from '../result/useHeadlineMetric.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { CauseNote } from './CauseNote.tsx';
 import { describePaneFigure, type PaneFigure } from './paneFigure.ts';
@@ -14,12 +15,12 @@ interface LiveNumberProps {
   run: number;
 }
 
-/** The example's main figure, or else the metric of the first chart. */
+/** The headline's measure, the example's main figure, or else the metric of the first chart. */
 export function useMainMetric(): MetricInfo | undefined {
   const metrics = useOptionalSession()?.data.recording.metrics ?? [];
   const mainFigure = mainFigureOf(usePlayground('document'));
   const charts = useCharts();
-  const candidates = mainFigure === undefined ? charts : [mainFigure, ...charts];
+  const candidates = [useHeadlineMetric(), mainFigure, ...charts].filter((chart) => chart !== undefined);
   return candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
 }
 

@@ -20,6 +20,7 @@ import { setupFeedOf } from '../../store/experiment/setupFeed.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import {
   canState,
+  findLiveMetric,
   type HeadlineRunner,
   planFinding,
   type RunHeadline,
@@ -127,4 +128,17 @@ export function watchFinding(
   return () => {
     for (const unsubscribe of subscriptions) unsubscribe();
   };
+}
+
+/** An external store for React with the live metric of the headline's measure. */
+export function liveMetricFeedOf(controller: PlaygroundController): {
+  subscribe: (listener: () => void) => () => void;
+  getSnapshot: () => string | undefined;
+} {
+  const feed = setupFeedOf(controller);
+  function getSnapshot(): string | undefined {
+    const { scaling } = feed.getSnapshot();
+    return scaling && findLiveMetric(scaling);
+  }
+  return { subscribe: feed.subscribe, getSnapshot };
 }

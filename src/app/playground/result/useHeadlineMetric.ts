@@ -1,0 +1,29 @@
+import { use, useSyncExternalStore } from 'react';
+import { lineupOf } from '../../../findings/document/lineup.ts';
+import { useAsync } from '../../common/useAsync.ts';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
+import { useSource } from '../answer/source.ts';
+import { ChartOverridesContext, CurveFirstContext, useController, usePlayground } from '../context.ts';
+import { ScenarioHeadline } from './ScenarioHeadline.tsx';
+import { noFeed } from './useSnapshot.ts';
+
+/** The live metric of a general headline's measure. Cards, questions, lessons and tables of steps choose their own. */
+export function useHeadlineMetric(): string | undefined {
+  const controller = useController();
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
+  const hasOwnFigure = [
+    useSource().Headline !== ScenarioHeadline,
+    use(ChartOverridesContext).curvesOnRequest,
+    document.display?.sliderStops,
+    lineupOf(catalog, document).answer,
+  ].some(Boolean);
+  const isNeeded = use(CurveFirstContext) && !hasOwnFigure;
+  const code = useAsync(String(isNeeded), async () => {
+    if (!isNeeded) return undefined;
+    await afterFirstPicture();
+    return import('./store/pageRunner.ts');
+  }).value;
+  const { subscribe, getSnapshot } = code && isNeeded ? code.liveMetricFeedOf(controller) : noFeed;
+  return useSyncExternalStore(subscribe, getSnapshot);
+}
