@@ -1,6 +1,6 @@
 /** The headline of any scenario, in two short sentences: the result at the visitor's size, and what more agents do. */
 import { maxIndex } from 'd3';
-import { isLead, type Relation } from '../analysis/statistics/relation.ts';
+import type { Relation } from '../analysis/statistics/relation.ts';
 import { conjugate, roughen } from '../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../analysis/studies/sweep/format.ts';
 import {
@@ -44,6 +44,8 @@ export interface Circumstances {
   caveat?: Wording;
   /** The size at which the second line's run was kept, and at which its picture and its dot still are. */
   keptAt?: number;
+  /** The first line is named after a design that the kept run may share, so its name does not explain the gap. */
+  isRevised?: boolean;
 }
 
 type Named = Pick<DesignResult, 'label' | 'colourIndex'>;
@@ -53,7 +55,7 @@ export function wordRun(run: Named, preposition = 'with'): Wording {
   if (run.label === NOW) return named(run, 'now');
   if (run.label === KEPT || run.label.startsWith(`${KEPT} `)) return say`in the ${named(run, 'kept')} run`;
   if (/^(With |Without |Alone$)/.test(run.label)) return named(run, inSentence(run.label));
-  return say`${preposition} ${named(run, run.label.replace(/^No /, 'no '))}`;
+  return say`${preposition} ${named(run, preposition === 'with' ? run.label.replace(/^No /, 'no ') : run.label)}`;
 }
 
 const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === 'grow';
@@ -64,9 +66,23 @@ export const wordWithout = ({ name }: Faults): string => `without ${isPlural(nam
 export const isNamedAfter = (label: string, fault: string): boolean =>
   label.toLowerCase().endsWith(fault.toLowerCase());
 
-/** "throughput is" or "tasks solved come to". */
+/** "throughput is" or "tasks solved average". */
 export const wordMeasure = (topic: Topic): string =>
-  `${inSentence(topic.label)} ${isPlural(topic.label) ? 'come to' : 'is'}`;
+  `${inSentence(topic.label)} ${isPlural(topic.label) ? 'average' : 'is'}`;
+
+/** The same in full: "the throughput is", "the share of tasks solved is" or "the share failed or late is". */
+function wordMeasureInFull(topic: Topic): string {
+  const name = inSentence(topic.label);
+  const isShare = topic.format(1).endsWith('%');
+  if (isPlural(name)) {
+    if (isShare) return `the share of ${name} is`;
+    return /^(messages|steps|rounds|updates|tasks) /.test(name)
+      ? `the number of ${name} is`
+      : wordMeasure(topic);
+  }
+  const isParticiple = /^(\w+ly )?(\w+ed|seen)($| (or|in|within) )/.test(name);
+  return `the ${isShare && isParticiple ? 'share ' : ''}${name} is`;
+}
 
 /** The first sentence, and the first of some second ones that keeps the headline short. */
 export const appendIfShort = (first: Wording, seconds: readonly (Wording | undefined)[]): Wording =>
@@ -81,17 +97,25 @@ const lookAlike = (a: number, b: number): boolean =>
 export const wordDoubt = (a: number, b: number): string =>
   lookAlike(a, b) ? ': too close to call' : ', but runs vary widely';
 
+/** Whether the first line's figure is about the same without the faults. */
+function changesLittle({ designs }: Finding, topic: Topic, faults: Faults): boolean {
+  const { mean } = designs[0].now;
+  const { format } = roughen(topic);
+  const looksSame = (other: number): boolean => format(mean) === format(other);
+  if (designs.length > 1)
+    return Boolean(faults.areInFirstOnly) && !faults.hasOtherChanges && looksSame(designs[1].now.mean);
+  const without = faults.without?.at(0);
+  if (!without) return false;
+  return looksSame(without.mean) || (without.relation === 'tied' && lookAlike(mean, without.mean));
+}
+
 function wordValue({ current }: Finding, topic: Topic, { faults, hasOtherLines }: Circumstances): Wording {
   const without = faults?.without?.at(0);
   const { mean } = current.now;
-  const { format } =
-    without && isLead(without.relation) ? roughen(topic, mean, without.mean) : roughen(topic);
+  const { format } = roughen(topic);
   const value = say`${format(mean)}${hasOtherLines && say` ${wordRun(current, faults && 'for')}`}`;
   if (!faults || !without) return value;
-  const lacking = wordWithout(faults);
-  if (format(mean) === format(without.mean) || (without.relation === 'tied' && lookAlike(mean, without.mean)))
-    return say`${value}, about the same as ${lacking}`;
-  return say`${value}, against ${format(without.mean)} ${lacking}${without.relation === 'unknown' && wordDoubt(mean, without.mean)}`;
+  return say`${value}, against ${format(without.mean)} ${wordWithout(faults)}${without.relation === 'unknown' && wordDoubt(mean, without.mean)}`;
 }
 
 /** "SARSA" for "SARSA: allows for exploring", if such beginnings tell two runs apart. */
@@ -103,26 +127,32 @@ function dropGlosses(runs: readonly Named[]): readonly Named[] {
 function wordValues(
   { designs, noLead, at }: Finding,
   topic: Topic,
-  { faults, keptAt = at }: Circumstances,
+  { faults, isRevised, hasOtherLines, keptAt = at }: Circumstances,
 ): Wording {
   const [mean, other] = designs.map(({ now }) => now.mean);
   const { format } = noLead ? roughen(topic) : roughen(topic, mean, other);
   const [own, rival] = dropGlosses(designs);
   // After "With crashes", two more of that word would be hard to follow. The state of a switch needs it, though.
   const preposition = faults && !designs.some(({ label }) => /^No | (on|off)$/.test(label)) ? 'for' : 'with';
-  const first = wordRun(own, preposition);
+  const first = wordRun(own, isRevised ? 'for' : preposition);
   const isSpared =
     faults?.areInFirstOnly && !faults.hasOtherChanges && !isNamedAfter(rival.label, faults.name);
-  const kept = pointAt(designs[1], keptAt).mean;
-  const aside =
-    !Number.isNaN(kept) &&
-    format(kept) !== format(other) &&
-    ` (${format(kept)} at ${topic.formatSize(keptAt)})`;
-  const second = say`${wordRun(rival, preposition)}${isSpared && ` ${wordWithout(faults)}`}${aside}`;
+  const second = say`${wordRun(rival, preposition)}${isSpared && ` ${wordWithout(faults)}`}`;
+  if (format(mean) === format(other) && !hasOtherLines && keptAt === at && !faults?.areInFirstOnly)
+    return say`${format(mean)} in both runs`;
   if (format(mean) === format(other)) return say`${format(mean)} ${first}, and the same ${second}`;
   const tie = noLead?.kind === 'tie' && lookAlike(mean, other) && ': a tie';
   const verdict = noLead?.kind === 'close' ? wordDoubt(mean, other) : tie;
   return say`${format(mean)} ${first}, against ${format(other)} ${second}${verdict}`;
+}
+
+/** The figure that the kept run's dot shows, if that is at another size and differs from the one quoted. */
+function wordKeptSize({ designs }: Finding, topic: Topic, { keptAt }: Circumstances): Wording | undefined {
+  if (keptAt === undefined) return undefined;
+  const { format } = roughen(topic);
+  const { mean } = pointAt(designs[1], keptAt);
+  if (Number.isNaN(mean) || format(mean) === format(designs[1].now.mean)) return undefined;
+  return say`At ${topic.formatSize(keptAt)}, the ${named(designs[1], 'kept')} run has ${format(mean)}.`;
 }
 
 /** "agents" or "steps". Undefined if the axis counts nothing. */
@@ -140,8 +170,14 @@ function findDrift(design: DesignResult): 'raise' | 'lower' | undefined {
   return last > first ? 'raise' : 'lower';
 }
 
+/** The size up to which a line stays at its first value, if it does so for three points or more. */
+function findOnset({ points }: DesignResult, { format }: Pick<Topic, 'format'>): number | undefined {
+  const moved = points.findIndex(({ mean }) => format(mean) !== format(points[0].mean));
+  return moved >= 3 ? points[moved - 1].at : undefined;
+}
+
 /**
- * What moving along the axis does to a line: "help up to about 16". Without `isExact`, no size is named. `measure`
+ * What moving along the axis does to a line: "help up to about 16". Without `isExact`, no bend is named. `measure`
  * names what is affected, for a sentence that follows no mention of it.
  */
 function wordEffect(design: DesignResult, topic: Topic, isExact: boolean, measure?: string): Wording {
@@ -163,6 +199,8 @@ function wordEffect(design: DesignResult, topic: Topic, isExact: boolean, measur
   const isJudged = !measure && !topic.isNeutral && !topic.parameter;
   const [helps, harms] = isJudged ? ['help', 'make it worse'] : [moves, moves];
   if (kind === 'peaks') return say`${helps} only${place('up to', peak) || ' at first'}`;
+  const onset = gains(design) ? findOnset(design, roughen(topic)) : undefined;
+  if (onset !== undefined) return say`${helps} only beyond ${marked(onset, topic.parameter?.format(onset))}`;
   if (gains(design))
     return say`${helps}${place('up to about', bend) || (bend !== undefined && ' up to a point')}`;
   return say`${harms}${place('beyond', holdsTo)}`;
@@ -176,7 +214,10 @@ function wordSharedEffect(
 ): Wording | undefined {
   const effects = designs.map((design) => wordEffect(design, topic, false, measure));
   if (new Set(effects.map(plainText)).size === 1) return effects[0];
-  return designs.every((one) => gains(one) && one.now.at < (one.shape.bend ?? Infinity))
+  return designs.every(
+    (one) =>
+      gains(one) && findOnset(one, roughen(topic)) === undefined && one.now.at < (one.shape.bend ?? Infinity),
+  )
     ? effects[designs.findIndex(({ shape }) => shape.kind === 'improves')]
     : undefined;
 }
@@ -184,7 +225,8 @@ function wordSharedEffect(
 /** "More agents" or "Higher fanout". Nothing is claimed beyond the end of the shortest line. */
 function wordCause(designs: readonly DesignResult[], topic: Topic, end = -Infinity): string {
   const counted = findCounted(topic);
-  const cause = counted ? `More ${counted}` : `Higher ${topic.parameter?.name}`;
+  const degree = designs.every(({ shape }) => shape.kind === 'flat') ? 'Varying the' : 'Higher';
+  const cause = counted ? `More ${counted}` : `${degree} ${topic.parameter?.name}`;
   const reach = Math.min(...designs.map((design) => lastPoint(design).at));
   return reach < end ? `As far as ${topic.formatSize(reach)}, ${inSentence(cause)}` : cause;
 }
@@ -196,6 +238,12 @@ function wordCrossing({ leads, winner, at }: Finding, topic: Topic): Wording | u
   if (!lead) return undefined;
   const size = lead.from > at ? lead.from : lead.to;
   return say`At ${marked(size, topic.formatSize(size))}, the order is reversed.`;
+}
+
+/** Where two lines part that are level here. */
+function wordParting({ leads, winner, at }: Finding, topic: Topic): Wording | undefined {
+  const lead = winner ? undefined : leads.find(({ from }) => from > at);
+  return lead && say`A gap opens at ${marked(lead.from, topic.formatSize(lead.from))}.`;
 }
 
 /** Whether the present lead is gone at the largest size, and not merely hidden by noise. */
@@ -231,12 +279,15 @@ function listTrends(finding: Finding, topic: Topic, { end }: Circumstances): (Wo
   );
   const shared = [exact, rough].filter(([a, b]) => plainText(a) === plainText(b));
   const s = findCounted(topic) ? '' : 's';
-  const [first, second] = dropGlosses(designs).map((run) => wordRun(run));
+  const [first, second] = dropGlosses(designs).map((run) =>
+    run.label === NOW ? say`in the ${named(run, 'present')} run` : wordRun(run),
+  );
   return [
     wordCrossing(finding, topic),
     closesGap(finding) ? say`${cause} close${s} the gap.` : undefined,
     ...shared.map(([effect]) => say`${cause} ${effect}.`),
     ...[exact, rough].map(([a, b]) => say`${cause} ${a} ${first}, and ${b} ${second}.`),
+    wordParting(finding, topic),
     say`${cause} ${wordSharedEffect(designs, topic) ?? say`${rough[0]} ${first}`}.`,
     widensGap(finding) ? say`${cause} widen${s} the gap.` : undefined,
   ];
@@ -275,13 +326,20 @@ function wordPresence(
 export function wordResult(finding: Finding, topic: Topic, circumstances: Circumstances): Wording {
   const { faults } = circumstances;
   const size = topic.formatSize(finding.at);
+  if (faults && changesLittle(finding, topic, faults)) {
+    const value = wordValue(finding, topic, { ...circumstances, faults: { name: faults.name } });
+    return say`With or without ${faults.name}, ${wordMeasureInFull(topic)} about ${value} at ${size}.`;
+  }
   const values = (finding.designs.length === 1 ? wordValue : wordValues)(finding, topic, circumstances);
   const among = topic.parameter ? `at ${size}` : `in a group of ${formatNumber(finding.at)}`;
-  const changes = faults?.hasOtherChanges ? `and other changes, at ${size}` : among;
+  const changes = faults?.hasOtherChanges ? `and other changes at ${size}` : among;
   const presence = wordPresence(finding, topic, circumstances);
   const opening =
     faults && !(presence && faults.areInFirstOnly) ? `With ${faults.name} ${changes}` : `At ${size}`;
-  const result = say`${opening}, ${presence ?? say`${wordMeasure(topic)} ${values}`}.`;
+  const [full, terse] = [wordMeasureInFull, wordMeasure].map(
+    (word) => say`${opening}, ${presence ?? say`${word(topic)} ${values}`}.`,
+  );
+  const result = plainText(full).length > MAX_HEADLINE_LENGTH ? terse : full;
   // The figures name no winner, so they can do without the verdict.
   return finding.noLead && plainText(result).length > MAX_HEADLINE_LENGTH
     ? wordResult({ ...finding, noLead: undefined }, topic, circumstances)
@@ -299,6 +357,7 @@ export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circu
   const result = wordResult(finding, topic, circumstances);
   if (circumstances.caveat) return appendIfShort(result, [circumstances.caveat]);
   return appendIfShort(result, [
+    wordKeptSize(finding, topic, circumstances),
     areHarmless ? say`It is much the same without ${name}.` : undefined,
     ...listTrends(finding, topic, circumstances),
   ]);

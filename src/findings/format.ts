@@ -1,8 +1,13 @@
 /** Numbers as a finding's sentences quote them. */
 import { type DisplayUnit, displayUnit, formatNumber, formatQuantity } from '../engine/contract/format.ts';
 
+/** A model that diverges reaches figures whose digits nobody would count. */
+const inWords = (value: number): string =>
+  value.toLocaleString('en', { notation: 'compact', compactDisplay: 'long' });
+
 /** A measured value for a headline. A percentage is whole from 10%, and reads 100% only if it is complete. */
 export function formatReading(value: number, unit = ''): string {
+  if (unit === '' && value >= 1e9 && value < 1e15) return inWords(value);
   if (unit !== '%' || !(value >= 10)) return formatQuantity(value, unit, 2);
   const isBelow100 = value < 100 - 1e-6;
   const rounded = Math.round(value);

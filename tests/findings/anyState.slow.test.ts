@@ -15,7 +15,7 @@ import { MAX_NAME_LENGTH } from '../../src/findings/document/shortNames.ts';
 import { switchPaths } from '../../src/findings/document/switches.ts';
 import { settingsOf } from '../../src/findings/document/givenLabels.ts';
 import { examples } from '../../src/content/examples/index.ts';
-import { planFinding } from '../../src/findings/headline.ts';
+import { findLiveMetric, planFinding } from '../../src/findings/headline.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { unavailableReason } from '../../src/worker/playground/availability.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
@@ -121,7 +121,7 @@ it('names runs after their one differing control, whatever their size', () => {
 
 it('leaves a failure at another size out of the headline', async () => {
   expect(await headlineOf(flip(keep(flip(start, CRASHES)), RECONNECT))).toMatch(
-    /^With crashes in a group of 8, match .* with Reconnect on.* with Reconnect off/,
+    /^With crashes in a group of 8, the match .* with Reconnect on.* with Reconnect off/,
   );
 });
 
@@ -130,12 +130,14 @@ it('holds an added fault against the same seeds without it', async () => {
   const [, withIt, without] =
     /^With Byzantine agents .* is ([\d.]+)%.* against (\d+)% without/.exec(harmful) ?? [];
   expect(Number(withIt), harmful).toBeLessThan(Number(without));
-  expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain('about the same as without');
+  expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
+    'With or without Byzantine agents',
+  );
 });
 
 it('does so too for a fault that has no switch', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
-  expect(await headlineOf(addFault(start, skew.id))).toMatch(/^With clock skew .* without/);
+  expect(await headlineOf(addFault(start, skew.id))).toMatch(/^With or without clock skew/);
 });
 
 it('answers “Why?” with the headline’s figures for a fault', async () => {
@@ -172,5 +174,26 @@ it('reads a run without a step limit at the most steps', async () => {
 it('puts the gap to a kept run down to a fault only if nothing else has changed', async () => {
   const liars = flip(keep(start), LIARS);
   expect(await headlineOf(liars)).toMatch(/^At 8 agents, liars lower the match/);
-  expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/^With liars and other changes, at 8 agents/);
+  const swapped = flip(flip(keep(flip(start, CRASHES)), CRASHES), LIARS);
+  expect(await headlineOf(swapped)).toMatch(/^With liars and other changes/);
+  expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/^With liars and other changes at 8 agents/);
 });
+
+it('does not lead with a fault that came with a demo', async () => {
+  const { document } = await afterChoosing(stateOf(), 'protocol', 'spanning-tree');
+  expect(document.scenario.faults).toHaveLength(1);
+  expect(await headlineOf(document)).toMatch(/^At \d+ agents/);
+});
+
+it.each([
+  ['architecture', 'centralized', 'environment.seconds'],
+  ['architecture', 'independent', undefined],
+  ['architecture', 'monolith', undefined],
+  ['protocol', 'push-sum', undefined],
+] as const)(
+  'gives the panes of the %s %s the measure only if it means the same live',
+  async (family, id, metric) => {
+    const { document } = await afterChoosing(stateOf(), family, id);
+    expect(findLiveMetric(await runnerFor(document).setUp(document))).toBe(metric);
+  },
+);

@@ -2,6 +2,7 @@ import { randomLcg, randomNormal, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
 import { namedSize, plainText } from '../../src/content/examples/finding.ts';
+import { formatReading } from '../../src/findings/format.ts';
 import { type Circumstances, wordBriefly, wordLoneTrend } from '../../src/findings/brief.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { joinSentences, type Topic, wordContest, wordShapes } from '../../src/findings/general.ts';
@@ -73,10 +74,10 @@ describe('the headline of any scenario', () => {
 
   it('gives the result at the visitor’s size, and then what more agents do', () => {
     expect(briefOf(throughput, { A: [50, 50] })).toBe(
-      'At 2 agents, throughput is 50. More agents change little.',
+      'At 2 agents, the throughput is 50. More agents change little.',
     );
     expect(briefOf(time, { Now: [2, 4, 8], Kept: [3, 6, 12] })).toBe(
-      'At 2 agents, time is 4 now, against 6 in the kept run. More agents make it worse.',
+      'At 2 agents, the time is 4 now, against 6 in the kept run. More agents make it worse.',
     );
   });
 
@@ -91,7 +92,7 @@ describe('the headline of any scenario', () => {
   it('leads with a fault that only the present run has', () => {
     const faults = { name: 'crashes', areInFirstOnly: true };
     expect(briefOf(time, { Now: [4, 8], Kept: [2, 4] }, { faults })).toMatch(
-      /^With crashes in a group of 2, time is 8 now, against 4 in the kept run without them\./,
+      /^With crashes in a group of 2, the time is 8 now, against 4 in the kept run without them\./,
     );
     expect(briefOf(time, { A: [4, 8], 'No crashes': [2, 4] }, { faults })).toContain(
       'At 2 agents, crashes raise the time from 4 to 8.',
@@ -100,8 +101,30 @@ describe('the headline of any scenario', () => {
 
   it('gives the figure of a run that was kept at another size too', () => {
     expect(briefOf(time, { Now: [2, 4, 8], Kept: [3, 6, 12] }, { keptAt: 4 })).toContain(
-      '6 in the kept run (12 at 4 agents).',
+      '6 in the kept run. At 4 agents, the kept run has 12.',
     );
+  });
+
+  it('keeps a design’s name beside its kept run', () => {
+    expect(briefOf(time, { Hub: [2, 4], Kept: [3, 6] }, { isRevised: true })).toContain(
+      '4 for Hub, against 6',
+    );
+  });
+
+  it.each([
+    ['Failed or late', 'the share failed or late is 50%'],
+    ['Runs that recover', 'the share of runs that recover is 50%'],
+    ['Intended cooperation', 'the intended cooperation is 50%'],
+  ])('makes a subject of “%s”', (label, words) => {
+    expect(briefOf({ ...success, label, format: (value) => `${value}%` }, { A: [50, 50] })).toContain(words);
+  });
+
+  it('gives a huge figure in words', () => {
+    expect(formatReading(34_767_366_667)).toBe('35 billion');
+  });
+
+  it('does not say that agents help where a line has yet to move', () => {
+    expect(briefOf(success, { A: [0, 0, 0, 40, 40], B: [0, 0, 0, 40, 40] })).toContain('help only beyond 4.');
   });
 
   it('does not call a wide gap close', () => {
@@ -133,7 +156,7 @@ describe('the headline of any scenario', () => {
   it('keeps a long name whole, and drops the second sentence', () => {
     const name = 'x'.repeat(80);
     expect(briefOf(time, { Now: [2, 4], [name]: [3, 6] })).toBe(
-      `At 2 agents, time is 4 now, against 6 with ${name}.`,
+      `At 2 agents, the time is 4 now, against 6 with ${name}.`,
     );
   });
 });

@@ -157,15 +157,15 @@ export const failureExamples: Example[] = defineExamples([
     summary: 'Yes, if one agent cannot resume its task: in a team, the others carry on.',
     answer: {
       source: 'point',
-      state: unlessMissing(
-        SOLVED,
-        'Tasks do not finish',
-        contrast(
+      state: unlessMissing(SOLVED, 'Tasks do not finish', (...runs) => {
+        // With rarer crashes, much of the team's lead comes from catching mistakes.
+        const crashesOften = Number(runs[0].setting('faults.0.betweenSeconds')) <= 10;
+        return contrast(
           SOLVED,
-          { ahead: 'Yes, if a lone agent cannot resume', behind: 'No' },
+          { ahead: crashesOften ? 'Yes, if a lone agent cannot resume' : 'Yes', behind: 'No' },
           ([team, single]) => `the team solves ${team} of tasks, and one agent ${single}`,
-        ),
-      ),
+        )(...runs);
+      }),
     },
     suggestion: 'raise Time between crashes to 200 s.',
     labels: { 'faults.0.betweenSeconds': 'Time between crashes', 'faults.0.lastsSeconds': 'Time to restart' },

@@ -3,10 +3,12 @@ import type { Reading, ResultStatement } from './answer.ts';
 import { asSentence, count, listOf, unlessMissing } from './resultPhrases.ts';
 import { describeRuns, isBroken, RUN_TIME } from './workflows.ts';
 
-/** Naming the best would hide what it costs. */
+/** Each success comes with its cost. Of many runs, only the current one and its best rival are quoted. */
 const listAttempts = unlessMissing('environment.success', 'Tasks do not finish', (...runs) => {
-  if (runs.length > 3) return undefined;
-  const results = runs.map((run, i) => {
+  const [best] = runs
+    .slice(1)
+    .sort((a, b) => b.value('environment.success') - a.value('environment.success'));
+  const results = (runs.length > 3 ? [runs[0], best] : runs).map((run, i) => {
     const figures = `${run.text('environment.success')} for ${run.text('environment.cost')}`;
     return `“${run.label}” ${i === 0 ? `solves ${figures} a task` : figures}`;
   });

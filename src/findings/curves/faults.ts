@@ -57,12 +57,14 @@ export function readFaults(
 ): Faults | undefined {
   const lists = curves.map(({ variant }) => faultsOf(setup, variant));
   const shared = findSharedFaults(lists);
-  const own = nameFaults(lists[0].filter((fault) => !shared.includes(fault)));
+  const unshared = lists[0].filter((fault) => !shared.includes(fault));
+  const own = nameFaults(unshared);
   // A run that is named after its fault needs no second mention of it.
   if (own && !isNamedAfter(curves[0].label, own)) {
     const [first, second] = curves.map(({ variant }) => variant.along.scenario);
     const hasOtherChanges = scenarioDifferences(setup.catalog, first, second).some(
-      ({ path }) => !path.startsWith('faults') && path !== setup.axis.path,
+      ({ path }) =>
+        !unshared.some((fault) => `${path}.`.startsWith(`${fault.path}.`)) && path !== setup.axis.path,
     );
     return { name: own, areInFirstOnly: true, hasOtherChanges };
   }

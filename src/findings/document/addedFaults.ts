@@ -4,6 +4,7 @@ import type { PlaygroundDocument, RunSpec } from '../../content/documents/docume
 import { originalOf } from '../../content/documents/exampleLink.ts';
 import { runsOf } from './designs.ts';
 import { type Catalog, modulesOf, ownerOf, type ScenarioModule, withLiveValues } from './parameters.ts';
+import { findDemo } from './presentation.ts';
 
 export interface AddedFault {
   /** "faults.0". */
@@ -17,14 +18,21 @@ export interface AddedFault {
 const listFaults = (catalog: Catalog, { scenario, commands }: RunSpec): ScenarioModule[] =>
   modulesOf(catalog, withLiveValues(scenario, commands)).filter(({ family }) => family === 'faults');
 
-/** A run's active faults, apart from those that are the subject of its example. */
+/** The ids of the faults that came with the demo of the module that the visitor chose. */
+function listDemoFaults(catalog: Catalog, { scenario, view: { subject } }: PlaygroundDocument): string[] {
+  const demo = subject && findDemo(catalog, subject, scenario[subject]?.id);
+  return demo?.scenario.faults?.map(({ id }) => id) ?? [];
+}
+
+/** A run's active faults, apart from those that are the subject of its example or demo. */
 export function listAddedFaults(catalog: Catalog, document: PlaygroundDocument, run: RunSpec): AddedFault[] {
   const original = originalOf(document);
   const given = original ? runsOf(original).flatMap((one) => listFaults(catalog, one)) : [];
-  return listFaults(catalog, run).flatMap(({ path, choice, description }) => {
+  const ofDemo = listDemoFaults(catalog, document);
+  return listFaults(catalog, run).flatMap(({ path, choice, description }, i) => {
     const obstacle = document.display?.obstacles?.find((one) => ownerOf(one.path) === path);
     const isGiven = !obstacle && given.some((one) => one.path === path && one.choice.id === choice.id);
-    if (isGiven || choice.enabled === false) return [];
+    if (isGiven || ofDemo[i] === choice.id || choice.enabled === false) return [];
     return { path, name: inSentence((obstacle ?? description).label), isObstacle: obstacle !== undefined };
   });
 }

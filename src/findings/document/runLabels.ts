@@ -85,6 +85,21 @@ function nameKeptRun(
   return names.find(({ length }) => length <= MAX_NAME_LENGTH) ?? KEPT;
 }
 
+/** "Raft (copy)" if the current run has become the same as one of the compared designs, and otherwise "Now". */
+function nameCurrentRun(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  givenNames: readonly (string | undefined)[],
+): string {
+  const settings = finalSettings(document);
+  const twin = document.pinned.findIndex(
+    (run) => run.linked && scenarioDifferences(catalog, settings, finalSettings(run)).length === 0,
+  );
+  if (twin < 0 || givenNames[twin + 1] === undefined) return NOW;
+  const name = `${givenNames[twin + 1]} (copy)`;
+  return name.length <= MAX_NAME_LENGTH ? name : 'Copy';
+}
+
 /** What tells the current run from a pinned run with the same name. It may have got those settings during playback. */
 function distinguishingRemark(current: RunSpec, namesake: RunSpec): string {
   const ownCommands = commandsWithout(current.commands, namesake.commands);
@@ -105,7 +120,9 @@ export function nameRuns(
   const [name, ...pinnedNames] = found.map((one, i) => {
     const isDistinct = found.indexOf(one) === found.lastIndexOf(one);
     if (one !== undefined && (isDistinct || given[i] !== undefined)) return one;
-    return i === 0 ? NOW : nameKeptRun(catalog, document, runs[i], given);
+    return i === 0
+      ? nameCurrentRun(catalog, document, given)
+      : nameKeptRun(catalog, document, runs[i], given);
   });
   const namesake = document.pinned.find((_, index) => pinnedNames[index] === name);
   const currentName = namesake ? `${name} (${distinguishingRemark(document, namesake)})` : name;

@@ -26,7 +26,7 @@ export function nameSetting(
   difference: Difference,
 ): string {
   const { path, text, missing } = difference;
-  if (missing) return namePresence(missing, false);
+  if (missing) return path === 'population' ? 'Default population' : namePresence(missing, false);
   const parameter = findParameter(catalog, scenario, path);
   if (!parameter) return capitalize(text);
   const { param, value } = parameter;

@@ -66,7 +66,9 @@ export function readsCurves(catalog: Catalog, document: PlaygroundDocument): boo
   const { answer } = lineupOf(catalog, document);
   if (answer) return answer.word !== undefined;
   if (document.display?.sliderStops) return true;
-  return showsCurve(document) && !findEnvironmentStatement(document);
+  // A timeline of the default length holds too few of a benchmark's tasks to agree with the curve.
+  const isShort = document.scenario.environment.id === 'attempts' && document.view.duration === undefined;
+  return showsCurve(document) && (isShort || !findEnvironmentStatement(document));
 }
 
 const placesOfRuns = new Map([
@@ -100,7 +102,7 @@ function stateMetric(
     const values = runs.map(
       (run) => `${run.text(id)} ${placesOfRuns.get(run.label) ?? `for “${run.label}”`}`,
     );
-    return `${label}: ${values.join(', and ')}${isJudged ? endings[relationOf(id, first, second)] : '.'}`;
+    return `${label}${moment ? ` at ${moment}` : ''}: ${values.join(', and ')}${isJudged ? endings[relationOf(id, first, second)] : '.'}`;
   }
   if (!better || !isJudged) return `${label}: ${range(id, runs)}.`;
   const sign = better === 'more' ? -1 : 1;

@@ -104,7 +104,7 @@ describe('the sentence of a paused run', () => {
   it('states both values of two runs without an example', () => {
     const { example: _example, display: _display, ...document } = findExample('small-world-gossip').document;
     expect(stateAt(document, 25)).toMatch(
-      /^Coverage: \d+% for “Small world”, and \d+% for “No shortcuts”\.$/,
+      /^Coverage at 25\ss: \d+% for “Small world”, and \d+% for “No shortcuts”\.$/,
     );
     expect(stateAt(document, 80)).toBe('Coverage: 100% in both runs.');
   });

@@ -26,6 +26,8 @@ const DISC_PITCH = 15;
 const QUEUE_WIDTH = QUEUE_PLACES * DISC_PITCH;
 /** A lower box has no room for text. */
 const MIN_TEXT_HEIGHT = 11;
+/** A narrower process has no room for the word “Crashed”. */
+const MIN_CRASHED_WIDTH = 56;
 /** A corner radius of almost half the height gives a box round ends. */
 const ROUND_END = 0.499;
 /** A link is drawn as this many straight segments. */
@@ -85,7 +87,7 @@ function drawProcess(
     if (box.height >= MIN_TEXT_HEIGHT)
       writeWithin(surface, box.width, text, box.x + box.width / 2, leftOf(box).y, { fill, anchor: 'middle' });
   };
-  if (!isAlive) return write('Crashed', process, palette.soft);
+  if (!isAlive) return write(process.width < MIN_CRASHED_WIDTH ? 'Off' : 'Crashed', process, palette.soft);
   replica.serving.forEach(({ length: requestCount }, index) => {
     if (requestCount === 0) return;
     const tile = { ...process, x: process.x + index * pitch, width: pitch };
