@@ -88,7 +88,7 @@ export const largerTasksExamples = defineExamples([
     labels: {
       [CHAIN]: 'Steps in the fixed chain',
       [PARALLEL]: 'Parallel steps, if it grows',
-      [LARGEST]: 'Largest finished',
+      [LARGEST]: 'Largest task finished',
     },
     // With more agents or a shorter chain, tasks would reach the 200 steps that can be generated.
     sliderStops: {

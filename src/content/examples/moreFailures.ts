@@ -34,7 +34,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
     id: 'more-failures',
     listing: { chapter: 'robustness', card: 1, lesson: 'robustness' },
     title: 'Needing everyone, or a majority',
-    question: 'Do failures become likelier as a system grows?',
+    question: 'Do failures become likelier with size?',
     description:
       'Agents have one second to agree on a request. Each crashes at random, and takes a random time to restart.',
     summary: 'Yes, if all are needed: the more agents, the more often one is down. A majority carries on.',

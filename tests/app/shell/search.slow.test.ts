@@ -155,7 +155,7 @@ it.each([
   ['coding agents on one repository', 'Coding agents on one repository'],
   ['coding agents same repo', 'Coding agents on one repository'],
   ['single agent vs multi-agent', 'When does a team beat one agent?'],
-  ['likelihood of failures', 'Do failures become likelier as a system grows?'],
+  ['likelihood of failures', 'Do failures become likelier with size?'],
   ['complexity of the environment', 'Does trial and error get slow in a larger world?'],
   ['my own evaluation csv', 'Import your own evaluation'],
   ['upload eval results', 'Import your own evaluation'],
