@@ -32,6 +32,7 @@ async function expectRoomyLayout(app: LessonDriver, { id }: Example): Promise<vo
   await app.openExample(id);
   expect.soft(await page.evaluate(countControls), id).toBeLessThanOrEqual(48);
   await expect.soft(app.button('All parameters'), id).toBeInViewport(whole);
+  await expect.soft(page.locator('.playground-settings > :last-child'), id).toBeInViewport(whole);
 
   await expect(page.locator('.playground-side .playground-tile:not(:has(.x-axis))'), id).toHaveCount(0);
   const plots = await page.evaluate(measurePlots);
