@@ -241,7 +241,10 @@ export class LiveSession implements RunSource {
   }
 
   /** Counts and samples the finished tasks, once the run has caught up with a seek. */
-  readFlow(query: FlowQuery): Promise<TaskFlow | null> {
+  async readFlow(query: FlowQuery): Promise<TaskFlow | null> {
+    // One slice at a time, so that `readEarlyReplay` need not wait for the whole way.
+    while (this.readyUntil < Math.min(query.to, this.target.time))
+      await this.enqueue(() => this.moveTowards(this.target));
     return this.enqueue(async () => {
       await this.reachTarget();
       return this.connection.call((service) => service.readFlow(this.id, query));

@@ -200,3 +200,15 @@ it('replays a spoiled task when asked, then an earlier one, and says if there is
   await player.replayOutcome({ ...outcomeOf('spoiled'), row: 1 });
   expect(player.store.getState().unmatched?.row).toBe(1);
 });
+
+it('gets an early task although the flow was asked for first', async () => {
+  const scenario = { ...attempts('vote', 5), environment: { id: 'attempts' } };
+  const session = await LiveSession.open(connect(), { scenario, commands: [] });
+  const to = 100_000;
+  void session.seek(to);
+  const flow = session.readFlow({ from: 0, to, times: [] });
+  expect(await session.readEarlyReplay()).toMatchObject({ rule: 'vote' });
+  expect(session.data.time).toBeLessThan(to);
+  session.close();
+  expect(await flow).toBeNull();
+});
