@@ -112,10 +112,11 @@ export const teamDesignExamples = defineExamples([
     pinned: { 'Single agent': singleAgent },
     view: {
       ...teamView,
-      // Before about a hundred tasks, the panes' success rates are mostly noise.
-      start: 1000,
+      // The panes need several hundred tasks to show the small gaps that some kinds of task have.
+      start: 4900,
+      duration: 7200,
       // Several tasks have leads of 5 to 8 points, which fewer runs would call a tie.
-      scaling: { axes: 'linear', seeds: 60 },
+      scaling: { axes: 'linear', seeds: 60, seconds: teamView.duration },
       controls: ['agents', OVERLOOK],
     },
   },

@@ -11,6 +11,7 @@ import { markRealTeam, realTeamOf } from '../../../src/findings/curves/realTeams
 import { applySettings } from '../../../src/findings/document/presentation.ts';
 import { reviseDocument, swapDesign } from '../../../src/findings/document/revise.ts';
 import { catalog, findExample, tweak } from '../../app/playground/tweaks.ts';
+import { drive } from '../../app/session/helpers.ts';
 import { openCard } from '../cards/shipped.ts';
 
 const { document: card } = findExample('team-designs');
@@ -60,6 +61,14 @@ describe.each(teamTasks)('$label', (task) => {
     expect(Math.abs(simulate(document.pinned[0].scenario) - simulated[0])).toBeLessThanOrEqual(3);
     const isCalibrated = benchmarks.some(({ label }) => label === task.benchmark);
     expect(markRealTeam(await runner.setUp(document))?.basis.includes('not fitted')).toBe(!isCalibrated);
+  });
+
+  it.each(designs)('opens with a picture whose share is near the long run’s for $design', (team) => {
+    const { start = 0 } = card.view;
+    const { seek, data } = drive(choose(task, team).scenario);
+    seek(start);
+    // Three standard errors of a share of 600 tasks.
+    expect(Math.abs(data.metricAt('environment.allRight', start) - simulated[team.column])).toBeLessThan(6);
   });
 
   it.each(designs)('has the figures and a true headline for $design', async (team) => {

@@ -8,7 +8,7 @@ const charts = ['environment.allRight', 'environment.tokens'];
 const comparisonViews = ['compare', 'stage', 'environment', 'network', 'charts'] as const;
 const scaling = { tile: true, from: 1, to: 16, steps: 5, seeds: 36 };
 /** The prediction is made beside the first task, which both runs have finished by then. */
-const comparison = { charts, scaling, time: 15, pace: 80, window: 0 };
+const comparison = { charts, scaling, time: 15, pace: 80, duration: 2400, window: 0 };
 
 export const teams: BuiltInLesson = {
   id: 'more-agents',

@@ -61,6 +61,7 @@ const steps: readonly Step[] = [
         charts: ['environment.allRight'],
         start: 1200,
         duration: 3600,
+        scaling: { axes: 'linear', seeds: 60 },
         window: 0,
       },
       display: {

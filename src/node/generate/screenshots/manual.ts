@@ -82,7 +82,7 @@ const pictures: Record<string, Arrange> = {
   'workflow-view': (playground) => playground.openExample('rate-limit'),
   'attempts-view': (playground) => playground.openExample('votes-level-off'),
   'code-view': example('scale-free-gossip', 0.25, 'Code'),
-  'team-designs-view': example('team-designs', 0.6),
+  'team-designs-view': example('team-designs', 0.7),
   'lesson-step': async (playground) => {
     await playground.open('lessons/gossip/5');
     await playground.click('Check');
