@@ -14,6 +14,12 @@ export function formatReading(value: number, unit = ''): string {
   return formatQuantity(isBelow100 ? Math.min(99, rounded) : rounded, unit);
 }
 
+/** A point of a curve, in its label and in the headline. Near 100% it keeps a decimal, since 99.9% is not 99%. */
+export function formatPlotted(value: number, unit = ''): string {
+  const isNearlyAll = unit === '%' && value >= 99.5 && value < 100 - 1e-6;
+  return isNearlyAll ? formatQuantity(Math.min(99.9, value), unit) : formatReading(value, unit);
+}
+
 /** To two digits, as it would be said aloud: "29,000", "4.6 s". A percentage just below 100 is not rounded up to it. */
 export function formatRoughly(value: number, unit = ''): string {
   const { factor } = displayUnit(value, unit);

@@ -8,7 +8,7 @@ import { type Faults, isNamedAfter, wordDoubt, wordWithout } from '../brief.ts';
 import { type AddedFault, findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
 import { scenarioDifferences } from '../document/differences.ts';
 import { type Catalog, findParameter, ownerOf, withValue } from '../document/parameters.ts';
-import { formatReading } from '../format.ts';
+import { formatPlotted } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
 import type { PlannedVariant, ScalingSetup } from '../points/setup.ts';
 import { findQuotedSize, outcomesAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
@@ -100,7 +100,7 @@ export function explainFaults(
     `At ${formatSize(at)}, ${names} ${conjugate(faults.name, verb)} ${rest}.`;
   const mean = curve.points.find(({ n }) => n === at)?.mean;
   if (mean === undefined) return state('spoil', `runs that give a result ${wordWithout(faults)}`);
-  const [from, to] = [without.mean, mean].map((value) => formatReading(value, unit));
+  const [from, to] = [without.mean, mean].map((value) => formatPlotted(value, unit));
   if (from === to || without.relation === 'tied') return state('make', 'little difference');
   const doubt = without.relation === 'unknown' ? wordDoubt(mean, without.mean) : '';
   return state(mean > without.mean ? 'raise' : 'lower', `${inSentence(label)} from ${from} to ${to}${doubt}`);

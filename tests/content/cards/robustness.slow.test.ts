@@ -34,10 +34,7 @@ it('more-failures blames outages where they abort requests, and has no winner if
       /^The more agents, the more often one is down/,
       ({ metric }) => metric(0, 'protocol.aborted', 25) > metric(0, 'protocol.aborted', 3),
     ],
-    [
-      /about ([\d.]+)% both with/,
-      ({ mean }, stated) => [0, 1].every((i) => Math.abs(mean(i) - stated) <= 0.5),
-    ],
+    [/([\d.]+)% in both runs/, ({ mean }, stated) => [0, 1].every((i) => Math.abs(mean(i) - stated) <= 0.5)],
   ]);
   expectNoWinner(all, RESTART, 0.1);
 });

@@ -33,7 +33,7 @@ it.each(pages)(
     expect(variants).toHaveLength(1 + document.pinned.length);
     const { text } = await headlineOf(document);
     expect(text).toMatch(headline);
-    expect(text).not.toMatch(/a tie|too close|both with/);
+    expect(text).not.toMatch(/a tie|too close|in both runs|and the same/);
   },
 );
 

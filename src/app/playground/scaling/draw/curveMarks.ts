@@ -1,5 +1,5 @@
 /** What the curves of the Run tab and the Scaling tab share: the means on their dots, and their ghosts. */
-import { formatReading } from '../../../common/format.ts';
+import { formatPlotted } from '../../../../findings/format.ts';
 import type { ChartSeries } from '../../../views/charts/draw/types.ts';
 import type { AnswerCurve, CurveDot, CurveLine } from '../../../../findings/answer.ts';
 import type { SimulatedCurve } from '../../../../findings/curves/reading.ts';
@@ -11,7 +11,7 @@ export interface EarlierCurves {
 
 /** A rate or a count leaves its unit to the axis. Other units are short, or change with the value's size. */
 export const formatMean = (value: number, unit = ''): string =>
-  formatReading(value, /^1?\/|^[a-z ]{4,}/i.test(unit) ? '' : unit);
+  formatPlotted(value, /^1?\/|^[a-z ]{4,}/i.test(unit) ? '' : unit);
 
 /** The dot of a curve at the present setting. */
 export const dotOf = (
