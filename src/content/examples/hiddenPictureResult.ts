@@ -82,7 +82,9 @@ function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = fa
   // Lies spoil even the few pixels that a small group sees.
   const isDeceived = present.some(({ path, remedy }) => path === LIARS && !isSwitchedOn(run, remedy));
   if (seen < PIXEL_COUNT && !isDeceived)
-    return { text: `${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels` };
+    return reason && !reason.helps
+      ? { text: `clues are few and ${reason.text}` }
+      : { text: `${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels` };
   if (reason && !reason.helps) return reason;
   const running = hasCrashes ? Math.ceil(agents / 2) : agents;
   if ((hasLiars || hasCrashes) && (seen * running) / agents / PIXEL_COUNT - 1 < FEW_SPARE_CLUES)

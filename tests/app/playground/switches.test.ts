@@ -44,6 +44,7 @@ it.each<[Record<string, Value>, string]>([
   [{ agents: 1 }, 'on its own'],
   [{ agents: 1, ...liars }, 'no honest agent'],
   [{ agents: 4 }, 'only 28 of the 49'],
+  [{ agents: 4, 'faults.2.enabled': true }, 'clues are few and bit errors destroy'],
   [liars, 'spreads lies'],
   [reconnected, 'link up across the gaps'],
   [{ ...reconnected, agents: 16 }, 'few clues to spare'],
