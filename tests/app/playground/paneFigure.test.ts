@@ -46,3 +46,9 @@ it.each<[string, (time: number) => number]>([
 ])('the figure before an action reads “%s”', (expected, readAt) => {
   expect(describeBefore({ time: 10, do: 'crash', agent: 0 }, readAt, '%')).toBe(expected);
 });
+
+it('a mean since the start is not said to have been rising', () => {
+  const settling = { ...share, values: Float64Array.of(NaN, 10, 20, 30, 40) };
+  const commands: PlaygroundDocument['commands'] = [{ time: 4, do: 'crash', agent: 0 }];
+  expect(read({ ...plain, view: { window: 0 }, commands }, [settling])).toContain('(40% before the crash)');
+});

@@ -64,12 +64,17 @@ function namePeriod(
  * "94% before the crash", or empty if the figure had no value then. One that was on its way up or down says so, or else
  * the rest of that way would look like the action's effect.
  */
-export function describeBefore(action: Command, readAt: (time: number) => number, unit: string): string {
+export function describeBefore(
+  action: Command,
+  readAt: (time: number) => number,
+  unit: string,
+  canTrend = true,
+): string {
   const [early, late, value] = TREND_TIMES.map((share) => readAt(share * action.time));
   if (action.time === 0 || !Number.isFinite(value)) return '';
   const isMoving =
     (late - early) * (value - late) > 0 && Math.abs(value - early) > MIN_TREND * Math.abs(value);
-  const trend = isMoving ? ` and already ${value > early ? 'rising' : 'falling'}` : '';
+  const trend = canTrend && isMoving ? ` and already ${value > early ? 'rising' : 'falling'}` : '';
   return `${formatReading(value, unit)}${trend} before ${nameAction(action)}`;
 }
 
@@ -95,7 +100,9 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
     metric.id === mainFigureOf(document) && metric.unit === 's' && !metric.cumulative && !figure.span;
   const action = findAction(document, snapshot.time);
   const readAt = (time: number): number => snapshot.readEarlier(run, metric.id, time).value;
-  const before = action && !isStopwatch ? describeBefore(action, readAt, metric.unit) : '';
+  // A mean since the start drifts as it settles, which is no trend of the run.
+  const canTrend = !figure.span || Boolean(figure.span.seconds) || scenario.learner !== undefined;
+  const before = action && !isStopwatch ? describeBefore(action, readAt, metric.unit, canTrend) : '';
   const hasBefore = before !== '';
   const name = inSentence(document.display?.labels?.[metric.id] ?? metric.short ?? metric.label);
   // "276 steps per agent" needs its unit only once.
