@@ -52,7 +52,7 @@ export const robustness: BuiltInLesson = {
           pinned: single,
           views: voteViews,
           controls: ['architecture.correlation'],
-          view: { ...voteView, time: 18, pace: 200 },
+          view: { ...voteView, time: 62, pace: 200 },
         }),
         prediction: {
           prompt: 'How much of the vote’s gain remains?',

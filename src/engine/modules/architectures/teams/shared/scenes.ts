@@ -51,7 +51,7 @@ export function teamScenes(
       {
         kind: 'matrix',
         label: 'Votes',
-        caption: 'no one outvotes a mistake',
+        caption: 'each voter gives the same answer',
         isLabelled: true,
         isDense: true,
         columns,
