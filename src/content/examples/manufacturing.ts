@@ -103,7 +103,7 @@ export const manufacturingExamples = defineExamples([
     curveRanges: { [DELAY]: [0, 240] },
     nameRun: (setting) => (setting(RULE) === 'plan' ? 'Central plan' : 'Local rule'),
     stillAt: 2.2 * HOUR,
-    replayAt: 2.8 * HOUR,
+    replayAt: 3.1 * HOUR,
     slidersReplayFrom: 0,
     keywords: 'factory, production, makespan, Gantt chart, breakdown, ft06',
     scenario: {
