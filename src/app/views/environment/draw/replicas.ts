@@ -26,8 +26,8 @@ const DISC_PITCH = 15;
 const QUEUE_WIDTH = QUEUE_PLACES * DISC_PITCH;
 /** A lower box has no room for text. */
 const MIN_TEXT_HEIGHT = 11;
-/** A narrower process has no room for the word “Crashed”. */
-const MIN_CRASHED_WIDTH = 56;
+/** A narrower process has no room for the word “Crashed”, even in the smallest type. */
+const MIN_CRASHED_WIDTH = 38;
 /** A corner radius of almost half the height gives a box round ends. */
 const ROUND_END = 0.499;
 /** A link is drawn as this many straight segments. */
