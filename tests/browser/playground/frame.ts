@@ -17,6 +17,9 @@ function listMissing(): string[] {
     const isOnTop = (y: number): boolean => element.contains(document.elementFromPoint(left + width / 2, y));
     return height >= minHeight && isOnTop(top + 3) && isOnTop(bottom - 3);
   };
+  // Three designs in rows are one picture. Each row, with its header, must then have the height and be in sight.
+  const rows = [...document.querySelectorAll("[data-columns='1'][data-title='line'] .playground-pane")];
+  if (rows.length === 3 && rows.every((row) => isInSight(row, parts.picture[1]))) delete parts.picture;
   return Object.entries(parts).flatMap(([name, [selector, minHeight]]) =>
     [...document.querySelectorAll(selector)].some((one) => isInSight(one, minHeight)) ? [] : name,
   );
