@@ -76,6 +76,12 @@ describe('means on the dots', () => {
   });
 });
 
+it('a compared run’s dashes show over an equal line', () => {
+  const series = [0, 1].map((run) => ({ ...toLine(rising, run), colour: { run } }));
+  const lines = draw([], { series }).paths.filter(({ width = 0 }) => width > 3);
+  expect(lines.map(({ dash = [] }) => dash.length > 0)).toEqual([false, true]);
+});
+
 describe('a ghost', () => {
   it('is drawn and named only for a line that has moved', () => {
     const ghost = ghostOf([10, 30.5, 50], [70, 60, 65]);
@@ -84,7 +90,21 @@ describe('a ghost', () => {
       BEFORE,
       'before',
     ]);
-    expect(draw([rising], { ghost: ghostOf(rising) }).words).toContain('About the same as before');
+    expect(draw([rising], { ghost: ghostOf(rising) }).words).toEqual(draw([rising]).words);
+  });
+
+  it('is alone among three lines: the first that has moved notably', () => {
+    const lines = [rising, high, [5, 5, 5]];
+    const all = ghostOf([10, 50, 70], [70, 50, 40], [20, 20, 20]);
+    expect(layOut(lines, { ghost: all }).ghosts).toEqual([all.lines[0]]);
+    const second = ghostOf([10, 33, 53], [70, 50, 40], [5, 5, 5]);
+    expect(layOut(lines, { ghost: second }).ghosts).toEqual([second.lines[1]]);
+  });
+
+  it('gives only its value if it lies mostly beyond the axis', () => {
+    const ghost = ghostOf([10, 300, 500]);
+    expect(layOut([rising], { ghost }).ghosts).toEqual([]);
+    expect(draw([rising], { ghost }).words.filter((word) => /before/i.test(word))).toEqual(['↑ before: 300']);
   });
 
   it('stands in for a line that is being computed', () => {

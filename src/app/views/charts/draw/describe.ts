@@ -60,7 +60,7 @@ function summarizeSeries(layout: ChartLayout, series: ChartSeries): string {
 /** The chart in words, for screen readers. */
 export function describeChart(layout: ChartLayout): string {
   const { x, y, spec } = layout;
-  const sentences = [...layout.series, ...labelGhosts(spec, layout.ghosts)]
+  const sentences = [...layout.series, ...labelGhosts(spec, [...layout.ghosts, ...layout.ghostsOffScale])]
     .filter(({ decoration }) => !decoration)
     .map((series) => `${series.label}: ${summarizeSeries(layout, series)}.`);
   const readouts = layout.series

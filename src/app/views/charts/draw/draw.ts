@@ -1,6 +1,6 @@
 /** Draws a chart's axes and series, on screen and in exports. `drawChart`, at the end, is the entry point. */
 import { area, curveLinear, curveStepAfter, line, min, range, sort, sum } from 'd3';
-import type { Palette } from '../../drawing/draw/palette.ts';
+import { isRunColour, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, padRect, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { formatNumber } from '../../../common/format.ts';
@@ -282,9 +282,13 @@ export function drawChart(
   const clip = padRect(plot, 6);
   surface.clip(clip, () => drawGhosts(surface, palette, layout));
   surface.clip(clip, () => {
-    // Every band goes under every line, and the first series is on top.
+    // Every band goes under every line, and the first series is on top. Only a compared run's dashes go over it, so
+    // that both show where they coincide.
     series.forEach((one, i) => drawInterval(surface, layout, one, styles[i].colour));
-    for (let i = series.length - 1; i >= 0; i--) drawSeries(surface, layout, series[i], styles[i]);
+    const isDashedRun = (i: number): boolean =>
+      isRunColour(series[i].colour ?? i) && Boolean(styles[i].dash?.length);
+    for (const i of sort(range(series.length).reverse(), isDashedRun))
+      drawSeries(surface, layout, series[i], styles[i]);
     series.forEach((one, i) => {
       // A series that is still growing ends in a dot.
       const at = one.live && positionOf(layout, { series: i, index: lastDefined(layout, one) });

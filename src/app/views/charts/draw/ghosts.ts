@@ -47,10 +47,10 @@ export function drawGhosts(surface: Surface, palette: Palette, layout: ChartLayo
   }
 }
 
-export const ghostKeyWidth = ({ spec }: ChartLayout): number =>
-  spec.ghost ? SWATCH.width + SWATCH.gap + textWidth(spec.ghost.label) : 0;
+export const ghostKeyWidth = ({ spec, ghosts }: ChartLayout): number =>
+  spec.ghost && ghosts.length > 0 ? SWATCH.width + SWATCH.gap + textWidth(spec.ghost.label) : 0;
 
-/** Says what the ghosts are, in a row that starts at the chart's left edge. Without any, the change had no effect. */
+/** Says what the ghosts are, in a row that starts at the chart's left edge. */
 export function drawGhostKey(
   surface: Surface,
   palette: Palette,
@@ -58,22 +58,21 @@ export function drawGhostKey(
   y: number,
   width: number,
 ): void {
-  if (!spec.ghost) return;
+  if (!spec.ghost || ghosts.length === 0) return;
   const shown = ghosts.slice(0, SWATCH.maxLines);
   for (const [i, ghost] of shown.entries()) {
     const row = y + SWATCH.pitch * (i - (shown.length - 1) / 2);
     surface.path(styleOf(palette, ghost), (path) => segment(path, 0, row, SWATCH.width, row));
   }
-  const left = shown.length > 0 ? SWATCH.width + SWATCH.gap : 0;
-  const text = shown.length > 0 ? spec.ghost.label : 'About the same as before';
-  writeWithin(surface, width - left, text, left, y, { fill: palette.soft });
+  const left = SWATCH.width + SWATCH.gap;
+  writeWithin(surface, width - left, spec.ghost.label, left, y, { fill: palette.soft });
 }
 
-/** Gives the value of a ghost that lies wholly beyond the axis, at that edge of the plot. */
+/** Gives the value of a ghost that lies beyond the axis, at that edge of the plot. */
 function pointToGhost(palette: Palette, layout: ChartLayout, ghost: GhostLine, placer: LabelPlacer): void {
   const { plot, spec, x, y } = layout;
   const value = ghost.y[Array.from(ghost.x).indexOf(spec.setting ?? NaN)];
-  if (!isPlottable(value, y.log)) return;
+  if (!isPlottable(value, y.log) || (value >= y.domain[0] && value <= y.domain[1])) return;
   const isAbove = value > y.domain[1];
   const text = `${isAbove ? '↑' : '↓'} before: ${formatReading(value, y.unit)}`;
   const style = { fill: resolveColour(palette, ghost.colour ?? 'soft'), anchor: 'middle' } as const;
@@ -105,17 +104,16 @@ export function nameGhosts(palette: Palette, layout: ChartLayout, placer: LabelP
     crossesVertical(layout, [setting], padRect(area, RING_RADIUS));
   const target = layout.x.scale(setting) || layout.width;
   const styles = (['start', 'end'] as const).map((anchor) => ({ fill: palette.soft, anchor }));
-  let isNamed = false;
+  for (const ghost of layout.ghostsOffScale) pointToGhost(palette, layout, ghost, placer);
   for (const series of layout.ghosts.keys()) {
     const inSight = sampleLine(earlier, series).filter((point) => contains(padRect(layout.plot, 1), point));
-    if (inSight.length === 0) pointToGhost(palette, layout, layout.ghosts[series], placer);
-    if (isNamed) continue;
     const points = sort(inSight, ({ x }) => Math.abs(x - target));
     const places = cross(points, [-11, 11], ({ x, y }, dy) =>
       styles.map((style) => ({ x, y: y + dy, style })),
     );
     const place = places.flat().find(({ x, y, style }) => placer.fits('before', x, y, style, isBlocked));
-    if (place) placer.write('before', place.x, place.y, place.style);
-    isNamed = place !== undefined;
+    if (!place) continue;
+    placer.write('before', place.x, place.y, place.style);
+    return;
   }
 }

@@ -30,6 +30,8 @@ import type { SeriesStyle } from './series.ts';
 
 /** A value's font grows with the plot's height. */
 const VALUE_FONT = { min: 13, max: 20, perHeight: 0.09 };
+/** Among more lines than this, it stays at its least. */
+const MAX_LINES_FOR_LARGE_VALUES = 3;
 /** The font of a label that has no room otherwise. */
 const SMALL_SIZE = 11;
 const WORD_GAP = 5;
@@ -114,7 +116,9 @@ function listAnchorsAlong(layout: ChartLayout, series: number): Anchor[] {
 
 function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): LineLabel[] {
   const { series: all, names, plot, spec } = layout;
-  const valueSize = Math.round(clamp(VALUE_FONT.perHeight * plot.height, VALUE_FONT.min, VALUE_FONT.max));
+  const lineCount = all.filter(({ decoration, symbol }) => !decoration && !symbol).length;
+  const largest = lineCount > MAX_LINES_FOR_LARGE_VALUES ? VALUE_FONT.min : VALUE_FONT.max;
+  const valueSize = Math.round(clamp(VALUE_FONT.perHeight * plot.height, VALUE_FONT.min, largest));
   const namesLines = layout.hasDirectLabels && spec.labels === 'ends';
   // A margin holds the notes on the lines, such as their laws. A value is still named where it stands.
   const namesDots = namesLines || (spec.labels === 'direct' && countDataSeries(spec) > 1);
@@ -123,7 +127,9 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
       ({ label, decoration }, i) =>
         !decoration && label === all[series].label && styles[i].colour === styles[series].colour,
     );
-    const name = namesDots ? names[line] : undefined;
+    // A kept run can have a dot without a line of its own.
+    const ownName = namesLines && line < 0 ? all[series].label : names[line];
+    const name = namesDots ? ownName : undefined;
     return { series, own: [series, line], anchors: [anchor], shapes: listShapes(name, value, valueSize) };
   });
   const lines = (namesLines ? findEnds(layout) : [])

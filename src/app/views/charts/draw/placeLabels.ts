@@ -57,7 +57,7 @@ const COST = {
   alongOtherLine: 6,
   leader: 8,
   leaderCrossesLine: 30,
-  coversGhost: 14,
+  coversGhost: 30,
   coversGuide: 14,
   outOfOrder: 40,
   leftOfAnchor: 3,
@@ -132,11 +132,16 @@ function listStrips({ anchors, shapes }: LabelRequest, room: Rect): Strip[] {
   return strips.sort((a, b) => a.cost - b.cost);
 }
 
-/** The tops at which a label stands in the room and clear of what blocks its strip. */
-function listTops({ anchor, height }: Strip, room: Rect, blocked: readonly Span[]): number[] {
+/** The tops at which a label stands in the room and clear of what blocks its strip. Some clear the `ghosts` too. */
+function listTops(
+  { anchor, height }: Strip,
+  room: Rect,
+  blocked: readonly Span[],
+  ghosts: readonly Span[],
+): number[] {
   const [highest, lowest] = [room.y, room.y + room.height - height];
   const tops = [clamp(anchor.y - height / 2, highest, lowest)];
-  for (const [from, to] of blocked) tops.push(from - height, to);
+  for (const [from, to] of [...blocked, ...ghosts]) tops.push(from - height, to);
   const isClear = (top: number): boolean =>
     blocked.every(([from, to]) => top + height < from + ROUNDING || top > to - ROUNDING);
   return tops.filter((top) => top >= highest && top <= lowest && isClear(top));
@@ -235,7 +240,8 @@ function choosePlace(
     const blocked = avoidsLines ? listSpans(around.layout, strip, LINE_GAP) : [];
     for (const { x, y, width, height } of obstacles)
       if (x < strip.x + strip.width && strip.x < x + width) blocked.push([y, y + height]);
-    for (const top of listTops(strip, around.room, blocked)) {
+    const ghosts = listSpans(around.ghosts, strip, LINE_GAP);
+    for (const top of listTops(strip, around.room, blocked, ghosts)) {
       const place = judgePlace(around, request, strip, top, best?.cost ?? Infinity);
       if (!place) continue;
       if (
