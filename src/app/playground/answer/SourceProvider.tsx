@@ -37,6 +37,7 @@ const noAnswer: Partial<AnswerSource> = {
   Headline: Nothing,
   Curves: ({ placeholder }) => placeholder,
   Scaling: Nothing,
+  hasOwnMeasure: true,
 };
 
 const questionSource: LazySource = {

@@ -41,6 +41,8 @@ export interface AnswerSource {
   ControlName: ComponentType<ControlProps>;
   /** Follows the description. */
   Method?: ComponentType;
+  /** The headline does not state the measure of the scenario's general curves. */
+  hasOwnMeasure?: boolean;
   /** The headline is shown even without the page's title, as in a lesson. */
   needsHeadline?: boolean;
   /** The picture stands alone, because charts would be empty or would give the answer away. */

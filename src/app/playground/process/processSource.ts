@@ -13,6 +13,7 @@ const runParts: Partial<AnswerSource> = {
   Editor: ProcessEditor,
   Dock: ProcessDock,
   Sheet: ProcessSheet,
+  hasOwnMeasure: true,
   needsCurve: true,
 };
 

@@ -30,6 +30,7 @@ const runParts: Partial<AnswerSource> = {
   Control: withExperiment<ControlProps>(PresetControl),
   ControlName: withExperiment<ControlProps>(ControlName),
   Method: withExperiment<object>(QuestionMethod),
+  hasOwnMeasure: true,
   needsHeadline: true,
 };
 

@@ -4,7 +4,6 @@ import { useAsync } from '../../common/useAsync.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { useSource } from '../answer/source.ts';
 import { ChartOverridesContext, CurveFirstContext, useController, usePlayground } from '../context.ts';
-import { ScenarioHeadline } from './ScenarioHeadline.tsx';
 import { noFeed } from './useSnapshot.ts';
 
 /** The live metric of a general headline's measure. Cards, questions, lessons and tables of steps choose their own. */
@@ -13,10 +12,10 @@ export function useHeadlineMetric(): string | undefined {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const hasOwnFigure = [
-    useSource().Headline !== ScenarioHeadline,
+    useSource().hasOwnMeasure,
     use(ChartOverridesContext).curvesOnRequest,
     document.display?.sliderStops,
-    lineupOf(catalog, document).answer,
+    lineupOf(catalog, document).answer?.word,
   ].some(Boolean);
   const isNeeded = use(CurveFirstContext) && !hasOwnFigure;
   const code = useAsync(String(isNeeded), async () => {
