@@ -9,6 +9,8 @@ import type { Recording } from './recording.ts';
 /** Rows of each table that a live session keeps. Older rows are recomputed when the user rewinds. */
 export const TABLE_WINDOW = 250_000;
 export const MAX_SESSION_AGENTS = 100_000;
+/** A larger session records no agent's earlier values. */
+export const MAX_AGENTS_WITH_HISTORY = 1000;
 /** The most agents in a study in the page. Beyond it, one step over all agents outlasts a time slice. */
 export const MAX_STUDY_AGENTS = 5000;
 

@@ -2,7 +2,12 @@ import type { Command } from '../contract/command.ts';
 import type { Note } from '../contract/frame.ts';
 import type { Resumable } from '../contract/resumable.ts';
 import type { Recording } from '../contract/recording.ts';
-import type { CurrentState, LiveCommand, SessionUpdate } from '../contract/session.ts';
+import {
+  type CurrentState,
+  type LiveCommand,
+  MAX_AGENTS_WITH_HISTORY,
+  type SessionUpdate,
+} from '../contract/session.ts';
 import { errorText } from '../contract/values.ts';
 import { readTags } from '../kernel/actions.ts';
 import { validateCommand } from '../kernel/validateCommand.ts';
@@ -23,7 +28,6 @@ import { MessageContents } from './messageContents.ts';
 import { ReplayLog } from './replayLog.ts';
 
 const MAX_RECORDED_IN_FLIGHT = 12_000;
-const MAX_AGENTS_WITH_HISTORY = 1000;
 /** The least computing time between two checkpoints. It is also at least `WORK_PER_SAVE` × the time to save one. */
 const MIN_CHECKPOINT_INTERVAL_MS = 40;
 const WORK_PER_SAVE = 80;

@@ -18,8 +18,8 @@ const crashed: PlaygroundDocument = { ...card, commands: [{ time: 2, do: 'crash'
 function read(document: PlaygroundDocument, all: (typeof level)[], shown = new Map()): string {
   const seeds = all.map((series) => ({ metrics: [metric], series, seconds: 4, finished: false }));
   const snapshot = takeSnapshot({ document, runs: [{ seeds }], time: 4, horizon: 20 }, shown);
-  const { value, measure } = describePaneFigure(snapshot, 0, metric);
-  return `${value} ${measure}`;
+  const { value, measure, absence } = describePaneFigure(snapshot, 0, metric);
+  return absence ?? `${value} ${measure}`;
 }
 
 it.each([
@@ -27,6 +27,7 @@ it.each([
   ['60% requests missed in the last 2\u00a0s', plain, share],
   ['60% requests missed now (0% before the crash)', crashed, share],
   ['30% requests missed now', card, level],
+  ['requests missed: no result yet', plain, { times, values: times.map(() => NaN) }],
 ])('a header reads “%s”', (expected, document, series) => {
   expect(read(document, [series])).toBe(expected);
 });

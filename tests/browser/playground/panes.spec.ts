@@ -10,3 +10,20 @@ test('compared recommenders on a ring show their network', async ({ playground, 
   await expect(panes.first().locator('.viz-network')).toBeVisible();
   await expect(panes.last().locator('.viz-environment')).toBeVisible();
 });
+
+test('a kept run takes the second picture, and the other design is one choice away', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await playground.openExample('majority-vote');
+  const names = page.locator('.playground-pane .playground-run-name');
+  await expect(names).toHaveText(['Vote', 'Single answer']);
+  await page.keyboard.press('p');
+  await expect(names).toHaveText(['Vote', /^Kept/]);
+  const chooser = page.getByRole('combobox', { name: /Second picture/ });
+  await chooser.selectOption('Single answer');
+  await expect(names).toHaveText(['Vote', 'Single answer']);
+  await chooser.selectOption('Show all runs');
+  await expect(names).toHaveCount(3);
+});

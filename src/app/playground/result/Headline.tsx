@@ -1,4 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
+import { useStore } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import { plainText } from '../../../content/examples/finding.ts';
 import type { AnswerHeadline } from '../../../findings/answer.ts';
 import { useSource } from '../answer/source.ts';
@@ -13,6 +15,16 @@ interface HeadlineProps {
   children?: ReactNode;
 }
 
+/** Tells the panes which runs the headline names. They do not change places during a drag. */
+function useReportNamedRuns({ wording, isStale }: AnswerHeadline): void {
+  const { store } = useController();
+  const isSettled = useStore(store, ({ dragged }) => dragged === null) && !isStale;
+  useEffect(() => {
+    const namedRuns = wording.flatMap(({ colourIndex }) => colourIndex ?? []);
+    if (isSettled && !shallow(namedRuns, store.getState().namedRuns)) store.setState({ namedRuns });
+  }, [store, wording, isSettled]);
+}
+
 /** The answer in words, whatever its source. It is dimmed until that of new settings is known. */
 export function Headline({ headline, className = '', children }: HeadlineProps): ReactNode {
   const { wording, remark, basis, method, isStale, progress } = headline;
@@ -23,6 +35,7 @@ export function Headline({ headline, className = '', children }: HeadlineProps):
     if (announced) shownResults.set(controller, announced);
     return () => void shownResults.delete(controller);
   }, [controller, announced]);
+  useReportNamedRuns(headline);
   const updating = progress ? `being updated… ${Math.floor(100 * progress)}%` : 'being updated…';
   return (
     <p

@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
+import { runsOf } from '../../../findings/document/designs.ts';
 import { hasKnownCause, nameCause } from '../../../findings/runs/cause.ts';
 import { usePlayground } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
@@ -10,8 +11,12 @@ export function CauseNote({ run }: { run: number }): ReactNode {
   const latest = usePlayground('document');
   const snapshot = useSnapshot();
   const document = snapshot?.document ?? latest;
-  const isKnown = useMemo(() => hasKnownCause(catalog, document, run), [catalog, document, run]);
-  if (!isKnown) return null;
+  // A note over only one of the pictures would read as the difference between them.
+  const isKnown = useMemo(
+    () => runsOf(document).every((_, one) => hasKnownCause(catalog, document, one)),
+    [catalog, document],
+  );
+  if (!isKnown || run > document.pinned.length) return null;
   const note = snapshot && nameCause(catalog, snapshot, run);
   return (
     <span className="playground-cause" data-bad={note?.isBad}>

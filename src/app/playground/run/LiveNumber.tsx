@@ -35,7 +35,8 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const figure = usePaneFigure(run);
   return (
     <p className="playground-number" title={figure?.method}>
-      <strong data-stale={figure?.isStale}>{figure?.value ?? '–'}</strong> <span>{figure?.measure}</span>
+      <strong data-stale={figure?.isStale}>{!figure?.absence && (figure?.value ?? '–')}</strong>{' '}
+      <span>{figure?.absence ?? figure?.measure}</span>
     </p>
   );
 }

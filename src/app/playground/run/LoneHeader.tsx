@@ -1,6 +1,7 @@
 import { type ReactNode, type Ref, useImperativeHandle } from 'react';
 import { modulesOf } from '../../../findings/document/parameters.ts';
 import { shownFamily } from '../../../findings/document/presentation.ts';
+import { NOW } from '../../../findings/document/shortNames.ts';
 import { runStyle } from '../../views/drawing/draw/runStyle.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
 import { usePlayground, useRunLabels } from '../context.ts';
@@ -12,7 +13,7 @@ function useRunName(): string {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const [label] = useRunLabels();
-  if (document.label || document.pinned.length > 0) return label;
+  if (document.label || (document.pinned.length > 0 && label !== NOW)) return label;
   const subject = modulesOf(catalog, document.scenario).find(({ path }) => path === shownFamily(document));
   return subject?.description.label ?? label;
 }

@@ -20,6 +20,8 @@ export interface PaneFigure {
   value: string;
   /** Follows the value: "requests missed so far". */
   measure: string;
+  /** Takes the place of both where there is no value: "mean latency: no result yet". */
+  absence?: string;
   /** The metric's full name, with the period and the runs that the value covers. */
   method: string;
   isStale: boolean;
@@ -118,7 +120,11 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
     describePeriod(snapshot, run, figure),
     figure.seeds > 1 ? `mean of ${figure.seeds} runs` : 'in this run',
   ];
+  const isMissing = !isCatchingUp && (isDown || Number.isNaN(figure.value));
+  const lack = figure.count > 0 ? 'too few results yet' : 'no result yet';
+  const reason = isDown ? 'every agent is down' : lack;
   return {
+    absence: isMissing ? `${name}: ${reason}${hasBefore ? ` (${before})` : ''}` : undefined,
     value: formatReading(isDown || isCatchingUp ? NaN : figure.value, unit),
     measure: words.filter(Boolean).join(' '),
     method: method.filter(Boolean).join(', '),

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { AnswerCurve } from '../../../findings/answer.ts';
 import { Chart, type ChartProps } from '../../views/charts/Chart.tsx';
+import { usePlayground } from '../context.ts';
 import { curveChart } from './draw/curveChart.ts';
 import { useIsDragging } from './useAxisScrub.ts';
 import './smallCurves.css';
@@ -20,6 +21,13 @@ interface CurveTileProps extends Pick<ChartProps, 'caption' | 'actions' | 'scrub
   isSecond?: boolean;
 }
 
+/** A run that is in neither a picture nor the headline keeps its line and its name, but has no figure. */
+function useFeaturedDots({ dots }: AnswerCurve): AnswerCurve['dots'] {
+  const named = usePlayground('namedRuns');
+  const minor = usePlayground('hiddenRuns').filter((run) => named.length > 0 && !named.includes(run));
+  return dots.filter(({ colour }) => colour === 'muted' || !minor.includes(colour.run));
+}
+
 /** An answer's curve, whatever its source. */
 export function CurveTile({
   curve,
@@ -30,6 +38,7 @@ export function CurveTile({
   ...handling
 }: CurveTileProps): ReactNode {
   const { x, y, basis, isStale = false } = curve;
+  const dots = useFeaturedDots(curve);
   return (
     <div
       className="playground-tile small-curve"
@@ -40,7 +49,7 @@ export function CurveTile({
       data-outdated={isOutdated}
     >
       <Chart
-        {...curveChart(curve)}
+        {...curveChart({ ...curve, dots })}
         {...handling}
         name={`${y.label} against ${x.label}`}
         subtitle={isStale ? 'Measuring…' : basis}

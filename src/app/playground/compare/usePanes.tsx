@@ -1,0 +1,71 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Size } from '../../views/drawing/draw/surface.ts';
+import { useSource } from '../answer/source.ts';
+import { useController, usePlayground, useRunLabels } from '../context.ts';
+import { choosePanes, listAllPanes, MAX_PANES } from './store/panes.ts';
+
+const ORDINALS = ['First', 'Second', 'Third', 'Fourth'];
+/** The choice of as many panes as possible, in place of a run. */
+const ALL = -1;
+
+/** The same array for as long as it has the same runs. */
+const useSteadyRuns = (runs: number[]): number[] => useShallow((same: number[]) => same)(runs);
+
+interface PaneOptions {
+  room: Size;
+  isDetailed: boolean;
+  /** False in lessons and embeds, whose text may refer to any run. */
+  editable: boolean;
+}
+
+/** The runs that get a pane. If some have none, the user can choose the last one. */
+export function usePanes({ room, isDetailed, editable }: PaneOptions): {
+  panes: readonly number[];
+  chooser: ReactNode;
+} {
+  const { store } = useController();
+  const document = usePlayground('document');
+  const named = usePlayground('namedRuns');
+  const labels = useRunLabels();
+  const { hidesCharts } = useSource();
+  // A choice ends when a run is kept or removed, or another scenario opens.
+  const scope = `${document.scenario.title} ${labels.length}`;
+  const [latest, setLatest] = useState<{ scope: string; choice: number }>();
+  const choice = latest?.scope === scope ? latest.choice : undefined;
+
+  const all = listAllPanes(labels.length);
+  const proposed = editable && !hidesCharts ? choosePanes(document, { room, isDetailed, named }) : all;
+  const fixed = proposed.slice(0, -1);
+  const options = [...labels.keys()].filter((run) => !fixed.includes(run));
+  const last = options.find((run) => run === choice) ?? proposed[fixed.length];
+  const showsAll = choice === ALL && proposed.length < all.length;
+  const panes = useSteadyRuns(showsAll ? all : [...fixed, last]);
+  const hiddenRuns = useSteadyRuns([...labels.keys()].filter((run) => !panes.includes(run)));
+  useEffect(() => {
+    if (hiddenRuns.length === 0) return undefined;
+    store.setState({ hiddenRuns });
+    return () => store.setState({ hiddenRuns: [] });
+  }, [store, hiddenRuns]);
+
+  const chooser = options.length > 1 && (
+    <label className="playground-pane-chooser">
+      {ORDINALS[fixed.length]} picture:{' '}
+      <select
+        className="select"
+        value={showsAll ? ALL : last}
+        onChange={({ target }) => setLatest({ scope, choice: Number(target.value) })}
+      >
+        {options.map((run) => (
+          <option key={run} value={run}>
+            {labels[run]}
+          </option>
+        ))}
+        {proposed.length < all.length && (
+          <option value={ALL}>{labels.length > MAX_PANES ? 'Show four runs' : 'Show all runs'}</option>
+        )}
+      </select>
+    </label>
+  );
+  return { panes, chooser };
+}
