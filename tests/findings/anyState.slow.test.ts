@@ -16,6 +16,7 @@ import { switchPaths } from '../../src/findings/document/switches.ts';
 import { settingsOf } from '../../src/findings/document/givenLabels.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { findLiveMetric, planFinding } from '../../src/findings/headline.ts';
+import { readsCurves } from '../../src/findings/runs/sentence.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { unavailableReason } from '../../src/worker/playground/availability.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
@@ -112,35 +113,66 @@ it.each(['hidden-picture', 'talk', 'small-world-gossip', 'erasure-coding', 'shar
 const start = tweak(findExample('hidden-picture').document, 'agents', 8);
 const [LIARS, CRASHES, RECONNECT] = ['faults.1.enabled', 'faults.3.enabled', 'remedies.0.enabled'];
 
-it('names runs after their one differing control, whatever their size', () => {
+it('names runs after their one differing control, unless their sizes differ too', () => {
   const liars = flip(keep(start), LIARS);
-  expect(runLabels(catalog, tweak(liars, 'agents', 4))).toEqual(['Liars', 'No liars']);
+  expect(runLabels(catalog, liars)).toEqual(['Liars', 'No liars']);
+  expect(runLabels(catalog, tweak(liars, 'agents', 4))).toEqual(['Now', 'Kept']);
+  const fewer = tweak(keep(tweak(start, LIARS, true)), 'faults.1.liars', 1);
+  expect(runLabels(catalog, fewer)).toEqual(['1 liar', '2 liars']);
   expect(runLabels(catalog, flip(liars, CRASHES))).toEqual(['Now', 'Kept']);
   expect(runLabels(catalog, keep(findExample('specialists').document)).at(-1)).toBe('Kept specialists');
 });
 
 it('leaves a failure at another size out of the headline', async () => {
   expect(await headlineOf(flip(keep(flip(start, CRASHES)), RECONNECT))).toMatch(
-    /^With crashes in a group of 8, the match .* with Reconnect on.* with Reconnect off/,
+    /^With crashes.*, the match .* with Reconnect on.* with Reconnect off/,
   );
 });
 
 it('holds an added fault against the same seeds without it', async () => {
   const harmful = await headlineOf(addFault(start, 'byzantine'));
-  const [, withIt, without] =
-    /^With Byzantine agents .* is ([\d.]+)%.* against (\d+)% without/.exec(harmful) ?? [];
-  expect(Number(withIt), harmful).toBeLessThan(Number(without));
+  expect(harmful).toMatch(
+    /^Byzantine agents lower the match after 30 s to [\d.]+% for Neighbours at 8 agents/,
+  );
   expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
     'With or without Byzantine agents',
   );
 });
 
-it('does so too for a fault that has no switch', async () => {
+it('quotes a kept run at its own size, whether it is a line or only a dot', async () => {
+  const [figure] = /\d+%/.exec(await headlineOf(keep(start))) ?? [];
+  const smaller = tweak(keep(start), 'agents', 2);
+  for (const document of [smaller, flip(smaller, LIARS)])
+    expect(await headlineOf(document)).toContain(`. The kept run has ${figure} at 8 agents.`);
+});
+
+it('draws a run that was kept before packets were lost', async () => {
+  const { document } = await afterChoosing(stateOf(), 'protocol', 'pairwise-averaging');
+  const lossy = tweak(keep(document), 'network.loss', 0.5);
+  expect((await runnerFor(lossy).setUp(lossy)).variants).toHaveLength(2);
+});
+
+it('reads the curve of a page under More once it has a fault, another network or a kept run', () => {
+  const { document } = findExample('debate-or-vote');
+  const rewired = reviseDocument(catalog, document, { ...document.scenario, network: { id: 'exponential' } });
+  expect(readsCurves(catalog, document)).toBe(false);
+  for (const changed of [addFault(document, 'byzantine'), rewired, keep(document)])
+    expect(readsCurves(catalog, changed)).toBe(true);
+});
+
+it('does not blame one design for a failure that all share', async () => {
+  const small = tweak(findExample('manufacturing').document, 'agents', 4);
+  expect(await headlineOf(tweak(keep(small), 'faults.0.betweenSeconds', 0.14))).toMatch(
+    / for both designs\. .* [\d.]+\smin /,
+  );
+});
+
+it('holds a fault that has no switch against the same seeds without it', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
   expect(await headlineOf(addFault(start, skew.id))).toMatch(/^With or without clock skew/);
 });
 
-it('answers “Why?” with the headline’s figures for a fault', async () => {
+it('answers “Why?” with the headline’s figure for a fault', async () => {
   const document = addFault(start, 'byzantine');
   const runner = runnerFor(document);
   const whole = await runner.setUp(document);
@@ -148,9 +180,9 @@ it('answers “Why?” with the headline’s figures for a fault', async () => {
   const curvesOf = async (one: ScalingSetup) =>
     simulatedCurves(one, await runner.measure(scalingStudies(one), 'curve'));
   const [curve] = await curvesOf(setup);
-  const [withIt, without] = (await headlineOf(document)).match(/[\d.]+%/g) ?? [];
-  expect(explainFaults(setup, curve, await curvesOf(setUpWithoutFaults(setup)!))).toContain(
-    `Byzantine agents lower match after 30 s from ${without} to ${withIt}`,
+  const [withIt] = (await headlineOf(document)).match(/[\d.]+%/g) ?? [];
+  expect(explainFaults(setup, curve, await curvesOf(setUpWithoutFaults(setup)!))).toMatch(
+    new RegExp(`Byzantine agents lower match after 30 s from \\d+% to ${withIt}`),
   );
 });
 
@@ -160,7 +192,11 @@ it('does not blame a fault for runs that fail without it too', async () => {
 });
 
 it('says so if a team whose tokens it counts solves next to nothing', async () => {
-  const { document } = await afterChoosing(stateOf(), 'architecture', 'decentralized');
+  const { document: demo } = await afterChoosing(stateOf(), 'architecture', 'decentralized');
+  const document = {
+    ...demo,
+    view: { ...demo.view, scaling: { measure: 'tokens-per-task', from: 12, to: 64 } },
+  };
   expect(await headlineOf(document)).not.toContain('solved');
   expect(await headlineOf(tweak(document, 'environment.difficulty', 0.9))).toMatch(/But .* solved\.$/);
 });

@@ -3,10 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
 import { namedSize, plainText } from '../../src/content/examples/finding.ts';
 import { formatReading } from '../../src/findings/format.ts';
-import { type Circumstances, wordBriefly, wordLoneTrend } from '../../src/findings/brief.ts';
+import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
-import { joinSentences, type Topic, wordContest, wordShapes } from '../../src/findings/general.ts';
+import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
 import type { Rules } from '../../src/findings/judge.ts';
+import { wordLoneTrend } from '../../src/findings/trend.ts';
 
 /** Each size's outcomes, at 1, 2, 4, … agents. */
 function lineOf(label: string, sizes: (number | number[])[]): Line {
@@ -28,7 +29,7 @@ const success = { ...throughput, label: 'Success', isPercent: true };
 function headlineOf(topic: Topic & Rules, ...table: Parameters<typeof lineOf>[1][]) {
   const lines = table.map((sizes, i) => lineOf('ABC'[i], sizes));
   const finding = readFinding(lines, topic, 2);
-  return joinSentences([wordContest(finding, topic), wordShapes(finding, topic)]);
+  return lines.length > 1 ? wordContest(finding, topic) : wordLine(finding.current, topic);
 }
 const textOf = (...args: Parameters<typeof headlineOf>): string => plainText(headlineOf(...args));
 
@@ -77,7 +78,7 @@ describe('the headline of any scenario', () => {
       'At 2 agents, the throughput is 50. More agents change little.',
     );
     expect(briefOf(time, { Now: [2, 4, 8], Kept: [3, 6, 12] })).toBe(
-      'At 2 agents, the time is 4 now, against 6 in the kept run. More agents make it worse.',
+      'At 2 agents, the time is 4 now, against 6 in the kept run. Both curves rise with more agents.',
     );
   });
 
@@ -92,16 +93,30 @@ describe('the headline of any scenario', () => {
   it('leads with a fault that only the present run has', () => {
     const faults = { name: 'crashes', areInFirstOnly: true };
     expect(briefOf(time, { Now: [4, 8], Kept: [2, 4] }, { faults })).toMatch(
-      /^With crashes in a group of 2, the time is 8 now, against 4 in the kept run without them\./,
+      /^With crashes in a group of 2, the time is 8 now, against 4 without them\./,
     );
     expect(briefOf(time, { A: [4, 8], 'No crashes': [2, 4] }, { faults })).toContain(
-      'At 2 agents, crashes raise the time from 4 to 8.',
+      'At 2 agents, crashes raise the time to 8, from 4.',
     );
   });
 
-  it('gives the figure of a run that was kept at another size too', () => {
-    expect(briefOf(time, { Now: [2, 4, 8], Kept: [3, 6, 12] }, { keptAt: 4 })).toContain(
-      '6 in the kept run. At 4 agents, the kept run has 12.',
+  it.each([
+    [[10, 20, 40, 80], 'More agents help.'],
+    [[10, 50, 90, 91, 90], 'More agents help up to about 4.'],
+    [[29, 0, 0, 0, 0], 'The curve falls, then levels off at 2 agents.'],
+    [[90, 89, 60, 30], 'The curve falls with more agents.'],
+    [[90, 90, 89, 30], 'The curve falls mainly beyond 4 agents.'],
+    [[1000, 100, 10, 1, 0.1], 'The curve falls with more agents.'],
+    [[10, 40, 70, 30], 'The curve peaks at 4 agents, then falls.'],
+    [[64, 27, 42, 70], 'The curve bottoms out at 2 agents, then rises.'],
+    [[80, 20, 80, 20, 80], 'The curve shows no clear trend.'],
+  ])('says of the line %j: “%s”', (means, trend) => {
+    expect(briefOf(throughput, { A: means })).toBe(`At 2 agents, the throughput is ${means[1]}. ${trend}`);
+  });
+
+  it('says whose trend it gives, if two lines differ', () => {
+    expect(briefOf(throughput, { Vote: [50, 70, 90], Kept: [40, 30, 20] })).toContain(
+      'The curve for Vote rises with more agents.',
     );
   });
 
@@ -124,18 +139,26 @@ describe('the headline of any scenario', () => {
   });
 
   it('does not say that agents help where a line has yet to move', () => {
-    expect(briefOf(success, { A: [0, 0, 0, 40, 40], B: [0, 0, 0, 40, 40] })).toContain('help only beyond 4.');
+    expect(briefOf(success, { A: [0, 0, 0, 40, 40], B: [0, 0, 0, 40, 40] })).toContain(
+      'rise mainly beyond 4 agents.',
+    );
   });
 
-  it('does not call a wide gap close', () => {
-    const against = (mean: number) =>
-      briefOf(
-        time,
-        { A: [50, 50] },
-        { faults: { name: 'crashes', without: [{ mean, relation: 'unknown' }] } },
-      );
-    expect(against(45)).toContain('too close to call');
-    expect(against(25)).toContain('runs vary widely');
+  it.each([
+    ['ahead', 10_000, 'Crashes raise the time to 29,988 at 2 agents.'],
+    ['unknown', 10_000, 'With crashes, the time is 29,988 at 2 agents.'],
+    ['tied', 29_000, 'With or without crashes, the time is about 30,000 at 2 agents.'],
+  ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
+    const faults = { name: 'crashes', without: [{ mean, relation }] };
+    expect(briefOf({ ...time, format: formatReading }, { A: [29_988, 29_988] }, { faults })).toContain(text);
+  });
+
+  it.each([
+    [[80, 10], 'too close to call'],
+    [[40, 10], 'runs vary widely'],
+  ])('does not call a wide gap close: %j', (other, verdict) => {
+    const finding = readFinding([lineOf('A', [[20, 80]]), lineOf('B', [other])], time, 1);
+    expect(plainText(wordBriefly(finding, time))).toContain(verdict);
   });
 
   it('names the measure in a trend that stands alone, and the design unless all agree', () => {
@@ -143,13 +166,13 @@ describe('the headline of any scenario', () => {
       plainText(
         wordLoneTrend(readFinding([lineOf('A', [8, 4, 2]), lineOf('B', other)], time, 2), time, 4) ?? [],
       );
-    expect(trendOf([16, 8, 4])).toBe('More agents lower the time.');
-    expect(trendOf([4, 8, 16])).toBe('More agents raise the time with B.');
+    expect(trendOf([16, 8, 4])).toBe('The time falls with more agents.');
+    expect(trendOf([4, 8, 16])).toBe('The time for B rises with more agents.');
   });
 
   it('claims nothing beyond the end of a line', () => {
     expect(briefOf(throughput, { A: [2, 4, 8], B: [3, 6, 12] }, { end: 16 })).toContain(
-      'As far as 4 agents, more agents help.',
+      'Beyond 4 agents, runs fail or do not finish.',
     );
   });
 
@@ -178,18 +201,14 @@ describe('the general wording', () => {
     expect([textOf(throughput, means), namedSize(headlineOf(throughput, means))]).toEqual([text, size]);
   });
 
-  it('names the faster design, and by how much times grow', () => {
-    expect(textOf(time, [2, 2.4, 3], [4, 5, 6])).toBe(
-      '“A” is faster at every size. From 1 to 4 agents, time grows about 1.5-fold for both.',
-    );
-    expect(textOf(time, [8, 16, 32], [2, 3, 4])).toBe(
-      '“B” is faster at every size. From 1 to 4 agents, time grows 4-fold for “A” and 2-fold for “B”.',
-    );
+  it('names the faster design', () => {
+    expect(textOf(time, [2, 2.4, 3], [4, 5, 6])).toBe('“A” is faster at every size.');
+    expect(textOf(time, [8, 16, 32], [2, 3, 4])).toBe('“B” is faster at every size.');
   });
 
-  it('names both sides of a crossing, and each line’s shape', () => {
+  it('names both sides of a crossing', () => {
     expect(textOf(throughput, [40, 40, 40, 40, 40], [10, 20, 40, 80, 160])).toBe(
-      '“A” wins up to 2 agents, and “B” from 8 agents on. As the group grows, “A” changes little, and “B” improves.',
+      '“A” wins up to 2 agents, and “B” from 8 agents on.',
     );
   });
 

@@ -45,7 +45,7 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
     const tab = await open(tweakNamed('workflow-patterns environment.failureRate=0.46'));
     const [curve] = tab.curves;
     expect(readSentences(tab, curve)).toMatch(
-      /^With \d+ cop(y|ies), \d+% of runs fail\. No other size gives a result either\.$/,
+      /^At \d+ cop(y|ies), \d+% of runs fail\. No other size gives a result either\.$/,
     );
     expect(curve.failing).toHaveLength(7);
     const credulous = { ...curve, ...createCurve('', measurementsOf(curve.samples)) };

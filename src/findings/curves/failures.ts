@@ -1,19 +1,45 @@
 /** The failures that enter a headline: runs without a result at the visitor's size, and unsafe runs at any size. */
 import { sum } from 'd3';
-import { inSentence } from '../../analysis/studies/sweep/format.ts';
+import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
-import { appendIfShort, wordMeasure, wordRun } from '../brief.ts';
-import { capitalize, formatReading } from '../format.ts';
+import { appendIfShort, wordGroup } from '../brief.ts';
+import { capitalize, formatPlotted, formatReading } from '../format.ts';
+import { dropGlosses, wordMeasure, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
-import { findTwin, readFaults } from './faults.ts';
-import { describeMissing, type SimulatedCurve, subjectOf } from './reading.ts';
+import { findTwin, nameSharedFaults } from './faults.ts';
+import { findOtherSize, isKept, runOf, wordElsewhere } from './quoted.ts';
+import { meanAt, type SimulatedCurve, subjectOf } from './reading.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
 const FEW_SOLVED = 25;
 /** Nor are two teams whose percentages differ by more points than this. */
 const UNEQUAL_SUCCESS = 15;
 
-const runOf = ({ label, variant }: SimulatedCurve) => ({ label, colourIndex: variant.colourIndex });
+/** " for Hub and for Ring". Naming only some would clear the others, and what befalls all needs no name. */
+function wordAffected(
+  setup: ScalingSetup,
+  affected: readonly SimulatedCurve[],
+  all: readonly SimulatedCurve[],
+): Wording {
+  if (affected.length === all.length) return [];
+  const arePresent = all.every((curve) => affected.includes(curve) !== isKept(setup, curve));
+  if (affected.length > 1 && arePresent) return say` for ${affected.length > 2 ? 'all' : 'both'} designs`;
+  return dropGlosses(affected.map(runOf)).flatMap((run, i) => say`${i > 0 && ' and'} ${wordRun(run, 'for')}`);
+}
+
+/** "With crashes", if the affected curves share added faults. These are not blamed for what happens without them too. */
+function wordCondition(
+  setup: ScalingSetup,
+  affected: readonly SimulatedCurve[],
+  faultless: readonly SimulatedCurve[],
+  isAffected: (curve: SimulatedCurve) => boolean,
+): string | undefined {
+  const faults = nameSharedFaults(setup, affected);
+  const anyway = affected
+    .map((curve) => findTwin(curve, faultless))
+    .every((twin) => twin && isAffected(twin));
+  return faults && `With ${anyway ? 'or without ' : ''}${faults}`;
+}
 
 /** Where a model diverges or safety is violated, preferably at the size `at`. Undefined if that happens nowhere. */
 export function wordViolation(
@@ -22,74 +48,83 @@ export function wordViolation(
   at: number,
   faultless: readonly SimulatedCurve[] = [],
 ): { phrase: Wording; isHere: boolean; isUnsafe: boolean } | undefined {
-  const all = curves.flatMap((curve) =>
-    curve.samples.filter(({ violated }) => violated).map((sample) => ({ curve, sample })),
-  );
-  const here = all.filter(({ sample }) => sample.at === at);
-  const found = here.at(0) ?? all.at(0);
-  if (!found) return undefined;
-  const { curve, sample } = found;
-  const { formatSize, parameter } = subjectOf(setup);
-  const isHere = here.length > 0;
-  const isTotal = ({ samples }: SimulatedCurve): boolean =>
-    samples.every(({ violated, outcomes }) => violated === outcomes.length);
-  const faults = isHere && readFaults(setup, [curve]);
-  const isUnsafe = !curve.variant.scenario.learner;
+  const sizesOf = ({ samples }: SimulatedCurve): number[] =>
+    samples.filter(({ violated }) => violated).map((sample) => Number(sample.at));
+  const sizes = curves.flatMap(sizesOf);
+  if (sizes.length === 0) return undefined;
+  const isHere = sizes.includes(at);
+  const size = isHere ? at : Math.min(...sizes);
+  const violates = (curve: SimulatedCurve): boolean => sizesOf(curve).includes(size);
+  const affected = curves.filter(violates);
+  const isUnsafe = !affected[0].variant.scenario.learner;
   const event = isUnsafe ? 'safety is violated' : 'learning diverges';
-  const violates = ({ samples }: SimulatedCurve): boolean =>
-    samples.some((one) => one.at === sample.at && one.violated);
-  const isNamed = curves.length > 1 && !curves.every(isTotal);
-  const run = isNamed && say` ${wordRun(runOf(curve))}`;
-  // Naming one design would clear the others.
-  const other = isNamed && curves.find((one) => one !== curve && violates(one));
-  const also = other && say`, and also ${wordRun(runOf(other))}`;
-  const everywhere = parameter ? 'throughout' : 'at every size';
-  const size = formatSize(Number(sample.at));
-  // A model is stopped long after it begins to diverge, so it may diverge at other sizes too.
-  if (!isHere && !isUnsafe)
-    return { phrase: say`At ${size}${run}, ${event} so far that runs stop.`, isHere, isUnsafe };
-  const isOneOfSeveral = !isHere && all.filter((one) => one.curve === curve).length > 1;
-  const runs =
-    sample.outcomes.length > 1 ? `${sample.violated} of ${sample.outcomes.length} runs` : 'a trial run';
-  const share = isOneOfSeveral
-    ? `at several ${parameter ? 'values' : 'sizes'}, beginning at ${size}`
-    : `in ${runs} at ${size}`;
-  const twin = findTwin(curve, faultless);
-  const condition = twin && violates(twin) ? 'With or without' : 'With';
-  const opening = faults ? `${condition} ${faults.name}, ${event}` : capitalize(event);
-  return { phrase: say`${opening}${run} ${isTotal(curve) ? everywhere : share}${also}.`, isHere, isUnsafe };
+  const { formatSize, parameter } = subjectOf(setup);
+  const who = wordAffected(setup, affected, curves);
+  if (!isHere) return { phrase: say`At ${formatSize(size)}, ${event}${who}.`, isHere, isUnsafe };
+
+  const samples = affected.flatMap((curve) => curve.samples.filter((sample) => sample.at === at));
+  const isPartial = samples.some(({ violated, outcomes }) => violated !== outcomes.length);
+  const condition = wordCondition(setup, affected, faultless, violates);
+  const first = say`${condition ? `${condition}, ${event}` : capitalize(event)}${who}${isPartial && ' in some runs'} at ${formatSize(at)}.`;
+  const isEverywhere = affected.every((curve) => sizesOf(curve).length === curve.samples.length);
+  const noun = parameter ? 'value' : 'size';
+  const phrase = appendIfShort(first, [
+    isEverywhere ? say`That happens at every ${noun}.` : undefined,
+    affected.every((curve) => sizesOf(curve).length > 1)
+      ? say`That happens at other ${noun}s too.`
+      : undefined,
+  ]);
+  return { phrase, isHere, isUnsafe };
 }
 
-/** Why a curve has no result at the size `at`, and the result of one that has. Undefined if all have one. */
+/** Why a curve has no point at a size that was run, as a clause. */
+function explainLack({ axis }: ScalingSetup, { variant, samples }: SimulatedCurve, at: number): string {
+  const { measure, scenario } = variant;
+  const here = samples.filter((sample) => sample.at === at);
+  const { missing, failing } = findShortfalls(measure, here);
+  if (failing.length > 0)
+    return `${Math.round(failing[0].percent)}% of ${measure.failures?.label ?? 'runs'} fail`;
+  const reason = explainMissing(measure, here, axis.path, Boolean(scenario.learner));
+  return missing.some(({ count, seeds }) => count < seeds) ? `${reason} in some runs` : reason;
+}
+
+/** Where curves have points, if they have none at the size `at`. */
+function wordNearestResult(setup: ScalingSetup, curves: readonly SimulatedCurve[], at: number): Wording {
+  const { parameter, formatSize } = subjectOf(setup);
+  const sizes = curves.flatMap(({ points }) => points.map(({ n }) => n));
+  const noun = parameter ? 'value' : 'size';
+  if (sizes.length === 0) return say`No other ${noun} gives a result either.`;
+  if (Math.max(...sizes) < at) return say`Results end at ${formatSize(Math.max(...sizes))}.`;
+  if (Math.min(...sizes) > at) return say`Results begin at ${formatSize(Math.min(...sizes))}.`;
+  return say`Some other ${noun}s give a result.`;
+}
+
+/** Why the runs at the size `at` have no result, and the result of one that has. Undefined if all have one. */
 export function wordLack(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
   at: number,
   faultless: readonly SimulatedCurve[] = [],
 ): Wording | undefined {
-  const meanOf = ({ points }: SimulatedCurve): number | undefined => points.find(({ n }) => n === at)?.mean;
-  const lacking = curves.find((curve) => meanOf(curve) === undefined);
-  if (!lacking) return undefined;
-  const samples = lacking.samples.filter((sample) => sample.at === at);
-  const faults = readFaults(setup, [lacking]);
-  const plain = describeMissing(setup, { ...lacking, samples }, false);
-  if (!plain) return say`Too few points for a curve.`;
-  const twin = findTwin(lacking, faultless);
-  const lacksAnyway = twin && meanOf(twin) === undefined;
-  const opening = faults && `With ${lacksAnyway ? 'or without ' : ''}${faults.name}, at`;
-  const reason = plain.replace('With', (word) => opening ?? word);
+  const lacks = (curve: SimulatedCurve): boolean => meanAt(curve, at) === undefined;
+  const here = curves.filter((curve) => findOtherSize(setup, curve) === undefined);
+  const lacking = here.filter(lacks);
+  if (lacking.length === 0) return undefined;
+  if (!lacking.every(({ samples }) => samples.some((sample) => sample.at === at)))
+    return say`Too few points for a curve.`;
   const subject = subjectOf(setup);
-  const other = curves.find((curve) => meanOf(curve) !== undefined);
-  if (other) {
-    const value = formatReading(Number(meanOf(other)), subject.unit);
-    return appendIfShort(say`${named(runOf(lacking))}: ${inSentence(reason)}`, [
-      say`${capitalize(wordMeasure(subject))} ${value} ${wordRun(runOf(other))}.`,
-      say`That does not happen ${wordRun(runOf(other))}.`,
-    ]);
-  }
-  const isEmpty = curves.every(({ points }) => points.length === 0);
-  return appendIfShort(say`${reason}`, [
-    isEmpty ? say`No other ${subject.parameter ? 'value' : 'size'} gives a result either.` : undefined,
+  const reasons = [...new Set(lacking.map((curve) => explainLack(setup, curve, at)))];
+  const condition = wordCondition(setup, lacking, faultless, lacks);
+  const opening = condition ? `${condition} ${wordGroup(subject, at)}` : `At ${subject.formatSize(at)}`;
+  const reason = reasons.length > 1 ? 'runs fail or do not finish' : reasons[0];
+  const first = say`${opening}, ${reason}${wordAffected(setup, lacking, curves)}.`;
+  const other = here.find((curve) => !lacks(curve));
+  const elsewhere = curves.map((curve) => wordElsewhere(setup, curve));
+  if (!other) return appendIfShort(first, [...elsewhere, wordNearestResult(setup, here, at)]);
+  const result = say`${formatPlotted(Number(meanAt(other, at)), subject.unit)} ${wordRun(runOf(other), 'for')}`;
+  return appendIfShort(first, [
+    say`${capitalize(wordMeasure(subject))} ${result}.`,
+    say`The result is ${result}.`,
   ]);
 }
 

@@ -4,14 +4,15 @@ import { conjugate } from '../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { listOf } from '../../content/examples/resultPhrases.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { type Faults, isNamedAfter, wordDoubt, wordWithout } from '../brief.ts';
+import type { Faults } from '../brief.ts';
 import { type AddedFault, findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
 import { scenarioDifferences } from '../document/differences.ts';
 import { type Catalog, findParameter, ownerOf, withValue } from '../document/parameters.ts';
 import { formatPlotted } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
+import { isNamedAfter, wordDoubt, wordWithout } from '../phrases.ts';
 import type { PlannedVariant, ScalingSetup } from '../points/setup.ts';
-import { findQuotedSize, outcomesAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
+import { findQuotedSize, meanAt, outcomesAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
 
 /** Leaves out a fault whose parameter is the axis, since the size then names it. */
 const faultsOf = ({ catalog, document, axis }: ScalingSetup, variant: PlannedVariant): AddedFault[] =>
@@ -20,6 +21,12 @@ const faultsOf = ({ catalog, document, axis }: ScalingSetup, variant: PlannedVar
 /** Whether the current run has a fault that its example has no words for. */
 export const hasNewFault = (setup: ScalingSetup): boolean =>
   faultsOf(setup, setup.variants[0]).some(({ isObstacle }) => !isObstacle);
+
+/** The name of the added faults that all of these curves have. */
+export const nameSharedFaults = (
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+): string | undefined => nameFaults(findSharedFaults(curves.map(({ variant }) => faultsOf(setup, variant))));
 
 /** A fault is switched off if it can be, so that the paths of the experiment's metrics stay valid. */
 function withoutFault(catalog: Catalog, scenario: Scenario, path: string): Scenario {
@@ -98,8 +105,8 @@ export function explainFaults(
   const names = listOf([...new Set(faultsOf(setup, curve.variant).map(({ name }) => name))]);
   const state = (verb: string, rest: string): string =>
     `At ${formatSize(at)}, ${names} ${conjugate(faults.name, verb)} ${rest}.`;
-  const mean = curve.points.find(({ n }) => n === at)?.mean;
-  if (mean === undefined) return state('spoil', `runs that give a result ${wordWithout(faults)}`);
+  const mean = meanAt(curve, at);
+  if (mean === undefined) return state('spoil', `runs that give a result ${wordWithout(faults.name)}`);
   const [from, to] = [without.mean, mean].map((value) => formatPlotted(value, unit));
   if (from === to || without.relation === 'tied') return state('make', 'little difference');
   const doubt = without.relation === 'unknown' ? wordDoubt(mean, without.mean) : '';

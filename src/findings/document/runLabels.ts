@@ -7,7 +7,7 @@ import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../content/docum
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { isNamedByExample, runsOf } from './designs.ts';
-import { commandsWithout, type Difference, runDifferences, scenarioDifferences } from './differences.ts';
+import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
 import { contrastOf, labelAfterChange, nameExampleRun } from './givenLabels.ts';
 import { type Catalog, withLiveValues } from './parameters.ts';
 import { KEPT, MAX_NAME_LENGTH, nameOnlyDifference, nameSetting, NOW } from './shortNames.ts';
@@ -50,18 +50,19 @@ function findGivenName(
   return run === document && hasOutlivedLabel(catalog, document) ? undefined : run.label;
 }
 
-/** A name must hold along the run's curve, so the axis counts only if nothing else differs. */
+/** The size counts as a difference too, or the name would credit one setting with the whole gap. */
 function nameByDifference(
   catalog: Catalog,
   document: PlaygroundDocument,
   run: PinnedRun,
 ): string | undefined {
-  const axis = document.view.scaling?.against ?? 'agents';
+  // Among a question's designs, a kept run with the name of a setting would pass for one more design.
+  const isAmongDesigns = document.view.question && document.pinned.some(({ linked }) => linked);
+  if (isAmongDesigns && run !== document && !run.linked) return undefined;
   const settings = finalSettings(run);
-  const differences = (run === document ? document.pinned : [document]).flatMap((other): Difference[] => {
-    const all = scenarioDifferences(catalog, settings, finalSettings(other));
-    return all.length > 1 ? all.filter(({ path }) => path !== axis) : all;
-  });
+  const differences = (run === document ? document.pinned : [document]).flatMap((other) =>
+    scenarioDifferences(catalog, settings, finalSettings(other)),
+  );
   return nameOnlyDifference(catalog, document.display, settings, differences);
 }
 

@@ -18,6 +18,15 @@ export const KEPT = 'Kept';
 const namePresence = (label: string, isPresent: boolean): string =>
   isPresent ? label : `No ${inSentence(label)}`;
 
+/** "9 Byzantine agents" or "1 worker per agent", if the label says what is counted. */
+function nameCount(label: string, count: string): string | undefined {
+  const match = /^(?:Number of )?((?:[\w-]+ )?\w+[^su]s)( per .+)?$/.exec(label);
+  if (!match || !/^[\d,]+$/.test(count)) return undefined;
+  const [, things, rest = ''] = match;
+  const noun = count === '1' ? things.replace(/ies$/, 'y').replace(/(?<=[cs]h|ss)es$|s$/, '') : things;
+  return `${count} ${inSentence(noun)}${rest}`;
+}
+
 /** "Liars", "No liars", "Reconnect on" or "Fanout 3". `difference` is what `scenario` has. */
 export function nameSetting(
   catalog: Catalog,
@@ -47,7 +56,11 @@ export function nameSetting(
   const [own, shown] = withSliderLabel(text, difference, display).split(' = ');
   const label = obstacles?.find(({ amount }) => amount?.path === path)?.amount?.label ?? own;
   if (shown === undefined) return label;
-  if (param.kind !== 'choice') return `${label} ${shown}`;
+  const counted =
+    param.kind === 'number' && (param.integer || label.includes(' per '))
+      ? nameCount(label, shown)
+      : undefined;
+  if (param.kind !== 'choice') return counted ?? `${label} ${shown}`;
   const whole = `${label}: ${shown}`;
   return whole.length <= MAX_NAME_LENGTH ? whole : shown;
 }

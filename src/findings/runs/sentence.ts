@@ -58,17 +58,24 @@ export const findEnvironmentStatement = ({
 }: PlaygroundDocument): ResultStatement | undefined =>
   (pinned.length === 0 ? environmentStatements : comparisonStatements)[scenario.environment.id];
 
+/** Whether the visitor has added a fault or chosen another network. With any other new module, the example is gone. */
+function isRebuilt(catalog: Catalog, document: PlaygroundDocument): boolean {
+  const networks = runsOf(originalOf(document) ?? document).map(({ scenario }) => scenario.network.id);
+  return (
+    !networks.includes(document.scenario.network.id) ||
+    listAddedFaults(catalog, document, document).length > 0
+  );
+}
+
 /**
  * Whether the headline is the finding of the scaling curve. Otherwise it is the sentence that an example or an
- * environment has for the runs on screen, or there is no curve beside them.
+ * environment has for the runs that it was written for, or there is no curve beside them.
  */
 export function readsCurves(catalog: Catalog, document: PlaygroundDocument): boolean {
   const { answer } = lineupOf(catalog, document);
-  if (answer) return answer.word !== undefined;
-  if (document.display?.sliderStops) return true;
-  // A timeline of the default length holds too few of a benchmark's tasks to agree with the curve.
-  const isShort = document.scenario.environment.id === 'attempts' && document.view.duration === undefined;
-  return showsCurve(document) && (isShort || !findEnvironmentStatement(document));
+  if (answer ? answer.word : document.display?.sliderStops) return true;
+  const hasSentence = Boolean(answer ?? (document.pinned.length === 0 && findEnvironmentStatement(document)));
+  return showsCurve(document) && (!hasSentence || isRebuilt(catalog, document));
 }
 
 const placesOfRuns = new Map([

@@ -12,7 +12,11 @@ import { catalog, tweak } from '../../app/playground/tweaks.ts';
 
 /** Between two stops. */
 const AGENTS = 23;
-const courses = { improves: /grows|\(regret\) per agent .* falls/, levels: /levels off/, worsens: /falls/ };
+const courses = {
+  improves: /More \w+ help/,
+  levels: /help up to about/,
+  worsens: /falls/,
+};
 const pages = [
   ...overviewSystems.map((system) => ({
     document: documentAt(system, AGENTS),

@@ -47,11 +47,12 @@ export function averagingScaling(
   { topology, network, remedies: mitigations = [] }: Scenario,
 ): Scaling {
   const losesMessages = network.loss !== 0 && mitigations.length === 0;
+  const error = { ...remainingError, until: SETTLING_ROUNDS * periodSeconds };
   return {
     // The default range of agents. On other topologies, large groups need too many rounds or messages.
     sizes: topology.id === 'random-regular' ? [8, 512] : [8, 64],
     measures: [
-      ...(losesMessages ? [{ ...remainingError, until: SETTLING_ROUNDS * periodSeconds }] : []),
+      ...(losesMessages ? [error] : []),
       {
         id: 'convergence-time',
         label: 'Time to agree',
@@ -76,6 +77,8 @@ export function averagingScaling(
         laws: ['linear', 'quadratic', 'cubic', 'power'],
         until: agreementTarget,
       },
+      // A run without losses needs it too, to have a line beside a run with them.
+      ...(losesMessages ? [] : [error]),
     ],
   };
 }

@@ -1,0 +1,58 @@
+/** How the general headline refers to runs and measures. */
+import { conjugate, type Subject } from '../analysis/studies/scaling/findings.ts';
+import { inSentence } from '../analysis/studies/sweep/format.ts';
+import { type DesignResult, named, say, type Wording } from '../content/examples/finding.ts';
+import { KEPT, NOW } from './document/shortNames.ts';
+
+/** Two values look far apart if they differ by more than this share of the larger. */
+const WIDE_GAP = 0.15;
+
+export type NamedRun = Pick<DesignResult, 'label' | 'colourIndex'>;
+
+export const lookAlike = (a: number, b: number): boolean =>
+  Math.abs(a - b) <= WIDE_GAP * Math.max(Math.abs(a), Math.abs(b));
+
+/** Ends a comparison of two means whose difference may be chance. */
+export const wordDoubt = (a: number, b: number): string =>
+  lookAlike(a, b) ? ': too close to call' : ', but runs vary widely';
+
+export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === 'grow';
+
+export const wordWithout = (noun: string): string => `without ${isPlural(noun) ? 'them' : 'it'}`;
+
+/** As "Crashes" and "No crashes" are after crashes. */
+export const isNamedAfter = (label: string, fault: string): boolean =>
+  label.toLowerCase().endsWith(fault.toLowerCase());
+
+/** "now", "in the kept run" or "with Gossip". */
+export function wordRun(run: NamedRun, preposition = 'with'): Wording {
+  if (run.label === NOW) return named(run, 'now');
+  if (run.label === KEPT || run.label.startsWith(`${KEPT} `)) return say`in the ${named(run, 'kept')} run`;
+  if (/^(With |Without |Alone$)/.test(run.label)) return named(run, inSentence(run.label));
+  return say`${preposition} ${named(run, preposition === 'with' ? run.label.replace(/^No /, 'no ') : run.label)}`;
+}
+
+/** "SARSA" for "SARSA: allows for exploring", if such beginnings tell the runs apart. */
+export function dropGlosses(runs: readonly NamedRun[]): readonly NamedRun[] {
+  const short = runs.map((run) => ({ ...run, label: run.label.split(': ')[0] }));
+  const areDistinct = new Set(short.map(({ label }) => label)).size === runs.length;
+  return runs.length > 1 && areDistinct && runs.every(({ label }) => label.includes(': ')) ? short : runs;
+}
+
+/** "the throughput", "the share of tasks solved" or "the share failed or late". */
+export function nameMeasure({ label, format }: Subject): string {
+  const name = inSentence(label);
+  const isShare = format(1).endsWith('%');
+  if (isShare && isPlural(name)) return `the share of ${name}`;
+  if (/^(messages|steps|rounds|updates|tasks) /.test(name)) return `the number of ${name}`;
+  const isParticiple = /^(\w+ly )?(\w+ed|seen|timely)($| (and|or|in|within) )/.test(name);
+  return `the ${isShare && isParticiple ? 'share ' : ''}${name}`;
+}
+
+/** Whether that name takes a plural verb, as "the tonnes caught" does. */
+export const isMeasurePlural = (subject: Subject): boolean =>
+  isPlural(nameMeasure(subject).replace('the ', ''));
+
+/** "the throughput is" or "the tonnes caught average". */
+export const wordMeasure = (subject: Subject): string =>
+  `${nameMeasure(subject)} ${isMeasurePlural(subject) ? 'average' : 'is'}`;
