@@ -70,10 +70,10 @@ interface State {
  */
 export const heal = defineRemedy<typeof params, State>({
   id: 'heal',
-  label: 'Self-healing topology',
+  label: 'Self-healing links',
   summary: 'When an agent crashes, its neighbours link to each other to keep the network connected.',
   listing: { topic: 'containment', tagline: 'Link the neighbours of a crashed agent' },
-  words: 'overlay repair, reconnect, rewire, churn, adaptation, resilience',
+  words: 'self-healing topology, overlay repair, reconnect, rewire, churn, adaptation, resilience',
   source:
     'Repair after each crash follows Hayes, Rustagi, Saia & Trehan, The forgiving tree, PODC 2008, with a ring instead of a tree.',
   profile: { needs: ['sparseTopology', 'neighbourMessages'] },

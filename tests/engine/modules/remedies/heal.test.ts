@@ -90,7 +90,7 @@ describe('a self-healing topology', () => {
       remedies: [{ id: 'heal' }],
     });
     expect(warnings).toContain(
-      '“Self-healing topology” has no effect in this scenario: it needs a sparse topology.',
+      '“Self-healing links” has no effect in this scenario: it needs a sparse topology.',
     );
   });
 });

@@ -52,7 +52,7 @@ function throughputMeasure(values: Values): ScalingMeasure {
   const latencyLimit = deadlineSeconds || Math.round(1000 * LIMIT_FACTOR * work) / 1000;
   return {
     ...common,
-    label: 'Throughput within the latency limit',
+    label: 'Capacity',
     help: `The highest load at which ${100 - MAX_MISSED_PERCENT}% of requests succeed within ${latencyLimit} s.`,
     set: {
       // The request rate applies to each machine.
@@ -76,7 +76,7 @@ function throughputMeasure(values: Values): ScalingMeasure {
 const perMachineMeasure = (values: Values): ScalingMeasure => ({
   ...throughputMeasure(values),
   id: 'throughput-per-machine',
-  label: 'Throughput per machine',
+  label: 'Capacity per machine',
   isPerAgent: true,
   kind: 'score',
   // The spare capacity that a pool needs grows as a power of its size, as in square-root staffing.
