@@ -74,7 +74,7 @@ export const centralizedDemo = teamDemo('An orchestrator assigns steps and revie
 export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
   view: {
     charts: scores,
-    scaling: { measure: 'tokens-per-task', from: 12, to: 64 },
+    scaling: { measure: 'success' },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
   },
 });
