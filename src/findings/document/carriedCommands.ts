@@ -1,5 +1,6 @@
 /** When a change of settings restarts the run, decides which of its commands (actions and live changes) are kept. */
 import type { RunSpec } from '../../content/documents/document.ts';
+import { listOf } from '../../content/examples/resultPhrases.ts';
 import { type Command, namesMessage } from '../../engine/contract/command.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import { commandsWithout } from './differences.ts';
@@ -41,7 +42,7 @@ export function describeLostActions(
   if (lost.length > MAX_NAMED) names.push(`${lost.length - MAX_NAMED} more`);
   return [
     lost.length === 1
-      ? `${names[0]} no longer applies and was removed from the timeline. Undo brings it back.`
-      : `${new Intl.ListFormat('en-GB').format(names)} no longer apply and were removed from the timeline. Undo brings them back.`,
+      ? `${names[0]} no longer applies and was removed from the timeline.`
+      : `${listOf(names)} no longer apply and were removed from the timeline.`,
   ];
 }

@@ -107,7 +107,7 @@ it('names the crashes that a smaller group has lost', async () => {
   );
   await holdAt(7);
   expect(controller.state.report?.lines).toEqual([
-    `${names[0]} no longer applies and was removed from the timeline. Undo brings it back.`,
+    `${names[0]} no longer applies and was removed from the timeline.`,
   ]);
 });
 
