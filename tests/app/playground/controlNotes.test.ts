@@ -4,10 +4,11 @@ import {
   describeFirstChoice,
   describeReplaced,
 } from '../../../src/app/playground/controls/store/consequences.ts';
-import { findIdleOption } from '../../../src/app/playground/controls/store/idleOption.ts';
+import { withoutIdleOptions } from '../../../src/app/playground/controls/store/idleOption.ts';
 import { COLUMN_END, placeWarning } from '../../../src/app/playground/workspace/store/warningPlaces.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
+import { rlParams } from '../../../src/engine/modules/learners/shared/params.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { modulesOf } from '../../../src/findings/document/parameters.ts';
 import { blankDocument } from '../../../src/findings/document/presentation.ts';
@@ -47,9 +48,11 @@ describe('a module’s entry in a menu', () => {
 });
 
 it('offers to share observations only where there are some', () => {
-  const idleIn = (id: string) => findIdleOption(catalog, { ...blank, environment: { id } }, 'learner.shares');
-  expect(idleIn('bandit')).toBe('sensation');
-  expect(idleIn('pursuit')).toBeUndefined();
+  const menuIn = (id: string, value: string) =>
+    withoutIdleOptions(catalog, id, { param: rlParams.shares, value });
+  expect(menuIn('bandit', 'nothing')).toMatchObject({ options: [{ value: 'nothing' }] });
+  expect(menuIn('bandit', 'sensation')).toEqual(rlParams.shares);
+  expect(menuIn('pursuit', 'nothing')).toEqual(rlParams.shares);
 });
 
 describe('a warning', () => {

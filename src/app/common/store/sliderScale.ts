@@ -8,6 +8,11 @@ const MIN_STOP_GAP = 0.01;
 /** So do more than five stops of which each is at least this many times the one before. */
 const GEOMETRIC_RATIO = 1.5;
 
+export interface Track extends Pick<Quantity, 'scale'> {
+  /** Narrows the slider, but not what may be typed. It stretches to include the value. */
+  range?: readonly [min: number, max: number];
+}
+
 export interface SliderScale {
   isLogarithmic: boolean;
   positionOf(value: number): number;

@@ -17,7 +17,8 @@ export const createWarningStore = (): StoreApi<WarningState> =>
 
 export const WarningStoreContext = createContext(createWarningStore());
 
-export function WarningsAt({ path }: { path: string }): ReactNode {
+/** `fallback` is the control's own warning, for when the engine has none about it. */
+export function WarningsAt({ path, fallback }: { path: string; fallback?: string }): ReactNode {
   const store = use(WarningStoreContext);
   useLayoutEffect(() => {
     store.setState(({ shown }) => ({ shown: [...shown, path] }));
@@ -29,7 +30,8 @@ export function WarningsAt({ path }: { path: string }): ReactNode {
       warnings.filter(({ places }) => places.find((place) => shown.includes(place)) === path),
     ),
   );
-  return own.map(({ text }) => (
+  const texts = own.length === 0 && fallback ? [fallback] : own.map(({ text }) => text);
+  return texts.map((text) => (
     <p key={text} className="control-warning" role="note">
       {text}
     </p>

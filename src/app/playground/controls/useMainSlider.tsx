@@ -1,11 +1,15 @@
-import { use } from 'react';
+import { createContext, use, useState } from 'react';
 import { useStore } from 'zustand';
 import type { SliderOptions } from '../../common/controls/Slider.tsx';
 import { Lazy } from '../../common/Lazy.tsx';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { ChartGoalsContext } from '../charts/chartGoals.ts';
-import { CurveFirstContext, useController, useOptionalSession } from '../context.ts';
+import { CurveFirstContext, useController, useOptionalSession, usePlayground } from '../context.ts';
 import type { Parameter } from '../../../findings/document/parameters.ts';
+import { findUsefulTrack } from './store/trackRange.ts';
+
+/** True among the editor's main controls. Elsewhere, as in a lesson's challenge, any value may be wanted. */
+export const NarrowsTracksContext = createContext(false);
 
 /** From 1 on, a parameter with a `shareLabel` is a count. */
 const MAX_SHARE = 0.99;
@@ -31,13 +35,21 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
   const isChallenge = use(ChartGoalsContext) !== null;
   // The tracks' colours must not delay the worker that opens the run.
   const hasOpened = useOptionalSession() !== null;
+  const narrows = use(NarrowsTracksContext);
+  const opened = usePlayground('opened');
+  const [firstValue] = useState(value);
   if (param.kind !== 'number') return { param, value };
   const stops = display?.sliderStops?.[path];
   // A challenge's solution may lie between the stops.
   if (stops && isChallenge) return { param, value, range: [param.min, Math.max(...stops)] };
   const isShare = param.shareLabel && stops && Math.max(Number(shown), ...stops) < 1;
   const quantity = isShare ? { ...param, percent: true, max: MAX_SHARE } : param;
-  const declared = { param: quantity, value: shown, stops, range: display?.sliderRanges?.[path] };
+  const range = display?.sliderRanges?.[path];
+  const isOpenEnded = narrows && !stops && !range;
+  const track = isOpenEnded
+    ? findUsefulTrack({ ...controller.state, opened }, path, Number(firstValue))
+    : { range };
+  const declared = { param: quantity, value: shown, stops, ...track };
   if (!isCurveFirst) return declared;
   return {
     ...declared,

@@ -18,6 +18,7 @@ const params = {
     default: 1,
     min: 0,
     max: 1000,
+    countsAgents: 'allButOne',
   }),
   behaviour: choice({
     label: 'Behaviour',

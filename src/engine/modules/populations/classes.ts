@@ -10,6 +10,7 @@ const params = {
     default: 2,
     min: 0,
     max: 100,
+    countsAgents: 'all',
   }),
   expertSkill: number({
     label: 'Expert skill',

@@ -37,6 +37,7 @@ const params = {
     default: 0,
     min: 0,
     max: 100,
+    countsAgents: 'all',
   }),
   speedSigma: number({
     label: 'Speed spread',

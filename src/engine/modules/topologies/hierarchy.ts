@@ -14,6 +14,7 @@ const params = {
     default: 4,
     min: 1,
     max: 100,
+    countsAgents: 'allButOne',
   }),
   crossLinks: number({
     label: 'Cross-links per agent',

@@ -11,6 +11,7 @@ const params = {
     default: 4,
     min: 0,
     max: 200,
+    countsAgents: 'allButOne',
   }),
 };
 

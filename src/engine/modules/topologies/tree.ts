@@ -10,6 +10,7 @@ const params = {
     default: 2,
     min: 1,
     max: 100,
+    countsAgents: 'allButOne',
   }),
 };
 

@@ -1,21 +1,17 @@
 import { finderOf } from '../../../../engine/contract/description.ts';
 import type { Param } from '../../../../engine/contract/params.ts';
-import type { Scenario } from '../../../../engine/contract/scenario.ts';
-import type { Catalog } from '../../../../findings/document/parameters.ts';
+import type { Catalog, Parameter } from '../../../../findings/document/parameters.ts';
 
-/** The option of a menu that this scenario cannot use: learners share observations only where there are sightings. */
-export function findIdleOption(
+/** Leaves out the options of a menu that this environment cannot serve, unless one is chosen already. */
+export function withoutIdleOptions(
   catalog: Catalog,
-  { environment }: Scenario,
-  path: string,
-): string | undefined {
-  if (path !== 'learner.shares') return undefined;
-  return finderOf(catalog)('environment', environment.id)?.hooks?.includes('sighting')
-    ? undefined
-    : 'sensation';
+  environment: string,
+  { param, value }: Omit<Parameter, 'path'>,
+): Param {
+  if (param.kind !== 'choice') return param;
+  const { hooks = [] } = finderOf(catalog)('environment', environment) ?? {};
+  const options = param.options.filter(
+    (option) => !option.environmentHook || hooks.includes(option.environmentHook) || option.value === value,
+  );
+  return { ...param, options };
 }
-
-export const withoutOption = (param: Param, option?: string): Param =>
-  param.kind === 'choice'
-    ? { ...param, options: param.options.filter(({ value }) => value !== option) }
-    : param;

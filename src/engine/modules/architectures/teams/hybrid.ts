@@ -17,6 +17,7 @@ const params = {
     default: 2,
     min: 0,
     max: 20,
+    countsAgents: 'allButOne',
     live: true,
     when: { key: 'tests', is: [false] },
   }),

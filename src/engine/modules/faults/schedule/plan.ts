@@ -16,6 +16,7 @@ export const scheduleParams = {
     default: 1,
     min: 0,
     max: 1e6,
+    countsAgents: 'all',
     live: true,
     when: { key: 'who', is: ['random', 'first', 'last', 'connected', 'region'] },
   }),
@@ -32,6 +33,7 @@ export const scheduleParams = {
     default: 0,
     min: 0,
     max: 1e6,
+    countsAgents: 'all',
     live: true,
   }),
 };

@@ -30,6 +30,7 @@ const params = {
     default: 1,
     min: 0,
     max: 10_000,
+    countsAgents: 'allButOne',
   }),
   sharpness: number({
     label: 'Teacher temperature',

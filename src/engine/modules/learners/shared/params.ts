@@ -41,6 +41,7 @@ export const rlParams = {
         value: 'sensation',
         label: 'Observations',
         help: 'The prey’s position at each step, in environments that support it (Tan 1993, section 4.1).',
+        environmentHook: 'sighting',
       },
     ],
   }),

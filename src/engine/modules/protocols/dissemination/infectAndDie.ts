@@ -42,6 +42,7 @@ const params = {
     default: 3,
     min: 1,
     max: 64,
+    countsAgents: 'allButOne',
     live: true,
   }),
 };

@@ -8,6 +8,7 @@ export const meanDegree = number({
   default: 6,
   min: 0,
   max: 200,
+  countsAgents: 'allButOne',
   step: 0.1,
   when: { key: 'by', is: ['mean-degree'] },
 });

@@ -12,6 +12,7 @@ export const latticeParams = {
     default: 0,
     min: 0,
     max: 1_000_000,
+    countsAgents: 'all',
   }),
   neighbourhood: choice({
     label: 'Neighbourhood',

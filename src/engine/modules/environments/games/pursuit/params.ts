@@ -15,6 +15,7 @@ export const params = {
     default: 1,
     min: 1,
     max: 1000,
+    countsAgents: 'allButOne',
   }),
   captors: choice({
     label: 'Hunters per capture',

@@ -54,6 +54,7 @@ export const trainingParams = {
     default: 0,
     min: 0,
     max: 1000,
+    countsAgents: 'allButOne',
     live: true,
     caveat: {
       text: 'No effect with this aggregation rule.',

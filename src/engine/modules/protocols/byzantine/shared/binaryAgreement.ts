@@ -40,6 +40,7 @@ export const binaryAgreementParams = {
     default: 0,
     min: 0,
     max: 1000,
+    countsAgents: 'allButOne',
   }),
   repeatDelays: timeoutParam({
     label: 'Retransmission timeout',

@@ -19,6 +19,7 @@ export const params = {
     default: 0,
     min: 0,
     max: 1000,
+    countsAgents: 'all',
   }),
   timeoutMin: minTimeoutParam(
     'timeoutMax',

@@ -21,6 +21,7 @@ export const params = {
     default: 0,
     min: 0,
     max: 1000,
+    countsAgents: 'all',
     live: true,
   }),
   electionTimeoutMin: minTimeoutParam(

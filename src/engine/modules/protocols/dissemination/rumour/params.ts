@@ -57,6 +57,7 @@ export const params = {
     default: 1,
     min: 1,
     max: 16,
+    countsAgents: 'allButOne',
     live: true,
   }),
   connectionLimit: integer({

@@ -22,6 +22,7 @@ export const roundParams = {
     default: 0,
     min: 0,
     max: 1_000_000,
+    countsAgents: 'all',
     live: true,
   }),
   periodSeconds: number({
