@@ -35,7 +35,12 @@ export function ListedControls({
   module: ScenarioModule;
   paths: readonly string[];
 }): ReactNode {
-  return <Lazy load={loadListed} props={{ module, children: <NamedControls paths={paths} /> }} />;
+  return (
+    <Lazy
+      load={loadListed}
+      props={{ module, children: paths.length > 0 && <NamedControls paths={paths} /> }}
+    />
+  );
 }
 
 /** Whether the example's designs get a button each. With more runs, they are already on screen under the same names. */

@@ -3,7 +3,7 @@ import { finderOf, type PartDescription } from '../../../engine/contract/descrip
 import { showError } from '../../common/store/errors.ts';
 import { useController, usePlayground } from '../context.ts';
 import { chooseModule } from '../controls/store/choosing.ts';
-import { groupModules, listingOf } from '../controls/store/moduleMenu.ts';
+import { describePresent, groupModules, listingOf } from '../controls/store/moduleMenu.ts';
 import { unavailableReason } from '../../../worker/playground/availability.ts';
 import { currentSettings } from '../store/state.ts';
 import './moduleList.css';
@@ -13,11 +13,12 @@ export function ModuleList({ family }: { family: 'faults' | 'remedies' }): React
   const controller = useController();
   const scenario = currentSettings(controller.state);
   const catalog = usePlayground('catalog');
+  const { display } = usePlayground('document');
   function item(module: PartDescription): ReactNode {
     const { id, label, summary } = module;
-    const reason = unavailableReason(finderOf(catalog), scenario, family, id);
-    const isPresent = scenario[family]?.some((one) => one.id === id && one.enabled !== false);
-    const note = isPresent ? 'Already added. Adds another, with its own settings' : listingOf(module).tagline;
+    const reason =
+      unavailableReason(finderOf(catalog), scenario, family, id) ??
+      describePresent(scenario, display, family, id);
     return (
       <button
         key={id}
@@ -29,7 +30,7 @@ export function ModuleList({ family }: { family: 'faults' | 'remedies' }): React
         onClick={() => chooseModule(controller, family, id).catch(showError)}
       >
         {label}
-        <small>{reason ?? note}</small>
+        <small>{reason ?? listingOf(module).tagline}</small>
       </button>
     );
   }

@@ -9,7 +9,9 @@ import {
 } from '../../../../engine/contract/description.ts';
 import { DEFAULT_ENVIRONMENT, type Demo } from '../../../../engine/contract/demo.ts';
 import { type Listing, type ModuleTopic, moduleTopics } from '../../../../engine/contract/listing.ts';
-import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import type { Scenario, SeveralFamily } from '../../../../engine/contract/scenario.ts';
+import type { DisplaySettings } from '../../../../content/documents/display.ts';
+import { switchesOf } from '../../../../findings/document/switches.ts';
 import { fitsSystem } from '../../../../worker/playground/fit.ts';
 import { unavailableReason } from '../../../../worker/playground/availability.ts';
 import {
@@ -30,6 +32,20 @@ export interface MenuGroup {
 /** A module's topic, and what a menu says under its name. By default, that is the first clause of its summary. */
 export const listingOf = ({ demo, listing, summary }: PartDescription): Listing =>
   demo ?? listing ?? { tagline: summary.split(/[.;:](?: |$)/)[0] };
+
+/** Says that the scenario has this fault or mitigation already, or else is null. */
+export function describePresent(
+  scenario: Scenario,
+  display: DisplaySettings | undefined,
+  family: SeveralFamily,
+  id: string,
+): string | null {
+  const listed = scenario[family] ?? [];
+  const index = listed.findIndex((one) => one.id === id);
+  const ownSwitch = switchesOf(display).find(({ path }) => path === `${family}.${index}.enabled`);
+  if (ownSwitch) return `use the switch “${ownSwitch.label}”`;
+  return listed.some((one) => one.id === id && one.enabled !== false) ? 'already added' : null;
+}
 
 /** How well a module suits a scenario. */
 const FIT = { best: 2, related: 1, none: 0 };
