@@ -15,7 +15,15 @@ import { relabel } from './designs.ts';
 import { counterpart, scenarioDifferences } from './differences.ts';
 import { labelAfterChange, reviseLabel } from './givenLabels.ts';
 import { followRestart } from './linkedRuns.ts';
-import { type Catalog, findParameter, isListFamily, modulesOf, ownerOf, parametersOf } from './parameters.ts';
+import {
+  type Catalog,
+  findParameter,
+  isListFamily,
+  modulesOf,
+  ownerOf,
+  parametersOf,
+  type ScenarioModule,
+} from './parameters.ts';
 import {
   controlsOf,
   defaultCharts,
@@ -27,8 +35,26 @@ import {
   mainFamilyOf,
 } from './presentation.ts';
 
+/** A new module fills the column up to this many controls. */
+const FULL_COLUMN = 4;
+
+/** How many sliders a new module brings to a column that has some `others`. */
+function countOwnSliders(
+  document: PlaygroundDocument,
+  { family, choice }: ScenarioModule,
+  others: number,
+): number {
+  if (isListFamily(family)) return 2;
+  const isVariant =
+    family === 'network' ||
+    family === 'population' ||
+    (family === 'architecture' && offersDesign(document, choice.id));
+  if (isVariant) return 0;
+  return others + 2 <= FULL_COLUMN ? 2 : 1;
+}
+
 /** Keeps the unfolded controls of modules that remain, and unfolds a few for each new module. */
-function reviseControls(catalog: Catalog, document: PlaygroundDocument, scenario: Scenario): string[] {
+export function reviseControls(catalog: Catalog, document: PlaygroundDocument, scenario: Scenario): string[] {
   const controls = controlsOf(catalog, document);
   const previous = modulesOf(catalog, document.scenario);
   const paths = modulesOf(catalog, scenario).flatMap((module) => {
@@ -40,10 +66,13 @@ function reviseControls(catalog: Catalog, document: PlaygroundDocument, scenario
       .map((path) => path.replace(oldPath, module.path));
     if (same) return kept;
     // A new module takes over the sliders that it shares with the one it replaces, and fills up with its own.
-    const existing = kept.filter((path) => parametersOf(module).some((parameter) => parameter.path === path));
-    const isOffered = module.family === 'architecture' && offersDesign(document, module.choice.id);
-    const count = isOffered ? kept.length : Math.max(2, kept.length);
-    return [...new Set([...existing, ...leadingControls(module, count)])].slice(0, count);
+    const applies = (path: string): boolean => parametersOf(module).some((one) => one.path === path);
+    const count = Math.max(kept.length, countOwnSliders(document, module, controls.length - kept.length));
+    const ofDemo = module.description.demo?.view.controls.filter(applies) ?? [];
+    return [...new Set([...kept.filter(applies), ...ofDemo, ...leadingControls(module, count)])].slice(
+      0,
+      count,
+    );
   });
   // Sliders that remain keep their places, and new ones go below them.
   return [...new Set([...controls.filter((path) => path === 'agents' || paths.includes(path)), ...paths])];

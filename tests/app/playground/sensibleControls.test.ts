@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { viewForNewWork } from '../../../src/app/playground/controls/store/demos.ts';
+import { describePresent } from '../../../src/app/playground/controls/store/moduleMenu.ts';
+import { findUsefulTrack, trackWithinGroup } from '../../../src/app/playground/controls/store/trackRange.ts';
+import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
+import { byzantine } from '../../../src/engine/modules/faults/byzantine.ts';
+import { scheduleParams } from '../../../src/engine/modules/faults/schedule/plan.ts';
+import { openWorld } from '../../../src/engine/open.ts';
+import { blankDocument } from '../../../src/findings/document/presentation.ts';
+import { reviseDocument } from '../../../src/findings/document/revise.ts';
+import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
+import { catalog, findExample } from './tweaks.ts';
+
+const start = findExample('hidden-picture').document;
+const factory = findExample('manufacturing').document;
+
+const change = (document: PlaygroundDocument, changes: Partial<Scenario>): PlaygroundDocument =>
+  reviseDocument(catalog, document, { ...document.scenario, ...changes });
+
+describe('a track', () => {
+  const trackAfter = (opened: PlaygroundDocument, changes: Partial<Scenario>, path: string, first: number) =>
+    findUsefulTrack({ catalog, opened, document: change(opened, changes) }, path, first);
+
+  it('that counts agents ends with the group, or with a shorter declared range', () => {
+    const { liars } = byzantine.params;
+    expect(trackWithinGroup(liars, 8)).toEqual({ range: [0, 7], scale: 'linear' });
+    expect(trackWithinGroup(scheduleParams.atMost, 100)).toEqual({ range: [0, 100], scale: 'log' });
+    expect(trackWithinGroup(liars, 8, { range: [1, 24] }).range).toEqual([1, 7]);
+    expect(trackWithinGroup(liars, 48, { range: [1, 24] }).range).toEqual([1, 24]);
+  });
+
+  it('surrounds the value with which a fault was added', () => {
+    const faults = [{ id: 'crash', lastsSeconds: 20 }];
+    expect(trackAfter(blankDocument, { faults }, 'faults.0.lastsSeconds', 3)).toEqual({
+      range: [0.3, 30],
+      scale: 'log',
+    });
+  });
+
+  it('stays in place when its value changes', () => {
+    expect(trackAfter(blankDocument, { agents: 90 }, 'agents', 90).range).toEqual([3, 120]);
+  });
+
+  it('keeps its example’s ends after a change of module', () => {
+    expect(trackAfter(start, { topology: { id: 'ring' } }, 'agents', 48).range).toEqual([1, 128]);
+  });
+});
+
+it('offers no fault that is active or has a switch', () => {
+  const crashing = { ...blankDocument.scenario, faults: [{ id: 'crash' }] };
+  expect(describePresent(crashing, undefined, 'faults', 'crash')).toBe('already added');
+  expect(describePresent(crashing, undefined, 'faults', 'slow')).toBeNull();
+  expect(describePresent(start.scenario, start.display, 'faults', 'byzantine')).toContain('“Liars”');
+  expect(describePresent(start.scenario, undefined, 'faults', 'byzantine')).toBeNull();
+});
+
+describe('a swapped module', () => {
+  it('adds few sliders, and none for a network', () => {
+    expect(change(start, { network: { id: 'uniform' } }).view.controls).toEqual(start.view.controls);
+    expect(change(factory, { topology: { id: 'hierarchy' } }).view.controls).toHaveLength(4);
+  });
+
+  it('shows a team’s new work on the stage, with means since the start', () => {
+    const { document } = findExample('votes-level-off');
+    const moved = swapModule(document.scenario, 'environment', 'tasks');
+    expect(viewForNewWork(catalog, document, moved)).toMatchObject({ main: 'stage', window: 0 });
+    expect(viewForNewWork(catalog, document, swapModule(document.scenario, 'topology', 'ring'))).toEqual({});
+  });
+
+  it('gives a team in an industry as long as the work takes', () => {
+    const { duration } = viewForNewWork(
+      catalog,
+      factory,
+      swapModule(factory.scenario, 'architecture', 'pool'),
+    );
+    expect(duration).toBeGreaterThanOrEqual(Number(factory.view.duration));
+  });
+
+  it('leaves a learner able to learn', () => {
+    expect(swapModule(start.scenario, 'environment', 'quadratics').learner?.rate).toBeLessThan(0.1);
+    const warnings = listWarnings(openWorld(swapModule(start.scenario, 'learner', 'fedavg')));
+    expect(warnings.map(({ text }) => text).join()).not.toContain('too late');
+  });
+});
