@@ -18,7 +18,7 @@ test('a question asks for a guess, answers it, and remembers it @quick', async (
     .getByRole('button', { name: 'Timeout 1–2 s' })
     .click();
   await expect(lab.answer).toContainText(
-    /150–300 ms” is fastest.*You guessed Timeout 1–2 s with 9 servers: wrong/,
+    /with Timeout 150–300 ms to.*You guessed Timeout 1–2 s with 9 servers: wrong/,
   );
   await lab.button('Method').click();
   await expect(page.getByRole('dialog')).toContainText(/confidence interval.*Explanation and assumptions/);
@@ -31,7 +31,7 @@ test('a question asks for a guess, answers it, and remembers it @quick', async (
 test('a point on the axis and a value can be guessed, also on a phone', async ({ lab, page }) => {
   await lab.open('liars');
   await lab.button('7').click();
-  await expect(lab.answer).toContainText(/worse beyond 3 Byzantine nodes.*too high/);
+  await expect(lab.answer).toContainText(/PBFT holds up to 3.*too high/);
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('one-point');
   await page.getByRole('textbox', { name: 'Your guess value' }).fill('1');
@@ -45,7 +45,7 @@ test('a point on the axis and a value can be guessed, also on a phone', async ({
 test('a cell of the map sets every run, and the curve is one choice away', async ({ lab, page }) => {
   await lab.open('leader?agents=5&scale=map');
   await page.getByRole('option', { name: /^Network latency: 150 ms.* with 13 servers/ }).click();
-  await expect(lab.answer).toContainText('“Timeout 1–2 s” is fastest');
+  await expect(lab.answer).toContainText(/At 13 servers.*with Timeout 1–2 s to/);
   await expect(page).toHaveURL(/#v2\./);
   const document = await readLink(page.url());
   const expected = { scenario: { agents: 13, network: { meanSeconds: 0.15 } } };
@@ -60,12 +60,13 @@ test('a value beyond the presets is measured in the page, until a preset is chos
   page,
 }) => {
   await lab.open('one-point?many=10&scale=run&door=change');
-  const before = await lab.answer.innerText();
+  const finished = lab.answer.locator('[data-stale=false]');
+  const before = await finished.innerText();
   await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('packet loss');
   const field = page.getByRole('textbox', { name: 'Packet loss value' });
   await field.fill('50%');
   await field.press('Enter');
-  await expect(lab.answer).not.toHaveText(before, { timeout: 45_000 });
+  await expect(finished).not.toHaveText(before, { timeout: 45_000 });
   await lab.button('Done').click();
   await expect(page.getByText('Modified.')).toBeVisible();
 
@@ -81,12 +82,12 @@ test('a link with invalid parts says why and opens the rest', async ({ lab, page
   for (const text of ['agents: 6; expected one of', 'protocol.id was left out', 'network.loss: 7'])
     await expect(page.getByRole('main')).toContainText(text);
   await expect(slider(page, 'Network latency')).toHaveAttribute('aria-valuetext', '50 ms');
-  await expect(lab.answer).toContainText('is fastest');
+  await expect(lab.answer).toContainText('time without a leader ranges');
 });
 
 test('an embedded question offers only its views and controls', async ({ lab, page, address }) => {
   await page.goto(`${address}?embed&views=curve&controls=lost#gossip?agents=8`);
-  await expect(lab.answer).toContainText('“Gossip” is fastest');
+  await expect(lab.answer).toContainText(/At 8 nodes.*with Gossip/);
   await expect(page.getByRole('slider')).toHaveAccessibleName('Packet loss');
   await expect(page.getByRole('tab')).toHaveCount(0);
 });

@@ -2,7 +2,7 @@
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import type { Parameter, Question, Setting } from './question.ts';
-import { isCustom } from './setting.ts';
+import { hasChanges, isCustom } from './setting.ts';
 
 /** How often the headline's main claim holds when the team model's constants vary over their plausible ranges. */
 export interface Sensitivity {
@@ -56,9 +56,9 @@ export function mapScope(question: Question, setting: Setting, parameter: Parame
 /** The setting for which the headline holds, if it must state one: "Deadline: 8 turns." */
 export function headlineScope(question: Question, setting: Setting): string {
   const condition = describeCondition(question, setting);
-  if (!condition) return '';
-  // A caveat describes the preset scenario and may not hold for an edited one.
-  const isEdited = Object.keys(setting.changes ?? {}).length > 0;
-  const caveat = condition.caveat && !isEdited ? `, ${condition.caveat}` : '';
-  return `${condition.text}${caveat}.`;
+  return condition ? `${condition.text}.` : '';
 }
+
+/** A caveat describes the preset scenario and may not hold for an edited one. */
+export const findCaveat = (question: Question, setting: Setting): string | undefined =>
+  hasChanges(setting) ? undefined : describeCondition(question, setting)?.caveat;

@@ -2,7 +2,7 @@ import type { DesignLabel } from '../../analysis/studies/sweep/sweep.ts';
 
 /** By label, so that a design reads the same in every question. */
 const designNotes: ReadonlyMap<string, string> = new Map([
-  ['Single agent (full budget)', 'Retries while its tokens last'],
+  ['Single agent (retrying)', 'Retries while its tokens last'],
   ['Decentralized', 'Peers share the work and message each other'],
   ['Centralized', 'An orchestrator hands out the steps'],
   ['Independent', 'Each agent attempts the whole task alone'],

@@ -22,7 +22,8 @@ export function singleAgents(changes: Patch = {}, passes?: number): Design[] {
   return [
     {
       id: FULL_BUDGET,
-      label: 'Single agent (full budget)',
+      label: 'Single agent (retrying)',
+      formerLabel: 'Single agent (full budget)',
       patch: { ...patch, 'architecture.tries': 'all', ...(passes && { [PASSES]: passes }) },
     },
     {
@@ -125,7 +126,7 @@ export const howMany: Question = {
       options: [
         ...numberOptions([4, 8, 12], ' turns').map((option) => ({
           ...option,
-          caveat: 'too short for one agent',
+          caveat: 'short of time',
         })),
         { value: 16, label: '16 turns' },
         { value: 0, label: 'None', patches: { [FULL_BUDGET]: { [PASSES]: 3 } } },

@@ -18,6 +18,8 @@ export interface QuestionEntry {
 
 export interface Design extends DesignLabel {
   patch: Patch;
+  /** The name that its run has in stored documents of earlier releases. */
+  formerLabel?: string;
   /** The id of the question's metric in this design, if it differs. */
   metric?: string;
 }
@@ -25,7 +27,7 @@ export interface Design extends DesignLabel {
 export interface ParameterOption {
   value: Value;
   label: string;
-  /** Follows the label where it is stated with the headline. */
+  /** What this value does to the baseline. In the headline, it follows "one agent". */
   caveat?: string;
   /** Values that must change along with this one to keep the comparison fair, by design id. */
   patches?: Readonly<Record<string, Patch>>;
@@ -92,7 +94,7 @@ export interface Question extends QuestionEntry, Sweep {
   parameters: readonly Parameter[];
   /** Secondary metrics that explain the result. */
   details: readonly MetricLabel[];
-  /** Id of a parameter that is stated with the headline, which would mislead without it. */
+  /** Id of a parameter that is stated with the headline where its control is hidden. */
   condition?: string;
   guess: GuessPrompt;
   /** The axis value in links that give none, and before a guess that its own would give away. Absent: `axis.baselineAt`, or `guess.at`. */

@@ -8,10 +8,10 @@ export interface Asked {
   /** Undefined if the design has no results, or is not shown. */
   line(design: string): DesignResult | undefined;
   /**
-   * Where the first of two designs stands, with "ahead" for better. By default, these are the best team and the
-   * stronger single agent, at the visitor's value of the axis.
+   * Where the first of the asked pair stands, or else the best team against the stronger single agent, with "ahead"
+   * for better. The default is the visitor's value of the axis.
    */
-  relate(pair?: readonly string[], at?: number): Relation;
+  relate(at?: number): Relation;
 }
 
 type Reply = (asked: Asked) => string | undefined;
@@ -21,9 +21,9 @@ const yesIfBetter: Words = { ahead: 'Yes.', behind: 'No.' };
 const yesIfWorse: Words = { ahead: 'No.', behind: 'Yes.' };
 
 const byContest =
-  (words: Words, pair?: readonly [string, string], at?: number): Reply =>
+  (words: Words, at?: number): Reply =>
   (asked) =>
-    words[asked.relate(pair, at)];
+    words[asked.relate(at)];
 
 /** Exponential growth would raise its factor with every doubling. */
 const MAX_FACTOR_RISE = 1.1;
@@ -44,28 +44,49 @@ function replyOnFailures(asked: Asked): string | undefined {
 /** By question id. Results that do not settle a question give no reply. */
 export const replies: Readonly<Partial<Record<string, Reply>>> = {
   storm: byContest(yesIfBetter),
-  gossip: byContest(yesIfBetter, ['gossip', 'tell']),
+  gossip: byContest(yesIfBetter),
   talk: replyOnGrowth,
-  hubs: byContest(yesIfBetter, ['1', '2']),
-  'four-villages': byContest(yesIfWorse, ['1', '2']),
-  'votes-to-one': byContest({ ahead: 'No.' }, ['1', '2']),
+  hubs: byContest(yesIfBetter),
+  'four-villages': byContest(yesIfWorse),
+  'votes-to-one': byContest({ ahead: 'No.' }),
   learn: byContest(yesIfBetter),
-  'larger-world': byContest(yesIfWorse, ['16', '4']),
-  hunters: byContest(yesIfBetter, ['1', '2']),
-  neighbours: byContest({ tied: 'Yes.' }, ['1', '2']),
-  data: byContest({ ahead: 'No.', tied: 'No.' }, ['plain', 'data']),
-  'no-server': byContest({ ahead: 'Yes.', tied: 'Yes.' }, ['1', '2']),
-  stragglers: byContest({ behind: 'No.' }, ['3', '1']),
-  'why-fall': byContest({ behind: 'Yes, with immediate retries.' }, ['again', 'once']),
-  'ask-twice': byContest(yesIfBetter, ['2', '1']),
-  'turn-away': byContest(yesIfBetter, ['2', '1']),
+  'larger-world': byContest(yesIfWorse),
+  hunters: byContest(yesIfBetter),
+  neighbours: byContest({ tied: 'Yes.' }),
+  data: byContest({ ahead: 'No.', tied: 'No.' }),
+  'no-server': byContest({ ahead: 'Yes.', tied: 'Yes.' }),
+  stragglers: byContest({ behind: 'No.' }),
+  'why-fall': byContest({ behind: 'Yes.' }),
+  'ask-twice': byContest(yesIfBetter),
+  'turn-away': byContest(yesIfBetter),
   'more-failures': replyOnFailures,
-  'one-point': byContest({ behind: 'Yes, in a star.' }, ['middle', 'equal'], 1),
-  'mend-itself': byContest(yesIfBetter, ['2', '1']),
-  analysts: byContest(yesIfBetter, ['1', '2']),
+  'one-point': byContest({ behind: 'Yes, in a star.' }, 1),
+  'mend-itself': byContest(yesIfBetter),
+  analysts: byContest(yesIfBetter),
 };
 
-/** Questions whose designs are problems to solve, so that none wins. Their headline gives the values of these two. */
-export const contrasts: Readonly<Partial<Record<string, readonly string[]>>> = {
+/** The two designs that a title asks about, by question id. The headline gives their figures, and the reply compares them. */
+export const askedPairs: Readonly<Partial<Record<string, readonly string[]>>> = {
+  gossip: ['gossip', 'tell'],
+  hubs: ['1', '2'],
+  'four-villages': ['1', '2'],
+  'votes-to-one': ['1', '2'],
   'larger-world': ['16', '4'],
+  hunters: ['1', '2'],
+  neighbours: ['1', '2'],
+  data: ['plain', 'data'],
+  'no-server': ['1', '2'],
+  stragglers: ['3', '1'],
+  'why-fall': ['again', 'once'],
+  'ask-twice': ['2', '1'],
+  'turn-away': ['2', '1'],
+  'one-point': ['middle', 'equal'],
+  'mend-itself': ['2', '1'],
+  analysts: ['1', '2'],
+  talk: ['all', 'gossip'],
+  'more-failures': ['all', 'majority'],
+  receipts: ['2', '1'],
+  'repeat-or-correct': ['2', '3'],
+  experts: ['matched', 'generalists'],
+  check: ['handover', 'never'],
 };

@@ -21,6 +21,8 @@ const { changeSetting, questionDocument, revealAnswer } = await import(
   '../../../src/app/playground/question/store/document.ts'
 );
 const { readQuestion } = await import('../../../src/app/playground/question/store/experiment.ts');
+const { listKeptRuns } = await import('../../../src/app/playground/question/store/keptRuns.ts');
+const { keepRun } = await import('../../../src/app/playground/store/views.ts');
 const { findGuess, isAsAsked, rememberGuess } = await import(
   '../../../src/app/playground/question/store/guesses.ts'
 );
@@ -101,6 +103,28 @@ describe('a question in the Playground', () => {
       values: { rate: 200_000 },
       changes: { 'environment.bytes': 500 },
     });
+  });
+
+  it('measures a kept run at its own settings, once it has left its design’s line', async () => {
+    const { controller, read, settled } = await open('gossip?agents=8&lost=0&scale=run');
+    async function listKept() {
+      await settled();
+      return listKeptRuns(catalog, read() ?? expect.unreachable(), controller.state.document);
+    }
+    keepRun(controller);
+    expect(await listKept()).toEqual([]);
+    changeSetting(controller, ({ setting }) => ({ ...setting, at: 16 }));
+    expect(await listKept()).toEqual([{ design: 'tell', at: 8, colourIndex: 3 }]);
+    changeSetting(controller, ({ setting }) => withValue(setting, 'lost', 0.05));
+    expect(await listKept()).toMatchObject([
+      { study: { vary: { agents: [8] }, designs: { tell: { 'network.loss': 0 } } } },
+    ]);
+  });
+
+  it('knows a stored run by its design’s former name', async () => {
+    const { document } = (await open('storm?agents=2&scale=run')).controller.state;
+    const pinned = document.pinned.with(2, { ...document.pinned[2], label: 'Single agent (full budget)' });
+    expect(readQuestion(catalog, { ...document, pinned })?.question.id).toBe('storm');
   });
 
   it('no longer answers once a design has been changed', async () => {

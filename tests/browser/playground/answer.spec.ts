@@ -16,7 +16,7 @@ test('a question’s headline is about the design that its map shows', async ({ 
   await expect(lab.answer).toContainText('Single worker');
   await expect(lab.answer).not.toContainText('standby');
   await playground.picker('Show').selectOption({ label: 'Best design' });
-  await expect(lab.answer).toContainText('both peak');
+  await expect(lab.answer).toContainText('standby');
 });
 
 test('an agent’s card leaves the curve in sight', async ({ playground, page }) => {

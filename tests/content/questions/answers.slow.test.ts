@@ -2,19 +2,21 @@ import { describe, expect, it } from 'vitest';
 import { plainText } from '../../../src/content/examples/finding.ts';
 import { compareDesigns, resultsOf } from '../../../src/findings/sweep/comparison.ts';
 import { findTurn, gradeGuess } from '../../../src/findings/sweep/guess.ts';
-import { readQuestionFinding } from '../../../src/findings/sweep/question.ts';
+import { wordQuestion } from '../../../src/findings/sweep/headline.ts';
 import { describeColumn } from '../../../src/findings/sweep/summary.ts';
 import { allDesigns, sweptValues } from '../../../src/analysis/studies/sweep/sweep.ts';
 import {
   answerKey,
+  findCaveat,
   headlineScope,
   mapScope,
   narrowQuestion,
 } from '../../../src/content/questions/answers.ts';
 import { causes } from '../../../src/content/questions/causes.ts';
+import { clauses } from '../../../src/content/questions/clauses.ts';
 import { designNote } from '../../../src/content/questions/designNotes.ts';
 import { questions } from '../../../src/content/questions/index.ts';
-import { replies } from '../../../src/content/questions/replies.ts';
+import { askedPairs, replies } from '../../../src/content/questions/replies.ts';
 import type { Setting } from '../../../src/content/questions/question.ts';
 import {
   baseScenario,
@@ -37,7 +39,9 @@ function shipped(id: string, values: Setting['values'] = {}) {
   const result = (design: string, at: number) =>
     resultsOf(comparison, design).filter((one) => one.at === at)[0];
   const headline = (at = question.guess.at) =>
-    plainText(readQuestionFinding(question, comparison, at)?.headline ?? []);
+    plainText(
+      wordQuestion(question, comparison, at, { caveat: findCaveat(question, setting) })?.wording ?? [],
+    );
   return { question, setting, comparison, result, headline };
 }
 
@@ -45,7 +49,8 @@ describe.each(questions)('shipped answers of $id', (question) => {
   it('give complete sentences for every preset', () => {
     for (const { values } of presetSettings(question)) {
       const { comparison, headline } = shipped(question.id, values);
-      expect(headline().length, headline()).toBeLessThanOrEqual(150);
+      for (const text of question.axis.values.map(headline))
+        expect(text.length, text).toBeLessThanOrEqual(125);
       for (const column of comparison.columns)
         for (const text of [headline(column.at), describeColumn(question, column)]) {
           expect(text).toMatch(/^[A-Z\d“].*\.$/);
@@ -76,20 +81,20 @@ describe.each(questions)('shipped answers of $id', (question) => {
 });
 
 it.each([
-  ['liars', {}, /“PBFT” .*worse beyond 3 Byzantine nodes/],
+  ['liars', {}, /from 0% with PBFT.*PBFT holds up to 3/],
   ['talk', {}, /^No, only quadratically\./],
-  ['save', {}, /peak at a checkpoint every (5|10) turns/],
-  ['leader', {}, /^“Timeout 150–300 ms” is fastest at every size/],
-  ['poisoned', {}, /^“Median aggregation” wins at every size/],
-  ['why-fall', {}, /^Yes, with immediate retries\./],
-  ['how-many-copies', {}, /“W=3 R=3” gets worse beyond 5 replicas/],
-  ['learn', {}, /^Yes\. .* beats “Single agent” at every size/],
-  ['larger-world', {}, /^Yes\. .* with 16 × 16 grid, against .* with 4 × 4 grid/],
-  ['hubs', {}, /^No\. “Random regular” is fastest/],
-  ['more-failures', {}, /^Yes\. .*“Two-phase commit” gets worse/],
-  ['how-many', {}, /beats “Single agent \(full budget\)” at every size.*“Decentralized” peaks at 6 agents/],
-  ['how-many', { bell: 0 }, /and “Single agent \(full budget\)” are about equal at every size/],
-  ['gossip', { lost: 0.05 }, /Broadcast: with .* nodes, some nodes are never reached/],
+  ['save', {}, /peaks? at (5|10)/],
+  ['leader', {}, /from \d+ ms with Timeout 150–300 ms/],
+  ['poisoned', {}, /with Median aggregation, and .* with Mean aggregation/],
+  ['why-fall', {}, /^Yes\. .* with Immediate retries, and/],
+  ['how-many-copies', {}, /with W=3 R=3 to .* with W=1 R=1/],
+  ['learn', {}, /^Yes\. .* with the best team, and .* with one agent/],
+  ['larger-world', {}, /^Yes\. .* with 16 × 16 grid, and .* with 4 × 4 grid/],
+  ['hubs', {}, /^No\. .* with Scale-free, and .* with Random regular/],
+  ['more-failures', {}, /^Yes\. .* with Two-phase commit, and/],
+  ['how-many', {}, /one agent short of time\. Decentralized peaks at 6/],
+  ['how-many', { bell: 0 }, /with one agent\./],
+  ['gossip', { lost: 0.05 }, /Broadcast gives no result in 20 of 20 runs/],
 ])('%s at %j has the textbook result', (id, values, text) =>
   expect(shipped(id, values).headline()).toMatch(text),
 );
@@ -107,10 +112,13 @@ it.each(Object.keys(replies))('replies to the title of %s at its opening setting
   expect(shipped(id).headline()).toMatch(/^(Yes|No)[.,] /),
 );
 
-it('leads with a fault that the visitor has added', () => {
-  const { question, comparison } = shipped('services');
-  const { headline = [] } = readQuestionFinding(question, comparison, 6, [], 'stragglers') ?? {};
-  expect(plainText(headline)).toMatch(/^With stragglers, “Monolith” wins/);
+it('has pairs and clauses only for designs and metrics that exist', () => {
+  for (const [id, pair = []] of Object.entries(askedPairs))
+    expect(
+      shipped(id).question.designs.filter((design) => pair.includes(design.id)),
+      id,
+    ).toHaveLength(2);
+  expect(questions.map(({ metric }) => metric.label)).toEqual(expect.arrayContaining(Object.keys(clauses)));
 });
 
 it('has a cause for every question, and for nothing else', () => {
@@ -119,10 +127,9 @@ it('has a cause for every question, and for nothing else', () => {
 
 it('states the deadline with the headline, and its caveat only for the preset task', () => {
   const { question, setting } = shipped('how-many');
-  expect(headlineScope(question, setting)).toContain('Deadline: 8 turns, too short for one agent.');
-  expect(headlineScope(question, { ...setting, changes: { 'environment.steps': 2 } })).toContain(
-    'Deadline: 8 turns.',
-  );
+  expect(headlineScope(question, setting)).toBe('Deadline: 8 turns.');
+  expect(findCaveat(question, setting)).toBe('short of time');
+  expect(findCaveat(question, { ...setting, changes: { 'environment.steps': 2 } })).toBeUndefined();
 });
 
 it('says which row of a Map the headline is about', () => {
@@ -196,6 +203,6 @@ it('describes the curve of one design when the question is narrowed to it', () =
   const { samples } = readAnswers(question).curves[answerKey(question, setting)];
   const narrowed = narrowQuestion(question, 'talk');
   expect(allDesigns(narrowed).map(({ id }) => id)).toEqual(['talk', 'alone']);
-  const headline = readQuestionFinding(narrowed, compareDesigns(narrowed, samples), 6)?.headline ?? [];
-  expect(plainText(headline)).toContain('For “Decentralized”, steps correct peak at 6 agents');
+  const headline = wordQuestion(narrowed, compareDesigns(narrowed, samples), 6)?.wording ?? [];
+  expect(plainText(headline)).toContain('Decentralized peaks at 6');
 });

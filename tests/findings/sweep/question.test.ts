@@ -3,59 +3,75 @@ import { namedSize, plainText } from '../../../src/content/examples/finding.ts';
 import type { Question } from '../../../src/content/questions/question.ts';
 import { compareDesigns } from '../../../src/findings/sweep/comparison.ts';
 import { findTurn, gradeGuess } from '../../../src/findings/sweep/guess.ts';
-import { readQuestionFinding } from '../../../src/findings/sweep/question.ts';
+import { type Circumstances, wordQuestion } from '../../../src/findings/sweep/headline.ts';
 import { compare, noisy, type Table } from './tables.ts';
 
-function headlineOf(table: Table, changes?: Partial<Question>, present = 2) {
-  const { question, comparison } = compare(table, changes);
-  return readQuestionFinding(question, comparison, present, ['B'])?.headline ?? [];
+function headlineOf(table: Table, present = 2, circumstances?: Circumstances, id = 'made-up') {
+  const { question, comparison } = compare(table, { id, guess: { kind: 'design', at: 2, prompt: '' } });
+  return wordQuestion(question, comparison, present, circumstances)?.wording ?? [];
 }
+const textOf = (...args: Parameters<typeof headlineOf>): string => plainText(headlineOf(...args));
 
 describe('the headline of a question', () => {
   it.each<[Table, string]>([
     [
       { A: [40, 60, 80], B: [50, 50, 50] },
-      '“B” wins with 2 agents, and “A” from 4 agents on. As the group grows, “A” improves, and “B” changes little.',
+      'score is 50% with B, and 40% with A. The order is reversed at 4 agents.',
     ],
     [
-      { A: [50, 50, 50], B: [40, 60, 80], C: [30, 20, 10] },
-      '“A” wins with 2 agents, and “B” from 4 agents on. As the group grows, “A” changes little, and “B” improves.',
+      { A: [50, 50], B: [40, 60], C: [30, 10] },
+      'score ranges from 30% with C to 50% with A. More agents widen the gap.',
     ],
-    [
-      { A: [80, 80], B: [80, 80], C: [50, 50] },
-      '“A” and “B” beat the rest at every size. As the group grows, all change little.',
-    ],
-    [
-      { A: [90, 90, 10], B: [20, 20, 5] },
-      '“A” wins at every size. As the group grows, both get worse beyond 4 agents.',
-    ],
-    [
-      { A: [60, 80], B: [[50, null], null] },
-      'For “A”, score grows from 60% to 80% between 2 and 4 agents. B: with 2 agents, there is no result (6 of 12 runs).',
-    ],
+    [{ A: [80, 80], B: [80, 80], C: [80, 80] }, 'score is 80% with every design.'],
+    [{ A: [90, 90, 10], B: [20, 20, 5] }, 'score is 90% with A, and 20% with B. Both hold up to 4 agents.'],
+    [{ A: [noisy(55)], B: [50] }, 'score is 55% with A, and 50% with B. The gap may be chance.'],
+    [{ A: [60, 80], B: [[50, null], null] }, 'score is 60% with A. B gives no result in 6 of 12 runs.'],
+    [{ A: [null], B: [null] }, 'every design has runs in which there is no result.'],
     [
       { A: [40, 80, 60], B: [10, 10, 10], Solo: [50] },
-      '“Solo” beats “A” with 2 agents, but loses from 4 agents on. As the group grows, “A” peaks at 4 agents, and “B” changes little.',
+      'score is 40% with the best team, and 50% with one agent. A peaks at 4 agents.',
     ],
-  ])('of %j', (table, text) => expect(plainText(headlineOf(table))).toBe(text));
+  ])('of %j', (table, text) => expect(textOf(table)).toBe(`At 2 agents, ${text}`));
 
   it('marks a size, and colours only the designs on screen', () => {
-    const headline = headlineOf({ A: [50, 60, 80], B: [50, 50, 50] });
+    const headline = headlineOf({ A: [40, 60, 80], B: [50, 50, 50] }, 2, { runs: ['B'] });
     expect(namedSize(headline)).toBe(4);
     const colourOf = (name: string) => headline.find(({ text }) => text === name)?.colourIndex;
     expect([colourOf('A'), colourOf('B')]).toEqual([-1, 0]);
   });
 
+  const duel = { A: [30, noisy(55), 80], Solo: [50] };
+
   it('replies to its title at the visitor’s size, unless the result does not settle it', () => {
-    const table = { A: [30, noisy(55), 80], Solo: [50] };
-    const opening = (at: number) => plainText(headlineOf(table, { id: 'storm' }, at)).split(' ')[0];
-    expect([2, 8].map(opening)).toEqual(['No.', 'Yes.']);
-    expect(opening(4)).not.toMatch(/Yes|No/);
+    expect([2, 4, 8].map((at) => textOf(duel, at, {}, 'storm').split(' ')[0])).toEqual(['No.', 'At', 'Yes.']);
   });
 
-  it('waits for every point', () => {
+  it.each<[Circumstances, string]>([
+    [{ isProvisional: true }, 'At 2 agents, score is 30% with A, and 50% with one agent. Still measuring…'],
+    [
+      { kept: { design: 'A', at: 8, mean: 70, colourIndex: 2 } },
+      'At 2 agents, score is 30% with A. The kept run has 70% at 8 agents.',
+    ],
+    [
+      { faults: { name: 'crashes' } },
+      'Under crashes at 2 agents, score is 30% with A, and 50% with one agent. More agents help A.',
+    ],
+    [
+      { faults: { name: 'liars', spareSingleAgent: true } },
+      'Under liars at 2 agents, score is 30% with A. One agent alone is spared, and has 50%.',
+    ],
+    [
+      { faults: { name: 'crashes', without: compare(duel).comparison } },
+      'At 2 agents, score is 30% with A, and 50% with one agent. Crashes change little.',
+    ],
+  ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
+    expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),
+  );
+
+  it('waits only for the points at the visitor’s size', () => {
     const { question, samples } = compare({ A: [70, 60], B: [50, 50] });
-    expect(readQuestionFinding(question, compareDesigns(question, samples.slice(1)), 2)).toBeUndefined();
+    const partial = compareDesigns(question, samples.slice(1));
+    expect([2, 4].map((at) => wordQuestion(question, partial, at)?.quoted)).toEqual([undefined, ['A', 'B']]);
   });
 });
 

@@ -15,6 +15,8 @@ export interface Axis {
   phrase: string;
   /** Replaces `phrase` for the value 1. */
   singular?: string;
+  /** Names higher values in the plural, where "More" and the label would not do: "Larger spikes". */
+  increase?: string;
   /** Values are multiplied by this for display: 100 for a fraction shown in percent. */
   displayFactor?: number;
   /** The value at which only the baselines run, such as one agent. */

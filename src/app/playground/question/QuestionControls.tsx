@@ -99,14 +99,14 @@ function Sensitivity({ experiment: { question, setting } }: { experiment: Experi
 
 function MethodText({ experiment }: { experiment: Experiment }): ReactNode {
   const { question, setting, isGuessing } = experiment;
-  const { headline, comparison } = useResults(experiment, 'watches');
+  const { headline, comparison, measuring } = useResults(experiment, 'watches');
   const column = comparison.columns.find(({ at }) => at === setting.at);
   return (
     <div className="question-method">
       <p>
         <WithTerms text={`${question.subtitle}. ${question.description}`} />
       </p>
-      {headline && !isGuessing && (
+      {headline && measuring.progress === 1 && !isGuessing && (
         <>
           <h3>Result</h3>
           <p>

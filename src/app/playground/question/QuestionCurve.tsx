@@ -1,14 +1,14 @@
 import { type ReactNode, use, useMemo, useState } from 'react';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
-import { allDesigns, type Axis, withSample } from '../../../analysis/studies/sweep/sweep.ts';
+import { allDesigns, type Axis } from '../../../analysis/studies/sweep/sweep.ts';
 import { namedSize } from '../../../content/examples/finding.ts';
 import { runColour } from '../../../findings/document/runColour.ts';
-import { type Comparison, compareDesigns, resultsOf } from '../../../findings/sweep/comparison.ts';
+import { type Comparison, resultsOf } from '../../../findings/sweep/comparison.ts';
 import { curveOf } from '../../../findings/sweep/question.ts';
 import { describeSeeds } from '../../../findings/sweep/summary.ts';
-import type { AnswerCurve, CurveAxis, CurveLayer, CurveLine } from '../../../findings/answer.ts';
+import type { AnswerCurve, CurveAxis, CurveDot, CurveLayer, CurveLine } from '../../../findings/answer.ts';
 import { showError } from '../../common/store/errors.ts';
-import { OfferedControlsContext, useController, usePlayground } from '../context.ts';
+import { OfferedControlsContext, useController, usePlayground, useRunLabels } from '../context.ts';
 import { CurveTile } from '../scaling/CurveTile.tsx';
 import { dotOf, formatMean } from '../scaling/draw/curveMarks.ts';
 import { useGuess } from './QuestionHeadline.tsx';
@@ -34,18 +34,18 @@ function chartAxisOf(axis: Axis): CurveAxis {
   return { label, log, ticks: values, include: values, format: (at) => formatTick(axis, at) };
 }
 
-/** A design's line has the colour of its run. A first seed stands in for a point until all have run. */
+/** A design's line has the colour of its run. */
 function useLines({ experiment, results }: PlotProps, isSmall: boolean): CurveLine[] {
   const document = usePlayground('document');
-  const { sweep } = results.comparison;
-  const [{ samples, provisional }] = results.measuring.results;
+  const { comparison, headline } = results;
   return useMemo(() => {
+    const { sweep } = comparison;
     const runs = runDesignIds(experiment, document);
-    const latest = compareDesigns(sweep, samples.reduce(withSample, provisional ?? []));
+    const needed = [...runs, ...(headline?.quoted ?? [])];
     return allDesigns(sweep)
-      .filter((design) => !isSmall || runs.includes(design.id) || sweep.designs.includes(design))
+      .filter((design) => !isSmall || needed.includes(design.id) || sweep.designs.includes(design))
       .map(({ id, label }): CurveLine => {
-        const { points } = curveOf(label, resultsOf(latest, id));
+        const { points } = curveOf(label, resultsOf(comparison, id));
         const isShare = sweep.metric.unit === '%' && points.every(({ mean }) => mean <= 100);
         return {
           label,
@@ -58,7 +58,18 @@ function useLines({ experiment, results }: PlotProps, isSmall: boolean): CurveLi
           }),
         };
       });
-  }, [experiment, document, sweep, samples, provisional, isSmall]);
+  }, [experiment, document, comparison, headline, isSmall]);
+}
+
+/** A kept run has a single point. */
+function useKeptLines({ kept }: Results): CurveLine[] {
+  const labels = useRunLabels();
+  return kept.map(({ at, mean, colourIndex }) => ({
+    label: labels[colourIndex],
+    colour: runColour(colourIndex),
+    x: [at],
+    y: [mean],
+  }));
 }
 
 /** The last finished lines of other settings. Moving along the axis leaves them as they are. */
@@ -74,7 +85,8 @@ function useEarlier({ experiment, results }: PlotProps, lines: CurveLine[]): Ans
     y,
     successor: lines.findIndex((line) => line.label === label),
   }));
-  return earlier && { label: 'Before your change', lines: earlier };
+  // A kept run is what the reader has chosen to compare with.
+  return earlier && results.kept.length === 0 ? { label: 'Before your change', lines: earlier } : undefined;
 }
 
 function markUnfinished(comparison: Comparison, lines: readonly CurveLine[]): CurveLayer[] {
@@ -95,7 +107,7 @@ function useGuessLayer(experiment: Experiment): CurveLayer[] {
   return [{ kind: 'guess', x: question.axis.values[guess.at], y: guess.value }];
 }
 
-/** A question's curve. A small one leaves out the intervals, and the baselines that are not on screen. */
+/** A question's curve. A small one leaves out the intervals, and the baselines that are neither on screen nor quoted. */
 export function QuestionCurve({ isSmall = false, ...props }: PlotProps & { isSmall?: boolean }): ReactNode {
   const controller = useController();
   const { experiment, results, actions } = props;
@@ -107,18 +119,20 @@ export function QuestionCurve({ isSmall = false, ...props }: PlotProps & { isSma
   const queued = usePlayground('edits').findLast(({ values = {} }) => axis.path in values)?.values;
   const dragged = usePlayground('dragged');
   const at = dragged?.path === axis.path ? dragged.value : Number(queued?.[axis.path] ?? setting.at);
+  const kept = useKeptLines(results);
+  function dotsAt(line: CurveLine, x: number): CurveDot[] {
+    const mean = line.y[line.x.indexOf(x)];
+    return Number.isFinite(mean) ? [dotOf(line, x, mean, formatMean(mean, metric.unit))] : [];
+  }
   const curve: AnswerCurve = {
     x: chartAxisOf(axis),
     y: { label: metric.label, unit: metric.unit, log: metric.logScale },
-    lines,
-    dots: lines.flatMap((line) => {
-      const mean = line.y[line.x.indexOf(at)];
-      return Number.isFinite(mean) ? dotOf(line, at, mean, formatMean(mean, metric.unit)) : [];
-    }),
+    lines: [...lines, ...kept],
+    dots: [...lines.flatMap((line) => dotsAt(line, at)), ...kept.flatMap((line) => dotsAt(line, line.x[0]))],
     layers: [...useGuessLayer(experiment), ...markUnfinished(results.comparison, all)],
     earlier: useEarlier(props, lines),
     setting: at,
-    named: namedSize(results.headline),
+    named: namedSize(results.headline?.wording),
     better: metric.better,
     basis: metric.better === 'less' ? 'Simulated; lower is better' : 'Simulated',
     isStale: results.measuring.progress < 1 && !results.measuring.isStopped,

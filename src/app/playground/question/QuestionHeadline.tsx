@@ -8,7 +8,13 @@ import type { Question } from '../../../content/questions/question.ts';
 import { describeGuess, gradeGuess, type Guess } from '../../../findings/sweep/guess.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import { focusMainView } from '../../common/focus.ts';
-import { ChartOverridesContext, EditableContext, useController, usePlayground } from '../context.ts';
+import {
+  ChartOverridesContext,
+  EditableContext,
+  OfferedControlsContext,
+  useController,
+  usePlayground,
+} from '../context.ts';
 import { Headline } from '../result/Headline.tsx';
 import { revealAnswer } from './store/document.ts';
 import type { Experiment } from './store/experiment.ts';
@@ -108,20 +114,22 @@ function describeMissing({ measuring: { progress, isStopped } }: Results): strin
   return isStopped ? 'Stopped before all seeds had run.' : 'Simulating…';
 }
 
-/** The answer and how the guess fared. The last answer stays, dimmed, while that of a new setting is measured. */
+/** The answer and how the guess fared. It is dimmed while its figures may still change. */
 function Answer({ experiment, results }: { experiment: Experiment; results: Results }): ReactNode {
   const { question, setting, view, mapRows } = experiment;
   const { headline, comparison, measuring } = results;
   const { commands, pinned, view: shown } = usePlayground('document');
   const guess = useGuess(experiment);
-  const [last, setLast] = useState(headline);
-  if (headline && headline !== last) setLast(headline);
   const isMeasuring = measuring.progress < 1 && !measuring.isStopped;
-  const phrase = (isMeasuring ? last : headline) ?? say`${describeMissing(results)}`;
+  const phrase = headline?.wording ?? say`${describeMissing(results)}`;
   const hasActions = [commands, ...pinned.map((run) => run.commands)].flat().some((one) => one.do !== 'set');
   const showsMap = view === 'map' && shown.main === 'scaling';
+  const offered = use(OfferedControlsContext);
+  const hidesCondition = question.parameters.some(
+    ({ id, path }) => id === question.condition && offered?.includes(path) === false,
+  );
   const notes = [
-    headlineScope(question, setting),
+    (showsMap || hidesCondition) && headlineScope(question, setting),
     showsMap && mapScope(question, setting, question.parameters[mapRows]),
     hasActions && 'Measured without your manual actions.',
   ];
@@ -131,10 +139,10 @@ function Answer({ experiment, results }: { experiment: Experiment; results: Resu
         headline={{
           wording: phrase,
           remark: notes.filter(Boolean).join(' '),
-          isStale: !headline && isMeasuring,
+          isStale: isMeasuring,
         }}
       />
-      {headline && guess && isAsAsked(question, setting) && (
+      {headline && !isMeasuring && guess && isAsAsked(question, setting) && (
         <p className="question-verdict">{gradeGuess(question, guess, comparison)}</p>
       )}
     </div>

@@ -86,6 +86,7 @@ const onePoint: Question = {
     label: 'Crashed nodes',
     values: [1, 2, 5, 10, 15, 20, 30, 40, 50],
     phrase: '# crashed nodes',
+    increase: 'More crashes',
     singular: '1 crashed node',
   },
   designs: [
@@ -175,6 +176,7 @@ const save: Question = {
     label: 'Checkpoint interval (turns)',
     values: [1, 2, 5, 10, 20, 50, 100],
     phrase: 'a checkpoint every # turns',
+    increase: 'Longer intervals',
     singular: 'a checkpoint every turn',
   },
   designs: [

@@ -148,7 +148,7 @@ const privacy: Question = {
     at: 48,
     prompt: 'What accuracy do 48 clients reach with local DP at ε = 11?',
   },
-  run: { pace: 2, start: 20, view: 'environment', panel: 'Test samples' },
+  run: { pace: 2, start: 20, view: 'network' },
   seconds: 60,
   seeds: 12,
 };

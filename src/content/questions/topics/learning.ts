@@ -151,7 +151,7 @@ const climbing: Question = {
   details: [],
   guess: { kind: 'design', at: 20, prompt: 'Which learner finds the best joint action most often?' },
   startAt: 100,
-  run: { pace: 6, start: 330, panel: 'Payoffs' },
+  run: { pace: 6, start: 330, view: 'network', colour: 'action' },
   seconds: 400,
   seeds: 20,
 };

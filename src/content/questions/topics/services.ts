@@ -162,6 +162,7 @@ const whyFall: Question = {
     label: 'Traffic spike (× normal)',
     values: [2, 3, 4, 5, 6, 8],
     phrase: '#× traffic',
+    increase: 'Larger spikes',
   },
   designs: [
     { id: 'once', label: 'No retries', patch: { 'architecture.retries': 0 } },

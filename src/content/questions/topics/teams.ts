@@ -95,6 +95,7 @@ const price: Question = {
     label: 'Token budget (thousands)',
     values: [10, 15, 20, 30, 60, 120],
     phrase: '# thousand tokens',
+    increase: 'More tokens',
   },
   designs: [
     { id: 'again', label: 'Single-agent retries', patch: { agents: 1, 'architecture.id': 'single' } },

@@ -7,7 +7,7 @@
 import { parseArgs } from 'node:util';
 import { compareDesigns } from '../../../findings/sweep/comparison.ts';
 import { describeColumn } from '../../../findings/sweep/summary.ts';
-import { readQuestionFinding } from '../../../findings/sweep/question.ts';
+import { wordQuestion } from '../../../findings/sweep/headline.ts';
 import { plainText } from '../../../content/examples/finding.ts';
 import { questions } from '../../../content/questions/index.ts';
 import type { Question } from '../../../content/questions/question.ts';
@@ -23,7 +23,7 @@ const { values: flags, positionals } = parseArgs({
 function print(question: Question): void {
   for (const [key, { samples }] of Object.entries(readAnswers(question).curves)) {
     const comparison = compareDesigns(question, samples);
-    const headline = readQuestionFinding(question, comparison, question.guess.at)?.headline ?? [];
+    const headline = wordQuestion(question, comparison, question.guess.at)?.wording ?? [];
     console.log(`${question.id}?${key}: ${plainText(headline)}`);
     for (const column of comparison.columns) console.log(`  ${describeColumn(question, column)}`);
   }

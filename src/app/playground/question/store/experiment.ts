@@ -89,6 +89,37 @@ function listChanges(catalog: Catalog, scenario: Scenario, base: Scenario): [str
   });
 }
 
+export const isSameSystem = (catalog: Catalog, a: Scenario, b: Scenario): boolean =>
+  scenarioDifferences(catalog, a, b).every(({ path }) => path === 'seed');
+
+/** The design that a run is named after. */
+export const findDesign = (question: Question, name = ''): Design | undefined =>
+  allDesigns(question).find(({ label, formerLabel }) => name === label || name === formerLabel);
+
+interface DesignRun {
+  design: Design;
+  scenario: Scenario;
+}
+
+/** `setting` with the changes that give these runs. Undefined if no changes give all of them. */
+export function readSetting(
+  catalog: Catalog,
+  question: Question,
+  setting: Setting,
+  runs: readonly DesignRun[],
+): Setting | undefined {
+  const { [question.axis.path]: at = setting.at, ...changes } = Object.fromEntries(
+    runs.flatMap(({ design, scenario }) =>
+      listChanges(catalog, scenario, designScenario(catalog, question, setting, design)),
+    ),
+  );
+  const current = { ...setting, at: Number(at), changes: { ...setting.changes, ...changes } };
+  const isIntact = runs.every(({ design, scenario }) =>
+    isSameSystem(catalog, scenario, designScenario(catalog, question, current, design)),
+  );
+  return isIntact ? current : undefined;
+}
+
 /** Undefined once the runs are no longer the question's designs. The document is then like any other. */
 export function readQuestion(catalog: Catalog, document: PlaygroundDocument): Experiment | undefined {
   const link = document.view.question ?? '';
@@ -100,25 +131,15 @@ export function readQuestion(catalog: Catalog, document: PlaygroundDocument): Ex
   const soleDesign = query?.get(SOLE_DESIGN) ?? undefined;
   const linked = { question, setting, view, mapRows, soleDesign, isGuessing: awaitsGuess(document) };
 
-  const runs: { design: Design; scenario: Scenario }[] = [];
+  const runs: DesignRun[] = [];
   // The reader's own pinned runs are not linked, and are no part of the question.
   for (const run of [document, ...document.pinned.filter((one) => one.linked)]) {
     const shown = shownQuestion(linked);
     const first = linked.isGuessing ? shown.designs[0] : designsAt(shown, setting.at)[0];
-    const design = run === document ? first : allDesigns(question).find(({ label }) => label === run.label);
+    const design = run === document ? first : findDesign(question, run.label);
     if (!design) return undefined;
     runs.push({ design, scenario: withLiveValues(run.scenario, run.commands) });
   }
-  const { [question.axis.path]: at = setting.at, ...changes } = Object.fromEntries(
-    runs.flatMap(({ design, scenario }) =>
-      listChanges(catalog, scenario, designScenario(catalog, question, setting, design)),
-    ),
-  );
-  const current = { ...setting, at: Number(at), changes: { ...setting.changes, ...changes } };
-  const isIntact = runs.every(({ design, scenario }) =>
-    scenarioDifferences(catalog, scenario, designScenario(catalog, question, current, design)).every(
-      ({ path }) => path === 'seed',
-    ),
-  );
-  return isIntact ? { ...linked, setting: current } : undefined;
+  const current = readSetting(catalog, question, setting, runs);
+  return current && { ...linked, setting: current };
 }
