@@ -14,7 +14,7 @@ import { type Finding, plainText } from '../../content/examples/finding.ts';
 import { formatQuantity } from '../../engine/contract/format.ts';
 import { readFinding } from '../finding.ts';
 import { formatRoughly } from '../format.ts';
-import { wordShapes } from '../general.ts';
+import { wordLine } from '../general.ts';
 import type { Rules } from '../judge.ts';
 import { withWeighedFit } from './fits.ts';
 import { withDesignName } from './reading.ts';
@@ -63,7 +63,7 @@ function describeLine(
   finding = readMeasuredFinding(curve, subject),
 ): string {
   const law = findGrowthLaw(curve, !subject.parameter);
-  const shape = wordShapes(finding, {
+  const shape = wordLine(finding.current, {
     ...subject,
     pace: law && describePace(law),
   });

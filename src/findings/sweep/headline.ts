@@ -219,12 +219,17 @@ function wordAnswer(context: Context, quote: Quote): Wording {
   // "With every design" names no two lines to describe.
   if (looksEqual && quote.kind === 'range') return first;
   const isOpen = !looksEqual && relate() === 'unknown';
+  const turns = question.guess.kind === 'axis' && asked ? listTurns(question, [asked]) : [];
   const seconds = [
-    ...(question.guess.kind === 'axis' && asked ? listTurns(question, [asked]) : []),
+    ...turns,
     ...(isOpen ? [say`The gap may be chance.`] : []),
     ...listTrends(question, lines.length === 0 && asked ? [asked] : lines),
   ];
-  return [...seconds.map((second) => say`${first} ${second}`), first].find(fits) ?? result;
+  const full = seconds.map((second) => say`${first} ${second}`).find(fits);
+  if (full) return full;
+  // The turn answers the title, so it is worth more than a second figure.
+  if (turns.length > 0) return withRemark(context, quote, turns[turns.length - 1]);
+  return fits(first) ? first : result;
 }
 
 function wordQuote(context: Context, quote: Quote): Wording {

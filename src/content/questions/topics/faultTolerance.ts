@@ -175,9 +175,8 @@ const save: Question = {
     path: 'remedies.0.everySeconds',
     label: 'Checkpoint interval (turns)',
     values: [1, 2, 5, 10, 20, 50, 100],
-    phrase: 'a checkpoint every # turns',
+    phrase: '#-turn intervals',
     increase: 'Longer intervals',
-    singular: 'a checkpoint every turn',
   },
   designs: [
     { id: 'lone', label: 'Single worker', patch: { agents: 1 } },
