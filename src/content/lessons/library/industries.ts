@@ -58,7 +58,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Manufacturing: an agent per machine',
-        text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 minutes (the makespan).',
+        text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 units of time (the makespan).',
         ...fromExample('manufacturing', {
           changes: {
             agents: 1,
@@ -91,7 +91,7 @@ export const industries: BuiltInLesson = {
           answer: 1,
           picture: 'environment',
           explanation:
-            'The machines set the pace, and agents that only decide add none. Under either rule, six agents cost 30 messages, one for each move of a job. The better rule, “Most work left”, saves 27 minutes at every size.',
+            'The machines set the pace, and agents that only decide add none. Under either rule, six agents cost 30 messages, one for each move of a job. The better rule, “Most work left”, saves 27 units at every size.',
         },
         notes:
           'Ask which resource is scarce here, and which was in step 1. In the Environment view, find the long job that runs alone at the end. This is one benchmark instance, ft06; other shops favour other rules.',

@@ -45,7 +45,7 @@ export const robustness: BuiltInLesson = {
       },
       {
         title: 'Seven copies of one mind',
-        text: 'Now the seven voters are copies of one model. Each is as accurate as before, but their errors are fully correlated. Each column is one vote.',
+        text: 'Now the seven voters are copies of one model. Each is as accurate as before, but their errors are fully correlated. Each tile is one vote of all seven.',
         ...fromExample('majority-vote', {
           changes: { ...mixedTasks, architecture: { ...scatteredErrors, correlation: 1 } },
           label: 'Vote',

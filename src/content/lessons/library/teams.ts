@@ -38,7 +38,7 @@ export const teams: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 1200,
           explanation:
-            'Compare the totals, since one task can go either way. We assume that one agent sometimes overlooks a part, and four rarely all miss the same one. How often is fitted to one study.',
+            'The green branch is the team’s gain. We assume that one agent sometimes overlooks a part, and four rarely all miss the same one. How often is fitted to one study.',
         },
         action: {
           label: 'Set “Overlooked subtasks” to 0',
@@ -52,7 +52,7 @@ export const teams: BuiltInLesson = {
       },
       {
         title: 'A task that does not',
-        text: 'The agents are the same, but now each of the six parts needs the result of the one before, as in a plan or a proof. Each worker takes two parts, so the work changes hands twice.',
+        text: 'The agents are the same, but now each of the six parts needs the result of the one before, as in a plan or a proof. The workers take two parts each, in turn, so the work changes hands twice.',
         ...fromExample('sequential-task', {
           changes: {
             seed: 1,
@@ -83,7 +83,7 @@ export const teams: BuiltInLesson = {
           outcome: 'With perfect handoffs, most of the gap closes.',
         },
         notes:
-          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click an orange end of the team’s river to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
+          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the bold orange end of the team’s river to replay such a task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
       },
       {
         title: 'What real LLM teams did',
@@ -149,7 +149,7 @@ export const teams: BuiltInLesson = {
           solution: { set: { agents: 5 } },
         },
         notes:
-          'Five or six agents solve it; four are too slow and ten too expensive. Have students estimate the size from the Gantt chart before they try.',
+          'Five or six agents solve it; four are too slow and ten too expensive. Have students estimate the size from the parts left undone before they try.',
       },
     ],
     takeaway:

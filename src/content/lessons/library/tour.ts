@@ -94,7 +94,7 @@ const steps: readonly Step[] = [
       set: { 'architecture.crashing': 0.05 },
       holdsFrom: 0.04,
       after: 12,
-      outcome: 'Separate parts help: microservices lose mostly reviews, the monolith whole orders.',
+      outcome: 'The bug stops only one microservice, but it crashes the whole monolith.',
     },
     notes:
       'Separate parts fail separately, if callers can do without them: microservices now answer many requests without reviews. Their price is a network call and a queue for each service.',

@@ -50,10 +50,10 @@ export const trust: BuiltInLesson = {
           answer: 2,
           picture: 'stage',
           explanation:
-            'One task can go either way, so compare the totals. “By skill” is over 10 points ahead, but “First free” does hardly better than “Generalists”. A specialist helps only on its own kind of part.',
+            'In steps correct, “By skill” is over 10 points ahead, but “First free” does hardly better than “Generalists”. A specialist helps only on its own kind of part.',
         },
         notes:
-          'Ask how an orchestrator could know who is good at what. The next step removes that knowledge.',
+          'The large figures count steps, which are a task’s parts. The rivers count whole tasks, and one wrong part fails a task. Ask how an orchestrator could know who is good at what. The next step removes that knowledge.',
       },
       {
         title: 'When skills are unknown',
