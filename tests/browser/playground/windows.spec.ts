@@ -9,7 +9,7 @@ const OTHER_WINDOWS = [
   { width: 844, height: 340 },
   { width: 768, height: 950 },
 ];
-/** A tally, tabs above a warning, the stage, and a learner's mazes. examples.spec.ts checks every card in two windows. */
+/** A tally, tabs, the stage, and a learner's mazes. examples.spec.ts checks every card in two windows. */
 const KINDS = [defaultExample.id, 'doctors', 'team-designs', 'shared-q-learning'];
 
 /** Runs in the page: the controls that the Tab key visits, in its order. Links within a sentence are left out. */
