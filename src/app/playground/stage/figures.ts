@@ -70,7 +70,7 @@ function readCost(snapshot: Snapshot, run: number, id: string, read: ReadMetric)
   };
 }
 
-/** The score and the cost are the metrics of the first two `charts`. `teams` has each compared run's records. */
+/** The score and the cost are the first two of the given metrics. `teams` has each compared run's records. */
 export function readFigures(
   snapshot: Snapshot,
   run: number,
@@ -80,10 +80,11 @@ export function readFigures(
   const compared = teams.map(
     (team, one): ComparedRun => ({ ...team, read: (id) => snapshot.read(one, id).value }),
   );
-  const outcomes = [score, ...TASK_SCORES].map((id) => readOutcomes(id, compared, run)).find(Boolean);
+  const scored = readOutcomes(score, compared, run);
+  const outcomes = scored ?? TASK_SCORES.map((id) => readOutcomes(id, compared, run)).find(Boolean);
   return {
     score: readScore(snapshot, run, score),
     cost: readCost(snapshot, run, cost, compared[run].read),
-    branches: outcomes ? listBranches(outcomes) : [],
+    branches: outcomes ? listBranches(outcomes).map((branch) => ({ ...branch, namesTasks: !scored })) : [],
   };
 }

@@ -33,8 +33,8 @@ export const noteSizeOf = ({ unit, bounds }: StageRow): number =>
 
 /** The header has the share of solved tasks, so only a cause gets a number. */
 function nameBranch(branch: Branch, hasLoss: boolean): string {
-  if (namesCause(branch)) return describeBranch(branch);
-  const { label } = branch.outcome;
+  const { label, percent } = branch.outcome;
+  if (namesCause(branch)) return branch.namesTasks ? `${percent}% of tasks ${label}` : describeBranch(branch);
   if (label === 'wrong') return 'Failed';
   if (branch.kind === 'other' && hasLoss) return 'Other failures';
   return label.startsWith('solved') ? 'Solved' : label[0].toUpperCase() + label.slice(1);

@@ -12,6 +12,8 @@ export interface Outcome extends OutcomeFilter {
 export interface Branch {
   kind: 'right' | 'saved' | 'lost' | 'other';
   outcome: Outcome;
+  /** The header counts something else, such as steps, so its end says that its share is one of tasks. */
+  namesTasks?: boolean;
 }
 
 export interface StageFigure {

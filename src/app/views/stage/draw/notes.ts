@@ -105,6 +105,7 @@ function explainRootCause(
   if (origin)
     notes.push({
       text: part ? `${part.trimEnd()}: ${origin}` : origin,
+      shortText: origin,
       from: when(root.to),
       at: placeOf(agent),
     });
@@ -114,6 +115,7 @@ function explainRootCause(
   if (!hasBetterReason)
     notes.push({
       text: `${part}wrong: ${fate}`,
+      shortText: fate,
       from: arrivals.get(step) ?? when(replay.endedAt),
       at: answerCell,
     });

@@ -10,6 +10,8 @@ import { measureRoute, type Route } from './routes.ts';
 import { type Draft, type Label, MIXED, type Note, since } from './script.ts';
 
 const MAX_NOTES = 2;
+/** In a lower scene, a note on a plate would hide much of the team. It gets one small note, in clear space only. */
+const MIN_TALL_SCENE = 100;
 const LINE_HEIGHT = 14;
 const [LABEL_SIZE, NOTE_SIZE] = [12, 14];
 /** A shorter leader would not be seen, and a longer one not be followed. */
@@ -18,6 +20,8 @@ const [MIN_LEADER, MAX_LEADER] = [6, 130];
 const OFF_CENTRE_COST = 0.08;
 /** The penalty for a note that covers links, and so needs a plate: an opaque background. */
 const PLATE_COST = 70;
+/** A plate is larger than its text, which therefore keeps this far from other marks. */
+const PLATE_GAP = 4;
 /** The penalty for a leader that crosses a tray or the dots of a crowd. */
 const CROSSING_COST = 60;
 /** The penalty for a note that has another mark within `SIDE_GAP` pixels to its left or right. */
@@ -32,7 +36,9 @@ type PlacedText = Omit<Label, 'from' | 'to'>;
 
 export const fontOfLabel = ({ tone, size = LABEL_SIZE }: PlacedText) => ({ size, bold: tone !== 'soft' });
 
-const noteSize = ({ isNarrow }: Draft): number => (isNarrow ? LABEL_SIZE : NOTE_SIZE);
+const isLow = ({ area }: Draft): boolean => area.height < MIN_TALL_SCENE;
+
+const noteSize = (draft: Draft): number => (draft.isNarrow || isLow(draft) ? LABEL_SIZE : NOTE_SIZE);
 
 export function boundsOfLabel(label: PlacedText): Rect {
   const { text, x, y, anchor } = label;
@@ -104,9 +110,9 @@ interface Surroundings {
   linkPoints: Point[];
 }
 
-function survey(draft: Draft, { at, from }: Note, reserved: readonly Rect[]): Surroundings {
+function survey(draft: Draft, { at, from }: Note): Surroundings {
   const { links, trays, discs } = draft.script;
-  const obstacles = [...reserved, ...listObstacles(draft, from)];
+  const obstacles = listObstacles(draft, from);
   const enclosing = obstacles.filter((one) => contains(one, at));
   const tray = trays.find((one) => contains(one, at));
   const crowdDots = discs.filter(({ isDot }) => isDot).map((dot) => square(dot, 2 * dot.radius + 2));
@@ -169,6 +175,7 @@ function assessCandidate(candidate: Candidate, surroundings: Surroundings): Plac
 
   const padded = padRect(box, 2);
   const hasPlate = linkPoints.some((point) => contains(padded, point));
+  if (hasPlate && obstacles.some((one) => overlaps(padRect(box, PLATE_GAP), one))) return undefined;
   const widened = { ...box, x: box.x - SIDE_GAP, width: box.width + 2 * SIDE_GAP };
   let { cost } = candidate;
   if (hasPlate) cost += PLATE_COST;
@@ -180,30 +187,32 @@ function assessCandidate(candidate: Candidate, surroundings: Surroundings): Plac
 }
 
 /** The cheapest place for a note, or undefined if there is none. */
-function findPlace(draft: Draft, note: Note, room: Rect, reserved: readonly Rect[]): Place | undefined {
+function findPlace(draft: Draft, note: Note): Place | undefined {
   const { text, tone, at } = note;
   const { width } = boundsOfLabel({ text, tone, size: noteSize(draft), anchor: 'start', ...at });
-  const surroundings = survey(draft, note, reserved);
+  const surroundings = survey(draft, note);
   let best: Place | undefined;
-  for (const candidate of listCandidates(surroundings, width, room)) {
+  for (const candidate of listCandidates(surroundings, width, draft.area)) {
     // Penalties only add to a cost, so no later candidate can win.
     if (best && candidate.cost >= best.cost) break;
     const place = assessCandidate(candidate, surroundings);
-    if (place && (!best || place.cost < best.cost)) best = place;
+    if (!place || (place.hasPlate && isLow(draft))) continue;
+    if (!best || place.cost < best.cost) best = place;
   }
   return best;
 }
 
-/** Turns the first notes into labels within `room` and outside `reserved`. One that finds no place is left out. */
-export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]): void {
+/** Turns the first notes into labels. One that finds no place is left out. */
+export function placeNotes(draft: Draft): void {
   for (const note of draft.notes.slice(0, MAX_NOTES)) {
     const marks = note.orAt ? [note.at, note.orAt] : [note.at];
     const findBest = (text: string): (Place & { text: string }) | undefined => {
-      const places = marks.flatMap((at) => findPlace(draft, { ...note, text, at }, room, reserved) ?? []);
+      const places = marks.flatMap((at) => findPlace(draft, { ...note, text, at }) ?? []);
       const best = least(places, ({ cost }) => cost);
       return best && { ...best, text };
     };
-    const place = findBest(note.text) ?? (note.shortText && findBest(note.shortText));
+    const isFull = isLow(draft) && draft.script.labels.some(({ leader }) => leader);
+    const place = !isFull && (findBest(note.text) ?? (note.shortText && findBest(note.shortText)));
     if (!place) draft.script.omitted.push(note.text);
     if (!place) continue;
     const { text, box, leader, hasPlate } = place;

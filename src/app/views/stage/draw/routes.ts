@@ -22,7 +22,10 @@ export function curve(from: Point, to: Point): Route {
   return bezier(from, { x, y: from.y }, { x, y: to.y }, to);
 }
 
-/** A curve that bulges to one side of the straight line, by about three quarters of `offset`. */
+/** The share of its `offset` by which a bow bulges. */
+export const BOW_REACH = 0.75;
+
+/** A curve that bulges to one side of the straight line. */
 export const bow = (from: Point, to: Point, offset: Point): Route =>
   bezier(from, shift(from, offset.x, offset.y), shift(to, offset.x, offset.y), to);
 

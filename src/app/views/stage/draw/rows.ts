@@ -57,8 +57,6 @@ export function layOutRows(weights: readonly number[], { width, height }: Size):
       header: { ...bounds, height: headerHeight },
       hasSmallHeader,
       area,
-      noteArea: area,
-      reserved: [],
       isFirst: bounds.y === 0,
       isNarrow: sceneWidth < MIN_WIDE_SCENE,
       unit,

@@ -18,9 +18,6 @@ import { createTiming, type Timing } from './timing.ts';
 /** The part of a row that a task is drawn in. */
 export interface StageRoom {
   area: Rect;
-  /** Notes may also use this larger box, except for its `reserved` parts. */
-  noteArea: Rect;
-  reserved: readonly Rect[];
   isNarrow: boolean;
   isFirst: boolean;
 }
@@ -58,7 +55,7 @@ function chooseLayout({ links, rule, steps }: TaskReplay): (draft: Draft) => voi
 }
 
 export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom, scale: StageScale): Script {
-  const { area, noteArea, reserved, isNarrow } = room;
+  const { area, isNarrow } = room;
   const results = new Set(replay.attempts.map(({ result }) => result));
   const draft: Draft = {
     ...scale,
@@ -84,7 +81,7 @@ export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom,
     errors: [...results].filter((result) => result !== RIGHT && isAnswer(result)),
   };
   chooseLayout(replay)(draft);
-  placeNotes(draft, noteArea, reserved);
+  placeNotes(draft);
   return draft.script;
 }
 

@@ -1,8 +1,8 @@
 /** The still graph of workers side by side: the river forks into their lanes, and meets again at the outlet. */
-import { groups, range } from 'd3';
+import { groups, min, range } from 'd3';
 import type { TaskReplay } from '../../../../../engine/contract/replay.ts';
-import type { Point } from '../../../drawing/draw/surface.ts';
-import { bow, curve, type Route } from '../routes.ts';
+import { clamp, type Point } from '../../../drawing/draw/surface.ts';
+import { bow, BOW_REACH, curve, type Route } from '../routes.ts';
 import type { StageRow } from '../rows.ts';
 import type { Disc } from '../script.ts';
 import { createDisc, TRAY_WIDTH } from './pane.ts';
@@ -39,12 +39,17 @@ function groupWorkers({ agents, orchestrator, specialties }: TaskReplay): number
   return groups(workers, laneOf).map(([, members]) => members);
 }
 
-function linkPeers(workers: readonly Disc[], unit: number): Lanes['links'] {
+/** Longer links bow further to the left, but they and their messages stay clear of the task at the entry. */
+function linkPeers(workers: readonly Disc[], entry: Point, unit: number): Lanes['links'] {
+  const [first, last] = [workers[0], workers[workers.length - 1]];
+  const room = (min(workers, ({ x }) => x) ?? 0) - entry.x - (TRAY_WIDTH / 2 + 8) * unit;
+  const least = first.radius + 4 * unit;
+  const slope = clamp((room / BOW_REACH - least) / Math.max(1, last.y - first.y), 0, 0.38);
   return workers.flatMap((to, i) =>
     workers.slice(0, i).map((from) => ({
       from: from.agent,
       to: to.agent,
-      route: bow(from, to, { x: -(to.radius + 4 * unit + 0.38 * Math.abs(to.y - from.y)), y: 0 }),
+      route: bow(from, to, { x: -(least + slope * Math.abs(to.y - from.y)), y: 0 }),
     })),
   );
 }
@@ -90,6 +95,6 @@ export function layOutLanes(team: TaskReplay, { area, shore, unit, riverWidth }:
     to: team.orchestrator,
     route: [worker, ...curve({ x: isRouted ? x.open : x.close, y: worker.y }, hub)],
   }));
-  const peers = team.links === 'mesh' || team.hasPeerChecks ? linkPeers(workers, unit) : [];
+  const peers = team.links === 'mesh' || team.hasPeerChecks ? linkPeers(workers, entry, unit) : [];
   return { isRouted, x, entry, outlet, spacing, lanes, orchestrator, links: [...spokes, ...peers] };
 }
