@@ -28,6 +28,8 @@ export interface KeptResult {
   at: number;
   mean: number;
   colourIndex: number;
+  /** It differs in more than the axis, so its size does not explain its figure. */
+  hasOtherSettings?: boolean;
 }
 
 export interface AddedFaults {
@@ -147,8 +149,8 @@ function wordWithKept(context: Context, quote: Quote): Wording | undefined {
   if (!kept || !own) return undefined;
   const rivals =
     quote.kind === 'pair' && quote.results.includes(own) ? quote.results.filter((one) => one !== own) : [];
-  const size = kept.at !== column.at && ` at ${axisPhrase(question.axis, kept.at)}`;
-  const remark = say`The ${named({ ...kept, label: 'kept' })} run has ${format(context, kept)}${size}.`;
+  const place = kept.hasOtherSettings ? 'its own settings' : axisPhrase(question.axis, kept.at);
+  const remark = say`The ${named({ ...kept, label: 'kept' })} run has ${format(context, kept)}${kept.at !== column.at && ` at ${place}`}.`;
   return withRemark(context, { kind: 'pair', results: [own, ...rivals] }, remark);
 }
 
@@ -183,7 +185,7 @@ function wordIdleFaults(context: Context, quote: Quote): Wording | undefined {
   const single = quote.results.find(({ design }) => isBaseline(question, design));
   const teams = quote.results.filter((one) => one !== single);
   if (!spareSingleAgent || !single || teams.length === 0) return undefined;
-  const remark = say`${nameDesign(context, single.design, 'One agent')} alone is spared, and has ${format(context, single)}.`;
+  const remark = say`A ${nameDesign(context, single.design, 'single agent')} is spared, and has ${format(context, single)}.`;
   return withRemark(context, { ...quote, results: teams }, remark);
 }
 

@@ -58,11 +58,15 @@ describe('the headline of a question', () => {
     ],
     [
       { faults: { name: 'liars', spareSingleAgent: true } },
-      'Under liars at 2 agents, score is 30% with A. One agent alone is spared, and has 50%.',
+      'Under liars at 2 agents, score is 30% with A. A single agent is spared, and has 50%.',
     ],
     [
       { faults: { name: 'crashes', without: compare(duel).comparison } },
       'At 2 agents, score is 30% with A, and 50% with one agent. Crashes change little.',
+    ],
+    [
+      { kept: { design: 'A', at: 8, mean: 70, colourIndex: 2, hasOtherSettings: true } },
+      'At 2 agents, score is 30% with A. The kept run has 70% at its own settings.',
     ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
     expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),

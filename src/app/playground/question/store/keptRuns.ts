@@ -53,6 +53,6 @@ export function readKeptRuns(
       ? results[measured.indexOf(run)].samples.at(0)
       : findResult(comparison, run.design, run.at)?.sample;
     const mean = sample ? meanOf(sample.outcomes.map((value) => value ?? NaN)) : NaN;
-    return Number.isNaN(mean) ? [] : { ...run, mean };
+    return Number.isNaN(mean) ? [] : { ...run, mean, hasOtherSettings: run.study !== undefined };
   });
 }
