@@ -77,7 +77,9 @@ function listLoneResults(
   const size = topic.formatSize(at);
   const isNamed = hasOtherLines && current.label !== NOW && current.label !== size;
   const wordValue = (value: number): Wording =>
-    isNamed ? say`${format(value)} ${wordRun(current, faults && 'for')}` : named(current, format(value));
+    isNamed
+      ? say`${format(value)} ${wordRun(dropGlosses([current])[0], faults && 'for')}`
+      : named(current, format(value));
   if (!faults) return [say`At ${size}, ${wordMeasure(topic)} ${wordValue(mean)}.`];
   const { name } = faults;
   const plain = say`With ${name}, ${wordMeasure(topic)} ${wordValue(mean)} at ${size}.`;
@@ -143,7 +145,8 @@ function listPairResults(finding: Finding, topic: Topic, circumstances: Circumst
   let openings = [`At ${size}`];
   if (faults?.hasOtherChanges) {
     const changes = `With ${faults.name} and other changes`;
-    openings = [`${changes} at ${size}`, changes, ...openings];
+    // Leading with the faults would credit them with a gain that the other changes made.
+    if (finding.winner !== finding.current) openings = [`${changes} at ${size}`, changes, ...openings];
   } else if (faults && !(presence && faults.areInFirstOnly))
     openings = [`With ${faults.name} ${wordGroup(topic, finding.at)}`, `With ${faults.name}`];
   return [wordVerdict(finding, topic), ''].flatMap((verdict) =>

@@ -29,14 +29,16 @@ export function wordRun(run: NamedRun, preposition = 'with'): Wording {
   if (run.label === NOW) return named(run, 'now');
   if (run.label === KEPT || run.label.startsWith(`${KEPT} `)) return say`in the ${named(run, 'kept')} run`;
   if (/^(With |Without |Alone$)/.test(run.label)) return named(run, inSentence(run.label));
+  // "For 9 liars" would read as if the result were theirs.
+  if (/^[\d,]+ /.test(run.label)) return say`with ${named(run)}`;
   return say`${preposition} ${named(run, preposition === 'with' ? run.label.replace(/^No /, 'no ') : run.label)}`;
 }
 
 /** "SARSA" for "SARSA: allows for exploring", if such beginnings tell the runs apart. */
 export function dropGlosses(runs: readonly NamedRun[]): readonly NamedRun[] {
-  const short = runs.map((run) => ({ ...run, label: run.label.split(': ')[0] }));
+  const short = runs.map((run) => ({ ...run, label: run.label.split(/: (?=[a-z])/)[0] }));
   const areDistinct = new Set(short.map(({ label }) => label)).size === runs.length;
-  return runs.length > 1 && areDistinct && runs.every(({ label }) => label.includes(': ')) ? short : runs;
+  return areDistinct ? short : runs;
 }
 
 /** "the throughput", "the share of tasks solved" or "the share failed or late". */

@@ -114,6 +114,13 @@ describe('the headline of any scenario', () => {
     expect(briefOf(throughput, { A: means })).toBe(`At 2 agents, the throughput is ${means[1]}. ${trend}`);
   });
 
+  it('does not lead with a fault if other changes have made the run better', () => {
+    const faults = { name: 'crashes', areInFirstOnly: true, hasOtherChanges: true };
+    const lines = { Now: [4, 8], Kept: [2, 4] };
+    expect(briefOf(time, lines, { faults })).toMatch(/^With crashes and other changes/);
+    expect(briefOf(throughput, lines, { faults })).toMatch(/^At 2 agents/);
+  });
+
   it('says whose trend it gives, if two lines differ', () => {
     expect(briefOf(throughput, { Vote: [50, 70, 90], Kept: [40, 30, 20] })).toContain(
       'The curve for Vote rises with more agents.',
