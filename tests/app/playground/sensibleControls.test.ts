@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { viewForNewWork } from '../../../src/app/playground/controls/store/demos.ts';
 import { describePresent } from '../../../src/app/playground/controls/store/moduleMenu.ts';
 import { findUsefulTrack, trackWithinGroup } from '../../../src/app/playground/controls/store/trackRange.ts';
+import { planFrame } from '../../../src/app/playground/charts/store/frame.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
 import { byzantine } from '../../../src/engine/modules/faults/byzantine.ts';
 import { scheduleParams } from '../../../src/engine/modules/faults/schedule/plan.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { blankDocument } from '../../../src/findings/document/presentation.ts';
+import { blankDocument, chartsOf } from '../../../src/findings/document/presentation.ts';
 import { reviseDocument } from '../../../src/findings/document/revise.ts';
 import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
 import { catalog, findExample } from './tweaks.ts';
@@ -67,6 +68,13 @@ describe('a swapped module', () => {
     const moved = swapModule(document.scenario, 'environment', 'tasks');
     expect(viewForNewWork(catalog, document, moved)).toMatchObject({ main: 'stage', window: 0 });
     expect(viewForNewWork(catalog, document, swapModule(document.scenario, 'topology', 'ring'))).toEqual({});
+  });
+
+  it('keeps the curve and one time chart in another environment', () => {
+    const moved = change(start, swapModule(start.scenario, 'environment', 'dataset'));
+    const view = { ...moved.view, ...viewForNewWork(catalog, start, moved.scenario) };
+    expect(planFrame(catalog, { ...moved, view }, true, start).curves).toBe(1);
+    expect(chartsOf(catalog, { ...moved, view })).toHaveLength(1);
   });
 
   it('gives a team in an industry as long as the work takes', () => {
