@@ -1,7 +1,7 @@
 import type { Study } from '../../analysis/studies/study.ts';
 import { allDesigns, sweptValues } from '../../analysis/studies/sweep/sweep.ts';
 import type { Question, Setting } from './question.ts';
-import { baseScenario, type Catalog, designPatch, hasChanges } from './setting.ts';
+import { baseScenario, type Catalog, designPatch } from './setting.ts';
 
 /** The path that chooses a metric's module: "learner.id" for "learner.loss". */
 const moduleIdPath = (metric: string): string => metric.replace(/[^.]+$/, 'id');
@@ -27,11 +27,7 @@ export function questionStudy(question: Question, setting: Setting, catalog?: Ca
   };
 }
 
-/** A changed scenario has no shipped results, and more seeds would keep the reader waiting for minutes. */
-const MAX_SEEDS_AFTER_CHANGE = 20;
-
 /** The same study while a reader waits: a column stops early once its intervals are within the tie margin. */
 export function interactiveStudy(question: Question, setting: Setting, catalog?: Catalog): Study {
-  const seeds = Math.min(question.seeds, hasChanges(setting) ? MAX_SEEDS_AFTER_CHANGE : Infinity);
-  return { ...questionStudy(question, setting, catalog), seeds, until: question.metric.margin };
+  return { ...questionStudy(question, setting, catalog), until: question.metric.margin };
 }
