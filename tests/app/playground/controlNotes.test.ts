@@ -5,7 +5,11 @@ import {
   describeReplaced,
 } from '../../../src/app/playground/controls/store/consequences.ts';
 import { withoutIdleOptions } from '../../../src/app/playground/controls/store/idleOption.ts';
-import { COLUMN_END, placeWarning } from '../../../src/app/playground/workspace/store/warningPlaces.ts';
+import {
+  COLUMN_END,
+  needsAttention,
+  placeWarning,
+} from '../../../src/app/playground/workspace/store/warningPlaces.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
 import { rlParams } from '../../../src/engine/modules/learners/shared/params.ts';
@@ -71,5 +75,20 @@ describe('a warning', () => {
       text: 'Packet loss: too high.',
       places: ['network.loss', 'network', COLUMN_END],
     });
+  });
+});
+
+describe('a warning that needs no attention', () => {
+  it.each([true, false])('follows its fault’s switch, here %s', (enabled) => {
+    const scenario = { ...blank, faults: [{ id: 'crash', enabled }] };
+    expect(needsAttention(catalog, scenario, { text: 'Too many.', owner: 'faults.0' }, false)).toBe(enabled);
+  });
+
+  it('is one about a workload that the card explains', () => {
+    const isShown = (owner: string, isExplained: boolean) =>
+      needsAttention(catalog, blank, { text: 'Too heavy.', owner }, isExplained);
+    expect(isShown('environment', true)).toBe(false);
+    expect(isShown('environment', false)).toBe(true);
+    expect(isShown('topology', true)).toBe(true);
   });
 });

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { findParameter, withLiveValues } from '../../../findings/document/parameters.ts';
+import { withLiveValues } from '../../../findings/document/parameters.ts';
 import { hasKnownCause } from '../../../findings/runs/cause.ts';
 import { showError } from '../../common/store/errors.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { editModeStore } from '../editNetwork/store/editMode.ts';
-import { type PlacedWarning, placeWarning } from './store/warningPlaces.ts';
+import { needsAttention, type PlacedWarning, placeWarning } from './store/warningPlaces.ts';
 
 /** The engine's warnings about the settings at the playhead. A live change can end one, or cause one. */
 export function useWarnings(): PlacedWarning[] {
@@ -29,13 +29,8 @@ export function useWarnings(): PlacedWarning[] {
   const { warnings } = change && latest.session === session ? latest : session;
   const { notes, names } = session.data.recording;
   const cautions = notes.filter(({ kind }) => kind === 'caution');
-  // Within a card's own controls, a workload that is too heavy is its subject, and the note of the cause says so.
-  const unexplained = warnings.filter(({ owner }) => !isExplained || owner !== 'environment');
-  // A fault or mitigation that is switched off needs no attention.
   const settings = withLiveValues(scenario, commands);
-  const active = unexplained.filter(
-    ({ owner }) => findParameter(catalog, settings, `${owner}.enabled`)?.value !== false,
-  );
+  const active = warnings.filter((warning) => needsAttention(catalog, settings, warning, isExplained));
   return [...active, ...cautions]
     .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index)
     .map((warning) =>

@@ -17,6 +17,20 @@ export interface PlacedWarning {
   places: string[];
 }
 
+/**
+ * False for a module that is switched off. `isExplained` says that a card's note of the cause holds: a workload that
+ * is too heavy is then the card's subject.
+ */
+export function needsAttention(
+  catalog: Catalog,
+  scenario: Scenario,
+  { owner }: Warning,
+  isExplained: boolean,
+): boolean {
+  if (isExplained && owner === 'environment') return false;
+  return findParameter(catalog, scenario, `${owner}.enabled`)?.value !== false;
+}
+
 /** A warning belongs to the parameter whose path begins it, or else to one that it names, or else to its module. */
 export function placeWarning(catalog: Catalog, scenario: Scenario, { text, owner }: Warning): PlacedWarning {
   const subject = findParameter(catalog, scenario, /^[\w.]+(?=: )/.exec(text)?.[0] ?? '');
