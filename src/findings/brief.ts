@@ -30,7 +30,7 @@ export interface Faults {
   name: string;
   /** The second line lacks them. */
   areInFirstOnly?: boolean;
-  /** It also differs in other settings, so the gap is not theirs alone. */
+  /** Other settings differ too, from that line or else from the example, so the result is not theirs alone. */
   hasOtherChanges?: boolean;
   /** For each line: the same seeds without them, and how the line compares with those. */
   without?: readonly { mean: number; relation: Relation }[];
@@ -38,13 +38,18 @@ export interface Faults {
 
 export interface Circumstances extends Chart {
   faults?: Faults;
-  /** A sentence without which the result would mislead. It takes the place of the trend. */
-  caveat?: Wording;
+  /** Ways to say something without which the result would mislead, the fullest first. It takes the place of the trend. */
+  caveats?: readonly Wording[];
+  /** The second line is that of a run which the visitor has kept. */
+  isAgainstKept?: boolean;
   /** The first line is named after a design that the kept run may share, so its name does not explain the gap. */
   isRevised?: boolean;
 }
 
 const isShort = (wording: Wording): boolean => plainText(wording).length <= MAX_HEADLINE_LENGTH;
+
+/** The first that is short, or else the last. */
+const chooseShort = (ways: readonly Wording[]): Wording => ways.find(isShort) ?? ways[ways.length - 1];
 
 /** The first sentence, and the first of some second ones that keeps the headline short. */
 export const appendIfShort = (first: Wording, seconds: readonly (Wording | undefined)[]): Wording =>
@@ -65,6 +70,9 @@ function areHarmless({ designs }: Finding, topic: Topic, { without }: Faults): b
   );
 }
 
+const wordChanges = ({ name, hasOtherChanges }: Faults): string =>
+  `With ${name}${hasOtherChanges ? ' and other changes' : ''}`;
+
 /** Ways to give the result of one line, the fullest first. The chart has no figure without the faults, so “Why?” gives it. */
 function listLoneResults(
   finding: Finding,
@@ -82,22 +90,29 @@ function listLoneResults(
       : named(current, format(value));
   if (!faults) return [say`At ${size}, ${wordMeasure(topic)} ${wordValue(mean)}.`];
   const { name } = faults;
-  const plain = say`With ${name}, ${wordMeasure(topic)} ${wordValue(mean)} at ${size}.`;
+  const plain = [wordMeasure(topic), 'the result is'].flatMap((measure) =>
+    [wordChanges(faults), `With ${name}`].map(
+      (opening) => say`${opening}, ${measure} ${wordValue(mean)} at ${size}.`,
+    ),
+  );
   if (areHarmless(finding, topic, faults)) {
     // Thousands are written out in full, which does not go with "about".
     const rough = format(mean).includes(',') ? Number(mean.toPrecision(2)) : mean;
-    return [say`With or without ${name}, ${wordMeasure(topic)} about ${wordValue(rough)} at ${size}.`, plain];
+    return [
+      say`With or without ${name}, ${wordMeasure(topic)} about ${wordValue(rough)} at ${size}.`,
+      ...plain,
+    ];
   }
   const relation = faults.without?.at(0)?.relation;
-  if (relation !== 'ahead' && relation !== 'behind') return [plain];
+  if (relation !== 'ahead' && relation !== 'behind') return plain;
   const verb = conjugate(name, relation === 'ahead' ? 'raise' : 'lower');
-  return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} to ${wordValue(mean)} at ${size}.`, plain];
+  return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} to ${wordValue(mean)} at ${size}.`, ...plain];
 }
 
 function wordValues(
   { designs }: Finding,
   topic: Topic,
-  { faults, isRevised, hasOtherLines }: Circumstances,
+  { faults, isRevised, hasOtherLines, isAgainstKept }: Circumstances,
 ): Wording {
   const [value, other] = designs.map(({ now }) => roughen(topic).format(now.mean));
   const [own, rival] = dropGlosses(designs);
@@ -108,7 +123,7 @@ function wordValues(
     faults?.areInFirstOnly && !faults.hasOtherChanges && !isNamedAfter(rival.label, faults.name);
   const second = isSpared ? named(rival, wordWithout(faults.name)) : wordRun(rival, preposition);
   if (value !== other) return say`${value} ${first}, against ${other} ${second}`;
-  return hasOtherLines || faults?.areInFirstOnly
+  return hasOtherLines || faults?.areInFirstOnly || (faults && isAgainstKept)
     ? say`${value} ${first}, and the same ${second}`
     : say`${value} in both runs`;
 }
@@ -136,36 +151,41 @@ function wordVerdict({ designs, noLead }: Finding, topic: Topic): string {
   return noLead?.kind === 'tie' && lookAlike(mean, other) ? ': a tie' : '';
 }
 
+/** Ways to begin the result of two lines, the fullest first. None puts down to the faults what other settings have done. */
+function listOpenings(finding: Finding, topic: Topic, { faults, isAgainstKept }: Circumstances): string[] {
+  const size = topic.formatSize(finding.at);
+  const plain = `At ${size}`;
+  if (!faults) return [plain];
+  const { name, areInFirstOnly, hasOtherChanges } = faults;
+  const group = wordGroup(topic, finding.at);
+  if (areHarmless(finding, topic, faults))
+    return [`With or without ${name} ${group}`, `With or without ${name}`, plain];
+  if (isAgainstKept && !areInFirstOnly)
+    return [`With ${name} in both runs at ${size}`, `With ${name} in both runs`, plain];
+  const changes = wordChanges(faults);
+  if (!hasOtherChanges) return [`${changes} ${group}`, changes];
+  if (areInFirstOnly && finding.winner === finding.current) return [plain];
+  return [`${changes} at ${size}`, changes, 'With your changes'];
+}
+
 /** Ways to give the result of two lines, the fullest first. The figures name no winner, so they can do without the verdict. */
 function listPairResults(finding: Finding, topic: Topic, circumstances: Circumstances): Wording[] {
-  const { faults } = circumstances;
   const presence = wordPresence(finding, topic, circumstances);
   const result = presence ?? say`${wordMeasure(topic)} ${wordValues(finding, topic, circumstances)}`;
-  const size = topic.formatSize(finding.at);
-  let openings = [`At ${size}`];
-  if (faults?.hasOtherChanges) {
-    const changes = `With ${faults.name} and other changes`;
-    // Leading with the faults would credit them with a gain that the other changes made.
-    if (finding.winner !== finding.current) openings = [`${changes} at ${size}`, changes, ...openings];
-  } else if (faults && !(presence && faults.areInFirstOnly))
-    openings = [`With ${faults.name} ${wordGroup(topic, finding.at)}`, `With ${faults.name}`];
-  return [wordVerdict(finding, topic), ''].flatMap((verdict) =>
-    openings.map((opening) => say`${opening}, ${result}${verdict}.`),
-  );
+  const namesFaults = presence && circumstances.faults?.areInFirstOnly;
+  const openings = listOpenings(finding, topic, namesFaults ? {} : circumstances);
+  const withEnding = (ending: string): Wording[] =>
+    openings.map((opening) => say`${opening}, ${result}${ending}.`);
+  // The verdict is worth more than the size, but less than the name of a fault, which the first two openings have.
+  return [...withEnding(wordVerdict(finding, topic)).slice(0, 2), ...withEnding('')];
 }
 
 /** The result of one or two lines at the finding's size, where each must have a point, and what more agents do. */
 export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circumstances = {}): Wording {
-  const { faults, caveat } = circumstances;
-  const isPair = finding.designs.length > 1;
-  const results = (isPair ? listPairResults : listLoneResults)(finding, topic, circumstances);
-  const ways = caveat ? results.map((result) => say`${result} ${caveat}`) : results;
-  const chosen = ways.find(isShort) ?? ways[ways.length - 1];
-  if (caveat) return chosen;
-  return appendIfShort(chosen, [
-    isPair && faults && areHarmless(finding, topic, faults)
-      ? say`${capitalize(faults.name)} hardly ${conjugate(faults.name, 'matter')}.`
-      : undefined,
-    ...listTrends(finding, topic, circumstances),
-  ]);
+  const { caveats = [] } = circumstances;
+  const listResults = finding.designs.length > 1 ? listPairResults : listLoneResults;
+  const results = listResults(finding, topic, circumstances);
+  return caveats.length > 0
+    ? chooseShort(results.flatMap((result) => caveats.map((caveat) => say`${result} ${caveat}`)))
+    : appendIfShort(chooseShort(results), listTrends(finding, topic, circumstances));
 }

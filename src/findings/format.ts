@@ -7,7 +7,7 @@ const inWords = (value: number): string =>
 
 /** A measured value for a headline. A percentage is whole from 10%, and reads 100% only if it is complete. */
 export function formatReading(value: number, unit = ''): string {
-  if (unit === '' && value >= 1e9 && value < 1e15) return inWords(value);
+  if (unit === '' && value >= 1e7 && value < 1e15) return inWords(value);
   if (unit !== '%' || !(value >= 10)) return formatQuantity(value, unit, 2);
   const isBelow100 = value < 100 - 1e-6;
   const rounded = Math.round(value);

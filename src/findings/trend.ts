@@ -133,6 +133,14 @@ function wordCourse({ kind, verb, at }: Course, areSeveral: boolean, topic?: Top
   }
 }
 
+/** Whether a line has done nearly all its moving by the visitor's size, although it goes on to twice that or more. */
+function hasLittleAhead(design: DesignResult): boolean {
+  const { points, now } = design;
+  const end = lastPoint(design);
+  const allowed = LEVEL_SHARE * spanOf(points.map(({ mean }) => mean));
+  return end.at >= 2 * now.at && Math.abs(end.mean - now.mean) <= allowed && lookAlike(end.mean, now.mean);
+}
+
 /** "More agents help up to about 16." For lines that gain plainly from more agents, or not at all. */
 function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic: Topic): Wording | undefined {
   if (topic.parameter) return undefined;
@@ -140,7 +148,9 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   if (kind === 'flat') return say`${more} change little.`;
   if (topic.isNeutral || !designs.every(gains)) return undefined;
   if (kind === 'settles') return say`${more} help up to ${at ? say`about ${marked(at)}` : 'a point'}.`;
-  return kind === 'moves' ? say`${more} help.` : undefined;
+  if (kind !== 'moves') return undefined;
+  if (designs.every(hasLittleAhead)) return say`${more} than that add little.`;
+  return designs.some(hasLittleAhead) ? undefined : say`${more} help.`;
 }
 
 /** How the gap between two lines changes, if they cross or meet. */

@@ -142,8 +142,10 @@ it('holds an added fault against the same seeds without it', async () => {
 it('quotes a kept run at its own size, whether it is a line or only a dot', async () => {
   const [figure] = /\d+%/.exec(await headlineOf(keep(start))) ?? [];
   const smaller = tweak(keep(start), 'agents', 2);
-  for (const document of [smaller, flip(smaller, LIARS)])
-    expect(await headlineOf(document)).toContain(`. The kept run has ${figure} at 8 agents.`);
+  expect(await headlineOf(smaller)).toContain(`. The kept run has ${figure} at 8 agents.`);
+  expect(await headlineOf(flip(smaller, LIARS))).toContain(
+    `. With no liars, the kept run has ${figure} at 8 agents.`,
+  );
 });
 
 it('draws a run that was kept before packets were lost', async () => {
@@ -163,7 +165,7 @@ it('reads the curve of a page under More once it has a fault, another network or
 it('does not blame one design for a failure that all share', async () => {
   const small = tweak(findExample('manufacturing').document, 'agents', 4);
   expect(await headlineOf(tweak(keep(small), 'faults.0.betweenSeconds', 0.14))).toMatch(
-    / for both designs\. .* [\d.]+\smin /,
+    / with the present settings\. .* [\d.]+\smin /,
   );
 });
 

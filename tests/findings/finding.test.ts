@@ -103,6 +103,7 @@ describe('the headline of any scenario', () => {
   it.each([
     [[10, 20, 40, 80], 'More agents help.'],
     [[10, 50, 90, 91, 90], 'More agents help up to about 4.'],
+    [[70, 88, 86.5, 89], 'More agents than that add little.'],
     [[29, 0, 0, 0, 0], 'The curve falls, then levels off at 2 agents.'],
     [[90, 89, 60, 30], 'The curve falls with more agents.'],
     [[90, 90, 89, 30], 'The curve falls mainly beyond 4 agents.'],
@@ -119,6 +120,22 @@ describe('the headline of any scenario', () => {
     const lines = { Now: [4, 8], Kept: [2, 4] };
     expect(briefOf(time, lines, { faults })).toMatch(/^With crashes and other changes/);
     expect(briefOf(throughput, lines, { faults })).toMatch(/^At 2 agents/);
+  });
+
+  it('does not put the gap to a kept run down to a fault that both have', () => {
+    const lines = { Now: [4, 8], Kept: [2, 4] };
+    expect(briefOf(time, lines, { faults: { name: 'crashes' }, isAgainstKept: true })).toMatch(
+      /^With crashes in both runs at 2 agents/,
+    );
+    const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
+    expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
+      /^With or without crashes/,
+    );
+  });
+
+  it('mentions other changes beside a fault that both designs have', () => {
+    const faults = { name: 'crashes', hasOtherChanges: true };
+    expect(briefOf(time, { A: [4, 8], B: [2, 4] }, { faults })).toMatch(/^With crashes and other changes/);
   });
 
   it('says whose trend it gives, if two lines differ', () => {

@@ -7,7 +7,7 @@ import { capitalize, formatPlotted, formatReading } from '../format.ts';
 import { dropGlosses, wordMeasure, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import { findTwin, nameSharedFaults } from './faults.ts';
-import { findOtherSize, isKept, runOf, wordElsewhere } from './quoted.ts';
+import { findOtherSize, isKept, listElsewhere, runOf } from './quoted.ts';
 import { meanAt, type SimulatedCurve, subjectOf } from './reading.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
@@ -23,7 +23,7 @@ function wordAffected(
 ): Wording {
   if (affected.length === all.length) return [];
   const arePresent = all.every((curve) => affected.includes(curve) !== isKept(setup, curve));
-  if (affected.length > 1 && arePresent) return say` for ${affected.length > 2 ? 'all' : 'both'} designs`;
+  if (affected.length > 1 && arePresent) return say` with the present settings`;
   return dropGlosses(affected.map(runOf)).flatMap((run, i) => say`${i > 0 && ' and'} ${wordRun(run, 'for')}`);
 }
 
@@ -119,7 +119,7 @@ export function wordLack(
   const reason = reasons.length > 1 ? 'runs fail or do not finish' : reasons[0];
   const first = say`${opening}, ${reason}${wordAffected(setup, lacking, curves)}.`;
   const other = here.find((curve) => !lacks(curve));
-  const elsewhere = curves.map((curve) => wordElsewhere(setup, curve));
+  const elsewhere = curves.flatMap((curve) => listElsewhere(setup, curve));
   if (!other) return appendIfShort(first, [...elsewhere, wordNearestResult(setup, here, at)]);
   const result = say`${formatPlotted(Number(meanAt(other, at)), subject.unit)} ${wordRun(runOf(other), 'for')}`;
   return appendIfShort(first, [

@@ -56,6 +56,17 @@ export const findTwin = (
   faultless: readonly SimulatedCurve[],
 ): SimulatedCurve | undefined => faultless.find(({ variant }) => variant.design === curve.variant.design);
 
+/** Whether two scenarios differ in more than some faults and their place on the axis. */
+const differBesides = (
+  { catalog, axis }: ScalingSetup,
+  faults: readonly AddedFault[],
+  scenario: Scenario,
+  base: Scenario,
+): boolean =>
+  scenarioDifferences(catalog, scenario, base).some(
+    ({ path }) => path !== axis.path && !faults.some((fault) => `${path}.`.startsWith(`${fault.path}.`)),
+  );
+
 /** The faults with which a sentence about one or two curves begins. `faultless` are those of `setUpWithoutFaults`. */
 export function readFaults(
   setup: ScalingSetup,
@@ -69,11 +80,11 @@ export function readFaults(
   // A run that is named after its fault needs no second mention of it.
   if (own && !isNamedAfter(curves[0].label, own)) {
     const [first, second] = curves.map(({ variant }) => variant.along.scenario);
-    const hasOtherChanges = scenarioDifferences(setup.catalog, first, second).some(
-      ({ path }) =>
-        !unshared.some((fault) => `${path}.`.startsWith(`${fault.path}.`)) && path !== setup.axis.path,
-    );
-    return { name: own, areInFirstOnly: true, hasOtherChanges };
+    return {
+      name: own,
+      areInFirstOnly: true,
+      hasOtherChanges: differBesides(setup, unshared, first, second),
+    };
   }
   const name = nameFaults(shared);
   if (!name) return undefined;
@@ -87,7 +98,12 @@ export function readFaults(
       relation: compareOutcomes(outcomesAt(curve, at), outcomes, rulesOf(setup)),
     };
   });
-  return { name, without: without.length === curves.length ? without : undefined };
+  return {
+    name,
+    without: without.length === curves.length ? without : undefined,
+    hasOtherChanges:
+      setup.original && differBesides(setup, lists[0], setup.document.scenario, setup.original.scenario),
+  };
 }
 
 /** What the added faults do to a curve at the visitor's size, for “Why?”. Empty if the runs do not tell. */

@@ -1,7 +1,9 @@
 /** Which runs a general headline quotes. Each is quoted where its dot is, which may be at another size than the visitor's. */
 import { least } from 'd3';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
+import { scenarioDifferences } from '../document/differences.ts';
 import { settingsOf } from '../document/givenLabels.ts';
+import { nameOnlyDifference } from '../document/shortNames.ts';
 import { formatPlotted } from '../format.ts';
 import type { NamedRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
@@ -45,14 +47,31 @@ export function chooseRival(
   );
 }
 
-/** "The kept run has 25 s at 100 agents." Undefined if the run is at the visitor's size, or at one that was not run. */
-export function wordElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wording | undefined {
+/** Ways to begin a run's result, the fullest first. Where more than its size differs, they say so. */
+function listSubjects(setup: ScalingSetup, curve: SimulatedCurve): Wording[] {
+  const { catalog, document, axis, variants } = setup;
+  const run = runOf(curve);
+  if (!isKept(setup, curve)) return [say`“${named(run)}” has`];
+  const kept = named(run, 'kept');
+  const { scenario } = curve.variant;
+  const differences = scenarioDifferences(catalog, scenario, variants[0].scenario).filter(
+    ({ path }) => path !== axis.path,
+  );
+  if (differences.length === 0) return [say`The ${kept} run has`];
+  const only = nameOnlyDifference(catalog, document.display, scenario, differences);
+  return [
+    ...(only ? [say`With ${only.replace(/^No /, 'no ')}, the ${kept} run has`] : []),
+    say`With other settings, the ${kept} run has`,
+    say`The ${kept} settings give`,
+  ];
+}
+
+/** Ways to say "The kept run has 25 s at 100 agents." None if it is at the visitor's size, or at one that was not run. */
+export function listElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wording[] {
   const at = findOtherSize(setup, curve);
-  if (at === undefined || !curve.samples.some((sample) => sample.at === at)) return undefined;
+  if (at === undefined || !curve.samples.some((sample) => sample.at === at)) return [];
   const mean = meanAt(curve, at);
-  const run = isKept(setup, curve)
-    ? say`The ${named(runOf(curve), 'kept')} run`
-    : say`“${named(runOf(curve))}”`;
   const result = mean === undefined ? 'no result' : formatPlotted(mean, setup.measure.unit);
-  return say`${run} has ${result} at ${subjectOf(setup).formatSize(at)}.`;
+  const size = subjectOf(setup).formatSize(at);
+  return listSubjects(setup, curve).map((subject) => say`${subject} ${result} at ${size}.`);
 }

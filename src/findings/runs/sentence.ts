@@ -7,7 +7,7 @@ import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
 import type { Reading, ResultStatement } from '../../content/examples/answer.ts';
-import { range, relationOf } from '../../content/examples/resultPhrases.ts';
+import { relationOf } from '../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../content/examples/results.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import { formatReading, formatTime } from '../format.ts';
@@ -43,7 +43,7 @@ const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0
 
 /** A sentence as it reads after an opening phrase, where a "Yes" or "No" would be out of place. */
 const asClause = (sentence: string): string =>
-  inSentence(sentence.replace(/^((Yes|No)[:,] )?([Oo]verall, )?/, '')).replace(/^A /, 'a ');
+  inSentence(sentence.replace(/^((Yes|No|Mostly|Not here)[:,] )?([Oo]verall, )?/, '')).replace(/^A /, 'a ');
 
 /** The faults come first, or else after a reply such as "Not yet:". */
 const withFaults = (faults: string, sentence: string): string =>
@@ -104,14 +104,20 @@ function stateMetric(
   const short = runs.find((run) => run.shortage(id));
   if (short) return `${label}: too little has completed${second ? ` in “${short.label}”` : ''} for a result.`;
   if (runs.length === 1) return `${label}: ${first.text(id)}${moment ? ` at ${moment}` : ''}.`;
+  const quote = (run: Reading): string =>
+    `${run.text(id)} ${placesOfRuns.get(run.label) ?? `for “${run.label}”`}`;
   if (runs.length === 2) {
     if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
-    const values = runs.map(
-      (run) => `${run.text(id)} ${placesOfRuns.get(run.label) ?? `for “${run.label}”`}`,
-    );
+    const values = runs.map(quote);
     return `${label}${moment ? ` at ${moment}` : ''}: ${values.join(', and ')}${isJudged ? endings[relationOf(id, first, second)] : '.'}`;
   }
-  if (!better || !isJudged) return `${label}: ${range(id, runs)}.`;
+  if (!better || !isJudged) {
+    const ranked = runs.toSorted((a, b) => a.value(id) - b.value(id));
+    const [low, high] = [ranked[0], ranked[ranked.length - 1]];
+    return low.text(id) === high.text(id)
+      ? `${label}: ${low.text(id)} in all runs.`
+      : `${label}: between ${quote(low)} and ${quote(high)}.`;
+  }
   const sign = better === 'more' ? -1 : 1;
   const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
   return isLead(relationOf(id, best, next))
