@@ -44,18 +44,27 @@ export interface CurveOptions {
   until?: number;
   /** Seconds of the trailing window, or 0 for since the start. Default: `defaultWindow`. */
   window?: number;
-  /** See `changeTimes`. */
+  /** See `restartTimes`. */
   changes?: readonly number[];
   /** The number of seeds that share the samples that a point needs. Default: those that are combined. */
   seeds?: number;
 }
 
-/** When a parameter of any run changed during playback. All runs restart their windows then, so that they stay comparable. */
+/** When a parameter of any run changed during playback. */
 export const changeTimes = (document: Pick<PlaygroundDocument, 'commands' | 'pinned'>): number[] =>
   [document, ...document.pinned]
     .flatMap(({ commands }) => commands.filter((command) => command.do === 'set' && command.time > 0))
     .map(({ time }) => time)
     .sort((a, b) => a - b);
+
+/**
+ * When the window of a run (0 is the current one) restarts. Means since the start all restart at any run's change, so that
+ * they stay comparable. A trailing window restarts only at its own run's, or an unchanged run would lose its figure.
+ */
+export function restartTimes(document: PlaygroundDocument, run: number): number[] {
+  const { commands } = document.pinned[run - 1] ?? document;
+  return changeTimes(document.view.window === 0 ? document : { commands, pinned: [] });
+}
 
 /** Whether two metrics measure one quantity for different groups, as "Trust (honest)" and "Trust (untrustworthy)" do. */
 export const areComparable = (a: MetricInfo, b: MetricInfo): boolean =>

@@ -8,7 +8,7 @@ import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import { defaultWindow } from './trailingWindow.ts';
 import { chartMetric } from './chartMetric.ts';
-import { changeTimes } from './lines.ts';
+import { restartTimes } from './lines.ts';
 import { chartOfRun } from '../document/presentation.ts';
 import { type Figure, measureFigure, missingFigure, type SeedSource } from './figure.ts';
 
@@ -116,10 +116,14 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     stall,
   }));
   const window = document.view.window ?? defaultWindow(horizon);
-  const changes = changeTimes(document).filter((change) => change <= playhead);
-  const freshness = { time, horizon, isProvisional, changedAt: changes.at(-1) ?? -Infinity };
-  // Until all seeds have come, the first must not wait for as many samples as a lone run.
-  const options = { time, horizon, window, changes, seeds: isProvisional ? document.view.seeds : undefined };
+  const optionsOf = (run: number) => ({
+    time,
+    horizon,
+    window,
+    changes: restartTimes(document, run).filter((change) => change <= playhead),
+    // Until all seeds have come, the first must not wait for as many samples as a lone run.
+    seeds: isProvisional ? document.view.seeds : undefined,
+  });
   const counts: Snapshot['counts'][number][] = [];
 
   function measure(run: number, chart: string): Figure {
@@ -128,7 +132,9 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     if (runs.at(run)?.isRecomputing) return { ...lastShown, isStale: true };
     const seeds = seedsOf(run);
     const metric = chartOfRun(document, run, chart);
+    const options = optionsOf(run);
     const measured = measureFigure(seeds, metric, options);
+    const freshness = { time, horizon, isProvisional, changedAt: options.changes.at(-1) ?? -Infinity };
     const standIn = findStandIn(measured, lastShown, { ...freshness, firstSeed: seeds[0] });
     if (standIn) return { ...standIn, isStale: true };
     shown.set(key, measured);
@@ -152,9 +158,9 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     chartMetric(seedsOf(run).at(0)?.metrics ?? [], chartOfRun(document, run, chart));
   function readEarlier(run: number, chart: string, earlier: number): Figure {
     const seeds = seedsOf(run).map((seed) => ({ ...seed, current: undefined }));
-    return measureFigure(seeds, chartOfRun(document, run, chart), { ...options, time: earlier });
+    return measureFigure(seeds, chartOfRun(document, run, chart), { ...optionsOf(run), time: earlier });
   }
   const readSoFar: Snapshot['readSoFar'] = (run, chart) =>
-    measureFigure(seedsOf(run), chartOfRun(document, run, chart), { ...options, window: 0 });
+    measureFigure(seedsOf(run), chartOfRun(document, run, chart), { ...optionsOf(run), window: 0 });
   return { document, time, horizon, isProvisional, runs, counts, read, readEarlier, readSoFar, describe };
 }

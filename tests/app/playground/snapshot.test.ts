@@ -105,6 +105,21 @@ describe('a snapshot', () => {
     expect(read(changed, seeds, 8, shown)).toMatchObject({ value: 10, isStale: false });
   });
 
+  it('keeps the trailing window of a kept run that the change did not reach', () => {
+    const run = { seeds: [createSeed([90, 90, 90, 90, 10, 10])] };
+    function readBoth(window: number): number[] {
+      const document = {
+        ...changed,
+        pinned: [{ scenario: changed.scenario, commands: [] }],
+        view: { window },
+      };
+      const snapshot = takeSnapshot({ document, runs: [run, run], time: 6, horizon: 20 });
+      return [0, 1].map((index) => snapshot.read(index, 'world.share').value);
+    }
+    expect(readBoth(4)).toEqual([10, 50]);
+    expect(readBoth(0)).toEqual([10, 10]);
+  });
+
   it('marks a live figure as stale until the first sample after a change', () => {
     const seeds = [{ ...createSeed([90, 90, 90, 90, 10]), current: [90] }];
     expect(read(changed, seeds, 4.5)).toMatchObject({ value: 90, isStale: true });
