@@ -281,6 +281,7 @@ function buildCurve(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): An
   const dots = curves
     .flatMap((curve) => [curve, ...listRepeats(setup, curve, swept)])
     .flatMap((curve) => presentDot(setup, curve, horizontal, y) ?? [])
+    .concat(curves.flatMap((curve) => endDot(setup, curve, x, y) ?? []))
     .filter((dot) => Number.isFinite(dot.y));
   const setting = swept.ofRun(0);
   const textbook = x === swept && y.textbook ? [{ ...y.textbook, kind: 'law' } as const] : [];
@@ -337,6 +338,17 @@ const listRepeats = ({ repeats }: ScalingSetup, curve: GrowingCurve, swept: Quan
     )
     .map((variant) => ({ ...curve, variant, label: variant.label, colour: runColour(variant.colourIndex) }));
 
+const hasNoStepLimit = (setup: ScalingSetup, { variant }: SimulatedCurve): boolean =>
+  isAgainstSteps(setup) && settingsOf(setup.catalog, variant)(STEPS) === 0;
+
+/** The headline quotes a learner without a step limit at the end of its line, so its figure stands there. */
+function endDot(setup: ScalingSetup, curve: GrowingCurve, x: Quantity, y: Quantity): CurveDot | undefined {
+  const at = curve.points.findIndex(({ n }) => n === setup.axis.values.at(-1));
+  if (at < 0 || !curve.isWhole || !hasNoStepLimit(setup, curve)) return undefined;
+  const mean = y.ofCurve(curve)[at];
+  return dotOf(curve, x.ofCurve(curve)[at], mean, formatMean(mean, y.axis.unit));
+}
+
 /** The dot of a run at its present setting, once that has been measured. */
 function presentDot(
   setup: ScalingSetup,
@@ -351,12 +363,12 @@ function presentDot(
     return dotOf(curve, x.ofRun(run), value, formatQuantity(Number(value.toPrecision(3)), y.axis.unit));
   }
   const [settings, means] = [swept.ofCurve(curve), y.ofCurve(curve)];
+  const at = hasNoStepLimit(setup, curve) ? -1 : settings.indexOf(setting);
   // A learner's present step moves along the line, between the measured values.
-  if (isAgainstSteps(setup))
+  if (at < 0 && isAgainstSteps(setup))
     return curve.isWhole
       ? dotOf(curve, setting, interpolate({ x: settings, y: means }, setting, isLog, y.axis.log))
       : undefined;
-  const at = settings.indexOf(setting);
   return at < 0
     ? undefined
     : dotOf(curve, x.ofCurve(curve)[at], means[at], formatMean(means[at], y.axis.unit));
