@@ -21,6 +21,14 @@ export function formatCompact(value: number): string {
   return formatNumber(value, 6);
 }
 
+const inWords = new Intl.NumberFormat('en', { notation: 'compact', compactDisplay: 'long' });
+
+/** One end of a range in a legend: 0.25, 1,500, 34 billion. */
+export function formatRangeEnd(value: number, digits?: number): string {
+  const size = Math.abs(value);
+  return size >= 1e6 && size < 1e15 ? inWords.format(value).replace('-', '−') : formatNumber(value, digits);
+}
+
 /** An axis title or column header: "Time (s)". */
 export const labelWithUnit = (label: string, unit = ''): string => (unit ? `${label} (${unit})` : label);
 

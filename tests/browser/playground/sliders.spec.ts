@@ -34,7 +34,7 @@ test('the headline and the run follow a drag, and one click restores the example
   await holdAt(memory, 0.85);
   await expect(memory).toHaveAttribute('aria-valuetext', /^28.GB$/);
   await expect(page.locator('.track-plot:visible')).toHaveCount(0);
-  await expect(page.locator('.track-key:visible')).toHaveText('Colour: the design that wins there');
+  await expect(page.locator('.track-key:visible')).toHaveText('Colour: the winner. Grey: no clear winner.');
   await expect(headline).not.toHaveText(before);
   await expect(playground.view).toHaveCSS('opacity', '1');
   await expect(page.getByText('Modified.')).toBeVisible();

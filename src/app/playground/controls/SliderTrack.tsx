@@ -124,7 +124,7 @@ export function SliderTrack({ path, quantity, value, scale, id }: SliderTrackPro
       )}
       {track.verdicts.some((verdict) => verdict?.kind === 'winner') && (
         <span className="track-key" aria-hidden>
-          Colour: the design that wins there
+          Colour: the winner. Grey: no clear winner.
         </span>
       )}
       <span id={id} hidden>

@@ -149,6 +149,19 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
   return sort([...dots, ...lines], ({ anchors }) => Math.round(anchors[0].y));
 }
 
+/** The room that the intervals of prominent points take. */
+function listWhiskers({ series, x, y }: ChartLayout): Rect[] {
+  return series.flatMap(({ symbol, low, high, x: xs }) => {
+    if (!symbol || !low || !high) return [];
+    return Array.from(xs, (at, i) => ({
+      x: x.scale(at) - DOT_RADIUS,
+      y: y.scale(high[i]),
+      width: 2 * DOT_RADIUS,
+      height: y.scale(low[i]) - y.scale(high[i]),
+    })).filter(({ height }) => height > 0);
+  });
+}
+
 /** Each label with its place, if it has one. Labels may reach into the margins above and beside the plot. */
 export function layOutLineLabels(
   layout: ChartLayout,
@@ -166,7 +179,7 @@ export function layOutLineLabels(
   });
   const labels = listLineLabels(layout, styles);
   const crosses = placeGaps(layout).map(({ box }) => padRect(box, 1));
-  const places = placeLabels(layout, labels, room, [...dots, ...crosses]);
+  const places = placeLabels(layout, labels, room, [...dots, ...crosses, ...listWhiskers(layout)]);
   return labels.map((label, i) => ({ label, place: places[i] }));
 }
 

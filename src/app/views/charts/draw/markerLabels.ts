@@ -35,20 +35,13 @@ export function groupMarkers(markers: readonly ChartMarker[], scale: (x: number)
 }
 
 /**
- * The horizontal positions that a marker's label may take, nearest first. `edge` is the x of the marker's edge that the
- * label belongs to, and `side` is -1 for its left and 1 for its right.
+ * The horizontal positions that a marker's label may take, nearest first. `edge` is the x at which the marker
+ * starts, and `side` is -1 for its left and 1 for its right.
  */
-function listPlaces(
-  { plot, x }: ChartLayout,
-  marker: ChartMarker,
-): Record<'edge' | 'side' | 'distance', number>[] {
-  const leftEdge = x.scale(marker.x);
-  const rightEdge = Math.min(plot.x + plot.width, x.scale(marker.end ?? marker.x));
+function listPlaces({ x }: ChartLayout, marker: ChartMarker): Record<'edge' | 'side' | 'distance', number>[] {
+  const edge = x.scale(marker.x);
   // The left is tried first: the lines before a marker no longer change, so a label there stays in place.
-  return DISTANCES.flatMap((distance) => [
-    { edge: leftEdge, side: -1, distance },
-    { edge: rightEdge, side: 1, distance },
-  ]);
+  return DISTANCES.flatMap((distance) => [-1, 1].map((side) => ({ edge, side, distance })));
 }
 
 /** Names the markers, the latest first, each as near as it can be without covering a line. */

@@ -1,7 +1,7 @@
 /** The learned values of a grid scene: the shading of its cells, the numbers along a route, and their caption. */
 import { extent, nice, range } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
-import { formatNumber } from '../../../common/format.ts';
+import { formatNumber, formatRangeEnd } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, GREEN, mix, type Palette } from '../../drawing/draw/palette.ts';
@@ -34,7 +34,7 @@ export function createValueScale(
     mix(palette.grid, palette.series[hue], (strength * step) / RAMP_STEPS),
   );
   const quantity = scene.valueLabel ?? 'Value';
-  const label = `${quantity}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
+  const label = `${quantity}: ${formatRangeEnd(min, 2)} to ${formatRangeEnd(max, 2)}`;
   return {
     shadeOf(cell) {
       const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;

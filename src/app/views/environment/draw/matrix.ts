@@ -10,7 +10,7 @@ import { roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { fitLabel, writeWithin } from '../../drawing/draw/labels.ts';
-import { formatCount, formatNumber } from '../../../common/format.ts';
+import { formatCount, formatNumber, formatRangeEnd } from '../../../common/format.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import {
@@ -200,7 +200,7 @@ function createShading(context: PanelContext, scene: MatrixScene) {
   const shade = (value = NaN): string =>
     mix(grid, series[BLUE], MAX_SHADE * (clamp((value - low) / (high - low), 0, 1) || 0));
   const legendItem: LegendItem = {
-    label: `${label}: ${formatNumber(low)} to ${formatNumber(high)}`,
+    label: `${label}: ${formatRangeEnd(low)} to ${formatRangeEnd(high)}`,
     quantity: label,
     mark: 'ramp',
     colour: shade(high),

@@ -242,8 +242,8 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const byzantine = data.n - countEqual(frame.byzantine, 0);
   run.seen.crashes ||= crashed > 0;
   const generalNotes: PictureSummary['generalNotes'] = {};
-  const noteSample = (sampling: number, things: string): string => {
-    const note = samplingNote(sampling, things);
+  const noteSample = (sampling: number, things: string, sampled = things): string => {
+    const note = samplingNote(sampling, sampled);
     if (note) generalNotes[note] = `Showing a sample of the ${things}.`;
     return note;
   };
@@ -253,6 +253,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
       : 'Computing the layout…',
     noteSample(
       run.sampling * data.messageSampling,
+      'messages',
       hasRareLies(data, frame.time) ? 'honest messages' : 'messages',
     ),
     run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',

@@ -6,11 +6,11 @@
 import { max, range } from 'd3';
 import { GREEN, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross } from '../../drawing/draw/shapes.ts';
-import { clamp, type PathStyle, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import { drawSides } from './drawSides.ts';
 import { blockedTest, forEachLink, laneOffset, type NetworkFrame, nodeRadius } from './frame.ts';
 import { favoursNodes, findGlyph } from './glyphs.ts';
-import { DROP_PROGRESS, isSampled } from './messageMarks.ts';
+import { isSampled } from './messageMarks.ts';
 import { edgeLength, pointOnEdge, traceEdge } from './projection.ts';
 import { listPairs } from './traffic.ts';
 
@@ -22,6 +22,7 @@ const MAX_SHORTCUTS = 250;
 const MAX_STRONG_LINKS = 20;
 const MAX_ADDED_LINKS = 2000;
 const MAX_MESH_LINKS = 1200;
+const MIN_CROSS_GAP = 10;
 /** An island reaches this many node radii beyond its links. */
 const ISLAND_REACH = 1.7;
 const ISLAND_TINT = 0.18;
@@ -166,21 +167,23 @@ export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   });
 }
 
-/**
- * A cross stays where a message was lost, with a count if there were several. If the nodes' pies count the
- * fragments of an update, each lost fragment gets only a small cross.
- */
-function drawLosses(surface: Surface, { losses, projection, palette, data }: NetworkFrame): void {
-  // The frame's own glyphs leave out the pies where the nodes are too small for them.
-  const areFragments = findGlyph(data.glyphs, 'pie')?.isCounted;
-  const [size, width] = areFragments ? [2.5, 1.2] : [6, 3];
-  for (const { from, to, weight } of losses) {
-    const { x, y } = pointOnEdge(projection, from, to, DROP_PROGRESS);
-    surface.path({ stroke: palette.series[ORANGE], width }, (path) => cross(path, x, y, size));
-    const towardsRecipient = projection.x[to] < projection.x[from] ? -1 : 1;
-    const style = { fill: palette.series[ORANGE], halo: palette.paper, size: 11, anchor: 'middle' } as const;
-    if (!areFragments && weight > 1) surface.text(`${weight}`, x + 13 * towardsRecipient, y - 5, style);
+/** The middle of each link that has lost messages in either direction. Links that meet there share a place. */
+export function placeLosses({ losses, projection }: NetworkFrame): Point[] {
+  const places: Point[] = [];
+  for (const { from, to } of losses) {
+    const at = pointOnEdge(projection, from, to, 0.5);
+    if (places.every(({ x, y }) => Math.hypot(x - at.x, y - at.y) >= MIN_CROSS_GAP)) places.push(at);
   }
+  return places;
+}
+
+/** One cross stays on a link that has lost messages. It is small if they are only fragments of an update. */
+function drawLosses(surface: Surface, frame: NetworkFrame): void {
+  // The frame's own glyphs leave out the pies where the nodes are too small for them.
+  const areFragments = findGlyph(frame.data.glyphs, 'pie')?.isCounted;
+  const size = areFragments ? 2.5 : clamp(0.22 * frame.projection.radius, 3, 6);
+  const style = { stroke: frame.palette.series[ORANGE], width: size / 2 };
+  for (const { x, y } of placeLosses(frame)) surface.path(style, (path) => cross(path, x, y, size));
 }
 
 /** Between tiles, the cross of a lost message is small and in the middle of its link. */

@@ -5,7 +5,7 @@ import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw
 import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { outerRadius } from './drawGlyphs.ts';
-import { cutStyle, drawTileLoss, slowStyle, strokeEdges } from './drawEdges.ts';
+import { cutStyle, drawTileLoss, placeLosses, slowStyle, strokeEdges } from './drawEdges.ts';
 import { blockedTest, markSegment, type NetworkFrame } from './frame.ts';
 import { textColourOn } from './encoding.ts';
 import type { MessageMark } from './messageMarks.ts';
@@ -15,11 +15,13 @@ import { edgeLength, pointOnEdge } from './projection.ts';
 import { traceTile } from './tiles/drawTiles.ts';
 import { listPairs } from './traffic.ts';
 
-/** With more messages in view, their names would cover them. */
+/** With more messages and crosses in view, the names would cover them. */
 const MAX_NAMED_MARKS = 40;
 const MIN_NAMING_RADIUS = 11;
 const MAX_NAMING_AGENTS = 32;
 const LABEL_OFFSET = 14;
+/** A name that is nearer to a cross would be read as the cross's. */
+const CROSS_CLEARANCE = 16;
 /** Where a message's name may stand, in order of preference: the x and y direction, and the text's anchor. */
 const LABEL_PLACES = [
   [1, 0, 'start'],
@@ -54,17 +56,21 @@ function reserveLinks(placer: LabelPlacer, { glyphs, projection: { x, y } }: Net
       placer.reserveDisc(x[a] + share * (x[b] - x[a]), y[a] + share * (y[b] - y[a]), 6);
 }
 
-/** Names each type of message once, beside the oldest one that has room, and likewise one that was dropped. */
+/** Names each type of message once, beside the oldest one that has room, and a drop that the legend does not explain. */
 export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void {
   const { data, palette, marks } = frame;
   if (!namesMessages(frame)) return;
   const { sentAt, serial } = data.recording.messages;
-  // Names keep clear of every message's tip.
-  const tips = marks.map((mark) => markSegment(frame, mark)[1]);
-  for (const { x, y } of tips) placer.reserve({ x: x - 7, y: y - 7, width: 14, height: 14 });
+  const crosses = placeLosses(frame);
+  for (const { x, y } of crosses) placer.reserveDisc(x, y, CROSS_CLEARANCE);
+  for (const [tail, { x, y }] of marks.map((mark) => markSegment(frame, mark))) {
+    placer.reserve({ x: x - 7, y: y - 7, width: 14, height: 14 });
+    placer.reserveDisc((tail.x + x) / 2, (tail.y + y) / 2, 4);
+  }
   reserveLinks(placer, frame);
+  const isCrowded = marks.length + crosses.length > MAX_NAMED_MARKS;
   const candidates = marks
-    .filter(({ state }) => state === 'dropped' || (state === 'moving' && marks.length <= MAX_NAMED_MARKS))
+    .filter(({ state }) => (state === 'dropped' ? crosses.length === 0 : state === 'moving' && !isCrowded))
     .filter(({ row }) => !versionOf(frame, row))
     .sort((a, b) => sentAt[a.row] - sentAt[b.row] || serial[a.row] - serial[b.row]);
   const named = new Set<string>();

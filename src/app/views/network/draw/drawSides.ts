@@ -38,7 +38,11 @@ export function listSides({ projection: { x, y, onScreen }, links: { groups } }:
   });
 }
 
-const paddingOf = ({ projection }: NetworkFrame): number => clamp(0.8 * projection.radius, 4, 11);
+/** How far the shading reaches beyond a node. It stays within the margin of a layout that is all in view. */
+function paddingOf({ projection: { radius, width, height, extent } }: NetworkFrame): number {
+  const margin = Math.min(width - extent.width, height - extent.height) / 2 - radius;
+  return Math.min(clamp(0.8 * radius, 4, 11), margin > 0 ? Math.max(2, margin) : Infinity);
+}
 
 /** Shades each side as one region. Sides that mingle are shaded agent by agent, and need colours of their own. */
 export function drawSides(surface: Surface, frame: NetworkFrame): void {

@@ -13,7 +13,7 @@ import {
   resolveColour,
 } from '../../drawing/draw/palette.ts';
 import { type SymbolName, symbols } from '../../drawing/draw/shapes.ts';
-import { capitalize, formatNumber } from '../../../common/format.ts';
+import { capitalize, formatRangeEnd } from '../../../common/format.ts';
 import type { NodeChannel } from './channels.ts';
 
 const RAMP_STEPS = 16;
@@ -125,7 +125,9 @@ export class ChannelScale {
   get label(): string {
     const { label, categories } = this.channel;
     if (this.range.min > this.range.max) return label;
-    const ends = [this.range.min, this.range.max].map((value) => categories?.[value] ?? formatNumber(value));
+    const ends = [this.range.min, this.range.max].map(
+      (value) => categories?.[value] ?? formatRangeEnd(value),
+    );
     return `${label}: ${[...new Set(ends)].join(' to ')}`;
   }
 

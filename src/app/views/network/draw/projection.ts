@@ -94,6 +94,8 @@ function roomInsideMargins(n: number, size: Size, options: ProjectionOptions): S
   };
 }
 
+const LEGIBLE_RADIUS = 26;
+
 /** The node radius before zooming. It follows `gap`, the median distance between neighbours. */
 function fitNodeRadius(
   n: number,
@@ -106,7 +108,8 @@ function fitNodeRadius(
   // The radius is a share of either gap. The even gap keeps the nodes of a large run small.
   const plainShare = sized ? 0.19 : 0.15;
   const evenShare = roomy ? 0.26 : plainShare;
-  const smallRunShare = hasStrips ? 0.25 : 0.36;
+  // Nodes that are large enough to read leave more of the gap to their links.
+  const smallRunShare = hasStrips ? 0.25 : clamp(LEGIBLE_RADIUS / gap, 0.26, 0.36);
   const ideal = n <= 16 ? smallRunShare * gap : Math.min(0.38 * gap, evenShare * evenGap);
   const smallest = Math.min(2.4, 0.25 * evenGap);
   return Math.max(ideal, smallest);

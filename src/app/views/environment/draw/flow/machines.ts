@@ -267,6 +267,14 @@ export const machinesLayout: FlowLayout<Scene> = {
       },
     ];
     if (others.length > 0) legend.push({ label: 'Call', mark: 'symbol', colour: palette.live });
+    if (machines.some(({ runs }) => runs === 'nothing'))
+      legend.push({
+        label: 'Spare machine',
+        mark: 'outline',
+        symbol: 'square',
+        dash: [3, 2],
+        colour: palette.soft,
+      });
     if (machines.some((one) => one.lacksRoom && takesRequests(one)))
       legend.push({
         label: 'Copy that does not fit',

@@ -19,10 +19,8 @@ import {
 const CAPTION_SIZE = 13;
 const LINE = 15;
 
-export function describeLoss(task: TaskReplay): string {
-  const done = findLostStep(task);
-  return `Lost track of ${done > 1 ? `parts 1–${done}` : 'part 1'}`;
-}
+export const describeLoss = (task: TaskReplay): string =>
+  `Lost track after part ${Math.max(1, findLostStep(task))}`;
 
 function describeCase(task: TaskReplay): string {
   if (hasOutcome(task, { has: 'caught' })) return 'One missed it, another saw it';
