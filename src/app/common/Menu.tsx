@@ -63,6 +63,7 @@ export function Menu({ label, name, className = 'button', command, rows, childre
         type="button"
         className={className}
         aria-label={name}
+        aria-expanded={isOpen}
         title={name}
         popoverTarget={id}
         onPointerEnter={() => void loadPlacement()}

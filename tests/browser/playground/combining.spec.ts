@@ -58,3 +58,17 @@ test('a team says that it uses neither protocol nor network', async ({ playgroun
   await unfold(playground, 'Network');
   await expect(group(playground, 'Network').getByRole('note')).toContainText('do not cross the network');
 });
+
+test('the Faults menu says that it is open when no fault is left to add', async ({ playground }) => {
+  const { page } = playground;
+  await pick(playground, 'Learner', 'fictitious-play');
+  await playground.add('fault', 'Crashes');
+  await playground.button('Done').click();
+  await playground.button('Faults').click();
+  await playground.button('Add fault').click();
+  await expect(playground.button('Crashes (already added)')).toBeDisabled();
+  await expect(page.locator('.module-list button:enabled')).toHaveCount(0);
+  await expect(playground.button('Faults')).toHaveAttribute('aria-expanded', 'true');
+  await page.keyboard.press('Escape');
+  await expect(playground.button('Faults')).toHaveAttribute('aria-expanded', 'false');
+});
