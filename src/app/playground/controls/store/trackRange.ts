@@ -23,6 +23,10 @@ export function trackWithinGroup(param: NumberParam, agents: number, { range }: 
 }
 
 function trackAround(param: NumberParam, usual: number): Track {
+  if (param.min < 0 && !param.refersToAgents) {
+    const end = roundNoise(REACH * Math.max(1, Math.abs(usual)));
+    return { range: [-end, end] };
+  }
   if (param.countsAgents || usual <= 0 || param.min < 0) return {};
   const [low, high] = [usual / REACH, usual * REACH].map(roundNoise);
   if (createSliderScale(param).isLogarithmic)
