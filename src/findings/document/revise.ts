@@ -5,6 +5,7 @@
 import {
   type PlaygroundDocument,
   recordsScenario,
+  type ScalingSettings,
   type ViewSettings,
 } from '../../content/documents/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
@@ -104,6 +105,20 @@ export const ownTextsOf = ({ title, about }: ViewSettings): ViewSettings => ({
   ...(about && { about }),
 });
 
+/** The experiment for another main module with the same goal. The reason for having no curve was about the old one. */
+function reviseScaling(
+  catalog: Catalog,
+  { view, display }: PlaygroundDocument,
+  scenario: Scenario,
+): ScalingSettings {
+  const { sizeless: _sizeless, ...rest } = view.scaling ?? {};
+  // Learners that share nothing have no curve of a plain metric, unless its axis is named.
+  const needsAxis = scenario.learner && rest.measure && hasChart(catalog, scenario, rest.measure);
+  if (!needsAxis || rest.against) return rest;
+  const to = display?.sliderStops?.agents?.at(-1);
+  return { ...(to && { to }), ...rest, against: 'agents' };
+}
+
 /**
  * Keeps the view settings that still suit the new scenario: few for another environment or goal, and otherwise
  * most.
@@ -137,6 +152,7 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
       ...(measured && { measured }),
     };
   delete view.colour;
+  if (scaling) view.scaling = reviseScaling(catalog, document, scenario);
   if (!view.charts?.some((chart) => hasChart(catalog, scenario, chart))) delete view.charts;
   return view;
 }

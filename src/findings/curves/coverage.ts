@@ -1,0 +1,42 @@
+/** Where faults keep an update from reaching every agent, its cost has no value, but its coverage does. */
+import type { Study } from '../../analysis/studies/study.ts';
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import { exampleOf } from '../../content/documents/exampleLink.ts';
+import type { StoredResult } from '../points/measurement.ts';
+import { type ScalingSetup, scalingStudies } from '../points/setup.ts';
+import { isFinished } from '../../analysis/studies/scaling/curve.ts';
+import { deriveSamples } from './reading.ts';
+
+const COVERAGE = 'coverage';
+/** The run on screen may have later updates, which fare otherwise. */
+const LABEL = 'Coverage of the first update';
+/** A line needs this many points, and the smallest groups are the quickest to try. */
+const TRIAL_SIZES = 2;
+
+/** Not if somebody chose the measure, or if an example's words are about it. */
+function mayPlotCoverage({ document, settings, measure, axis, variants }: ScalingSetup): boolean {
+  const answer = exampleOf(document)?.answer;
+  if (settings.measure || settings.mapBy || answer?.word || answer?.source === 'point') return false;
+  return (
+    axis.path === 'agents' &&
+    measure.missing !== undefined &&
+    (document.scenario.faults ?? []).some(({ enabled }) => enabled !== false) &&
+    variants.every(({ plan }) => plan.measures.some(({ id }) => id === COVERAGE))
+  );
+}
+
+/** The same setup, or that of coverage if the current run has no result even in a small group. */
+export async function fallBackOnCoverage(
+  setup: ScalingSetup,
+  measure: (study: Study) => Promise<StoredResult>,
+  setUp: (document: PlaygroundDocument) => Promise<ScalingSetup>,
+): Promise<ScalingSetup> {
+  if (!mayPlotCoverage(setup)) return setup;
+  const { document, settings, axis, variants } = setup;
+  const { samples } = await measure(scalingStudies(setup, axis.values.slice(0, TRIAL_SIZES))[0]);
+  if (deriveSamples(setup, variants[0], samples).every(isFinished)) return setup;
+  const view = { ...document.view, scaling: { ...document.view.scaling, measure: COVERAGE } };
+  const coverage = await setUp({ ...document, view });
+  // The document still names no measure, so the usual one returns when the fault goes.
+  return { ...coverage, measure: { ...coverage.measure, label: LABEL }, document, settings };
+}
