@@ -10,6 +10,7 @@ import { byzantine } from '../../../src/engine/modules/faults/byzantine.ts';
 import { scheduleParams } from '../../../src/engine/modules/faults/schedule/plan.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { blankDocument, chartsOf } from '../../../src/findings/document/presentation.ts';
+import { withoutIdleDesigns } from '../../../src/findings/document/idleDesigns.ts';
 import { reviseDocument } from '../../../src/findings/document/revise.ts';
 import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
 import { catalog, findExample } from './tweaks.ts';
@@ -38,6 +39,12 @@ describe('a track', () => {
       range: [0.3, 30],
       scale: 'log',
     });
+  });
+
+  it('with a sign lies evenly around zero', () => {
+    const moved = swapModule(start.scenario, 'environment', 'quadratics');
+    expect(trackAfter(start, moved, 'environment.start', -6).range).toEqual([-60, 60]);
+    expect(trackAfter(start, moved, 'environment.start', 0).range).toEqual([-10, 10]);
   });
 
   it('stays in place when its value changes', () => {
@@ -84,6 +91,29 @@ describe('a swapped module', () => {
       swapModule(factory.scenario, 'architecture', 'pool'),
     );
     expect(duration).toBeGreaterThanOrEqual(Number(factory.view.duration));
+  });
+
+  it.each([
+    ['sir-epidemic', 'majority-gossip', 0],
+    ['raft-figure-8', 'multi-paxos', 0],
+    ['plumtree', 'flooding', 0],
+    ['plumtree', 'gossip', 1],
+  ])('in %s, %s, leaves %i other designs and all kept runs', (id, protocol, designs) => {
+    const { document: opened } = findExample(id);
+    const kept = [true, false].map((linked) => ({
+      scenario: { ...opened.scenario, seed: 7 },
+      commands: [],
+      linked,
+    }));
+    const swapped = swapModule(opened.scenario, 'protocol', protocol);
+    const revised = change({ ...opened, pinned: [...opened.pinned, ...kept] }, swapped);
+    expect(withoutIdleDesigns(catalog, opened, revised).pinned).toEqual(revised.pinned.slice(1 - designs));
+  });
+
+  it('shows the network once the learner that drew the group has gone', () => {
+    const { document } = findExample('training-stragglers');
+    const swapped = swapModule(document.scenario, 'learner', 'gossip-learning');
+    expect(viewForNewWork(catalog, document, swapped).compared).toBe('network');
   });
 
   it('leaves a learner able to learn', () => {

@@ -22,6 +22,8 @@ export interface OpenOptions {
   undo?: string | false;
   /** For a restart: view settings that change with it, in the same undo step. */
   view?: Partial<ViewSettings>;
+  /** For a restart: a last change to the revised document. */
+  adapt?: (revised: PlaygroundDocument) => PlaygroundDocument;
   report?: Report | null;
   /** The commands before a restart. With it, invalid commands are left out, and a notice names the losses. */
   carriedFrom?: readonly Command[];

@@ -1,0 +1,29 @@
+import type { PinnedRun, PlaygroundDocument } from '../../content/documents/document.ts';
+import { designsOf } from './designs.ts';
+import { scenarioDifferences } from './differences.ts';
+import type { Catalog } from './parameters.ts';
+import { chartsOf, hasChart } from './presentation.ts';
+
+/**
+ * Once a change of module has ended the example that was `opened`, drops those of its designs that no longer compare
+ * with the current run: they lack its first chart, or have the same settings. The user's own runs stay, even if linked.
+ */
+export function withoutIdleDesigns(
+  catalog: Catalog,
+  opened: PlaygroundDocument,
+  document: PlaygroundDocument,
+): PlaygroundDocument {
+  if (document.example !== undefined) return document;
+  const [chart] = chartsOf(catalog, document);
+  // A kept run can come to have a design's label, but it stands after the designs.
+  const others = designsOf(opened).slice(1);
+  const isDesign = ({ linked, label, design = label }: PinnedRun, index: number): boolean =>
+    Boolean(linked && design) && others.slice(index).some((one) => one.label === design);
+  const compares = ({ scenario, chartAliases }: PinnedRun): boolean =>
+    hasChart(catalog, scenario, chartAliases?.[chart] ?? chart) &&
+    scenarioDifferences(catalog, scenario, document.scenario).length > 0;
+  return {
+    ...document,
+    pinned: document.pinned.filter((run, index) => !isDesign(run, index) || compares(run)),
+  };
+}
