@@ -40,9 +40,9 @@ export interface Circumstances extends Chart {
   faults?: Faults;
   /** Ways to say something without which the result would mislead, the fullest first. It takes the place of the trend. */
   caveats?: readonly Wording[];
-  /** The second line is that of a run which the visitor has kept. */
+  /** The rival is a run that the visitor has kept. */
   isAgainstKept?: boolean;
-  /** The first line is named after a design that the kept run may share, so its name does not explain the gap. */
+  /** The first line is named after a design that the kept run may share, so its name would not explain the gap. */
   isRevised?: boolean;
 }
 
@@ -77,13 +77,13 @@ const wordChanges = ({ name, hasOtherChanges }: Faults): string =>
 function listLoneResults(
   finding: Finding,
   topic: Topic,
-  { faults, hasOtherLines }: Circumstances,
+  { faults, hasOtherLines, isRevised }: Circumstances,
 ): Wording[] {
   const { current, at } = finding;
   const { mean } = current.now;
   const { format } = roughen(topic);
   const size = topic.formatSize(at);
-  const isNamed = hasOtherLines && current.label !== NOW && current.label !== size;
+  const isNamed = hasOtherLines && !isRevised && current.label !== NOW && current.label !== size;
   const wordValue = (value: number): Wording =>
     isNamed
       ? say`${format(value)} ${wordRun(dropGlosses([current])[0], faults && 'for')}`
@@ -104,7 +104,8 @@ function listLoneResults(
     ];
   }
   const relation = faults.without?.at(0)?.relation;
-  if (relation !== 'ahead' && relation !== 'behind') return plain;
+  // Crashed agents send fewer messages, which is no gain to credit them with.
+  if (relation !== (topic.better === 'more' ? 'behind' : 'ahead')) return plain;
   const verb = conjugate(name, relation === 'ahead' ? 'raise' : 'lower');
   return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} to ${wordValue(mean)} at ${size}.`, ...plain];
 }
@@ -118,7 +119,7 @@ function wordValues(
   const [own, rival] = dropGlosses(designs);
   // After "With crashes", two more of that word would be hard to follow. The state of a switch needs it, though.
   const preposition = faults && !designs.some(({ label }) => /^No | (on|off)$/.test(label)) ? 'for' : 'with';
-  const first = wordRun(own, isRevised ? 'for' : preposition);
+  const first = wordRun(isRevised ? { ...own, label: NOW } : own, preposition);
   const isSpared =
     faults?.areInFirstOnly && !faults.hasOtherChanges && !isNamedAfter(rival.label, faults.name);
   const second = isSpared ? named(rival, wordWithout(faults.name)) : wordRun(rival, preposition);

@@ -138,16 +138,20 @@ describe('the headline of any scenario', () => {
     expect(briefOf(time, { A: [4, 8], B: [2, 4] }, { faults })).toMatch(/^With crashes and other changes/);
   });
 
+  it('credits a fault with no gain', () => {
+    const faults = { name: 'crashes', without: [{ mean: 20, relation: 'behind' as const }] };
+    expect(briefOf(throughput, { A: [4, 8] }, { faults })).toMatch(/^Crashes lower the throughput to 8/);
+    expect(briefOf(time, { A: [4, 8] }, { faults })).toMatch(/^With crashes, the time is 8/);
+  });
+
   it('says whose trend it gives, if two lines differ', () => {
     expect(briefOf(throughput, { Vote: [50, 70, 90], Kept: [40, 30, 20] })).toContain(
       'The curve for Vote rises with more agents.',
     );
   });
 
-  it('keeps a design’s name beside its kept run', () => {
-    expect(briefOf(time, { Hub: [2, 4], Kept: [3, 6] }, { isRevised: true })).toContain(
-      '4 for Hub, against 6',
-    );
+  it('does not put the gap to a design’s kept run down to that design', () => {
+    expect(briefOf(time, { Hub: [2, 4], Kept: [3, 6] }, { isRevised: true })).toContain('4 now, against 6');
   });
 
   it.each([

@@ -116,7 +116,7 @@ function stateMetric(
     const [low, high] = [ranked[0], ranked[ranked.length - 1]];
     return low.text(id) === high.text(id)
       ? `${label}: ${low.text(id)} in all runs.`
-      : `${label}: between ${quote(low)} and ${quote(high)}.`;
+      : `${label}: ${quote(low)}, and up to ${quote(high)}.`;
   }
   const sign = better === 'more' ? -1 : 1;
   const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));

@@ -63,7 +63,7 @@ describe('a run on screen', () => {
   it('is never judged against another', () => {
     const { example: _example, ...document } = findExample('how-far').document;
     expect(stateAt(document, 5)).toMatch(
-      /^[^:]+: between \d+\/s for “Lock and updates” and \d+\/s for “Nothing shared”\.$/,
+      /^[^:]+: \d+\/s for “Lock and updates”, and up to \d+\/s for “Nothing shared”\.$/,
     );
   });
 });
