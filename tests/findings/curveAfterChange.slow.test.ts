@@ -5,6 +5,8 @@ import { blankDocument } from '../../src/findings/document/presentation.ts';
 import { reviseDocument } from '../../src/findings/document/revise.ts';
 import { hasCurve } from '../../src/findings/points/setup.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
+import { finderOf } from '../../src/engine/contract/description.ts';
+import { unavailableReason } from '../../src/worker/playground/availability.ts';
 import { swapModule } from '../../src/worker/playground/chooseModule.ts';
 import { catalog, findExample } from '../app/playground/tweaks.ts';
 
@@ -39,3 +41,23 @@ it.each([
     expect([setup.measure.id, setup.settings.measure]).toEqual([plotted, chosen]);
   },
 );
+
+it.each([
+  ['flooding', true],
+  ['pairwise-averaging', false],
+])('a kept run of gossip stays, and beside %s its picture does: %s', (id, isShown) => {
+  const { scenario } = findExample('scale-free-gossip').document;
+  const document: PlaygroundDocument = {
+    scenario,
+    commands: [],
+    pinned: [{ scenario, commands: [] }],
+    view: { main: 'compare' },
+  };
+  const { view, pinned } = reviseDocument(catalog, document, swapModule(scenario, 'protocol', id));
+  expect([view.main === 'compare', pinned.length]).toEqual([isShown, 1]);
+});
+
+it('a workflow is offered no fault, since none would change its curve', () => {
+  const { scenario } = findExample('workflow-patterns').document;
+  expect(unavailableReason(finderOf(catalog), scenario, 'faults', 'crash')).toMatch(/no effect/);
+});

@@ -139,12 +139,13 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
   if (scenario.topology.id !== before.topology.id) delete view.layout;
   const subject = mainFamilyOf(scenario);
   if (scenario[subject]?.id === before[subject]?.id) return view;
-  const hasOtherGoal =
-    subject !== mainFamilyOf(before) ||
-    defaultCharts(catalog, scenario)[0] !== defaultCharts(catalog, before)[0];
+  const [goal] = defaultCharts(catalog, scenario);
+  const hasOtherGoal = subject !== mainFamilyOf(before) || goal !== defaultCharts(catalog, before)[0];
+  // A kept run without the new measure stays under Compare, but has nothing to show beside this one.
+  const hasRival = document.pinned.some((run) => run.linked || hasChart(catalog, run.scenario, goal));
   if (hasOtherGoal)
     return {
-      main,
+      main: main === 'compare' && !hasRival ? defaultPicture(catalog, scenario) : main,
       subject: view.subject,
       controls: view.controls,
       layout: view.layout,

@@ -25,6 +25,8 @@ export function unavailableReason(
   }
   if (isListFamily(family) && faults.length + remedies.length >= MAX_FAULTS_AND_MITIGATIONS)
     return `at most ${MAX_FAULTS_AND_MITIGATIONS} faults and mitigations`;
+  if (isListFamily(family) && profileOf(find, scenario, 'environment').ignoresFaults)
+    return 'has no effect in this environment';
   if (family === 'remedies' && remedies.some((remedy) => remedy.id === id)) return 'already added';
   return missingPrerequisite(find, scenario, family, id);
 }

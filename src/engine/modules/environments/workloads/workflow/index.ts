@@ -102,6 +102,7 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
     maxAgents: 256,
     hasNetwork: false,
     hasOwnPicture: true,
+    ignoresFaults: true,
     size: {
       label: 'Width',
       help: 'How many copies of each widened node run side by side.',
