@@ -161,6 +161,7 @@ function wordGap({ designs, leads, standings, winner, at }: Finding, topic: Topi
   if (reversal !== undefined)
     return say`At ${marked(reversal, topic.formatSize(reversal))}, the order is reversed.`;
   const end = standings[standings.length - 1];
+  if (end.noLead?.kind === 'fail') return say`At ${marked(end.at, topic.formatSize(end.at))}, both fail.`;
   const [here, there] = [at, end.at].map((size) => designs.map((one) => pointAt(one, size).mean));
   const meet = !end.winner && spanOf(there) < spanOf(here) / 4 && lookAlike(there[0], there[1]);
   const growth = capitalize(nameGrowth(topic));

@@ -144,6 +144,10 @@ describe('the headline of any scenario', () => {
     expect(briefOf(time, { A: [4, 8] }, { faults })).toMatch(/^With crashes, the time is 8/);
   });
 
+  it('does not call a collapse of both lines a closing gap', () => {
+    expect(briefOf(success, { A: [90, 80, 0], B: [90, 50, 0] })).toContain('At 4 agents, both fail.');
+  });
+
   it('says whose trend it gives, if two lines differ', () => {
     expect(briefOf(throughput, { Vote: [50, 70, 90], Kept: [40, 30, 20] })).toContain(
       'The curve for Vote rises with more agents.',

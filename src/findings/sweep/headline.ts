@@ -149,8 +149,9 @@ function wordWithKept(context: Context, quote: Quote): Wording | undefined {
   if (!kept || !own) return undefined;
   const rivals =
     quote.kind === 'pair' && quote.results.includes(own) ? quote.results.filter((one) => one !== own) : [];
-  const place = kept.hasOtherSettings ? 'its own settings' : axisPhrase(question.axis, kept.at);
-  const remark = say`The ${named({ ...kept, label: 'kept' })} run has ${format(context, kept)}${kept.at !== column.at && ` at ${place}`}.`;
+  const size = kept.at !== column.at && ` at ${axisPhrase(question.axis, kept.at)}`;
+  const gives = size && kept.hasOtherSettings ? 'settings give' : 'run has';
+  const remark = say`The ${named({ ...kept, label: 'kept' })} ${gives} ${format(context, kept)}${size}.`;
   return withRemark(context, { kind: 'pair', results: [own, ...rivals] }, remark);
 }
 

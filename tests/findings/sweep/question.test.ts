@@ -66,7 +66,7 @@ describe('the headline of a question', () => {
     ],
     [
       { kept: { design: 'A', at: 8, mean: 70, colourIndex: 2, hasOtherSettings: true } },
-      'At 2 agents, score is 30% with A. The kept run has 70% at its own settings.',
+      'At 2 agents, score is 30% with A. The kept settings give 70% at 8 agents.',
     ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
     expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),
