@@ -1,4 +1,4 @@
-/** What more agents do, in one sentence. Of a line's shape, it says only as much as the drawn means plainly show. */
+/** What more agents do, in one sentence. */
 import { maxIndex } from 'd3';
 import { conjugate } from '../analysis/studies/scaling/findings.ts';
 import {
@@ -9,7 +9,8 @@ import {
   say,
   type Wording,
 } from '../content/examples/finding.ts';
-import { firstPoint, gains, lastPoint, pointAt } from '../content/examples/lines.ts';
+import { gains, lastPoint, pointAt } from '../content/examples/lines.ts';
+import { type Course, findShared, hasLittleAhead, readCourse, spanOf } from './course.ts';
 import { NOW } from './document/shortNames.ts';
 import { capitalize } from './format.ts';
 import type { Topic } from './general.ts';
@@ -22,85 +23,6 @@ import {
   nameMeasure,
   wordRun,
 } from './phrases.ts';
-
-/** A stretch of a line looks level if it spans at most this share of the line's range. */
-const LEVEL_SHARE = 0.1;
-/** A line looks uneven if it goes back by more than this share of its range. */
-const SETBACK_SHARE = 0.2;
-/** With fewer points, a level stretch may be just one short step, unless it follows the line's bend. */
-const MIN_LEVEL_POINTS = 3;
-
-/** A line as the eye reads it. */
-interface Course {
-  /** A line that "settles" is level from `at` on, and one that "starts" is level up to there. */
-  kind: 'flat' | 'erratic' | 'moves' | 'drifts' | 'settles' | 'starts' | 'turns';
-  /** For a line that turns, this is its first direction. */
-  verb?: 'rise' | 'fall';
-  at?: number;
-}
-
-const spanOf = (means: readonly number[]): number => Math.max(...means) - Math.min(...means);
-
-/** The largest step back of values that should rise. */
-const findSetback = (values: readonly number[]): number =>
-  Math.max(...values.map((value, i) => value - Math.min(...values.slice(i))));
-
-/** The course of a line whose means rise and fall. It turns if it does each just once. */
-function readTurn({ points }: DesignResult): Course {
-  for (const sign of [1, -1]) {
-    const values = points.map(({ mean }) => sign * mean);
-    const top = maxIndex(values);
-    const slopes = [values.slice(0, top + 1), values.slice(top).toReversed()];
-    const allowed = SETBACK_SHARE * spanOf(values);
-    const isPlain = (slope: number[]): boolean =>
-      findSetback(slope) <= allowed && values[top] - slope[0] > allowed && !lookAlike(values[top], slope[0]);
-    if (slopes.every(isPlain)) return { kind: 'turns', verb: sign > 0 ? 'rise' : 'fall', at: points[top].at };
-  }
-  return { kind: 'erratic' };
-}
-
-/** The course of a line that clearly has one direction, and may be level at one end. */
-function readSlope({ points, shape, now }: DesignResult, verb: Course['verb']): Course {
-  const means = points.map(({ mean }) => mean);
-  // Small values that still multiply are not level, as a logarithmic axis shows.
-  const isLevel = (stretch: readonly number[], minPoints = MIN_LEVEL_POINTS): boolean =>
-    stretch.length >= minPoints &&
-    spanOf(stretch) <= LEVEL_SHARE * spanOf(means) &&
-    (stretch.includes(0) || lookAlike(Math.min(...stretch), Math.max(...stretch)));
-  const from = points.find(
-    ({ at }, i) =>
-      shape.kind !== 'improves' &&
-      at >= (shape.bend ?? at) &&
-      isLevel(means.slice(i), at === shape.bend ? 2 : undefined),
-  );
-  const upTo = points.findLast((_, i) => isLevel(means.slice(0, i + 1)));
-  // Of a line that is level at both ends, the change ahead of the visitor matters.
-  if (from && !(upTo && now.at <= upTo.at)) return { kind: 'settles', verb, at: from.at };
-  return upTo ? { kind: 'starts', verb, at: upTo.at } : { kind: 'moves', verb };
-}
-
-function readCourse(design: DesignResult): Course {
-  const { kind, peak } = design.shape;
-  const means = design.points.map(({ mean }) => mean);
-  const [first, last] = [firstPoint(design).mean, lastPoint(design).mean];
-  const verbTo = (mean: number): Course['verb'] => (mean > first ? 'rise' : 'fall');
-  if (peak !== undefined) return { kind: 'turns', verb: verbTo(pointAt(design, peak).mean), at: peak };
-  const isSure = kind !== 'flat' && kind !== 'unclear';
-  if (!isSure && lookAlike(Math.min(...means), Math.max(...means))) return { kind: 'flat' };
-  const isEven = findSetback(last > first ? means : means.toReversed()) <= SETBACK_SHARE * spanOf(means);
-  if (isEven && isSure) return readSlope(design, verbTo(last));
-  const turn = readTurn(design);
-  return turn.kind === 'erratic' && (isEven || isSure) ? { kind: 'drifts', verb: verbTo(last) } : turn;
-}
-
-/** What is true of all these courses, if anything. */
-function findShared(courses: readonly Course[]): Course | undefined {
-  const [{ kind, verb, at }] = courses;
-  if (courses.some((one) => one.verb !== verb)) return undefined;
-  if (courses.every((one) => one.kind === kind))
-    return { kind, verb, at: courses.every((one) => one.at === at) ? at : undefined };
-  return !verb || courses.some((one) => one.kind === 'turns') ? undefined : { kind: 'drifts', verb };
-}
 
 /** "more agents" or "higher fanout". */
 function nameGrowth({ formatSize, parameter }: Topic): string {
@@ -131,14 +53,6 @@ function wordCourse({ kind, verb, at }: Course, areSeveral: boolean, topic?: Top
     case 'turns':
       return size ? say`${turn} at ${size}, then ${back}` : say`${verb}${s}, then ${back}`;
   }
-}
-
-/** Whether a line has done nearly all its moving by the visitor's size, although it goes on to twice that or more. */
-function hasLittleAhead(design: DesignResult): boolean {
-  const { points, now } = design;
-  const end = lastPoint(design);
-  const allowed = LEVEL_SHARE * spanOf(points.map(({ mean }) => mean));
-  return end.at >= 2 * now.at && Math.abs(end.mean - now.mean) <= allowed && lookAlike(end.mean, now.mean);
 }
 
 /** "More agents help up to about 16." For lines that gain plainly from more agents, or not at all. */
