@@ -1,4 +1,4 @@
-/** How much of a line's shape its drawn means plainly show. */
+/** How much of a line's shape its drawn means plainly show. Any size that it names is that of `findShape`. */
 import { maxIndex } from 'd3';
 import type { DesignResult } from '../content/examples/finding.ts';
 import { firstPoint, lastPoint, pointAt } from '../content/examples/lines.ts';
@@ -35,7 +35,7 @@ function readTurn({ points }: DesignResult): Course {
     const allowed = SETBACK_SHARE * spanOf(values);
     const isPlain = (slope: number[]): boolean =>
       findSetback(slope) <= allowed && values[top] - slope[0] > allowed && !lookAlike(values[top], slope[0]);
-    if (slopes.every(isPlain)) return { kind: 'turns', verb: sign > 0 ? 'rise' : 'fall', at: points[top].at };
+    if (slopes.every(isPlain)) return { kind: 'turns', verb: sign > 0 ? 'rise' : 'fall' };
   }
   return { kind: 'erratic' };
 }
@@ -56,8 +56,9 @@ function readSlope({ points, shape, now }: DesignResult, verb: Course['verb']): 
   );
   const upTo = points.findLast((_, i) => isLevel(means.slice(0, i + 1)));
   // Of a line that is level at both ends, the change ahead of the visitor matters.
-  if (from && !(upTo && now.at <= upTo.at)) return { kind: 'settles', verb, at: from.at };
-  return upTo ? { kind: 'starts', verb, at: upTo.at } : { kind: 'moves', verb };
+  if (from && !(upTo && now.at <= upTo.at))
+    return { kind: 'settles', verb, at: from.at === shape.bend ? shape.bend : undefined };
+  return upTo ? { kind: 'starts', verb, at: shape.holdsTo } : { kind: 'moves', verb };
 }
 
 export function readCourse(design: DesignResult): Course {

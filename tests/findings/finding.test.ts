@@ -104,12 +104,12 @@ describe('the headline of any scenario', () => {
     [[10, 20, 40, 80], 'More agents help.'],
     [[10, 50, 90, 91, 90], 'More agents help up to about 4.'],
     [[70, 88, 86.5, 89], 'More agents than that add little.'],
-    [[29, 0, 0, 0, 0], 'The curve falls, then levels off at 2 agents.'],
+    [[29, 0, 0, 0, 0], 'The curve falls, then levels off.'],
     [[90, 89, 60, 30], 'The curve falls with more agents.'],
     [[90, 90, 89, 30], 'The curve falls mainly beyond 4 agents.'],
     [[1000, 100, 10, 1, 0.1], 'The curve falls with more agents.'],
     [[10, 40, 70, 30], 'The curve peaks at 4 agents, then falls.'],
-    [[64, 27, 42, 70], 'The curve bottoms out at 2 agents, then rises.'],
+    [[64, 27, 42, 70], 'The curve falls, then rises.'],
     [[80, 20, 80, 20, 80], 'The curve shows no clear trend.'],
   ])('says of the line %j: “%s”', (means, trend) => {
     expect(briefOf(throughput, { A: means })).toBe(`At 2 agents, the throughput is ${means[1]}. ${trend}`);
@@ -172,7 +172,7 @@ describe('the headline of any scenario', () => {
 
   it('does not say that agents help where a line has yet to move', () => {
     expect(briefOf(success, { A: [0, 0, 0, 40, 40], B: [0, 0, 0, 40, 40] })).toContain(
-      'rise mainly beyond 4 agents.',
+      'rise after a level start.',
     );
   });
 

@@ -4,9 +4,7 @@ import { axisPhrase, formatTick, inSentence } from '../../analysis/studies/sweep
 import { type Axis, type Sweep, sweptValues } from '../../analysis/studies/sweep/sweep.ts';
 import { type DesignResult, marked, named, say, type Wording } from '../../content/examples/finding.ts';
 import { gains, lastPoint, pointAt, worsens } from '../../content/examples/lines.ts';
-
-/** Lines look level if each spans at most this share of the highest value. */
-const LEVEL_SPAN = 0.1;
+import { readCourse } from '../course.ts';
 
 /** "8 agents" and "8". */
 const listSizes = (axis: Axis, at: number): Wording[] =>
@@ -37,15 +35,6 @@ function listCrossings({ axis }: Sweep, [a, b]: readonly DesignResult[]): Wordin
   return at === undefined ? [] : listSizes(axis, at).map((size) => say`The order is reversed at ${size}.`);
 }
 
-/** A line of small percentages can be flat by the tie margin, and yet steep on its chart. */
-function lookLevel(lines: readonly DesignResult[]): boolean {
-  const means = lines.map(({ points }) => points.map(({ mean }) => mean));
-  const allowed = LEVEL_SPAN * Math.max(...means.flat());
-  return means.every(
-    (own, i) => lines[i].shape.kind === 'flat' && Math.max(...own) - Math.min(...own) <= allowed,
-  );
-}
-
 /** Whether the gap grows at every step, to a clear lead of at least twice its first size. */
 function widensGap([a, b]: readonly DesignResult[]): boolean {
   const end = lastPoint(a);
@@ -65,7 +54,7 @@ function listEffects({ axis }: Sweep, lines: readonly DesignResult[]): Wording[]
   if (lines.every(stillGains)) return [say`${cause} help ${whom}.`];
   if (lines.every(worsens)) return [say`${cause} hurt ${whom}.`];
   if (lines.length === 1) return [];
-  if (lookLevel(lines)) return [say`${cause} change little.`];
+  if (lines.every((line) => readCourse(line).kind === 'flat')) return [say`${cause} change little.`];
   return widensGap(lines) ? [say`${cause} widen the gap.`] : [];
 }
 
