@@ -2,7 +2,7 @@
  * The headline of any scenario, in two short sentences: the result at the visitor's size, and what more agents do. It
  * quotes only figures that the chart writes beside its dots.
  */
-import type { Relation } from '../analysis/statistics/relation.ts';
+import { isLead, type Relation } from '../analysis/statistics/relation.ts';
 import { conjugate, roughen, type Subject } from '../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../analysis/studies/sweep/format.ts';
 import { type Finding, named, plainText, say, type Wording } from '../content/examples/finding.ts';
@@ -13,10 +13,10 @@ import type { Topic } from './general.ts';
 import {
   dropGlosses,
   isNamedAfter,
+  listMeasures,
   lookAlike,
   nameMeasure,
   wordDoubt,
-  wordMeasure,
   wordRun,
   wordWithout,
 } from './phrases.ts';
@@ -30,8 +30,8 @@ export interface Faults {
   name: string;
   /** The second line lacks them. */
   areInFirstOnly?: boolean;
-  /** Other settings differ too, from that line or else from the example, so the result is not theirs alone. */
-  hasOtherChanges?: boolean;
+  /** "crashes and stragglers". */
+  list?: string;
   /** For each line: the same seeds without them, and how the line compares with those. */
   without?: readonly { mean: number; relation: Relation }[];
 }
@@ -48,8 +48,8 @@ export interface Circumstances extends Chart {
 
 const isShort = (wording: Wording): boolean => plainText(wording).length <= MAX_HEADLINE_LENGTH;
 
-/** The first that is short, or else the last. */
-const chooseShort = (ways: readonly Wording[]): Wording => ways.find(isShort) ?? ways[ways.length - 1];
+/** The first that is short. If none is, nothing is gained by saying less. */
+const chooseShort = (ways: readonly Wording[]): Wording => ways.find(isShort) ?? ways[0];
 
 /** The first sentence, and the first of some second ones that keeps the headline short. */
 export const appendIfShort = (first: Wording, seconds: readonly (Wording | undefined)[]): Wording =>
@@ -59,19 +59,26 @@ export const appendIfShort = (first: Wording, seconds: readonly (Wording | undef
 export const wordGroup = ({ parameter, formatSize }: Subject, at: number): string =>
   parameter ? `at ${formatSize(at)}` : `in a group of ${formatNumber(at)}`;
 
-/** Whether each line's figure is about the same without the faults. */
-function areHarmless({ designs }: Finding, topic: Topic, { without }: Faults): boolean {
-  const { format } = roughen(topic);
-  return Boolean(
-    without?.every(({ mean, relation }, i) => {
-      const own = designs[i].now.mean;
-      return format(own) === format(mean) || (relation === 'tied' && lookAlike(own, mean));
-    }),
-  );
-}
+/** The fullest result with which some way to put a remark keeps the headline short. */
+export const appendRemark = (results: readonly Wording[], remarks: readonly Wording[]): Wording =>
+  chooseShort(results.flatMap((result) => remarks.map((remark) => say`${result} ${remark}`)));
 
-const wordChanges = ({ name, hasOtherChanges }: Faults): string =>
-  `With ${name}${hasOtherChanges ? ' and other changes' : ''}`;
+/** Ways to say that no line's figure is clearly another without the faults. None if one is, or if that is not known. */
+function listIdleFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wording[] {
+  if (!faults?.without) return [];
+  const { name, list = name, without } = faults;
+  const { format } = roughen(topic);
+  const means = designs.map(({ now }) => now.mean);
+  if (without.some(({ mean, relation }, i) => isLead(relation) && format(mean) !== format(means[i])))
+    return [];
+  const areAlike = without.every(({ mean }, i) => lookAlike(mean, means[i]));
+  const [verb, effect] = areAlike ? ['change', 'that little'] : ['show', 'no clear effect'];
+  const brief = list === name ? 'the fault' : 'the faults';
+  return [
+    say`${capitalize(list)} ${conjugate(name, verb)} ${effect}.`,
+    say`${capitalize(brief)} ${conjugate(brief, verb)} ${effect}.`,
+  ];
+}
 
 /** Ways to give the result of one line, the fullest first. The chart has no figure without the faults, so “Why?” gives it. */
 function listLoneResults(
@@ -84,30 +91,17 @@ function listLoneResults(
   const { format } = roughen(topic);
   const size = topic.formatSize(at);
   const isNamed = hasOtherLines && !isRevised && current.label !== NOW && current.label !== size;
-  const wordValue = (value: number): Wording =>
-    isNamed
-      ? say`${format(value)} ${wordRun(dropGlosses([current])[0], faults && 'for')}`
-      : named(current, format(value));
-  if (!faults) return [say`At ${size}, ${wordMeasure(topic)} ${wordValue(mean)}.`];
+  const value = isNamed
+    ? say`${format(mean)} ${wordRun(dropGlosses([current])[0], faults && 'for')}`
+    : named(current, format(mean));
+  if (!faults) return listMeasures(topic).map((measure) => say`At ${size}, ${measure} ${value}.`);
   const { name } = faults;
-  const plain = [wordMeasure(topic), 'the result is'].flatMap((measure) =>
-    [wordChanges(faults), `With ${name}`].map(
-      (opening) => say`${opening}, ${measure} ${wordValue(mean)} at ${size}.`,
-    ),
-  );
-  if (areHarmless(finding, topic, faults)) {
-    // Thousands are written out in full, which does not go with "about".
-    const rough = format(mean).includes(',') ? Number(mean.toPrecision(2)) : mean;
-    return [
-      say`With or without ${name}, ${wordMeasure(topic)} about ${wordValue(rough)} at ${size}.`,
-      ...plain,
-    ];
-  }
+  const plain = listMeasures(topic).map((measure) => say`With ${name}, ${measure} ${value} at ${size}.`);
   const relation = faults.without?.at(0)?.relation;
   // Crashed agents send fewer messages, which is no gain to credit them with.
   if (relation !== (topic.better === 'more' ? 'behind' : 'ahead')) return plain;
   const verb = conjugate(name, relation === 'ahead' ? 'raise' : 'lower');
-  return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} to ${wordValue(mean)} at ${size}.`, ...plain];
+  return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} to ${value} at ${size}.`, ...plain];
 }
 
 function wordValues(
@@ -120,8 +114,7 @@ function wordValues(
   // After "With crashes", two more of that word would be hard to follow. The state of a switch needs it, though.
   const preposition = faults && !designs.some(({ label }) => /^No | (on|off)$/.test(label)) ? 'for' : 'with';
   const first = wordRun(isRevised ? { ...own, label: NOW } : own, preposition);
-  const isSpared =
-    faults?.areInFirstOnly && !faults.hasOtherChanges && !isNamedAfter(rival.label, faults.name);
+  const isSpared = faults?.areInFirstOnly && !isNamedAfter(rival.label, faults.name);
   const second = isSpared ? named(rival, wordWithout(faults.name)) : wordRun(rival, preposition);
   if (value !== other) return say`${value} ${first}, against ${other} ${second}`;
   return hasOtherLines || faults?.areInFirstOnly || (faults && isAgainstKept)
@@ -152,41 +145,42 @@ function wordVerdict({ designs, noLead }: Finding, topic: Topic): string {
   return noLead?.kind === 'tie' && lookAlike(mean, other) ? ': a tie' : '';
 }
 
-/** Ways to begin the result of two lines, the fullest first. None puts down to the faults what other settings have done. */
+/** Ways to begin the result of two lines, the fullest first. */
 function listOpenings(finding: Finding, topic: Topic, { faults, isAgainstKept }: Circumstances): string[] {
   const size = topic.formatSize(finding.at);
   const plain = `At ${size}`;
   if (!faults) return [plain];
-  const { name, areInFirstOnly, hasOtherChanges } = faults;
-  const group = wordGroup(topic, finding.at);
-  if (areHarmless(finding, topic, faults))
-    return [`With or without ${name} ${group}`, `With or without ${name}`, plain];
+  const { name, areInFirstOnly } = faults;
   if (isAgainstKept && !areInFirstOnly)
     return [`With ${name} in both runs at ${size}`, `With ${name} in both runs`, plain];
-  const changes = wordChanges(faults);
-  if (!hasOtherChanges) return [`${changes} ${group}`, changes];
-  if (areInFirstOnly && finding.winner === finding.current) return [plain];
-  return [`${changes} at ${size}`, changes, 'With your changes'];
+  return [`With ${name} ${wordGroup(topic, finding.at)}`, `With ${name}`];
 }
 
 /** Ways to give the result of two lines, the fullest first. The figures name no winner, so they can do without the verdict. */
 function listPairResults(finding: Finding, topic: Topic, circumstances: Circumstances): Wording[] {
   const presence = wordPresence(finding, topic, circumstances);
-  const result = presence ?? say`${wordMeasure(topic)} ${wordValues(finding, topic, circumstances)}`;
+  const values = wordValues(finding, topic, circumstances);
+  const results = presence ? [presence] : listMeasures(topic).map((measure) => say`${measure} ${values}`);
   const namesFaults = presence && circumstances.faults?.areInFirstOnly;
   const openings = listOpenings(finding, topic, namesFaults ? {} : circumstances);
-  const withEnding = (ending: string): Wording[] =>
-    openings.map((opening) => say`${opening}, ${result}${ending}.`);
+  const verdict = circumstances.caveats?.length ? '' : wordVerdict(finding, topic);
   // The verdict is worth more than the size, but less than the name of a fault, which the first two openings have.
-  return [...withEnding(wordVerdict(finding, topic)).slice(0, 2), ...withEnding('')];
+  return results.flatMap((result) => [
+    ...openings.slice(0, 2).map((opening) => say`${opening}, ${result}${verdict}.`),
+    ...openings.map((opening) => say`${opening}, ${result}.`),
+  ]);
 }
 
 /** The result of one or two lines at the finding's size, where each must have a point, and what more agents do. */
 export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circumstances = {}): Wording {
-  const { caveats = [] } = circumstances;
+  const { faults, caveats = [] } = circumstances;
+  const idle = listIdleFaults(finding, topic, faults);
   const listResults = finding.designs.length > 1 ? listPairResults : listLoneResults;
-  const results = listResults(finding, topic, circumstances);
-  return caveats.length > 0
-    ? chooseShort(results.flatMap((result) => caveats.map((caveat) => say`${result} ${caveat}`)))
-    : appendIfShort(chooseShort(results), listTrends(finding, topic, circumstances));
+  // Whatever opens the headline is read as the cause of its figures.
+  const results = listResults(finding, topic, {
+    ...circumstances,
+    faults: idle.length > 0 ? undefined : faults,
+  });
+  if (caveats.length > 0) return appendRemark(results, caveats);
+  return appendIfShort(chooseShort(results), [...idle, ...listTrends(finding, topic, circumstances)]);
 }

@@ -29,6 +29,8 @@ export function wordRun(run: NamedRun, preposition = 'with'): Wording {
   if (run.label === NOW) return named(run, 'now');
   if (run.label === KEPT || run.label.startsWith(`${KEPT} `)) return say`in the ${named(run, 'kept')} run`;
   if (/^(With |Without |Alone$)/.test(run.label)) return named(run, inSentence(run.label));
+  // Such a name may be a whole clause, as "The coordinator crashes" is.
+  if (/^(The|An?) /.test(run.label)) return say`for “${named(run)}”`;
   // "For 9 liars" would read as if the result were theirs.
   if (/^[\d,]+ /.test(run.label)) return say`with ${named(run)}`;
   return say`${preposition} ${named(run, preposition === 'with' ? run.label.replace(/^No /, 'no ') : run.label)}`;
@@ -58,3 +60,6 @@ export const isMeasurePlural = (subject: Subject): boolean =>
 /** "the throughput is" or "the tonnes caught average". */
 export const wordMeasure = (subject: Subject): string =>
   `${nameMeasure(subject)} ${isMeasurePlural(subject) ? 'average' : 'is'}`;
+
+/** That, and a shorter way which leaves the measure's name to the chart beside the headline. */
+export const listMeasures = (subject: Subject): string[] => [wordMeasure(subject), 'the result is'];

@@ -135,7 +135,7 @@ it('holds an added fault against the same seeds without it', async () => {
     /^Byzantine agents lower the match after 30 s to [\d.]+% for Neighbours at 8 agents/,
   );
   expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
-    'With or without Byzantine agents',
+    '. Byzantine agents change that little.',
   );
 });
 
@@ -143,9 +143,7 @@ it('quotes a kept run at its own size, whether it is a line or only a dot', asyn
   const [figure] = /\d+%/.exec(await headlineOf(keep(start))) ?? [];
   const smaller = tweak(keep(start), 'agents', 2);
   expect(await headlineOf(smaller)).toContain(`. The kept run has ${figure} at 8 agents.`);
-  expect(await headlineOf(flip(smaller, LIARS))).toContain(
-    `. With no liars, the kept run has ${figure} at 8 agents.`,
-  );
+  expect(await headlineOf(flip(smaller, LIARS))).toContain(`. The kept settings give ${figure} at 8 agents.`);
 });
 
 it('draws a run that was kept before packets were lost', async () => {
@@ -171,7 +169,7 @@ it('does not blame one design for a failure that all share', async () => {
 
 it('holds a fault that has no switch against the same seeds without it', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
-  expect(await headlineOf(addFault(start, skew.id))).toMatch(/^With or without clock skew/);
+  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew changes that little\.$/);
 });
 
 it('answers “Why?” with the headline’s figure for a fault', async () => {
@@ -190,7 +188,9 @@ it('answers “Why?” with the headline’s figure for a fault', async () => {
 
 it('does not blame a fault for runs that fail without it too', async () => {
   const lossy = tweak(findExample('talk').document, 'network.loss', 0.5);
-  expect(await headlineOf(addFault(lossy, 'duplication'))).toMatch(/with or without duplication/i);
+  expect(await headlineOf(addFault(lossy, 'duplication'))).toMatch(
+    /^At \d+ agents, the update does not reach/,
+  );
 });
 
 it('says so if a team whose tokens it counts solves next to nothing', async () => {
@@ -209,12 +209,24 @@ it('reads a run without a step limit at the most steps', async () => {
   expect(await headlineOf(document)).toContain(`At ${axis.values[3].toLocaleString('en')} steps, `);
 });
 
-it('puts the gap to a kept run down to a fault only if nothing else has changed', async () => {
+it('puts the gap to a kept run down to the change that has opened it', async () => {
   const liars = flip(keep(start), LIARS);
   expect(await headlineOf(liars)).toMatch(/^At 8 agents, liars lower the match/);
-  const swapped = flip(flip(keep(flip(start, CRASHES)), CRASHES), LIARS);
-  expect(await headlineOf(swapped)).toMatch(/^With liars and other changes/);
-  expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/^With liars and other changes at 8 agents/);
+  expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/^At 8 agents, .* The main cause is “Liars”\.$/);
+  const harmless = addFault(keep(start), 'duplication');
+  expect(await headlineOf(tweak(harmless, 'agents', 2))).toMatch(
+    / run at 8\. The main cause is the group size\.$/,
+  );
+  expect(await headlineOf(flip(harmless, LIARS))).toContain('The main cause is “Liars”.');
+  expect(await headlineOf(flip(harmless, RECONNECT))).toContain('your changes make little difference.');
+});
+
+it('gives a point to a kept run that is smaller than the axis begins', async () => {
+  const { document } = await afterChoosing(stateOf(), 'protocol', 'broadcast');
+  const grown = tweak(keep(tweak(document, 'agents', 3)), 'agents', 16);
+  const { axis, further } = await runnerFor(grown).setUp(grown);
+  expect(axis.values[0]).toBeGreaterThan(3);
+  expect(further).toContain(3);
 });
 
 it('does not lead with a fault that came with a demo', async () => {

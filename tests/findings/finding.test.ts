@@ -6,7 +6,7 @@ import { formatReading } from '../../src/findings/format.ts';
 import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
-import type { Rules } from '../../src/findings/judge.ts';
+import { findMainChange, type Rules } from '../../src/findings/judge.ts';
 import { wordLoneTrend } from '../../src/findings/trend.ts';
 
 /** Each size's outcomes, at 1, 2, 4, … agents. */
@@ -115,11 +115,15 @@ describe('the headline of any scenario', () => {
     expect(briefOf(throughput, { A: means })).toBe(`At 2 agents, the throughput is ${means[1]}. ${trend}`);
   });
 
-  it('does not lead with a fault if other changes have made the run better', () => {
-    const faults = { name: 'crashes', areInFirstOnly: true, hasOtherChanges: true };
-    const lines = { Now: [4, 8], Kept: [2, 4] };
-    expect(briefOf(time, lines, { faults })).toMatch(/^With crashes and other changes/);
-    expect(briefOf(throughput, lines, { faults })).toMatch(/^At 2 agents/);
+  it.each([
+    [{ A: 85, B: 45 }, 'A'],
+    [{ A: 45, B: 120 }, 'B'],
+    [{ A: 55, B: 42 }, undefined],
+    [{ A: 88, B: 85 }, undefined],
+    [{ A: 0, B: undefined }, undefined],
+  ])('finds the main change from 90 to 40, if undoing each gives %j', (means, main) => {
+    const trials = Object.entries(means).map(([name, mean]) => ({ name, mean }));
+    expect(findMainChange(40, 90, trials)).toBe(main);
   });
 
   it('does not put the gap to a kept run down to a fault that both have', () => {
@@ -129,13 +133,12 @@ describe('the headline of any scenario', () => {
     );
     const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
     expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
-      /^With or without crashes/,
+      /^At 2 agents, .* Crashes change that little\.$/,
     );
   });
 
-  it('mentions other changes beside a fault that both designs have', () => {
-    const faults = { name: 'crashes', hasOtherChanges: true };
-    expect(briefOf(time, { A: [4, 8], B: [2, 4] }, { faults })).toMatch(/^With crashes and other changes/);
+  it('does not call fewer messages a help', () => {
+    expect(briefOf({ ...time, isCost: true }, { A: [8, 4, 2] })).toContain('The curve falls');
   });
 
   it('credits a fault with no gain', () => {
@@ -178,8 +181,8 @@ describe('the headline of any scenario', () => {
 
   it.each([
     ['ahead', 10_000, 'Crashes raise the time to 29,988 at 2 agents.'],
-    ['unknown', 10_000, 'With crashes, the time is 29,988 at 2 agents.'],
-    ['tied', 29_000, 'With or without crashes, the time is about 30,000 at 2 agents.'],
+    ['unknown', 10_000, 'At 2 agents, the time is 29,988. Crashes show no clear effect.'],
+    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes change that little.'],
   ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
     const faults = { name: 'crashes', without: [{ mean, relation }] };
     expect(briefOf({ ...time, format: formatReading }, { A: [29_988, 29_988] }, { faults })).toContain(text);

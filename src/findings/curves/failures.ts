@@ -4,10 +4,10 @@ import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/s
 import { named, say, type Wording } from '../../content/examples/finding.ts';
 import { appendIfShort, wordGroup } from '../brief.ts';
 import { capitalize, formatPlotted, formatReading } from '../format.ts';
-import { dropGlosses, wordMeasure, wordRun } from '../phrases.ts';
+import { dropGlosses, listMeasures, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import { findTwin, nameSharedFaults } from './faults.ts';
-import { findOtherSize, isKept, listElsewhere, runOf } from './quoted.ts';
+import { findOtherSize, isKept, runOf, wordElsewhere } from './quoted.ts';
 import { meanAt, type SimulatedCurve, subjectOf } from './reading.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
@@ -38,7 +38,7 @@ function wordCondition(
   const anyway = affected
     .map((curve) => findTwin(curve, faultless))
     .every((twin) => twin && isAffected(twin));
-  return faults && `With ${anyway ? 'or without ' : ''}${faults}`;
+  return faults && !anyway ? `With ${faults}` : undefined;
 }
 
 /** Where a model diverges or safety is violated, preferably at the size `at`. Undefined if that happens nowhere. */
@@ -119,13 +119,13 @@ export function wordLack(
   const reason = reasons.length > 1 ? 'runs fail or do not finish' : reasons[0];
   const first = say`${opening}, ${reason}${wordAffected(setup, lacking, curves)}.`;
   const other = here.find((curve) => !lacks(curve));
-  const elsewhere = curves.flatMap((curve) => listElsewhere(setup, curve));
+  const elsewhere = curves.map((curve) => wordElsewhere(setup, curve));
   if (!other) return appendIfShort(first, [...elsewhere, wordNearestResult(setup, here, at)]);
   const result = say`${formatPlotted(Number(meanAt(other, at)), subject.unit)} ${wordRun(runOf(other), 'for')}`;
-  return appendIfShort(first, [
-    say`${capitalize(wordMeasure(subject))} ${result}.`,
-    say`The result is ${result}.`,
-  ]);
+  return appendIfShort(
+    first,
+    listMeasures(subject).map((measure) => say`${capitalize(measure)} ${result}.`),
+  );
 }
 
 /** The percentage of a team's tasks that no cause has made fail. It is NaN for what is no team. */

@@ -3,15 +3,14 @@ import { meanOf } from '../../analysis/statistics/interval.ts';
 import { conjugate } from '../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { listOf } from '../../content/examples/resultPhrases.ts';
-import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Faults } from '../brief.ts';
 import { type AddedFault, findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
-import { scenarioDifferences } from '../document/differences.ts';
-import { type Catalog, findParameter, ownerOf, withValue } from '../document/parameters.ts';
+import { ownerOf, withoutModule } from '../document/parameters.ts';
 import { formatPlotted } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
 import { isNamedAfter, wordDoubt, wordWithout } from '../phrases.ts';
 import type { PlannedVariant, ScalingSetup } from '../points/setup.ts';
+import { isKept } from './quoted.ts';
 import { findQuotedSize, meanAt, outcomesAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
 
 /** Leaves out a fault whose parameter is the axis, since the size then names it. */
@@ -28,13 +27,6 @@ export const nameSharedFaults = (
   curves: readonly SimulatedCurve[],
 ): string | undefined => nameFaults(findSharedFaults(curves.map(({ variant }) => faultsOf(setup, variant))));
 
-/** A fault is switched off if it can be, so that the paths of the experiment's metrics stay valid. */
-function withoutFault(catalog: Catalog, scenario: Scenario, path: string): Scenario {
-  return findParameter(catalog, scenario, `${path}.enabled`)
-    ? withValue(scenario, `${path}.enabled`, false)
-    : { ...scenario, faults: scenario.faults?.filter((_, i) => `faults.${i}` !== path) };
-}
-
 /** The experiment at the visitor's size alone, with the added faults turned off. Undefined if there are none. */
 export function setUpWithoutFaults(setup: ScalingSetup): ScalingSetup | undefined {
   if (faultsOf(setup, setup.variants[0]).length === 0) return undefined;
@@ -42,7 +34,7 @@ export function setUpWithoutFaults(setup: ScalingSetup): ScalingSetup | undefine
     .filter(({ choice }) => !choice)
     .map((variant) => {
       const scenario = faultsOf(setup, variant).reduceRight(
-        (changed, { path }) => withoutFault(setup.catalog, changed, path),
+        (changed, { path }) => withoutModule(setup.catalog, changed, path),
         variant.along.scenario,
       );
       return { ...variant, along: { ...variant.along, scenario } };
@@ -56,16 +48,8 @@ export const findTwin = (
   faultless: readonly SimulatedCurve[],
 ): SimulatedCurve | undefined => faultless.find(({ variant }) => variant.design === curve.variant.design);
 
-/** Whether two scenarios differ in more than some faults and their place on the axis. */
-const differBesides = (
-  { catalog, axis }: ScalingSetup,
-  faults: readonly AddedFault[],
-  scenario: Scenario,
-  base: Scenario,
-): boolean =>
-  scenarioDifferences(catalog, scenario, base).some(
-    ({ path }) => path !== axis.path && !faults.some((fault) => `${path}.`.startsWith(`${fault.path}.`)),
-  );
+const listNames = (faults: readonly AddedFault[]): string =>
+  listOf([...new Set(faults.map(({ name }) => name))]);
 
 /** The faults with which a sentence about one or two curves begins. `faultless` are those of `setUpWithoutFaults`. */
 export function readFaults(
@@ -78,14 +62,8 @@ export function readFaults(
   const unshared = lists[0].filter((fault) => !shared.includes(fault));
   const own = nameFaults(unshared);
   // A run that is named after its fault needs no second mention of it.
-  if (own && !isNamedAfter(curves[0].label, own)) {
-    const [first, second] = curves.map(({ variant }) => variant.along.scenario);
-    return {
-      name: own,
-      areInFirstOnly: true,
-      hasOtherChanges: differBesides(setup, unshared, first, second),
-    };
-  }
+  if (own && isKept(setup, curves[1]) && !isNamedAfter(curves[0].label, own))
+    return { name: own, areInFirstOnly: true };
   const name = nameFaults(shared);
   if (!name) return undefined;
   const at = findQuotedSize(setup);
@@ -98,12 +76,7 @@ export function readFaults(
       relation: compareOutcomes(outcomesAt(curve, at), outcomes, rulesOf(setup)),
     };
   });
-  return {
-    name,
-    without: without.length === curves.length ? without : undefined,
-    hasOtherChanges:
-      setup.original && differBesides(setup, lists[0], setup.document.scenario, setup.original.scenario),
-  };
+  return { name, list: listNames(shared), without: without.length === curves.length ? without : undefined };
 }
 
 /** What the added faults do to a curve at the visitor's size, for “Why?”. Empty if the runs do not tell. */
@@ -117,10 +90,8 @@ export function explainFaults(
   if (!faults || !without) return '';
   const { label, unit, formatSize } = subjectOf(setup);
   const at = findQuotedSize(setup);
-  // The headline may give the effect of just one of them.
-  const names = listOf([...new Set(faultsOf(setup, curve.variant).map(({ name }) => name))]);
   const state = (verb: string, rest: string): string =>
-    `At ${formatSize(at)}, ${names} ${conjugate(faults.name, verb)} ${rest}.`;
+    `At ${formatSize(at)}, ${faults.list} ${conjugate(faults.name, verb)} ${rest}.`;
   const mean = meanAt(curve, at);
   if (mean === undefined) return state('spoil', `runs that give a result ${wordWithout(faults.name)}`);
   const [from, to] = [without.mean, mean].map((value) => formatPlotted(value, unit));

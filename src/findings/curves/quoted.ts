@@ -1,11 +1,11 @@
 /** Which runs a general headline quotes. Each is quoted where its dot is, which may be at another size than the visitor's. */
 import { least } from 'd3';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import { scenarioDifferences } from '../document/differences.ts';
 import { settingsOf } from '../document/givenLabels.ts';
-import { nameOnlyDifference } from '../document/shortNames.ts';
-import { formatPlotted } from '../format.ts';
-import type { NamedRun } from '../phrases.ts';
+import { capitalize, formatPlotted } from '../format.ts';
+import { listMeasures, type NamedRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import { meanAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
 
@@ -15,13 +15,13 @@ export const runOf = ({ label, variant }: SimulatedCurve): NamedRun => ({
 });
 
 /** Whether a curve is that of a run which the visitor has kept. */
-export const isKept = ({ document }: ScalingSetup, { variant }: SimulatedCurve): boolean =>
+export const isKept = ({ document }: ScalingSetup, { variant }: Pick<SimulatedCurve, 'variant'>): boolean =>
   variant.index > 0 && !variant.choice && !document.pinned.at(variant.index - 1)?.linked;
 
 /** A run's own value on the axis, unless that is the current run's. */
 export function findOtherSize(
   { catalog, axis, variants, parameter }: ScalingSetup,
-  { variant }: SimulatedCurve,
+  { variant }: Pick<SimulatedCurve, 'variant'>,
 ): number | undefined {
   const [own, current] = [variant, variants[0]].map((run) => settingsOf(catalog, run)(axis.path));
   const hasPlace = typeof own === 'number' && !(own === 0 && parameter.param.zeroLabel);
@@ -47,31 +47,37 @@ export function chooseRival(
   );
 }
 
-/** Ways to begin a run's result, the fullest first. Where more than its size differs, they say so. */
-function listSubjects(setup: ScalingSetup, curve: SimulatedCurve): Wording[] {
-  const { catalog, document, axis, variants } = setup;
+/** Begins a run's result. Where more than its size differs, it says so. */
+function wordSubject(setup: ScalingSetup, curve: SimulatedCurve): Wording {
+  const { catalog, axis, variants } = setup;
   const run = runOf(curve);
-  if (!isKept(setup, curve)) return [say`“${named(run)}” has`];
-  const kept = named(run, 'kept');
-  const { scenario } = curve.variant;
-  const differences = scenarioDifferences(catalog, scenario, variants[0].scenario).filter(
-    ({ path }) => path !== axis.path,
-  );
-  if (differences.length === 0) return [say`The ${kept} run has`];
-  const only = nameOnlyDifference(catalog, document.display, scenario, differences);
-  return [
-    ...(only ? [say`With ${only.replace(/^No /, 'no ')}, the ${kept} run has`] : []),
-    say`With other settings, the ${kept} run has`,
-    say`The ${kept} settings give`,
-  ];
+  if (!isKept(setup, curve)) return say`“${named(run)}” has`;
+  const differences = scenarioDifferences(catalog, curve.variant.scenario, variants[0].scenario);
+  const hasOthers = differences.some(({ path }) => path !== axis.path);
+  return say`The ${named(run, 'kept')} ${hasOthers ? 'settings give' : 'run has'}`;
 }
 
-/** Ways to say "The kept run has 25 s at 100 agents." None if it is at the visitor's size, or at one that was not run. */
-export function listElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wording[] {
+/** "The kept run has 25 s at 100 agents." Undefined if it is at the visitor's size, or at one that was not run. */
+export function wordElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wording | undefined {
   const at = findOtherSize(setup, curve);
-  if (at === undefined || !curve.samples.some((sample) => sample.at === at)) return [];
+  if (at === undefined || !curve.samples.some((sample) => sample.at === at)) return undefined;
   const mean = meanAt(curve, at);
   const result = mean === undefined ? 'no result' : formatPlotted(mean, setup.measure.unit);
-  const size = subjectOf(setup).formatSize(at);
-  return listSubjects(setup, curve).map((subject) => say`${subject} ${result} at ${size}.`);
+  return say`${wordSubject(setup, curve)} ${result} at ${subjectOf(setup).formatSize(at)}.`;
+}
+
+/** Ways to give the results of the current and a kept run at their different sizes in one sentence, the fullest first. */
+export function listResultsApart(
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+  sizes: readonly number[],
+): Wording[] {
+  const subject = subjectOf(setup);
+  const [now, before] = curves.map((curve, i) =>
+    formatPlotted(Number(meanAt(curve, sizes[i])), subject.unit),
+  );
+  const own = say`${named(runOf(curves[0]), now)} at ${subject.formatSize(sizes[0])}`;
+  const keptSize = (subject.parameter?.format ?? formatNumber)(sizes[1]);
+  const kept = say`${before} in the ${named(runOf(curves[1]), 'kept')} run at ${keptSize}`;
+  return listMeasures(subject).map((measure) => say`${capitalize(measure)} ${own}, and ${kept}.`);
 }

@@ -167,6 +167,16 @@ export function withValue(scenario: Scenario, path: string, value: Value): Scena
   return { ...scenario, [field]: choices };
 }
 
+/** A fault or remedy is switched off if it can be, so that the paths of the others' metrics stay valid. */
+export function withoutModule(catalog: Catalog, scenario: Scenario, path: string): Scenario {
+  if (findParameter(catalog, scenario, `${path}.enabled`))
+    return withValue(scenario, `${path}.enabled`, false);
+  const family = ownerOf(path);
+  return isListFamily(family)
+    ? { ...scenario, [family]: scenario[family]?.filter((_, i) => `${family}.${i}` !== path) }
+    : scenario;
+}
+
 /** The scenario that starts with the values to which these commands set its parameters. */
 export function withLiveValues(scenario: Scenario, commands: readonly Omit<Command, 'time'>[]): Scenario {
   return commands.reduce(

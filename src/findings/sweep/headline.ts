@@ -9,7 +9,7 @@ import { clauses } from '../../content/questions/clauses.ts';
 import type { Question } from '../../content/questions/question.ts';
 import { askedPairs, replies } from '../../content/questions/replies.ts';
 import { capitalize, formatPlotted } from '../format.ts';
-import { compareOutcomes } from '../judge.ts';
+import { compareOutcomes, findMainChange } from '../judge.ts';
 import {
   type Column,
   type Comparison,
@@ -142,9 +142,16 @@ function withRemark(context: Context, quote: Quote, remark: Wording): Wording {
     : say`${wordResult(context, { ...quote, results: quote.results.slice(0, 1) })} ${remark}`;
 }
 
+/** Whether some results are known to be about the same without the added faults. */
+const areUnmoved = ({ faults }: Context, results: readonly Result[]): boolean =>
+  results.every(({ design, at, mean }) => {
+    const before = faults?.without && findResult(faults.without, design.id, at);
+    return before !== undefined && Math.abs(mean - before.mean) <= SLIGHT_CHANGE * Math.abs(before.mean);
+  });
+
 /** Sets the kept run beside the design that it is a copy of. */
 function wordWithKept(context: Context, quote: Quote): Wording | undefined {
-  const { question, column, kept } = context;
+  const { question, comparison, column, kept } = context;
   const own = column.results.filter(hasValue).find(({ design }) => design.id === kept?.design);
   if (!kept || !own) return undefined;
   const rivals =
@@ -152,7 +159,11 @@ function wordWithKept(context: Context, quote: Quote): Wording | undefined {
   const size = kept.at !== column.at && ` at ${axisPhrase(question.axis, kept.at)}`;
   const gives = size && kept.hasOtherSettings ? 'settings give' : 'run has';
   const remark = say`The ${named({ ...kept, label: 'kept' })} ${gives} ${format(context, kept)}${size}.`;
-  return withRemark(context, { kind: 'pair', results: [own, ...rivals] }, remark);
+  const ofSize = { name: 'size', mean: findResult(comparison, kept.design, kept.at)?.mean };
+  const isDueToSize = findMainChange(own.mean, kept.mean, [ofSize]) !== undefined;
+  // At the start of the headline, the faults would be read as the cause of the gap.
+  const faults = isDueToSize || areUnmoved(context, [own]) ? undefined : context.faults;
+  return withRemark({ ...context, faults }, { kind: 'pair', results: [own, ...rivals] }, remark);
 }
 
 /** Says why a design that would have been quoted has no figure. The curve marks the others. */
@@ -171,12 +182,8 @@ function wordFailure(context: Context): Wording | undefined {
 function wordIdleFaults(context: Context, quote: Quote): Wording | undefined {
   const { question, faults } = context;
   if (!faults) return undefined;
-  const { name, without, spareSingleAgent } = faults;
-  const isUnmoved = ({ design, at, mean }: Result): boolean => {
-    const before = without && findResult(without, design.id, at);
-    return before !== undefined && Math.abs(mean - before.mean) <= SLIGHT_CHANGE * Math.abs(before.mean);
-  };
-  if (quote.results.every(isUnmoved)) {
+  const { name, spareSingleAgent } = faults;
+  if (areUnmoved(context, quote.results)) {
     const result = wordResult({ ...context, faults: undefined }, quote);
     const remarks = [name, 'the faults'].map(
       (noun) => `${capitalize(noun)} ${conjugate(noun, 'change')} little.`,
