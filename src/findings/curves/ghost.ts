@@ -1,10 +1,7 @@
 /** Chooses the earlier curve that stays in sight: that from before the latest control was first moved. */
-import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { type Difference, scenarioDifferences } from '../document/differences.ts';
-import { settingsOf } from '../document/givenLabels.ts';
-import { withSliderLabel } from '../document/markers.ts';
 import { isSameValue, withLiveValues } from '../document/parameters.ts';
-import { describeSwitching } from '../document/switches.ts';
+import { nameEarlier } from '../document/shortNames.ts';
 import { plotOf, type ScalingSetup } from '../points/setup.ts';
 
 /** What `earlier` had instead, apart from the settings that only choose a point or a line. */
@@ -40,15 +37,10 @@ export function followGhost(
   return moved === '' || isSameControl || !isFinished(previous) ? ghost : previous;
 }
 
-/** "Before: memory per machine 16 GB". Undefined if the settings are the same again. */
+/** "Before: 2 liars". Undefined if the settings are the same again, or a kept run is the user's own “before”. */
 export function describeGhost(ghost: ScalingSetup, present: ScalingSetup): string | undefined {
-  const changes = listChanges(ghost, present);
-  if (changes.length === 0) return undefined;
-  // After Undo, it is the ghost that has the user's changes.
-  if (changes.length > 1) return 'Earlier settings';
-  const [{ path, text }] = changes;
-  const { display } = present.document;
-  const value = settingsOf(ghost.catalog, ghost.document)(path);
-  const switched = describeSwitching(display, { time: 0, do: 'set', path, value })?.replace(':', '');
-  return `Before: ${switched ?? inSentence(withSliderLabel(text, { path }, display).replace(' = ', ' '))}`;
+  const { display, pinned } = present.document;
+  if (pinned.some(({ linked }) => !linked)) return undefined;
+  const settings = withLiveValues(ghost.document.scenario, ghost.document.commands);
+  return nameEarlier(present.catalog, display, settings, listChanges(ghost, present));
 }

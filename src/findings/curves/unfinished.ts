@@ -1,14 +1,24 @@
 import { isFinished } from '../../analysis/studies/scaling/curve.ts';
+import { explainMissing } from '../../analysis/studies/scaling/shortfalls.ts';
 import type { CurveLayer } from '../answer.ts';
+import { capitalize } from '../format.ts';
 import type { ScalingSetup } from '../points/setup.ts';
-import { describeMissing, type SimulatedCurve } from './reading.ts';
+import type { SimulatedCurve } from './reading.ts';
 
-/** A longer note would take the plot's room. */
-const MAX_NOTE_LENGTH = 110;
+/** A longer note would take a second line. */
+const MAX_NOTE_LENGTH = 50;
 
 function listUnfinished({ samples, failing }: SimulatedCurve): number[] {
   const stopped = samples.filter((sample) => !isFinished(sample)).map(({ at }) => Number(at));
   return [...new Set([...stopped, ...failing.map(({ n }) => n)])];
+}
+
+/** Why a curve lacks points, as clauses. The crosses say where. */
+function listReasons({ axis }: ScalingSetup, { variant, samples, failing }: SimulatedCurve): string[] {
+  const { measure, scenario } = variant;
+  const reasons = failing.length > 0 ? [`too many ${measure.failures?.label ?? 'runs'} fail`] : [];
+  if (samples.every(isFinished)) return reasons;
+  return [...reasons, explainMissing(measure, samples, axis.path, Boolean(scenario.learner))];
 }
 
 /** Marks the sizes up to `reach` whose runs fail or have no result. The note gives the reason, if there is just one. */
@@ -21,9 +31,11 @@ export function markUnfinished(
     .flatMap((curve) => listUnfinished(curve).map((x) => ({ x, colour: curve.colour })))
     .filter(({ x }) => x <= reach);
   if (sizes.length === 0) return [];
-  const lacking = curves.filter((curve) => listUnfinished(curve).length > 0);
-  const isNamed = lacking.length < curves.length;
-  const [reason, ...others] = new Set(lacking.map((curve) => describeMissing(setup, curve, isNamed)));
-  const isBrief = reason !== '' && others.length === 0 && reason.length <= MAX_NOTE_LENGTH;
-  return [{ kind: 'unfinished', sizes, note: isBrief ? reason : 'Here, runs fail or do not finish.' }];
+  const [reason, ...others] = new Set(curves.flatMap((curve) => listReasons(setup, curve)));
+  const isPartial = curves.some(({ samples }) =>
+    samples.some((sample) => !isFinished(sample) && sample.outcomes.some((outcome) => outcome !== null)),
+  );
+  const note = capitalize(`${isPartial ? 'in some runs, ' : ''}${reason}.`);
+  const isBrief = others.length === 0 && note.length <= MAX_NOTE_LENGTH;
+  return [{ kind: 'unfinished', sizes, note: isBrief ? note : 'Here, runs fail or do not finish.' }];
 }

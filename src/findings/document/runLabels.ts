@@ -10,7 +10,7 @@ import { isNamedByExample, runsOf } from './designs.ts';
 import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
 import { contrastOf, labelAfterChange, nameExampleRun } from './givenLabels.ts';
 import { type Catalog, withLiveValues } from './parameters.ts';
-import { KEPT, MAX_NAME_LENGTH, nameOnlyDifference, nameSetting, NOW } from './shortNames.ts';
+import { KEPT, MAX_NAME_LENGTH, nameEarlier, nameOnlyDifference, NOW } from './shortNames.ts';
 
 const finalSettings = ({ scenario, commands }: RunSpec): Scenario => withLiveValues(scenario, commands);
 
@@ -22,10 +22,7 @@ export function describePrevious(
 ): string {
   const settings = finalSettings(previous);
   const differences = scenarioDifferences(catalog, settings, finalSettings(current));
-  if (differences.length === 0) return 'Previous run';
-  // After Undo, it is the previous run that has the user's changes.
-  if (differences.length > 1) return 'Earlier settings';
-  return `Before: ${nameSetting(catalog, current.display, settings, differences[0])}`;
+  return nameEarlier(catalog, current.display, settings, differences) ?? 'Previous run';
 }
 
 /** The current run's label is taken to describe its first difference, so it is wrong once that setting has been changed. */

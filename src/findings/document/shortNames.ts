@@ -65,6 +65,19 @@ export function nameSetting(
   return whole.length <= MAX_NAME_LENGTH ? whole : shown;
 }
 
+/** Names earlier settings by what they had instead. Undefined if nothing differs. */
+export function nameEarlier(
+  catalog: Catalog,
+  display: DisplaySettings | undefined,
+  earlier: Scenario,
+  differences: readonly Difference[],
+): string | undefined {
+  if (differences.length === 0) return undefined;
+  // After Undo, it is the earlier settings that have the user's changes.
+  if (differences.length > 1) return 'Earlier settings';
+  return `Before: ${inSentence(nameSetting(catalog, display, earlier, differences[0]))}`;
+}
+
 /** Undefined unless the differences come to one short name. */
 export function nameOnlyDifference(
   catalog: Catalog,

@@ -86,10 +86,7 @@ describe('a ghost', () => {
   it('is drawn and named only for a line that has moved', () => {
     const ghost = ghostOf([10, 30.5, 50], [70, 60, 65]);
     expect(layOut([rising, high], { ghost }).ghosts).toEqual([ghost.lines[1]]);
-    expect(draw([rising, high], { ghost }).words.filter((word) => /before/i.test(word))).toEqual([
-      BEFORE,
-      'before',
-    ]);
+    expect(draw([rising, high], { ghost }).words.filter((word) => /before/i.test(word))).toEqual([BEFORE]);
     expect(draw([rising], { ghost: ghostOf(rising) }).words).toEqual(draw([rising]).words);
   });
 

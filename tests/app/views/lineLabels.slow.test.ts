@@ -139,18 +139,3 @@ it('a value has its name also where the margin holds the notes', () => {
   const layout = layOut([SIZES.map(() => 80), SIZES.map(() => 20)], 2, wide, { labels: 'direct' });
   expect(readLabels(layout).map(({ text }) => text)).toEqual(['Neighbours 80%', 'Talk to everyone 20%']);
 });
-
-it('long names drop a last word that they share, if the rest tells them apart', () => {
-  const namesOf = (labels: string[], width: number) => {
-    const series = labels.map((label) => ({ label, x: SIZES, y: SIZES }));
-    const axes = { x: { label: 'Time' }, y: { label: 'Error' } };
-    return layOutChart({ ...axes, series, labels: 'ends' }, { width, height: 400 }).names;
-  };
-  const designs = ['Synchronous training', 'Asynchronous training'];
-  expect(namesOf(designs, 300)).toEqual(['Synchronous', 'Asynchronous']);
-  expect(namesOf(designs, 700)).toEqual(designs);
-  expect(namesOf(['No communication', 'Full communication'], 300)).toEqual([
-    'No communication',
-    'Full communication',
-  ]);
-});

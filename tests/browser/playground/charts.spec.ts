@@ -52,9 +52,9 @@ test('a baseline plays in a pane of its own colour, and Try leaves the old run i
   await expect(playground.chart('Retries per second')).toBeHidden();
   await playground.show('Charts');
   await expect
-    .poll(() => playground.lastValue('Retries per second', 'Before: Queue per server 20'))
+    .poll(() => playground.lastValue('Retries per second', 'Before: queue per server 20'))
     .toBeGreaterThan(50);
-  const before = await playground.lastValue('Retries per second', 'Before: Queue per server 20');
+  const before = await playground.lastValue('Retries per second', 'Before: queue per server 20');
   expect(await playground.lastValue('Retries per second')).toBeLessThan(before / 2);
 });
 

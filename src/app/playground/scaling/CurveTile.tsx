@@ -3,6 +3,7 @@ import type { AnswerCurve } from '../../../findings/answer.ts';
 import { Chart, type ChartProps } from '../../views/charts/Chart.tsx';
 import { usePlayground } from '../context.ts';
 import { curveChart } from './draw/curveChart.ts';
+import { featuredDots } from './draw/curveMarks.ts';
 import { useIsDragging } from './useAxisScrub.ts';
 import './smallCurves.css';
 
@@ -22,10 +23,9 @@ interface CurveTileProps extends Pick<ChartProps, 'caption' | 'actions' | 'scrub
 }
 
 /** A run that is in neither a picture nor the headline keeps its line and its name, but has no figure. */
-function useFeaturedDots({ dots }: AnswerCurve): AnswerCurve['dots'] {
+export function useMinorRuns(): number[] {
   const named = usePlayground('namedRuns');
-  const minor = usePlayground('hiddenRuns').filter((run) => named.length > 0 && !named.includes(run));
-  return dots.filter(({ colour }) => colour === 'muted' || !minor.includes(colour.run));
+  return usePlayground('hiddenRuns').filter((run) => named.length > 0 && !named.includes(run));
 }
 
 /** An answer's curve, whatever its source. */
@@ -38,7 +38,7 @@ export function CurveTile({
   ...handling
 }: CurveTileProps): ReactNode {
   const { x, y, basis, isStale = false } = curve;
-  const dots = useFeaturedDots(curve);
+  const dots = featuredDots(curve.dots, useMinorRuns());
   return (
     <div
       className="playground-tile small-curve"

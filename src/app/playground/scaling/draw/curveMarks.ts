@@ -21,6 +21,9 @@ export const dotOf = (
   readout?: string,
 ): CurveDot => ({ label, colour, x, y, readout });
 
+export const featuredDots = (dots: readonly CurveDot[], minorRuns: readonly number[] = []): CurveDot[] =>
+  dots.filter(({ colour }) => colour === 'muted' || !minorRuns.includes(colour.run));
+
 export const valuesOf = (lines: readonly Pick<ChartSeries, 'y'>[] = []): number[] =>
   lines.flatMap(({ y }) => Array.from(y)).filter(Number.isFinite);
 

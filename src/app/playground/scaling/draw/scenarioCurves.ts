@@ -29,7 +29,7 @@ import {
   limitForPeak,
   ticksAmong,
 } from './axisShape.ts';
-import { chartGhost, dotOf, type EarlierCurves, formatMean, valuesOf } from './curveMarks.ts';
+import { chartGhost, dotOf, type EarlierCurves, featuredDots, formatMean, valuesOf } from './curveMarks.ts';
 
 /** Against cost, every line reaches at least this multiple of its lowest cost. */
 const MIN_COST_SPAN = 4;
@@ -57,6 +57,8 @@ interface ChartInputs {
   reach?: number;
   /** The value of the swept parameter that the headline names. */
   named?: number;
+  /** The runs whose dots are not drawn, and so need no room on the y-axis. */
+  minorRuns?: readonly number[];
 }
 
 /** Something that an axis can show: the swept parameter, the measure or a cost. */
@@ -289,7 +291,7 @@ function buildCurve(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): An
     y.real?.layers
       .flatMap(({ points }) => points)
       .flatMap((point) => [point.low ?? point.y, point.high ?? point.y]) ?? [];
-  const results = [...dots.map((dot) => dot.y), ...measured];
+  const results = [...featuredDots(dots, inputs.minorRuns).map((dot) => dot.y), ...measured];
   const ghost = chartGhost(inputs.ghost, curves, plot);
   const domain =
     setup.limits && y.axis.domain === setup.limits
@@ -383,11 +385,11 @@ function describeBasis(inputs: ChartInputs, { isLowerBetter, real }: Plotted): s
   const { document, setup } = inputs;
   const remarks: string[] = [];
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
-  if (real) remarks.push(real.basis);
-  // This explains why a point can differ from the live figure.
-  else if (setup.seeds > 1) remarks.push(`mean of ${setup.seeds} simulations`);
   if (hasManualActions(inputs)) remarks.push('without your actions');
   if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
+  if (real) remarks.unshift(real.basis);
+  // This explains why a point can differ from the live figure. A line holds two remarks.
+  else if (setup.seeds > 1 && remarks.length < 2) remarks.unshift(`mean of ${setup.seeds} simulations`);
   return capitalize(remarks.join('; '));
 }

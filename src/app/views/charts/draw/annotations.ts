@@ -1,5 +1,5 @@
 /** What `drawChart` adds to the series: markers, reference lines, labels of points and the playhead. */
-import { cross as cartesianProduct, least } from 'd3';
+import { cross as cartesianProduct, groups, least } from 'd3';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { type Colour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
@@ -12,8 +12,8 @@ import type { SeriesStyle } from './series.ts';
 import type { ChartSpec } from './types.ts';
 
 const PERIOD_OPACITY = 0.09;
-/** Half the width of a gap's cross, and the distance between two at one x. */
-const CROSS = { arm: 3.5, step: 10 };
+/** Half the width of a gap's cross. */
+const CROSS_ARM = 3.5;
 const MAX_POINT_LABELS = 30;
 /** Horizontal distances from a named point's centre to its edge, to the end of its leader line and to its label. */
 const POINT_RADIUS = 4;
@@ -181,14 +181,13 @@ export function drawGuides(surface: Surface, palette: Palette, layout: ChartLayo
     );
 }
 
-/** A cross above the x-axis for each gap. Those at one x are stacked. */
+/** A cross above the x-axis wherever a line has a gap. One that several lines share is grey. */
 export function placeGaps({ spec: { gaps = [] }, x, plot }: ChartLayout): { box: Rect; colour: Colour }[] {
-  const { arm, step } = CROSS;
-  return gaps.map((gap, index) => {
-    const below = gaps.slice(0, index).filter((other) => other.x === gap.x).length;
-    const y = plot.y + plot.height - 3 * arm - below * step;
-    return { box: { x: x.scale(gap.x) - arm, y, width: 2 * arm, height: 2 * arm }, colour: gap.colour };
-  });
+  const [y, side] = [plot.y + plot.height - 3 * CROSS_ARM, 2 * CROSS_ARM];
+  return groups(gaps, (gap) => gap.x).map(([at, here]) => ({
+    box: { x: x.scale(at) - CROSS_ARM, y, width: side, height: side },
+    colour: here.length > 1 ? 'soft' : here[0].colour,
+  }));
 }
 
 export function drawGaps(surface: Surface, palette: Palette, layout: ChartLayout): void {

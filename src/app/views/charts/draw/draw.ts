@@ -10,7 +10,7 @@ import { drawAnnotations, drawGaps, drawGuides, drawValueLabels, placeGaps } fro
 import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { shadeGap } from './gap.ts';
-import { drawGhostKey, drawGhosts, ghostKeyWidth, nameGhosts } from './ghosts.ts';
+import { drawGhostKey, drawGhosts, ghostKeyWidth, pointToGhost } from './ghosts.ts';
 import {
   type ChartLayout,
   END_LABEL_GAP,
@@ -306,7 +306,7 @@ export function drawChart(
   drawLineLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);
-  nameGhosts(palette, layout, labels);
+  for (const ghost of layout.ghostsOffScale) pointToGhost(palette, layout, ghost, labels);
   if (layout.hasDirectLabels && !hasEndLabels) drawDirectLabels(surface, palette, layout, styles);
   const selected = spec.selected && positionOf(layout, spec.selected);
   if (selected)

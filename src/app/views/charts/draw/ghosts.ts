@@ -4,26 +4,16 @@ import { formatReading } from '../../../common/format.ts';
 import { type LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
-import {
-  contains,
-  overlaps,
-  padRect,
-  type PathStyle,
-  type Rect,
-  type Surface,
-} from '../../drawing/draw/surface.ts';
+import type { PathStyle, Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { isPlottable } from './axis.ts';
-import { type ChartLayout, ghostLayout, isDefined } from './layout.ts';
-import { createLineTest, crossesVertical, sampleLine } from './lineTest.ts';
+import { type ChartLayout, isDefined } from './layout.ts';
+import { createLineTest } from './lineTest.ts';
 import type { GhostLine } from './types.ts';
 
 const RING_RADIUS = 3.5;
 const SWATCH = { width: 16, gap: 6, pitch: 4, maxLines: 3 };
-/** A ghost's name keeps this far from the present lines, or it would be read as theirs. */
-const CLEARANCE = 7;
-/** It keeps this far from other labels in its row, or “50” and “before” would be read together. */
-const WORD_GAP = 36;
+const COLUMN_STEP = 18;
 const ROW_HEIGHT = 14;
 
 const styleOf = (palette: Palette, { colour = 'soft' }: GhostLine): PathStyle => ({
@@ -69,7 +59,12 @@ export function drawGhostKey(
 }
 
 /** Gives the value of a ghost that lies beyond the axis, at that edge of the plot. */
-function pointToGhost(palette: Palette, layout: ChartLayout, ghost: GhostLine, placer: LabelPlacer): void {
+export function pointToGhost(
+  palette: Palette,
+  layout: ChartLayout,
+  ghost: GhostLine,
+  placer: LabelPlacer,
+): void {
   const { plot, spec, x, y } = layout;
   const value = ghost.y[Array.from(ghost.x).indexOf(spec.setting ?? NaN)];
   if (!isPlottable(value, y.log) || (value >= y.domain[0] && value <= y.domain[1])) return;
@@ -79,41 +74,10 @@ function pointToGhost(palette: Palette, layout: ChartLayout, ghost: GhostLine, p
   const rows = range(0, 3).map((row) =>
     isAbove ? plot.y + row * ROW_HEIGHT : plot.y + plot.height - (row + 1) * ROW_HEIGHT,
   );
-  const columns = sort(range(plot.x, plot.x + plot.width, WORD_GAP / 2), (at) =>
+  const columns = sort(range(plot.x, plot.x + plot.width, COLUMN_STEP), (at) =>
     Math.abs(at - x.scale(spec.setting ?? NaN)),
   );
   const crossesLine = createLineTest(layout);
   const place = cross(rows, columns).find(([row, at]) => placer.fits(text, at, row, style, crossesLine));
   if (place) placer.write(text, place[1], place[0], style);
-}
-
-/** Writes "before" beside the first ghost that has room, as near to the setting as possible. */
-export function nameGhosts(palette: Palette, layout: ChartLayout, placer: LabelPlacer): void {
-  const { setting = NaN } = layout.spec;
-  const earlier = ghostLayout(layout);
-  const [crossesLine, crossesGhost] = [createLineTest(layout), createLineTest(earlier)];
-  const neighbours = placer.taken.map((box) => ({
-    ...box,
-    x: box.x - WORD_GAP,
-    width: box.width + 2 * WORD_GAP,
-  }));
-  const isBlocked = (area: Rect): boolean =>
-    neighbours.some((box) => overlaps(area, box)) ||
-    crossesLine(padRect(area, CLEARANCE)) ||
-    crossesGhost(area) ||
-    crossesVertical(layout, [setting], padRect(area, RING_RADIUS));
-  const target = layout.x.scale(setting) || layout.width;
-  const styles = (['start', 'end'] as const).map((anchor) => ({ fill: palette.soft, anchor }));
-  for (const ghost of layout.ghostsOffScale) pointToGhost(palette, layout, ghost, placer);
-  for (const series of layout.ghosts.keys()) {
-    const inSight = sampleLine(earlier, series).filter((point) => contains(padRect(layout.plot, 1), point));
-    const points = sort(inSight, ({ x }) => Math.abs(x - target));
-    const places = cross(points, [-11, 11], ({ x, y }, dy) =>
-      styles.map((style) => ({ x, y: y + dy, style })),
-    );
-    const place = places.flat().find(({ x, y, style }) => placer.fits('before', x, y, style, isBlocked));
-    if (!place) continue;
-    placer.write('before', place.x, place.y, place.style);
-    return;
-  }
 }

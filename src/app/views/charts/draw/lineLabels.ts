@@ -39,11 +39,14 @@ const WORD_GAP = 5;
 const WIDTH_ERROR = 0.08;
 const DOT_RADIUS = 5.5;
 /** What a shape costs, in pixels of further distance from the line. */
-const SHAPE_COST = { stacked: 1, wrapped: 3, plain: 8, small: 40 };
+const SHAPE_COST = { stacked: 1, wrapped: 7, plain: 8, small: 40 };
 /** What a name costs for standing along its line, and for each pixel back from the end. */
 const ALONG_COST = { base: 6, perPixel: 0.08 };
 /** The room that later labels keep from these, or they would read as part of them. */
 const CLEARANCE = 5;
+/** From a label to the chart's right edge, which may be the window's. A margin is only as wide as its names need. */
+const EDGE_GAP = { inPlot: 11, inMargin: 3 };
+const MIN_NAME_MARGIN = 30;
 
 interface Word {
   text: string;
@@ -169,7 +172,10 @@ export function layOutLineLabels(
 ): { label: LineLabel; place?: LabelPlace }[] {
   const { plot, spec } = layout;
   const top = spec.title ? plot.y - 8 : 0;
-  const right = spec.labels === 'direct' && layout.hasDirectLabels ? plot.x + plot.width : layout.width - 3;
+  const hasMargin = layout.width - plot.x - plot.width > MIN_NAME_MARGIN;
+  const edge = hasMargin ? EDGE_GAP.inMargin : EDGE_GAP.inPlot;
+  const right =
+    spec.labels === 'direct' && layout.hasDirectLabels ? plot.x + plot.width : layout.width - edge;
   const room = { x: plot.x + 2, y: top, width: right - plot.x - 2, height: plot.y + plot.height - 1 - top };
   const dots = layout.series.flatMap((one, series): Rect[] => {
     const ends = one.live ? [lastDefined(layout, one)] : [];

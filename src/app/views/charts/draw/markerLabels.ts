@@ -15,7 +15,7 @@ type ChartMarker = NonNullable<ChartSpec['markers']>[number];
 const MIN_GAP = 4;
 const MAX_LABELS = 30;
 /** A plot labels one instant for each this many pixels of its height. */
-const HEIGHT_PER_LABEL = 45;
+const HEIGHT_PER_LABEL = 75;
 /** Distances of a label from its marker. Beyond the first, a line joins the two. */
 const DISTANCES = [5, 30, 55, 80];
 const ROW_STEP = 8;

@@ -33,6 +33,7 @@ const MIN_STATE_NAMING_WIDTH = 340;
 const IMPLIED_STATE = 'follower';
 /** A narrower picture has no room for both the captions and the labels of a partition's sides. */
 const MIN_WIDTH_BESIDE_SIDES = 560;
+const MAX_EQUAL_CAPTIONS = 4;
 const MAX_LABELLED_AGENTS = 150;
 /** In larger runs, numbered names such as "Client 7" are only shown abbreviated. */
 const MAX_FULLY_NAMED_AGENTS = 12;
@@ -211,6 +212,14 @@ function findCaption({ alive }: NetworkFrame, glyphs: NetworkFrame['glyphs'], ag
   return alive[agent] ? (findGlyph(glyphs, 'caption')?.texts?.[agent] ?? '') : '';
 }
 
+/** An agent's caption. One that many share is written once, at the first of them. */
+export function withoutRepeats(captions: readonly string[], agent: number): string {
+  const caption = captions[agent];
+  const count = captions.filter((other) => other === caption).length;
+  if (!caption || count <= MAX_EQUAL_CAPTIONS) return caption;
+  return captions.indexOf(caption) === agent ? `${caption}; like ${count - 1} others` : '';
+}
+
 /** Chooses how to label one agent. `names` are those of all agents. */
 function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly string[]): void {
   const { data } = frame;
@@ -223,7 +232,8 @@ function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly s
     if (caption && label.beside(name, withAgentNames(caption, data.recording.names))) return;
   }
   if (hasCaptions(frame)) {
-    const caption = findCaption(frame, frame.glyphs, agent);
+    const captions = range(data.n).map((one) => findCaption(frame, frame.glyphs, one));
+    const caption = withoutRepeats(captions, agent);
     writeCaption(frame, label, withAgentNames(caption, data.recording.names));
   } else if (hasFullName) writeFullName(label, names);
   else writeShortName(frame, label);

@@ -170,9 +170,13 @@ function labelCrashes(
   places: ReadonlyMap<number, Place>,
 ): Landmark[] {
   const down = [...alive.keys()].filter((agent) => !alive[agent]);
+  const isUnderCentreTaken = [...places.values()]
+    .map(toPosition)
+    .some(([x, y]) => Math.abs(x) < MAX_DIAMETER && Math.abs(y + NAME_OFFSET) < CENTRE_RADIUS);
   return down.flatMap((agent): Landmark[] => {
     const text = `Agent ${agent}`;
     const place = places.get(agent);
+    if (!place && isUnderCentreTaken) return [];
     if (!place) return [{ at: [0, -NAME_OFFSET], text: down.length > 1 ? `${text}, the latest` : text }];
     if (down.length > MAX_NAMED_CRASHES) return [];
     const note = `${suspectedBy[agent] + deadBy[agent]} aware`;
