@@ -83,7 +83,25 @@ function nameKeptRun(
   return names.find(({ length }) => length <= MAX_NAME_LENGTH) ?? KEPT;
 }
 
-/** "Raft (copy)" if the current run has become the same as one of the compared designs, and otherwise "Now". */
+/** "Monolith" beside named designs, if none of them has that architecture, protocol or learner. */
+function nameOwnSystem(
+  catalog: Catalog,
+  { scenario, pinned, display }: PlaygroundDocument,
+  givenNames: readonly (string | undefined)[],
+): string | undefined {
+  if (!pinned.every(({ linked }, i) => linked && givenNames[i + 1])) return undefined;
+  const systems = pinned.flatMap(
+    (run) =>
+      scenarioDifferences(catalog, scenario, run.scenario).find(
+        ({ path, missing }) => !missing && ['architecture', 'protocol', 'learner'].includes(path),
+      ) ?? [],
+  );
+  return systems.length === pinned.length
+    ? nameOnlyDifference(catalog, display, scenario, systems)
+    : undefined;
+}
+
+/** "Raft (copy)" if the current run has become the same as one of the compared designs. Otherwise its system, or "Now". */
 function nameCurrentRun(
   catalog: Catalog,
   document: PlaygroundDocument,
@@ -93,7 +111,8 @@ function nameCurrentRun(
   const twin = document.pinned.findIndex(
     (run) => run.linked && scenarioDifferences(catalog, settings, finalSettings(run)).length === 0,
   );
-  if (twin < 0 || givenNames[twin + 1] === undefined) return NOW;
+  if (twin < 0 || givenNames[twin + 1] === undefined)
+    return nameOwnSystem(catalog, document, givenNames) ?? NOW;
   const name = `${givenNames[twin + 1]} (copy)`;
   return name.length <= MAX_NAME_LENGTH ? name : 'Copy';
 }

@@ -14,6 +14,7 @@ export const MAX_NAME_LENGTH = 24;
 /** The names of runs that no single setting tells apart. */
 export const NOW = 'Now';
 export const KEPT = 'Kept';
+export const EARLIER = 'Earlier settings';
 
 const namePresence = (label: string, isPresent: boolean): string =>
   isPresent ? label : `No ${inSentence(label)}`;
@@ -74,7 +75,7 @@ export function nameEarlier(
 ): string | undefined {
   if (differences.length === 0) return undefined;
   // After Undo, it is the earlier settings that have the user's changes.
-  if (differences.length > 1) return 'Earlier settings';
+  if (differences.length > 1) return EARLIER;
   return `Before: ${inSentence(nameSetting(catalog, display, earlier, differences[0]))}`;
 }
 

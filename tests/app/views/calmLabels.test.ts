@@ -19,5 +19,5 @@ it('a caption that many agents share is written once', () => {
   const shown = (captions: string[]) => captions.map((_, agent) => withoutRepeats(captions, agent));
   const few = ['leads', 'waits', 'waits', 'waits', 'waits'];
   expect(shown(few)).toEqual(few);
-  expect(shown([...few, 'waits'])).toEqual(['leads', 'waits; like 4 others', '', '', '', '']);
+  expect(shown([...few, 'waits'])).toEqual(['leads', 'waits (5 agents)', '', '', '', '']);
 });

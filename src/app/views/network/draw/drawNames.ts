@@ -217,7 +217,7 @@ export function withoutRepeats(captions: readonly string[], agent: number): stri
   const caption = captions[agent];
   const count = captions.filter((other) => other === caption).length;
   if (!caption || count <= MAX_EQUAL_CAPTIONS) return caption;
-  return captions.indexOf(caption) === agent ? `${caption}; like ${count - 1} others` : '';
+  return captions.indexOf(caption) === agent ? `${caption} (${count} agents)` : '';
 }
 
 /** Chooses how to label one agent. `names` are those of all agents. */
