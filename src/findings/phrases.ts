@@ -48,6 +48,7 @@ export function nameMeasure({ label, format }: Subject): string {
   const name = inSentence(label);
   const isShare = format(1).endsWith('%');
   if (isShare && isPlural(name)) return `the share of ${name}`;
+  if (isShare && name.endsWith(' picked')) return `the share with the ${name}`;
   if (/^(messages|steps|rounds|updates|tasks) /.test(name)) return `the number of ${name}`;
   const isParticiple = /^(\w+ly )?(\w+ed|seen|timely)($| (and|or|in|within) )/.test(name);
   return `the ${isShare && isParticiple ? 'share ' : ''}${name}`;

@@ -164,6 +164,7 @@ describe('the headline of any scenario', () => {
   it.each([
     ['Failed or late', 'the share failed or late is 50%'],
     ['Runs that recover', 'the share of runs that recover is 50%'],
+    ['Favourite picked', 'the share with the favourite picked is 50%'],
     ['Intended cooperation', 'the intended cooperation is 50%'],
   ])('makes a subject of “%s”', (label, words) => {
     expect(briefOf({ ...success, label, format: (value) => `${value}%` }, { A: [50, 50] })).toContain(words);
