@@ -16,8 +16,8 @@ import { formatNumber } from '../engine/contract/format.ts';
 export interface Topic extends Subject {
   /** The measure is a time, so its winner is faster. */
   isTime?: boolean;
-  /** It counts messages or tokens, of which fewer need not be a help. */
-  isCost?: boolean;
+  /** It counts messages. Fewer need not be a help, since lost ones get no reply. */
+  isTraffic?: boolean;
   /** For a single line that follows a law: "steadily", "ever faster" or "ever more slowly". */
   pace?: string;
 }

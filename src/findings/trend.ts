@@ -60,7 +60,7 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   if (topic.parameter) return undefined;
   const more = capitalize(nameGrowth(topic));
   if (kind === 'flat') return say`${more} change little.`;
-  if (topic.isNeutral || topic.isCost || !designs.every(gains)) return undefined;
+  if (topic.isNeutral || topic.isTraffic || !designs.every(gains)) return undefined;
   if (kind === 'settles') return say`${more} help up to ${at ? say`about ${marked(at)}` : 'a point'}.`;
   if (kind !== 'moves') return undefined;
   if (designs.every(hasLittleAhead)) return say`${more} than that add little.`;

@@ -138,7 +138,7 @@ describe('the headline of any scenario', () => {
   });
 
   it('does not call fewer messages a help', () => {
-    expect(briefOf({ ...time, isCost: true }, { A: [8, 4, 2] })).toContain('The curve falls');
+    expect(briefOf({ ...time, isTraffic: true }, { A: [8, 4, 2] })).toContain('The curve falls');
   });
 
   it('credits a fault with no gain', () => {
