@@ -48,11 +48,14 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
     return () => store.setState({ hiddenRuns: [] });
   }, [store, hiddenRuns]);
 
+  const name = `${ORDINALS[fixed.length]} picture`;
   const chooser = options.length > 1 && (
     <label className="playground-pane-chooser">
-      {ORDINALS[fixed.length]} picture:{' '}
+      <span>{name}: </span>
       <select
         className="select"
+        aria-label={name}
+        title="Choose the run in this picture"
         value={showsAll ? ALL : last}
         onChange={({ target }) => setLatest({ scope, choice: Number(target.value) })}
       >

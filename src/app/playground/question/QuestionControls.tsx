@@ -141,7 +141,8 @@ export function QuestionMethod({ experiment }: { experiment: Experiment }): Reac
     <>
       <button type="button" className="link" aria-haspopup="dialog" onClick={() => setIsOpen(true)}>
         Method
-      </button>{' '}
+      </button>
+      {changes.length > 0 && '. '}
       {changes.length > 0 && (
         <Tooltip term text={[...new Set(changes)].join('; ')}>
           Modified.

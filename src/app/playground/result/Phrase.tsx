@@ -4,8 +4,9 @@ import { runColour } from '../../views/drawing/draw/palette.ts';
 
 function renderPiece({ text, colourIndex }: Wording[number]): ReactNode {
   if (colourIndex === undefined) return text;
-  if (colourIndex < 0) return <strong>{text}</strong>;
-  return <strong style={{ color: `var(--run-${runColour(colourIndex).run})` }}>{text}</strong>;
+  const color = colourIndex < 0 ? undefined : `var(--run-${runColour(colourIndex).run})`;
+  const isQuantity = /^\S*\d \S+$/.test(text);
+  return <strong style={{ color, whiteSpace: isQuantity ? 'nowrap' : undefined }}>{text}</strong>;
 }
 
 /** A headline whose designs are named in their colours. */

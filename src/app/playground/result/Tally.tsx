@@ -33,7 +33,15 @@ export function Tally(): ReactNode {
     useController().clock.status,
     ({ caughtUp, time, pace, speed }) => caughtUp !== null && (1 - caughtUp) * time > MAX_LAG * pace * speed,
   );
+  const isEmpty = useSyncExternalStore(subscribe, () => read(tally?.of) === 0);
   if (!tally) return null;
+  if (isEmpty && !isBehind)
+    return (
+      <p className="playground-tally">
+        <strong>–</strong> No honest agent is running
+        <CauseNote run={0} />
+      </p>
+    );
   const total = session?.data.recording.metrics.find(({ id }) => id === tally.of);
   const action = applied.length > 0 ? findAction(document, applied[applied.length - 1].time) : undefined;
   const scoreAt = (time: number): number => session?.data.metricAt(tally.score ?? '', time) ?? NaN;

@@ -48,16 +48,18 @@ function namePeriod(
   metric: MetricInfo,
   hasBefore: boolean,
 ): string {
+  // Beside a kept run, "now" names the current run, in its pane and in the headline.
+  const now = document.pinned.some(({ linked }) => !linked) ? 'at this moment' : 'now';
   if (!span) {
     const isRate = metric.id.startsWith(RATE_PREFIX);
     const isTotal = metric.cumulative || (metric.id === mainFigureOf(document) && metric.unit !== '%');
-    if (isRate || hasBefore) return 'now';
+    if (isRate || hasBefore) return now;
     if (isTotal) return 'so far';
     // A duration may be long over, like the time without a leader.
-    return metric.unit === 's' || metric.unit === 'min' ? '' : 'now';
+    return metric.unit === 's' || metric.unit === 'min' ? '' : now;
   }
   if (!span.seconds) return span.restarted ? 'since the change' : 'so far';
-  if (hasBefore || span.restarted || document.view.xAxis) return 'now';
+  if (hasBefore || span.restarted || document.view.xAxis) return now;
   if (span.seconds >= time) return 'so far';
   return `in the last ${formatTime(span.seconds, horizon).replace(' ', '\u00a0')}`;
 }
@@ -104,13 +106,16 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const readAt = (time: number): number => snapshot.readEarlier(run, metric.id, time).value;
   // A mean since the start drifts as it settles, which is no trend of the run.
   const canTrend = !figure.span || Boolean(figure.span.seconds) || scenario.learner !== undefined;
-  const before = action && !isStopwatch ? describeBefore(action, readAt, metric.unit, canTrend) : '';
+  const isLogarithm = metric.unit === 'log₁₀';
+  const before =
+    action && !isStopwatch ? describeBefore(action, readAt, isLogarithm ? '' : metric.unit, canTrend) : '';
   const hasBefore = before !== '';
   const name = inSentence(document.display?.labels?.[metric.id] ?? metric.short ?? metric.label);
   // "276 steps per agent" needs its unit only once.
-  const unit = name.split(' ')[0] === metric.unit ? '' : metric.unit;
+  const unit = isLogarithm || name.split(' ')[0] === metric.unit ? '' : metric.unit;
   const words = [
     name,
+    isLogarithm && !name.includes('(log') && '(logarithm)',
     !isStopwatch && !isCatchingUp && namePeriod(snapshot, figure, metric, hasBefore),
     hasAssumedKinds(scenario) && '(assumed)',
     hasBefore && `(${before})`,

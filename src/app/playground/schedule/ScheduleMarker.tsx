@@ -142,7 +142,9 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   const isDragged = draggedTime !== null;
   const { isFlipped, room } = placeLabel(props, time, isDragged);
   // The first text that fits is shown. If none does, the label is left to screen readers.
-  const texts = isDragged ? [when] : [label, `${labels[0]} +${items.length - 1}`];
+  const brief = `${labels[0]} +${items.length - 1}`;
+  const names = new Set(labels).size > 2 ? [brief] : [label, brief];
+  const texts = isDragged ? [when] : names;
   const text = texts.find((candidate) => textWidth(candidate, LABEL_FONT) <= room);
   return (
     <>

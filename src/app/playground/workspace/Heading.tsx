@@ -58,6 +58,24 @@ function History(): ReactNode {
   );
 }
 
+/** Its button shows only where the controls have taken the text's room. */
+function Description({ text }: { text: string }): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <span className="playground-description" data-open={isOpen}>
+        <WithTerms text={text} />
+      </span>{' '}
+      <button
+        type="button"
+        className="link playground-description-toggle"
+        aria-label={isOpen ? 'Hide description' : 'Show description'}
+        onClick={() => setOpen(!isOpen)}
+      />
+    </>
+  );
+}
+
 /** The example's question and description, under the button that opens the list of examples. */
 export function Heading(): ReactNode {
   const document = usePlayground('document');
@@ -75,8 +93,8 @@ export function Heading(): ReactNode {
   const renameButton = useRef<HTMLButtonElement>(null);
   /** A click on a term or a link, or one that ends a selection, starts no edit. */
   const editOnClick = (first: HeadingField) => (event: MouseEvent) => {
-    if (canEdit && event.target === event.currentTarget && !getSelection()?.toString())
-      setEdit({ first, opened });
+    const isOnWords = (event.target as Element).matches('h1, p, .playground-description');
+    if (canEdit && isOnWords && !getSelection()?.toString()) setEdit({ first, opened });
   };
   function onClose(hasFocus: boolean): void {
     // The form goes first, or it would take the loss of focus as a wish to save.
@@ -114,7 +132,7 @@ export function Heading(): ReactNode {
       <div className="playground-about">
         {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the keyboard has Rename */}
         <p className="muted" onClick={editOnClick('about')}>
-          <WithTerms text={description} /> <Lazy load={loadModified} props={{}} />
+          <Description text={description} /> <Lazy load={loadModified} props={{}} />
           {!isPresenting && Method && <Method />}
         </p>
         <TargetPicture />

@@ -23,6 +23,7 @@ import type { LiveSession } from '../../session/liveSession.ts';
 
 /** A run that joins during playback is only a few frames behind, and a text about that would flicker. */
 const NEARLY_CAUGHT_UP = 0.9;
+const AVERAGING = 'Computing averages…';
 
 const loadImportDialog = async () => (await import('../files/ImportDialog.tsx')).ImportDialog;
 
@@ -112,7 +113,7 @@ function useProgressText(hasCharts: boolean): string {
     return `Fast-forwarding at ${formatNumber(speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
     return `Running ${achievedSpeed < 1 ? 'below real time:' : 'at'} ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
-  return showsRun && hasCharts && remaining > 0 ? 'Computing averages…' : '';
+  return showsRun && hasCharts && remaining > 0 ? AVERAGING : '';
 }
 
 /** Whether the run on the screen still lacks a command or a rewind, which are too brief for a progress text. */
@@ -191,7 +192,7 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
           {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
           {outcome}
         </span>{' '}
-        <span>{replay || progress}</span>
+        <span data-background={!replay && progress === AVERAGING}>{replay || progress}</span>
       </p>
       {warnings.length > 0 && (
         <Menu
