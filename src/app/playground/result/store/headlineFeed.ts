@@ -32,6 +32,10 @@ const notKnown: ShownHeadline = { isStale: true };
 const isChanging = ({ draft, edits, dragged }: PlaygroundState): boolean =>
   dragged !== null || draft !== null || edits.some(({ values }) => values);
 
+/** Earlier words stay, dimmed, only while they are about the same kind of system. */
+const kindOf = ({ scenario: { environment, learner, protocol } }: PlaygroundDocument): string =>
+  [environment, learner, protocol].map((choice) => choice?.id).join();
+
 /** An external store for React that holds a Playground's headline. It computes only while it has a listener. */
 export class HeadlineFeed {
   private readonly controller: PlaygroundController;
@@ -41,6 +45,7 @@ export class HeadlineFeed {
   private shown: ShownHeadline;
   /** The document that `shown` belongs to. Another may be opened while nothing listens. */
   private opened: PlaygroundDocument;
+  private kind: string;
   /** Identifies what is shown or being computed. */
   private key = '';
   private computation: AbortController | undefined;
@@ -51,6 +56,7 @@ export class HeadlineFeed {
   constructor(controller: PlaygroundController) {
     this.controller = controller;
     this.opened = controller.state.opened;
+    this.kind = kindOf(controller.state.document);
     const headline = this.findKnown(this.readSettled());
     this.shown = { headline, isStale: !headline };
   }
@@ -121,9 +127,11 @@ export class HeadlineFeed {
 
   private update(): void {
     const { state } = this.controller;
-    if (state.opened !== this.opened) {
+    const kind = kindOf(state.document);
+    if (state.opened !== this.opened || kind !== this.kind) {
       this.cancel();
       this.opened = state.opened;
+      this.kind = kind;
       this.stopFinding();
       this.shown = notKnown;
       this.listeners.notify();
