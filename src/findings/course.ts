@@ -70,6 +70,7 @@ export function readCourse(design: DesignResult): Course {
   const isSure = kind !== 'flat' && kind !== 'unclear';
   if (!isSure && lookAlike(Math.min(...means), Math.max(...means))) return { kind: 'flat' };
   const isEven = findSetback(last > first ? means : means.toReversed()) <= SETBACK_SHARE * spanOf(means);
+  if (isEven && kind === 'worsens' && hasLittleAhead(design)) return { kind: 'settles', verb: verbTo(last) };
   if (isEven && isSure) return readSlope(design, verbTo(last));
   const turn = readTurn(design);
   return turn.kind === 'erratic' && (isEven || isSure) ? { kind: 'drifts', verb: verbTo(last) } : turn;
@@ -84,10 +85,10 @@ export function findShared(courses: readonly Course[]): Course | undefined {
   return !verb || courses.some((one) => one.kind === 'turns') ? undefined : { kind: 'drifts', verb };
 }
 
-/** Whether a line has done nearly all its moving by the visitor's size, although it goes on to twice that or more. */
+/** Whether a line has done nearly all its moving by the visitor's size, although it goes on for half as far again. */
 export function hasLittleAhead(design: DesignResult): boolean {
   const { points, now } = design;
   const end = lastPoint(design);
   const allowed = LEVEL_SHARE * spanOf(points.map(({ mean }) => mean));
-  return end.at >= 2 * now.at && Math.abs(end.mean - now.mean) <= allowed && lookAlike(end.mean, now.mean);
+  return end.at >= 1.5 * now.at && Math.abs(end.mean - now.mean) <= allowed && lookAlike(end.mean, now.mean);
 }

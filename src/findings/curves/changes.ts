@@ -1,5 +1,7 @@
 /** Which of several changes has opened the gap to a kept run. Each is undone in turn, on the same seeds. */
+import { groups } from 'd3';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
+import { presetPaths } from '../../content/documents/presets.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { type Difference, scenarioDifferences } from '../document/differences.ts';
@@ -23,12 +25,14 @@ import { findQuotedSize, meanAt, outcomesAt, rulesOf, type SimulatedCurve, subje
 /** More changes than this are not worth a point each. */
 const MAX_CHANGES = 6;
 
-/** A new module is one change, whatever its parameters. The place on the axis is left out. */
-function listChanges({ catalog, variants, axis }: ScalingSetup, kept: PlannedVariant): Difference[] {
+/** What each control has changed, by its name. A new module is one change, and the place on the axis is none. */
+function listChanges(setup: ScalingSetup, kept: PlannedVariant): [name: string, differences: Difference[]][] {
+  const { catalog, variants, axis } = setup;
   const all = scenarioDifferences(catalog, variants[0].along.scenario, kept.along.scenario);
-  return all.filter(
+  const own = all.filter(
     ({ path }) => path !== axis.path && path !== 'seed' && !all.some((one) => one.path === ownerOf(path)),
   );
+  return groups(own, (difference) => nameChange(setup, difference));
 }
 
 /** Whether the current run differs from a kept one in more than one thing, of which the size may be one. */
@@ -49,7 +53,7 @@ function undo(catalog: Catalog, scenario: Scenario, kept: Scenario, { path, miss
     : withoutModule(catalog, scenario, path);
 }
 
-/** "crashes", "the topology" or "“Fanout”", in the words of the control. */
+/** "crashes", "the new topology" or "“Fanout”", in the words of the control. */
 function nameChange(
   { catalog, document, variants }: ScalingSetup,
   { path, text, missing }: Difference,
@@ -58,7 +62,10 @@ function nameChange(
   const { scenario } = variants[0].along;
   const parameter = findParameter(catalog, scenario, path);
   if (!parameter) return path.includes('.') ? inSentence(text) : `the new ${path}`;
-  const { labels, obstacles = [], alternatives } = document.display ?? {};
+  const { display, view } = document;
+  const { labels, obstacles = [], alternatives, presets } = display ?? {};
+  if (presets && presetPaths(display).includes(path) && !view.controls?.includes(path))
+    return `“${presets.label}”`;
   const controls = [...obstacles.flatMap((one) => [one, one.remedy, one.amount]), alternatives?.limit];
   const control = controls.find((one) => one?.path === path);
   const switched = modulesOf(catalog, scenario).find((one) => path === `${one.path}.enabled`);
@@ -72,13 +79,16 @@ export function setUpUndoing(setup: ScalingSetup): ScalingSetup | undefined {
   if (!kept || !hasSeveralChanges(setup, { variant: kept })) return undefined;
   const changes = listChanges(setup, kept);
   if (changes.length > MAX_CHANGES) return undefined;
-  const variants = changes.map((change): PlannedVariant => {
-    const named = { label: nameChange(setup, change), design: kept.design };
+  const variants = changes.map(([label, differences]): PlannedVariant => {
+    const named = { label, design: kept.design };
     // The kept run's curve has that point already.
     if (changes.length === 1) return { ...kept, ...named };
     // The main module declares how it is measured.
-    const base = change.path === mainFamilyOf(current.scenario) ? kept : current;
-    const scenario = undo(setup.catalog, current.along.scenario, kept.along.scenario, change);
+    const base = differences[0].path === mainFamilyOf(current.scenario) ? kept : current;
+    const scenario = differences.reduce(
+      (changed, one) => undo(setup.catalog, changed, kept.along.scenario, one),
+      current.along.scenario,
+    );
     return { ...base, ...named, along: { ...base.along, scenario } };
   });
   return { ...setup, variants, axis: { ...setup.axis, values: [findQuotedSize(setup)] } };

@@ -94,11 +94,14 @@ const endings: Record<Relation, string> = {
 function stateMetric(
   { results, moment, seeds }: Evidence,
   id: string,
-  runs: readonly Reading[],
+  all: readonly Reading[],
 ): string | undefined {
   const metric = results[0].describe(id);
   if (!metric) return undefined;
   const { label, better } = metric;
+  // The panes show the present run beside the kept one.
+  const kept = all.findLast((run) => run.label === KEPT);
+  const runs = kept ? [all[0], kept] : all;
   const [first, second] = runs;
   const isJudged = seeds > 1 && !moment;
   const short = runs.find((run) => run.shortage(id));

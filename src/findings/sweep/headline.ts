@@ -1,6 +1,6 @@
 /** A question's headline in two short sentences: figures that its curve shows at the visitor's size, and one remark. */
 import { least } from 'd3';
-import type { Relation } from '../../analysis/statistics/relation.ts';
+import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
 import { conjugate } from '../../analysis/studies/scaling/findings.ts';
 import { axisPhrase, inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { DesignLabel } from '../../analysis/studies/sweep/sweep.ts';
@@ -10,6 +10,7 @@ import type { Question } from '../../content/questions/question.ts';
 import { askedPairs, replies } from '../../content/questions/replies.ts';
 import { capitalize, formatPlotted } from '../format.ts';
 import { compareOutcomes, findMainChange } from '../judge.ts';
+import { wordDoubt } from '../phrases.ts';
 import {
   type Column,
   type Comparison,
@@ -27,6 +28,8 @@ export interface KeptResult {
   design: string;
   at: number;
   mean: number;
+  /** By seed. */
+  outcomes?: readonly number[];
   colourIndex: number;
   /** It differs in more than the axis, so its size does not explain its figure. */
   hasOtherSettings?: boolean;
@@ -149,6 +152,13 @@ const areUnmoved = ({ faults }: Context, results: readonly Result[]): boolean =>
     return before !== undefined && Math.abs(mean - before.mean) <= SLIGHT_CHANGE * Math.abs(before.mean);
   });
 
+/** A point of the curve may have stopped early, so the two are compared on the seeds that both have. */
+function mayBeChance({ metric }: Question, own: Result, { outcomes }: KeptResult): boolean {
+  if (!outcomes) return false;
+  const seeds = Math.min(own.outcomes.length, outcomes.length);
+  return !isLead(compareOutcomes(own.outcomes.slice(0, seeds), outcomes.slice(0, seeds), rulesFor(metric)));
+}
+
 /** Sets the kept run beside the design that it is a copy of. */
 function wordWithKept(context: Context, quote: Quote): Wording | undefined {
   const { question, comparison, column, kept } = context;
@@ -158,11 +168,13 @@ function wordWithKept(context: Context, quote: Quote): Wording | undefined {
     quote.kind === 'pair' && quote.results.includes(own) ? quote.results.filter((one) => one !== own) : [];
   const size = kept.at !== column.at && ` at ${axisPhrase(question.axis, kept.at)}`;
   const gives = size && kept.hasOtherSettings ? 'settings give' : 'run has';
-  const remark = say`The ${named({ ...kept, label: 'kept' })} ${gives} ${format(context, kept)}${size}.`;
+  const isChance = mayBeChance(question, own, kept);
+  const doubt = isChance && format(context, own) !== format(context, kept) && wordDoubt(own.mean, kept.mean);
+  const remark = say`The ${named({ ...kept, label: 'kept' })} ${gives} ${format(context, kept)}${size}${doubt}.`;
   const ofSize = { name: 'size', mean: findResult(comparison, kept.design, kept.at)?.mean };
   const isDueToSize = findMainChange(own.mean, kept.mean, [ofSize]) !== undefined;
   // At the start of the headline, the faults would be read as the cause of the gap.
-  const faults = isDueToSize || areUnmoved(context, [own]) ? undefined : context.faults;
+  const faults = isChance || isDueToSize || areUnmoved(context, [own]) ? undefined : context.faults;
   return withRemark({ ...context, faults }, { kind: 'pair', results: [own, ...rivals] }, remark);
 }
 

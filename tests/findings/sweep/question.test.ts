@@ -68,6 +68,17 @@ describe('the headline of a question', () => {
       { kept: { design: 'A', at: 8, mean: 70, colourIndex: 2, hasOtherSettings: true } },
       'At 2 agents, score is 30% with A. The kept settings give 70% at 8 agents.',
     ],
+    [
+      {
+        faults: { name: 'crashes' },
+        kept: { design: 'A', at: 2, mean: 33, outcomes: [13, 53], colourIndex: 2 },
+      },
+      'At 2 agents, score is 30% with A. The kept run has 33%: too close to call.',
+    ],
+    [
+      { faults: { name: 'crashes' }, kept: { design: 'A', at: 8, mean: 82, colourIndex: 2 } },
+      'At 2 agents, score is 30% with A. The kept run has 82% at 8 agents.',
+    ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
     expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),
   );

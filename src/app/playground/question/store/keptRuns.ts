@@ -52,7 +52,8 @@ export function readKeptRuns(
     const sample = run.study
       ? results[measured.indexOf(run)].samples.at(0)
       : findResult(comparison, run.design, run.at)?.sample;
-    const mean = sample ? meanOf(sample.outcomes.map((value) => value ?? NaN)) : NaN;
-    return Number.isNaN(mean) ? [] : { ...run, mean, hasOtherSettings: run.study !== undefined };
+    const outcomes = sample?.outcomes.map((value) => value ?? NaN);
+    const mean = outcomes ? meanOf(outcomes) : NaN;
+    return Number.isNaN(mean) ? [] : { ...run, mean, outcomes, hasOtherSettings: run.study !== undefined };
   });
 }
