@@ -19,6 +19,11 @@ export const hasAttackers = (host: Host): boolean =>
 const isPoisoningServer = (host: Host, server: number, attack: number): boolean =>
   server !== NO_AGENT && attack !== 0 && hasAttackers(host);
 
+function showsClasses(host: Host, server: number): boolean {
+  const classes = host.training?.classNames().length ?? 0;
+  return classes > 0 && classes <= MAX_PIE_CLASSES && (server === NO_AGENT || !hasAttackers(host));
+}
+
 /** An agent's mean weight as a share of the poisoned value, from 0 to 1. */
 function poisonShare(state: ModelState, attack: number, agent: number): number {
   const mean = agentModel(state, agent).reduce((sum, weight) => sum + weight, 0) / state.dimension;
@@ -27,7 +32,7 @@ function poisonShare(state: ModelState, attack: number, agent: number): number {
 
 /**
  * Under attack, nodes show the size of their weights, and the server how far the poison has pulled it.
- * Otherwise they show their data, or a model of one number.
+ * Otherwise they show their data, or a model of one number. Peers without a server show their classes in either case.
  * `server` is the agent that holds the global model, if there is one.
  */
 export const trainingGlyphs = (server = NO_AGENT): Glyph<ModelState, { attack: number }>[] => [
@@ -38,10 +43,7 @@ export const trainingGlyphs = (server = NO_AGENT): Glyph<ModelState, { attack: n
         ? 'Classes that an agent holds'
         : 'Classes held by a client or predicted by the server',
     parts: (_state, { training }) => training?.classNames() ?? [],
-    applies(_state, host) {
-      const classes = host.training?.classNames().length ?? 0;
-      return classes > 0 && classes <= MAX_PIE_CLASSES && !hasAttackers(host);
-    },
+    applies: (_state, host) => showsClasses(host, server),
     read: (state, { training }, _values, agent) =>
       agent === server ? training?.countPredictions(agentModel(state, agent)) : training?.countClasses(agent),
   },
@@ -54,7 +56,7 @@ export const trainingGlyphs = (server = NO_AGENT): Glyph<ModelState, { attack: n
   {
     kind: 'number',
     label: 'Mean size of the model weights sent',
-    applies: (_state, host) => hasAttackers(host),
+    applies: (_state, host) => hasAttackers(host) && !showsClasses(host, server),
     read(state, host, { attack }, agent) {
       if (agent !== server && isAlwaysLying(host, agent)) return Math.abs(attack);
       const total = agentModel(state, agent).reduce((sum, weight) => sum + Math.abs(weight), 0);
