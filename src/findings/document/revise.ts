@@ -105,6 +105,22 @@ export const ownTextsOf = ({ title, about }: ViewSettings): ViewSettings => ({
   ...(about && { about }),
 });
 
+/** An axis and its range go with their parameter. A custom graph takes away that of the number of agents. */
+function withoutLostAxis(
+  catalog: Catalog,
+  scaling: ScalingSettings,
+  before: Scenario,
+  after: Scenario,
+): ScalingSettings {
+  const { against, from: _from, to: _to, steps: _steps, spacing: _spacing, ...rest } = scaling;
+  if (against === undefined) return scaling;
+  const canVary = (scenario: Scenario): boolean =>
+    against === 'agents'
+      ? scenario.topology.id !== 'given'
+      : findParameter(catalog, scenario, against) !== undefined;
+  return canVary(before) && !canVary(after) ? rest : scaling;
+}
+
 /** The experiment for another main module with the same goal. The reason for having no curve was about the old one. */
 function reviseScaling(
   catalog: Catalog,
@@ -137,6 +153,7 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
   const { time: _time, agent: _agent, ...view } = document.view;
   view.controls = reviseControls(catalog, document, scenario);
   if (scenario.topology.id !== before.topology.id) delete view.layout;
+  if (scaling) view.scaling = withoutLostAxis(catalog, scaling, before, scenario);
   const subject = mainFamilyOf(scenario);
   if (scenario[subject]?.id === before[subject]?.id) return view;
   const [goal] = defaultCharts(catalog, scenario);
@@ -153,7 +170,7 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
       ...(measured && { measured }),
     };
   delete view.colour;
-  if (scaling) view.scaling = reviseScaling(catalog, document, scenario);
+  if (scaling) view.scaling = reviseScaling(catalog, { ...document, view }, scenario);
   if (!view.charts?.some((chart) => hasChart(catalog, scenario, chart))) delete view.charts;
   return view;
 }

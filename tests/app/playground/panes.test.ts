@@ -15,6 +15,8 @@ it.each([
   ['a large window has room for both', [design, kept], large, [0, 1, 2]],
   ['a phone has tabs for both', [design, kept], phone, [0, 1, 2]],
   ['a kept fifth run is shown', [design, design, design, kept], large, [0, 4]],
+  ['a run without the measure has no pane', [kept], { ...laptop, unrelated: [1] }, [0]],
+  ['nor does it displace a design', [design, kept], { ...laptop, unrelated: [2] }, [0, 1]],
   ['at most four runs play', [kept, kept, kept, kept], large, [0, 1, 2, 3]],
 ])('%s', (_, pinned, circumstances, panes) => {
   expect(choosePanes({ pinned, view: {} }, circumstances)).toEqual(panes);

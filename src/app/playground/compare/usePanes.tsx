@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Size } from '../../views/drawing/draw/surface.ts';
 import { useSource } from '../answer/source.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
-import { choosePanes, listAllPanes, MAX_PANES } from './store/panes.ts';
+import { choosePanes, listAllPanes, listUnrelatedRuns, MAX_PANES } from './store/panes.ts';
 
 const ORDINALS = ['First', 'Second', 'Third', 'Fourth'];
 /** The choice of as many panes as possible, in place of a run. */
@@ -27,6 +27,7 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
   const { store } = useController();
   const document = usePlayground('document');
   const named = usePlayground('namedRuns');
+  const unrelated = listUnrelatedRuns(usePlayground('catalog'), document);
   const labels = useRunLabels();
   const { hidesCharts } = useSource();
   // A choice ends when a run is kept or removed, or another scenario opens.
@@ -35,9 +36,11 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
   const choice = latest?.scope === scope ? latest.choice : undefined;
 
   const all = listAllPanes(labels.length);
-  const proposed = editable && !hidesCharts ? choosePanes(document, { room, isDetailed, named }) : all;
+  const proposed =
+    editable && !hidesCharts ? choosePanes(document, { room, isDetailed, named, unrelated }) : all;
   const fixed = proposed.slice(0, -1);
-  const options = [...labels.keys()].filter((run) => !fixed.includes(run));
+  // The first pane is always the current run's.
+  const options = fixed.length === 0 ? proposed : [...labels.keys()].filter((run) => !fixed.includes(run));
   const last = options.find((run) => run === choice) ?? proposed[fixed.length];
   const showsAll = choice === ALL && proposed.length < all.length;
   const panes = useSteadyRuns(showsAll ? all : [...fixed, last]);
@@ -49,7 +52,7 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
   }, [store, hiddenRuns]);
 
   const name = `${ORDINALS[fixed.length]} picture`;
-  const chooser = options.length > 1 && (
+  const chooser = proposed.length < labels.length && (
     <label className="playground-pane-chooser">
       <span>{name}: </span>
       <select

@@ -1,10 +1,10 @@
 import { type RefObject, useLayoutEffect } from 'react';
 
-/** The words that give way to controls, first to last. Beside a picture, the description would free no room. */
+/** The words that give way to controls, first to last. Those that explain a picture yield only to added ones. */
 const PROSE = [
   '.way-on',
   '.playground-try[aria-disabled="true"]',
-  '.playground-about:not(:has(.target-picture))',
+  '.playground-about:not(:has(.target-picture)), :scope:has(.playground-listed) .playground-about',
 ];
 
 /** The faults and mitigations that the user has opened or closed, which stay as they were left. */

@@ -1,6 +1,8 @@
 /** Chooses which of the compared runs get a picture. Run 0 is the current one, and always has one. */
 import { range } from 'd3';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { Catalog } from '../../../../findings/document/parameters.ts';
+import { chartOfRun, chartsOf, hasChart } from '../../../../findings/document/presentation.ts';
 import type { Size } from '../../../views/drawing/draw/surface.ts';
 import { MAX_TABBED_WIDTH } from '../draw/arrangement.ts';
 
@@ -10,12 +12,23 @@ const MIN_PANE_AREA = 480 * 260;
 
 export const listAllPanes = (runCount: number): number[] => range(Math.min(runCount, MAX_PANES));
 
+/** The runs of another kind of system, which lack the page's measure. A titled page's own designs belong to it. */
+export function listUnrelatedRuns(catalog: Catalog, document: PlaygroundDocument): number[] {
+  const [chart] = chartsOf(catalog, document);
+  const hasOwnDesigns = (document.example ?? document.scenario.title) !== undefined;
+  return document.pinned.flatMap(({ scenario, linked }, i) =>
+    (linked && hasOwnDesigns) || hasChart(catalog, scenario, chartOfRun(document, i + 1, chart)) ? [] : i + 1,
+  );
+}
+
 interface Circumstances {
   room: Size;
   /** A team or a table has words in it, whereas three networks can be small. */
   isDetailed: boolean;
   /** The runs that the headline names, in its order. */
   named: readonly number[];
+  /** The runs that get a pane only on request. */
+  unrelated?: readonly number[];
 }
 
 /**
@@ -24,16 +37,17 @@ interface Circumstances {
  */
 export function choosePanes(
   { pinned, view }: Pick<PlaygroundDocument, 'pinned' | 'view'>,
-  { room, isDetailed, named }: Circumstances,
+  { room, isDetailed, named, unrelated = [] }: Circumstances,
 ): number[] {
-  const count = pinned.length + 1;
-  const all = listAllPanes(count);
+  const rivals = range(1, pinned.length + 1).filter((run) => !unrelated.includes(run));
+  const count = rivals.length + 1;
+  const all = [0, ...rivals].slice(0, MAX_PANES);
   const canUseTabs = room.width > 0 && room.width < MAX_TABBED_WIDTH;
   const hasRoom = count <= 2 || canUseTabs || room.width * room.height >= all.length * MIN_PANE_AREA;
   if (hasRoom && count <= MAX_PANES) return all;
-  const kept = range(1, count).filter((run) => !pinned[run - 1].linked);
-  if (kept.length > 0 && kept.length < pinned.length) return [0, ...kept.slice(1 - MAX_PANES)];
+  const kept = rivals.filter((run) => !pinned[run - 1].linked);
+  if (kept.length > 0 && kept.length < rivals.length) return [0, ...kept.slice(1 - MAX_PANES)];
   const isCrowded = !hasRoom && (isDetailed || count >= MAX_PANES);
   if (!isCrowded || view.question === undefined) return all;
-  return [0, named.find((run) => run > 0 && run < count) ?? 1];
+  return [0, named.find((run) => rivals.includes(run)) ?? rivals[0]];
 }

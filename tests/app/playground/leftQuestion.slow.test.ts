@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { listUnrelatedRuns } from '../../../src/app/playground/compare/store/panes.ts';
+import { questions } from '../../../src/content/questions/index.ts';
+import type { Question } from '../../../src/content/questions/question.ts';
+import { defaultSetting } from '../../../src/content/questions/setting.ts';
+import { blankDocument } from '../../../src/findings/document/presentation.ts';
+import { reviseDocument } from '../../../src/findings/document/revise.ts';
+import { hasCurve, setUpScaling } from '../../../src/findings/points/setup.ts';
+import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
+import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
+import { stubBrowser } from '../fakeBrowser.ts';
+
+stubBrowser({ scenarios: () => ({ ...scenarioService, duration: () => 10 }) });
+const { catalog } = await import('./tweaks.ts');
+const { questionDocument } = await import('../../../src/app/playground/question/store/document.ts');
+
+const open = (question: Question) =>
+  questionDocument(
+    catalog,
+    { question, setting: defaultSetting(question), view: 'run', mapRows: 0, isGuessing: false },
+    1,
+  );
+
+it.each(questions)('$id keeps its curve with another module', async (question) => {
+  const document = await open(question);
+  const { path } = question.axis;
+  const scenario = document.scenario.population
+    ? swapModule(document.scenario, 'topology', 'star')
+    : swapModule(document.scenario, 'population', 'specialists');
+  const setup = await setUpScaling(scenarioService, catalog, reviseDocument(catalog, document, scenario), 10);
+  expect([hasCurve(setup), setup.axis.path, setup.measure.id]).toEqual([
+    true,
+    path,
+    document.view.charts?.[0],
+  ]);
+});
+
+it('drops a range together with its parameter', () => {
+  const { scenario } = blankDocument;
+  const document = {
+    ...blankDocument,
+    scenario: { ...scenario, faults: [{ id: 'crash' }] },
+    view: { scaling: { tile: true, against: 'faults.0.lastsSeconds', from: 1, to: 2 } },
+  };
+  expect(reviseDocument(catalog, document, scenario).view.scaling).toEqual({ tile: true });
+});
+
+it('finds the kept runs that lack the measure', () => {
+  const [voter, swim] = ['voter', 'swim'].map((id) => ({
+    scenario: { ...blankDocument.scenario, protocol: { id } },
+    commands: [],
+  }));
+  expect(listUnrelatedRuns(catalog, { ...voter, pinned: [voter, swim], view: {} })).toEqual([2]);
+});
