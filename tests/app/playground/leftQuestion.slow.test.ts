@@ -13,6 +13,7 @@ import { stubBrowser } from '../fakeBrowser.ts';
 stubBrowser({ scenarios: () => ({ ...scenarioService, duration: () => 10 }) });
 const { catalog } = await import('./tweaks.ts');
 const { questionDocument } = await import('../../../src/app/playground/question/store/document.ts');
+const { viewForNewWork } = await import('../../../src/app/playground/controls/store/demos.ts');
 
 const open = (question: Question) =>
   questionDocument(
@@ -33,6 +34,14 @@ it.each(questions)('$id keeps its curve with another module', async (question) =
     path,
     document.view.charts?.[0],
   ]);
+});
+
+it.each([
+  ['foraging', 'environment'],
+  ['bandit', undefined],
+])('learners that move to %s get the picture %s', async (id, main) => {
+  const document = await open(questions.find((one) => one.id === 'climbing') ?? expect.unreachable());
+  expect(viewForNewWork(catalog, document, { ...document.scenario, environment: { id } }).main).toBe(main);
 });
 
 it('drops a range together with its parameter', () => {
