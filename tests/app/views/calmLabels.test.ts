@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { placeGaps } from '../../../src/app/views/charts/draw/annotations.ts';
 import { layOutChart, wrapName } from '../../../src/app/views/charts/draw/layout.ts';
+import type { LegendItem } from '../../../src/app/views/drawing/draw/legend.ts';
+import { fitLegend } from '../../../src/app/views/drawing/draw/slideLegend.ts';
 import { withoutRepeats } from '../../../src/app/views/network/draw/drawNames.ts';
 
 it('lines that lack the same point share one cross', () => {
@@ -20,4 +22,13 @@ it('a caption that many agents share is written once', () => {
   const few = ['leads', 'waits', 'waits', 'waits', 'waits'];
   expect(shown(few)).toEqual(few);
   expect(shown([...few, 'waits'])).toEqual(['leads', 'waits (5 agents)', '', '', '', '']);
+});
+
+it('types of message add no row to a legend, and states are never folded for them', () => {
+  const list = (mark: LegendItem['mark'], length: number): LegendItem[] =>
+    Array.from({ length }, (_, i) => ({ label: `Entry no ${i}`, mark, colour: 'blue' }));
+  const messages = list('comet', 4);
+  expect(fitLegend([...messages, ...list('symbol', 4)]).rest).toEqual(messages.slice(2));
+  expect(fitLegend([...messages, ...list('symbol', 8)]).rest).toEqual([]);
+  expect(fitLegend(list('line', 12)).rest).toEqual([]);
 });

@@ -9,8 +9,8 @@ import { describeSeeds } from '../../../findings/sweep/summary.ts';
 import type { AnswerCurve, CurveAxis, CurveDot, CurveLayer, CurveLine } from '../../../findings/answer.ts';
 import { showError } from '../../common/store/errors.ts';
 import { OfferedControlsContext, useController, usePlayground, useRunLabels } from '../context.ts';
-import { CurveTile } from '../scaling/CurveTile.tsx';
-import { dotOf, formatMean } from '../scaling/draw/curveMarks.ts';
+import { CurveTile, useMinorRuns } from '../scaling/CurveTile.tsx';
+import { dotOf, formatMean, withoutRuns } from '../scaling/draw/curveMarks.ts';
 import { useGuess } from './QuestionHeadline.tsx';
 import { applySetting, runDesignIds } from './store/document.ts';
 import type { Experiment } from './store/experiment.ts';
@@ -114,7 +114,9 @@ export function QuestionCurve({ isSmall = false, ...props }: PlotProps & { isSma
   const { question, setting } = experiment;
   const { axis, metric } = question;
   const all = useLines(props, isSmall);
-  const lines = all.filter(({ x }) => x.length > 0);
+  const minorRuns = useMinorRuns();
+  const shown = isSmall && results.kept.length > 0 ? withoutRuns(all, minorRuns) : all;
+  const lines = shown.filter(({ x }) => x.length > 0);
   // The dots follow the finger, even while the runs are still starting.
   const queued = usePlayground('edits').findLast(({ values = {} }) => axis.path in values)?.values;
   const dragged = usePlayground('dragged');
@@ -129,8 +131,11 @@ export function QuestionCurve({ isSmall = false, ...props }: PlotProps & { isSma
     y: { label: metric.label, unit: metric.unit, log: metric.logScale },
     lines: [...lines, ...kept],
     dots: [...lines.flatMap((line) => dotsAt(line, at)), ...kept.flatMap((line) => dotsAt(line, line.x[0]))],
-    layers: [...useGuessLayer(experiment), ...markUnfinished(results.comparison, all)],
-    earlier: useEarlier(props, lines),
+    layers: [...useGuessLayer(experiment), ...markUnfinished(results.comparison, shown)],
+    earlier: useEarlier(
+      props,
+      all.filter(({ x }) => x.length > 0),
+    ),
     setting: at,
     named: namedSize(results.headline?.wording),
     better: metric.better,

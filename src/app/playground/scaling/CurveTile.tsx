@@ -3,7 +3,7 @@ import type { AnswerCurve } from '../../../findings/answer.ts';
 import { Chart, type ChartProps } from '../../views/charts/Chart.tsx';
 import { usePlayground } from '../context.ts';
 import { curveChart } from './draw/curveChart.ts';
-import { featuredDots } from './draw/curveMarks.ts';
+import { withoutRuns } from './draw/curveMarks.ts';
 import { useIsDragging } from './useAxisScrub.ts';
 import './smallCurves.css';
 
@@ -22,7 +22,7 @@ interface CurveTileProps extends Pick<ChartProps, 'caption' | 'actions' | 'scrub
   isSecond?: boolean;
 }
 
-/** A run that is in neither a picture nor the headline keeps its line and its name, but has no figure. */
+/** A run that is in neither a picture nor the headline has no figure, and beside a kept run no line either. */
 export function useMinorRuns(): number[] {
   const named = usePlayground('namedRuns');
   return usePlayground('hiddenRuns').filter((run) => named.length > 0 && !named.includes(run));
@@ -38,7 +38,7 @@ export function CurveTile({
   ...handling
 }: CurveTileProps): ReactNode {
   const { x, y, basis, isStale = false } = curve;
-  const dots = featuredDots(curve.dots, useMinorRuns());
+  const dots = withoutRuns(curve.dots, useMinorRuns());
   return (
     <div
       className="playground-tile small-curve"

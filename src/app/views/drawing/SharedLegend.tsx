@@ -7,7 +7,7 @@ import { createContext, type ReactNode, use, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { GeneralNotes, LegendItem } from './draw/legend.ts';
-import { splitLegend } from './draw/slideLegend.ts';
+import { fitLegend } from './draw/slideLegend.ts';
 import { Legend } from './Legend.tsx';
 
 interface LegendProps {
@@ -32,7 +32,7 @@ export function ViewLegend(props: LegendProps): ReactNode {
   useEffect(() => store?.setState({ [id]: json }), [store, id, json]);
   useEffect(() => () => store?.setState({ [id]: undefined }), [store, id]);
   if (store) return null;
-  const { shown, rest } = splitLegend(props.items);
+  const { shown, rest } = fitLegend(props.items);
   const folded = rest.length > 0 ? { label: `${rest.length} more`, items: rest } : undefined;
   return <Legend items={shown} note={props.note} folded={folded} />;
 }

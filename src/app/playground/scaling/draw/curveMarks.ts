@@ -21,8 +21,10 @@ export const dotOf = (
   readout?: string,
 ): CurveDot => ({ label, colour, x, y, readout });
 
-export const featuredDots = (dots: readonly CurveDot[], minorRuns: readonly number[] = []): CurveDot[] =>
-  dots.filter(({ colour }) => colour === 'muted' || !minorRuns.includes(colour.run));
+export const withoutRuns = <Mark extends CurveDot | CurveLine>(
+  marks: readonly Mark[],
+  runs: readonly number[] = [],
+): Mark[] => marks.filter(({ colour }) => colour === 'muted' || !runs.includes(colour.run));
 
 export const valuesOf = (lines: readonly Pick<ChartSeries, 'y'>[] = []): number[] =>
   lines.flatMap(({ y }) => Array.from(y)).filter(Number.isFinite);

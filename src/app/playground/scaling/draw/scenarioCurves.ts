@@ -11,6 +11,7 @@ import { formatTick, inSentence } from '../../../../analysis/studies/sweep/forma
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { capitalize, formatQuantity } from '../../../common/format.ts';
 import type { AnswerCurve, CurveAxis, CurveDot, CurveLayer, CurveLine } from '../../../../findings/answer.ts';
+import { isKept } from '../../../../findings/curves/quoted.ts';
 import { markRealTeam } from '../../../../findings/curves/realTeams.ts';
 import { markUnfinished } from '../../../../findings/curves/unfinished.ts';
 import { runsOf } from '../../../../findings/document/designs.ts';
@@ -29,7 +30,7 @@ import {
   limitForPeak,
   ticksAmong,
 } from './axisShape.ts';
-import { chartGhost, dotOf, type EarlierCurves, featuredDots, formatMean, valuesOf } from './curveMarks.ts';
+import { chartGhost, dotOf, type EarlierCurves, withoutRuns, formatMean, valuesOf } from './curveMarks.ts';
 
 /** Against cost, every line reaches at least this multiple of its lowest cost. */
 const MIN_COST_SPAN = 4;
@@ -227,7 +228,11 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
     references,
     better: isNeutral ? undefined : better,
     isLowerBetter: better === 'less' && kind !== 'time',
-    real: isAgainstCost(setup) ? undefined : markRealTeam(setup),
+    // A kept run takes the real team's place as the thing to compare with.
+    real:
+      isAgainstCost(setup) || inputs.curves.some((curve) => isKept(setup, curve))
+        ? undefined
+        : markRealTeam(setup),
   };
   if (setup.limits && !prefersLog)
     return { ...common, axis: { label, unit, domain: setup.limits }, textbook };
@@ -291,7 +296,7 @@ function buildCurve(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): An
     y.real?.layers
       .flatMap(({ points }) => points)
       .flatMap((point) => [point.low ?? point.y, point.high ?? point.y]) ?? [];
-  const results = [...featuredDots(dots, inputs.minorRuns).map((dot) => dot.y), ...measured];
+  const results = [...withoutRuns(dots, inputs.minorRuns).map((dot) => dot.y), ...measured];
   const ghost = chartGhost(inputs.ghost, curves, plot);
   const domain =
     setup.limits && y.axis.domain === setup.limits

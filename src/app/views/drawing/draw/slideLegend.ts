@@ -1,4 +1,5 @@
-import type { LegendItem } from './legend.ts';
+import { sum } from 'd3';
+import { type LegendItem, swatchWidth } from './legend.ts';
 
 /** The most legend entries on a slide, including the button that reveals the rest. */
 export const MAX_SLIDE_ENTRIES = 6;
@@ -7,6 +8,8 @@ export const MAX_SLIDE_ENTRIES = 6;
 const MAX_ENTRIES = 11;
 /** A legend of up to this many entries is always shown whole. */
 const MAX_UNFOLDED_ENTRIES = 5;
+/** Typical widths on a laptop, in pixels: a row under the picture, a letter, the gaps of an entry, and the button. */
+const WIDTH = { row: 630, letter: 6, gaps: 19, button: 45 };
 
 export interface SplitLegend {
   shown: LegendItem[];
@@ -42,4 +45,19 @@ export function splitLegend(items: readonly LegendItem[]): SplitLegend {
   const split = keepLeading(items, MAX_ENTRIES);
   const isWorthFolding = items.length > MAX_UNFOLDED_ENTRIES && split.rest.length > 1;
   return isWorthFolding && items.some(({ minor }) => minor) ? split : { shown: [...items], rest: [] };
+}
+
+const estimateWidth = (items: readonly LegendItem[]): number =>
+  sum(items, (item) => swatchWidth(item) + WIDTH.gaps + WIDTH.letter * item.label.length);
+
+/** As `splitLegend`, but a network's messages and links only fill the rows that its agents' entries begin. */
+export function fitLegend(items: readonly LegendItem[]): SplitLegend {
+  const split = splitLegend(items);
+  const states = split.shown.filter((item) => rankEntry(item) === 0);
+  const room = WIDTH.row * Math.ceil((estimateWidth(states) + WIDTH.button) / WIDTH.row);
+  const isNetwork = items.some(({ mark }) => mark === 'comet');
+  if (!isNetwork || items.length <= MAX_UNFOLDED_ENTRIES || estimateWidth(split.shown) <= room) return split;
+  let count = split.shown.length;
+  while (estimateWidth(keepLeading(items, count).shown) + WIDTH.button > room) count--;
+  return keepLeading(items, count);
 }

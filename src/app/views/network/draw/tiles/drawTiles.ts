@@ -20,9 +20,14 @@ import { glyphReading } from '../glyphs.ts';
 /** In radii of a tile: the side of its picture, and the radius of a liar's disc. */
 const PICTURE_SIDE = 1.6;
 const LIAR_RADIUS = 1.14;
+/** The view's margin has this many pixels for a disc that is wider than a tile. */
+const MAX_LIAR_OVERHANG = 5;
 /** More labels, or labels on smaller tiles, would hide the pictures. */
 const MAX_LABELS = 12;
 const MIN_LABELLED_RADIUS = 8;
+/** Under smaller tiles a label covers a neighbour, so that many equal ones are written once. */
+const MIN_ROOMY_RADIUS = 16;
+const MAX_CRAMPED_LABELS = 3;
 
 export const isLiar = ({ pixels }: NetworkFrame, agent: number): boolean =>
   glyphReading(pixels, agent)?.[PIXEL_STATUS] === GUESS.lie;
@@ -53,7 +58,8 @@ function mixColours({ palette, colours }: NetworkFrame) {
 export function traceTile(path: PathBuilder, frame: NetworkFrame, agent: number, gap = 0): void {
   const [x, y] = [Math.round(frame.projection.x[agent]), Math.round(frame.projection.y[agent])];
   const radius = nodeRadius(frame, agent);
-  if (isLiar(frame, agent)) return circle(path, x, y, LIAR_RADIUS * radius + gap);
+  if (isLiar(frame, agent))
+    return circle(path, x, y, Math.min(LIAR_RADIUS * radius, radius + MAX_LIAR_OVERHANG) + gap);
   const half = Math.floor(radius + gap) + 0.5;
   roundedRect(path, { x: x - half, y: y - half, width: 2 * half, height: 2 * half }, 0.3 * radius + gap);
 }
@@ -131,5 +137,8 @@ export function drawTiles(surface: Surface, frame: NetworkFrame, agents: readonl
   });
   if (frame.projection.radius < MIN_LABELLED_RADIUS) return;
   const shown = labels.length > MAX_LABELS ? labels.filter(({ agent }) => isLiar(frame, agent)) : labels;
-  if (shown.length <= MAX_LABELS) for (const { agent, text } of shown) drawLabel(surface, frame, agent, text);
+  if (shown.length > MAX_LABELS) return;
+  const isCramped = frame.projection.radius < MIN_ROOMY_RADIUS && shown.length > MAX_CRAMPED_LABELS;
+  const written = isCramped ? new Map(shown.map((label) => [label.text, label])).values() : shown;
+  for (const { agent, text } of written) drawLabel(surface, frame, agent, text);
 }
