@@ -143,3 +143,12 @@ it.each(sampled(separate, nameOf, 3))(
     );
   },
 );
+
+it('keeps the exploitability of the last strategies while the only pair is interrupted', () => {
+  const scenario = { ...demoOf('learner', 'fictitious-play'), agents: 2 };
+  const [before, during] = [30.4, 60].map(
+    (time) => metricValues(run(scenario, crash(30.5, 1), time))['environment.exploitability'],
+  );
+  expect(before).toBeGreaterThan(0);
+  expect(during).toBe(before);
+});

@@ -94,7 +94,9 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     better: 'less',
     intermittent: true,
     read(state, host, values) {
-      const pairs = readPairs(host, values, listSurvivingPairs(host));
+      const playing = listSurvivingPairs(host);
+      // While crashes interrupt every game, the strategies that the players last held still have a value.
+      const pairs = playing.length > 0 ? readPairs(host, values, playing) : readPairs(host, values);
       return pairs.reduce((sum, pair) => sum + sumDeviationGains(state, pair), 0) / pairs.length;
     },
   },
