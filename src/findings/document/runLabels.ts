@@ -10,7 +10,7 @@ import { isNamedByExample, runsOf } from './designs.ts';
 import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
 import { contrastOf, labelAfterChange, nameExampleRun } from './givenLabels.ts';
 import { type Catalog, withLiveValues } from './parameters.ts';
-import { KEPT, MAX_NAME_LENGTH, nameEarlier, nameOnlyDifference, NOW } from './shortNames.ts';
+import { EARLIER, KEPT, MAX_NAME_LENGTH, nameEarlier, nameOnlyDifference, NOW } from './shortNames.ts';
 
 const finalSettings = ({ scenario, commands }: RunSpec): Scenario => withLiveValues(scenario, commands);
 
@@ -22,6 +22,9 @@ export function describePrevious(
 ): string {
   const settings = finalSettings(previous);
   const differences = scenarioDifferences(catalog, settings, finalSettings(current));
+  // A run that was changed while it played had its final settings for only a part of its line.
+  const wasChanged = scenarioDifferences(catalog, previous.scenario, settings).length > 0;
+  if (wasChanged && differences.length > 0) return EARLIER;
   return nameEarlier(catalog, current.display, settings, differences) ?? 'Previous run';
 }
 

@@ -159,7 +159,8 @@ function drawCellContents(surface: Surface, palette: Palette, scene: GridScene, 
     if (!ink) continue;
     const look = looks[scene.cells[cell]];
     const kind = kindOf(scene, cell);
-    if (wordFont && NAMED_KINDS.includes(kind)) {
+    const hasMarkedAction = marksByCell.get(cell)?.some(({ action }) => action !== undefined);
+    if (wordFont && NAMED_KINDS.includes(kind) && !hasMarkedAction) {
       const style = { ...wordFont, fill: look?.secondColour ?? palette.ink, anchor: 'middle' } as const;
       surface.text(capitalize(kind), box.x + size / 2, box.y + size / 2, style);
       continue;
@@ -170,7 +171,6 @@ function drawCellContents(surface: Surface, palette: Palette, scene: GridScene, 
     }
     drawCellGlyphs(surface, palette, scene, cell, box, look, ink);
     const move = scene.policy && scene.moves?.[scene.policy[cell]];
-    const hasMarkedAction = marksByCell.get(cell)?.some(({ action }) => action !== undefined);
     if (look || !move || hasMarkedAction) continue;
     hasGreedyArrow = true;
     const stroke = onRoute.has(cell) ? palette.paper : ink;

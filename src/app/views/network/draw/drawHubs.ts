@@ -5,6 +5,7 @@ import { circle, segment } from '../../drawing/draw/shapes.ts';
 import type { Surface } from '../../drawing/draw/surface.ts';
 import { outerRadius } from './drawGlyphs.ts';
 import type { NetworkFrame } from './frame.ts';
+import { findGlyph } from './glyphs.ts';
 
 /** A smaller graph shows its hubs without help, and a larger one has too many to ring. */
 const MIN_AGENTS = 30;
@@ -48,5 +49,6 @@ export function drawHubs(surface: Surface, frame: NetworkFrame): void {
     );
   const largest = greatest(hubs, (agent) => degree(data.graph, agent));
   if (largest === undefined || projection.width < MIN_NAMING_WIDTH) return;
-  if (alive[largest]) labelHub(surface, frame, largest);
+  // The label's line would strike through the numbers in the nodes that it crosses.
+  if (alive[largest] && !findGlyph(frame.glyphs, 'number')) labelHub(surface, frame, largest);
 }
