@@ -36,7 +36,7 @@ function wordCourse({ kind, verb, at }: Course, areSeveral: boolean, topic?: Top
   const s = areSeveral ? '' : 's';
   const growth = topic && ` with ${nameGrowth(topic)}`;
   const size = topic && at !== undefined && marked(at, topic.formatSize(at));
-  const [turn, back] = verb === 'rise' ? [`peak${s}`, `fall${s}`] : [`bottom${s} out`, `rise${s}`];
+  const [turn, back] = verb === 'rise' ? [`peak${s}`, 'fall'] : [`bottom${s} out`, 'rise'];
   switch (kind) {
     case 'flat':
       return say`change${s} little${growth}`;
@@ -51,7 +51,7 @@ function wordCourse({ kind, verb, at }: Course, areSeveral: boolean, topic?: Top
     case 'starts':
       return size ? say`${verb}${s} mainly beyond ${size}` : say`${verb}${s} after a level start`;
     case 'turns':
-      return size ? say`${turn} at ${size}, then ${back}` : say`${verb}${s}, then ${back}`;
+      return size ? say`${turn} at ${size}, then ${back}${s}` : say`seem${s} to ${verb}, then ${back}`;
   }
 }
 

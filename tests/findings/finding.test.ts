@@ -109,7 +109,7 @@ describe('the headline of any scenario', () => {
     [[90, 90, 89, 30], 'The curve falls mainly beyond 4 agents.'],
     [[1000, 100, 10, 1, 0.1], 'The curve falls with more agents.'],
     [[10, 40, 70, 30], 'The curve peaks at 4 agents, then falls.'],
-    [[64, 27, 42, 70], 'The curve falls, then rises.'],
+    [[64, 27, 42, 70], 'The curve seems to fall, then rise.'],
     [[80, 20, 80, 20, 80], 'The curve shows no clear trend.'],
   ])('says of the line %j: “%s”', (means, trend) => {
     expect(briefOf(throughput, { A: means })).toBe(`At 2 agents, the throughput is ${means[1]}. ${trend}`);
