@@ -1,6 +1,6 @@
 /**
- * The headline of any scenario, in two short sentences: the result at the visitor's size, and what more agents do. It
- * quotes only figures that the chart writes beside its dots.
+ * The headline of any scenario, in two short sentences: the result at the visitor's size, and what more agents do. The
+ * result is the figure that the chart writes beside its dot.
  */
 import { isLead, type Relation } from '../analysis/statistics/relation.ts';
 import { conjugate, roughen, type Subject } from '../analysis/studies/scaling/findings.ts';
@@ -11,6 +11,7 @@ import { NOW } from './document/shortNames.ts';
 import { capitalize } from './format.ts';
 import type { Topic } from './general.ts';
 import {
+  differSlightly,
   dropGlosses,
   isNamedAfter,
   listMeasures,
@@ -63,24 +64,31 @@ export const wordGroup = ({ parameter, formatSize }: Subject, at: number): strin
 export const appendRemark = (results: readonly Wording[], remarks: readonly Wording[]): Wording =>
   chooseShort(results.flatMap((result) => remarks.map((remark) => say`${result} ${remark}`)));
 
-/** Ways to say that no line's figure is clearly another without the faults. None if one is, or if that is not known. */
+/** Ways to say that each line's figure is about the same without the faults. None if that is not known to be so. */
 function listIdleFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wording[] {
-  if (!faults?.without) return [];
-  const { name, list = name, without } = faults;
   const { format } = roughen(topic);
-  const means = designs.map(({ now }) => now.mean);
-  if (without.some(({ mean, relation }, i) => isLead(relation) && format(mean) !== format(means[i])))
-    return [];
-  const areAlike = without.every(({ mean }, i) => lookAlike(mean, means[i]));
-  const [verb, effect] = areAlike ? ['change', 'that little'] : ['show', 'no clear effect'];
+  const areIdle = faults?.without?.every(({ mean, relation }, i) => {
+    const own = designs[i].now.mean;
+    return format(own) === format(mean) || (!isLead(relation) && differSlightly(own, mean));
+  });
+  if (!faults || !areIdle) return [];
+  const { name, list = name } = faults;
   const brief = list === name ? 'the fault' : 'the faults';
   return [
-    say`${capitalize(list)} ${conjugate(name, verb)} ${effect}.`,
-    say`${capitalize(brief)} ${conjugate(brief, verb)} ${effect}.`,
+    say`${capitalize(list)} ${conjugate(name, 'change')} that little.`,
+    say`${capitalize(brief)} ${conjugate(brief, 'change')} that little.`,
   ];
 }
 
-/** Ways to give the result of one line, the fullest first. The chart has no figure without the faults, so “Why?” gives it. */
+/** Ways to give a single line's figure without the faults, if their effect is too uncertain to be put in a word. */
+function listUnsureFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wording[] {
+  const without = designs.length === 1 ? faults?.without?.at(0) : undefined;
+  if (!faults || !without || isLead(without.relation)) return [];
+  const figure = `${roughen(topic).format(without.mean)} ${wordWithout(faults.name)}`;
+  return [say`It is ${figure}, but runs vary.`, say`It is about ${figure}.`];
+}
+
+/** Ways to give the result of one line, the fullest first. */
 function listLoneResults(
   finding: Finding,
   topic: Topic,
@@ -182,5 +190,6 @@ export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circu
     faults: idle.length > 0 ? undefined : faults,
   });
   if (caveats.length > 0) return appendRemark(results, caveats);
-  return appendIfShort(chooseShort(results), [...idle, ...listTrends(finding, topic, circumstances)]);
+  const effects = idle.length > 0 ? idle : listUnsureFaults(finding, topic, faults);
+  return appendIfShort(chooseShort(results), [...effects, ...listTrends(finding, topic, circumstances)]);
 }

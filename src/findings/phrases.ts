@@ -6,15 +6,20 @@ import { KEPT, NOW } from './document/shortNames.ts';
 
 /** Two values look far apart if they differ by more than this share of the larger. */
 const WIDE_GAP = 0.15;
+/** Up to this share, their difference may be called little. */
+const SLIGHT_GAP = 0.05;
 
 export type NamedRun = Pick<DesignResult, 'label' | 'colourIndex'>;
 
 export const lookAlike = (a: number, b: number): boolean =>
   Math.abs(a - b) <= WIDE_GAP * Math.max(Math.abs(a), Math.abs(b));
 
+export const differSlightly = (a: number, b: number): boolean =>
+  Math.abs(a - b) <= SLIGHT_GAP * Math.max(Math.abs(a), Math.abs(b));
+
 /** Ends a comparison of two means whose difference may be chance. */
 export const wordDoubt = (a: number, b: number): string =>
-  lookAlike(a, b) ? ': too close to call' : ', but runs vary widely';
+  differSlightly(a, b) ? ': too close to call' : `, but runs vary${lookAlike(a, b) ? '' : ' widely'}`;
 
 export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === 'grow';
 
@@ -49,7 +54,7 @@ export function nameMeasure({ label, format }: Subject): string {
   const isShare = format(1).endsWith('%');
   if (isShare && isPlural(name)) return `the share of ${name}`;
   if (isShare && name.endsWith(' picked')) return `the share with the ${name}`;
-  if (/^(messages|steps|rounds|updates|tasks) /.test(name)) return `the number of ${name}`;
+  if (/^(messages|steps|rounds|updates|tasks|requests) /.test(name)) return `the number of ${name}`;
   const isParticiple = /^(\w+ly )?(\w+ed|seen|timely)($| (and|or|in|within) )/.test(name);
   return `the ${isShare && isParticiple ? 'share ' : ''}${name}`;
 }

@@ -182,7 +182,11 @@ describe('the headline of any scenario', () => {
 
   it.each([
     ['ahead', 10_000, 'Crashes raise the time to 29,988 at 2 agents.'],
-    ['unknown', 10_000, 'At 2 agents, the time is 29,988. Crashes show no clear effect.'],
+    [
+      'unknown',
+      10_000,
+      'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but runs vary.',
+    ],
     ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes change that little.'],
   ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
     const faults = { name: 'crashes', without: [{ mean, relation }] };
@@ -190,7 +194,8 @@ describe('the headline of any scenario', () => {
   });
 
   it.each([
-    [[80, 10], 'too close to call'],
+    [[86, 10], 'too close to call'],
+    [[80, 10], 'but runs vary.'],
     [[40, 10], 'runs vary widely'],
   ])('does not call a wide gap close: %j', (other, verdict) => {
     const finding = readFinding([lineOf('A', [[20, 80]]), lineOf('B', [other])], time, 1);

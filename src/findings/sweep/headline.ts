@@ -10,7 +10,7 @@ import type { Question } from '../../content/questions/question.ts';
 import { askedPairs, replies } from '../../content/questions/replies.ts';
 import { capitalize, formatPlotted } from '../format.ts';
 import { compareOutcomes, findMainChange } from '../judge.ts';
-import { wordDoubt } from '../phrases.ts';
+import { differSlightly, wordDoubt } from '../phrases.ts';
 import {
   type Column,
   type Comparison,
@@ -70,8 +70,6 @@ interface Quote {
 
 /** In characters: two lines, with two or three names in bold. */
 const MAX_LENGTH = 120;
-/** A fault changes a figure little if it moves it by at most this share. */
-const SLIGHT_CHANGE = 0.05;
 
 const hasValue = ({ unfinished }: Result): boolean => unfinished === 0;
 const isBaseline = ({ baselines = [] }: Question, { id }: DesignLabel): boolean =>
@@ -149,7 +147,7 @@ function withRemark(context: Context, quote: Quote, remark: Wording): Wording {
 const areUnmoved = ({ faults }: Context, results: readonly Result[]): boolean =>
   results.every(({ design, at, mean }) => {
     const before = faults?.without && findResult(faults.without, design.id, at);
-    return before !== undefined && Math.abs(mean - before.mean) <= SLIGHT_CHANGE * Math.abs(before.mean);
+    return before !== undefined && differSlightly(mean, before.mean);
   });
 
 /** A point of the curve may have stopped early, so the two are compared on the seeds that both have. */
@@ -172,9 +170,15 @@ function wordWithKept(context: Context, quote: Quote): Wording | undefined {
   const doubt = isChance && format(context, own) !== format(context, kept) && wordDoubt(own.mean, kept.mean);
   const remark = say`The ${named({ ...kept, label: 'kept' })} ${gives} ${format(context, kept)}${size}${doubt}.`;
   const ofSize = { name: 'size', mean: findResult(comparison, kept.design, kept.at)?.mean };
-  const isDueToSize = findMainChange(own.mean, kept.mean, [ofSize]) !== undefined;
+  const without = context.faults?.without;
+  const ofFaults = { name: 'faults', mean: without && findResult(without, kept.design, column.at)?.mean };
+  const isDueToSize =
+    ofFaults.mean !== undefined && findMainChange(own.mean, kept.mean, [ofSize, ofFaults]) === ofSize.name;
   // At the start of the headline, the faults would be read as the cause of the gap.
-  const faults = isChance || isDueToSize || areUnmoved(context, [own]) ? undefined : context.faults;
+  const faults =
+    (isChance && differSlightly(own.mean, kept.mean)) || isDueToSize || areUnmoved(context, [own])
+      ? undefined
+      : context.faults;
   return withRemark({ ...context, faults }, { kind: 'pair', results: [own, ...rivals] }, remark);
 }
 

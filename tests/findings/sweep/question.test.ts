@@ -71,12 +71,22 @@ describe('the headline of a question', () => {
     [
       {
         faults: { name: 'crashes' },
-        kept: { design: 'A', at: 2, mean: 33, outcomes: [13, 53], colourIndex: 2 },
+        kept: { design: 'A', at: 2, mean: 31, outcomes: [11, 51], colourIndex: 2 },
       },
-      'At 2 agents, score is 30% with A. The kept run has 33%: too close to call.',
+      'At 2 agents, score is 30% with A. The kept run has 31%: too close to call.',
     ],
     [
-      { faults: { name: 'crashes' }, kept: { design: 'A', at: 8, mean: 82, colourIndex: 2 } },
+      {
+        faults: { name: 'crashes', without: compare({ A: [78] }).comparison },
+        kept: { design: 'A', at: 8, mean: 82, colourIndex: 2 },
+      },
+      'Under crashes at 2 agents, score is 30% with A. The kept run has 82% at 8 agents.',
+    ],
+    [
+      {
+        faults: { name: 'crashes', without: compare({ A: [35] }).comparison },
+        kept: { design: 'A', at: 8, mean: 82, colourIndex: 2 },
+      },
       'At 2 agents, score is 30% with A. The kept run has 82% at 8 agents.',
     ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
