@@ -90,7 +90,9 @@ function clampWarnings(
 ): string[] {
   const warnings: string[] = [];
   if (clusterCount < values.clusters)
-    warnings.push(`${formatAgents(n)} make at most ${clusterCount} clusters, not ${values.clusters}.`);
+    warnings.push(
+      `With ${formatAgents(n)}, the number of clusters is ${clusterCount}, not ${values.clusters}.`,
+    );
   if (pInside >= 1) warnings.push('Each cluster is already complete, so the intra-cluster degree is capped.');
   if (pOutside >= 1)
     warnings.push(
