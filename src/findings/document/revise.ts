@@ -86,7 +86,7 @@ function hidesGroup(catalog: Catalog, scenario: Scenario): boolean {
   return separates === 'agents' && !hasOwnPicture && scenario.agents > 1 && hasGroupEvents;
 }
 
-/** A demo's picture of one agent gives way to the network when a module brings the group into play. */
+/** A demo's picture gives way to the network when a module brings the group into play, or rewires agents that talk. */
 function revisePicture(catalog: Catalog, document: PlaygroundDocument, scenario: Scenario): ViewSettings {
   const { main, compared, subject } = document.view;
   const before = document.scenario;
@@ -95,7 +95,9 @@ function revisePicture(catalog: Catalog, document: PlaygroundDocument, scenario:
   // A demo sets `compared` too, so an environment that differs from it is the user's choice.
   const isDemoPicture = [picture, compared, demo?.view.main].every((one) => one === 'environment');
   const hasNewModule = modulesOf(catalog, scenario).length > modulesOf(catalog, before).length;
-  const isDue = hidesGroup(catalog, scenario) && (hasNewModule || !hidesGroup(catalog, before));
+  const isRewired = mainFamilyOf(scenario) === 'protocol' && scenario.topology.id !== before.topology.id;
+  const isDue =
+    isRewired || (hidesGroup(catalog, scenario) && (hasNewModule || !hidesGroup(catalog, before)));
   return isDemoPicture && isDue ? { main: main === 'compare' ? main : 'network', compared: 'network' } : {};
 }
 

@@ -18,11 +18,11 @@ import { findExample } from './tweaks.ts';
 const CARD_FRAME = { live: 1, curves: 1 };
 const crashes = { agents: 8, faults: [{ id: 'crash' }] };
 
-function openDemo(learner: string): PlaygroundDocument {
-  const demo = findDemo(catalog, 'learner', learner);
-  if (!demo) throw new Error(`"${learner}" has no demo.`);
-  const view = { ...demo.view, compared: demo.view.main, subject: 'learner' } as const;
-  return { ...blankDocument, scenario: demoScenario('learner', learner, demo), view };
+function openDemo(id: string, subject: 'learner' | 'protocol' = 'learner'): PlaygroundDocument {
+  const demo = findDemo(catalog, subject, id);
+  if (!demo) throw new Error(`"${id}" has no demo.`);
+  const view = { ...demo.view, compared: demo.view.main, subject };
+  return { ...blankDocument, scenario: demoScenario(subject, id, demo), view };
 }
 
 const change = (document: PlaygroundDocument, changes: Partial<Scenario>): PlaygroundDocument =>
@@ -61,6 +61,13 @@ it('turns from one agent’s tables to the group, until the user turns back', ()
   const turnedBack: PlaygroundDocument = { ...built, view: { ...built.view, main: 'environment' } };
   expect(change(turnedBack, { faults: [{ id: 'crash' }, { id: 'slow' }] }).view.main).toBe('environment');
   expect(change(openDemo('q-learning'), crashes).view.main).toBe('environment');
+});
+
+it('turns from a protocol’s tables to its network when that is rewired', () => {
+  const ring = { topology: { id: 'ring' } };
+  const demo = openDemo('hotstuff', 'protocol');
+  expect([demo, change(demo, ring)].map(({ view }) => view.main)).toEqual(['environment', 'network']);
+  expect(change(openDemo('q-learning'), ring).view.main).toBe('environment');
 });
 
 it('keeps the user’s title and description in another environment', () => {
