@@ -81,7 +81,8 @@ function nameKeptRun(
       const differences = scenarioDifferences(catalog, settings, other);
       const isCopy = contrast.length > 0 && !differences.some(({ path }) => contrast.includes(path));
       const name = isCopy && labelAfterChange(catalog, givenNames[i], other, settings);
-      return name ? `${KEPT} ${inSentence(name)}` : [];
+      // "Kept sharing" would read as if the run had gone on doing that.
+      return name && !/^\w+ing\b/.test(name) ? `${KEPT} ${inSentence(name)}` : [];
     });
   return names.find(({ length }) => length <= MAX_NAME_LENGTH) ?? KEPT;
 }

@@ -38,7 +38,8 @@ export function nameSetting(
   const { path, text, missing } = difference;
   if (missing) return path === 'population' ? 'Default population' : namePresence(missing, false);
   const parameter = findParameter(catalog, scenario, path);
-  if (!parameter) return capitalize(text);
+  // "Small world" is name enough for "Small world (Watts–Strogatz)".
+  if (!parameter) return capitalize(text.length > MAX_NAME_LENGTH ? text.replace(/ \(.*\)$/, '') : text);
   const { param, value } = parameter;
 
   const obstacle = display?.obstacles?.find((one) => one.path === path);
