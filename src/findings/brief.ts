@@ -2,6 +2,7 @@
  * The headline of any scenario, in two short sentences: the result at the visitor's size, and what more agents do. The
  * result is the figure that the chart writes beside its dot.
  */
+import { least } from 'd3';
 import { isLead, type Relation } from '../analysis/statistics/relation.ts';
 import { conjugate, roughen, type Subject } from '../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../analysis/studies/sweep/format.ts';
@@ -14,17 +15,20 @@ import {
   differSlightly,
   dropGlosses,
   isNamedAfter,
-  listMeasures,
   lookAlike,
   nameMeasure,
   wordDoubt,
+  wordLittleEffect,
+  wordMeasure,
   wordRun,
   wordWithout,
 } from './phrases.ts';
 import { type Chart, listTrends } from './trend.ts';
 
 /** About this many characters fit two lines. A trend that would take a headline beyond them is left out. */
-export const MAX_HEADLINE_LENGTH = 125;
+const SHORT_LENGTH = 125;
+/** A remark without which the result would mislead may take a third line. */
+export const MAX_HEADLINE_LENGTH = 150;
 
 export interface Faults {
   /** "crashes" or "these faults". */
@@ -47,10 +51,12 @@ export interface Circumstances extends Chart {
   isRevised?: boolean;
 }
 
-const isShort = (wording: Wording): boolean => plainText(wording).length <= MAX_HEADLINE_LENGTH;
+const lengthOf = (wording: Wording): number => plainText(wording).length;
+const isShort = (wording: Wording): boolean => lengthOf(wording) <= SHORT_LENGTH;
+const fits = (wording: Wording): boolean => lengthOf(wording) <= MAX_HEADLINE_LENGTH;
 
-/** The first that is short. If none is, nothing is gained by saying less. */
-const chooseShort = (ways: readonly Wording[]): Wording => ways.find(isShort) ?? ways[0];
+/** The first that fits, or else the shortest. */
+const chooseFitting = (ways: readonly Wording[]): Wording => ways.find(fits) ?? least(ways, lengthOf) ?? [];
 
 /** The first sentence, and the first of some second ones that keeps the headline short. */
 export const appendIfShort = (first: Wording, seconds: readonly (Wording | undefined)[]): Wording =>
@@ -60,9 +66,9 @@ export const appendIfShort = (first: Wording, seconds: readonly (Wording | undef
 export const wordGroup = ({ parameter, formatSize }: Subject, at: number): string =>
   parameter ? `at ${formatSize(at)}` : `in a group of ${formatNumber(at)}`;
 
-/** The fullest result with which some way to put a remark keeps the headline short. */
+/** The fullest way to put a remark with which some way to give the result fits. */
 export const appendRemark = (results: readonly Wording[], remarks: readonly Wording[]): Wording =>
-  chooseShort(results.flatMap((result) => remarks.map((remark) => say`${result} ${remark}`)));
+  chooseFitting(remarks.flatMap((remark) => results.map((result) => say`${result} ${remark}`)));
 
 /** Ways to say that each line's figure is about the same without the faults. None if that is not known to be so. */
 function listIdleFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wording[] {
@@ -73,11 +79,9 @@ function listIdleFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wo
   });
   if (!faults || !areIdle) return [];
   const { name, list = name } = faults;
-  const brief = list === name ? 'the fault' : 'the faults';
-  return [
-    say`${capitalize(list)} ${conjugate(name, 'change')} that little.`,
-    say`${capitalize(brief)} ${conjugate(brief, 'change')} that little.`,
-  ];
+  return list === name
+    ? [name, 'the fault'].map(wordLittleEffect)
+    : [say`${capitalize(list)} make little difference.`, wordLittleEffect('the faults')];
 }
 
 /** Ways to give a single line's figure without the faults, if their effect is too uncertain to be put in a word. */
@@ -102,14 +106,16 @@ function listLoneResults(
   const value = isNamed
     ? say`${format(mean)} ${wordRun(dropGlosses([current])[0], faults && 'for')}`
     : named(current, format(mean));
-  if (!faults) return listMeasures(topic).map((measure) => say`At ${size}, ${measure} ${value}.`);
+  if (!faults) return [say`At ${size}, ${wordMeasure(topic)} ${value}.`];
   const { name } = faults;
-  const plain = listMeasures(topic).map((measure) => say`With ${name}, ${measure} ${value} at ${size}.`);
-  const relation = faults.without?.at(0)?.relation;
+  const plain = say`With ${name}, ${wordMeasure(topic)} ${value} at ${size}.`;
+  const without = faults.without?.at(0);
   // Crashed agents send fewer messages, which is no gain to credit them with.
-  if (relation !== (topic.better === 'more' ? 'behind' : 'ahead')) return plain;
-  const verb = conjugate(name, relation === 'ahead' ? 'raise' : 'lower');
-  return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} to ${value} at ${size}.`, ...plain];
+  if (!without || without.relation !== (topic.better === 'more' ? 'behind' : 'ahead')) return [plain];
+  const verb = conjugate(name, without.relation === 'ahead' ? 'raise' : 'lower');
+  // Without the earlier figure, a reader would take it from the pale line, which may show another change.
+  const change = say`from ${format(without.mean)} to ${value}`;
+  return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} ${change} at ${size}.`];
 }
 
 function wordValues(
@@ -168,15 +174,15 @@ function listOpenings(finding: Finding, topic: Topic, { faults, isAgainstKept }:
 function listPairResults(finding: Finding, topic: Topic, circumstances: Circumstances): Wording[] {
   const presence = wordPresence(finding, topic, circumstances);
   const values = wordValues(finding, topic, circumstances);
-  const results = presence ? [presence] : listMeasures(topic).map((measure) => say`${measure} ${values}`);
+  const result = presence ?? say`${wordMeasure(topic)} ${values}`;
   const namesFaults = presence && circumstances.faults?.areInFirstOnly;
   const openings = listOpenings(finding, topic, namesFaults ? {} : circumstances);
   const verdict = circumstances.caveats?.length ? '' : wordVerdict(finding, topic);
   // The verdict is worth more than the size, but less than the name of a fault, which the first two openings have.
-  return results.flatMap((result) => [
+  return [
     ...openings.slice(0, 2).map((opening) => say`${opening}, ${result}${verdict}.`),
     ...openings.map((opening) => say`${opening}, ${result}.`),
-  ]);
+  ];
 }
 
 /** The result of one or two lines at the finding's size, where each must have a point, and what more agents do. */
@@ -191,5 +197,6 @@ export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circu
   });
   if (caveats.length > 0) return appendRemark(results, caveats);
   const effects = idle.length > 0 ? idle : listUnsureFaults(finding, topic, faults);
-  return appendIfShort(chooseShort(results), [...effects, ...listTrends(finding, topic, circumstances)]);
+  const result = results.find(isShort) ?? chooseFitting(results);
+  return appendIfShort(result, [...effects, ...listTrends(finding, topic, circumstances)]);
 }

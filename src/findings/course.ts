@@ -85,10 +85,10 @@ export function findShared(courses: readonly Course[]): Course | undefined {
   return !verb || courses.some((one) => one.kind === 'turns') ? undefined : { kind: 'drifts', verb };
 }
 
-/** Whether a line has done nearly all its moving by the visitor's size, although it goes on for half as far again. */
+/** Whether a line has done nearly all its moving by the visitor's size, although it goes on for as far again. */
 export function hasLittleAhead(design: DesignResult): boolean {
   const { points, now } = design;
   const end = lastPoint(design);
   const allowed = LEVEL_SHARE * spanOf(points.map(({ mean }) => mean));
-  return end.at >= 1.5 * now.at && Math.abs(end.mean - now.mean) <= allowed && lookAlike(end.mean, now.mean);
+  return end.at >= 2 * now.at && Math.abs(end.mean - now.mean) <= allowed && lookAlike(end.mean, now.mean);
 }

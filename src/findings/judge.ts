@@ -84,23 +84,3 @@ export function judgePoint(designs: readonly Outcomes[], rules: Rules): PointVer
   const kind = explainNoLead(designs[best], designs[rival], rules);
   return { kind, lines: [Math.min(best, rival), Math.max(best, rival)] };
 }
-
-/** Undoing the main change closes at least this share of the gap. */
-const MAIN_SHARE = 0.5;
-/** It also closes this much more of the gap than undoing any other. */
-const MAIN_LEAD = 0.25;
-
-/** A change, and the result with only that undone. */
-interface Trial {
-  name: string;
-  mean?: number;
-}
-
-/** The one change that accounts for most of the gap between two results, if there is such. */
-export function findMainChange(now: number, kept: number, trials: readonly Trial[]): string | undefined {
-  const ranked = trials
-    .flatMap(({ name, mean }) => (mean === undefined ? [] : { name, share: (now - mean) / (now - kept) }))
-    .sort((a, b) => b.share - a.share);
-  const [first = 0, second = 0] = ranked.map(({ share }) => share);
-  return first >= MAIN_SHARE && first - second >= MAIN_LEAD ? ranked[0].name : undefined;
-}

@@ -3,6 +3,7 @@ import { conjugate, type Subject } from '../analysis/studies/scaling/findings.ts
 import { inSentence } from '../analysis/studies/sweep/format.ts';
 import { type DesignResult, named, say, type Wording } from '../content/examples/finding.ts';
 import { KEPT, NOW } from './document/shortNames.ts';
+import { capitalize } from './format.ts';
 
 /** Two values look far apart if they differ by more than this share of the larger. */
 const WIDE_GAP = 0.15;
@@ -21,6 +22,9 @@ export const differSlightly = (a: number, b: number): boolean =>
 export const wordDoubt = (a: number, b: number): string =>
   differSlightly(a, b) ? ': too close to call' : `, but runs vary${lookAlike(a, b) ? '' : ' widely'}`;
 
+export const wordLittleEffect = (cause: string): Wording =>
+  say`${capitalize(cause)} ${conjugate(cause, 'make')} little difference.`;
+
 export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === 'grow';
 
 export const wordWithout = (noun: string): string => `without ${isPlural(noun) ? 'them' : 'it'}`;
@@ -29,10 +33,13 @@ export const wordWithout = (noun: string): string => `without ${isPlural(noun) ?
 export const isNamedAfter = (label: string, fault: string): boolean =>
   label.toLowerCase().endsWith(fault.toLowerCase());
 
+/** Whether a run's name says only that it was kept, and not how it differs. */
+export const isNamedAsKept = (label: string): boolean => label === KEPT || label.startsWith(`${KEPT} `);
+
 /** "now", "in the kept run" or "with Gossip". */
 export function wordRun(run: NamedRun, preposition = 'with'): Wording {
   if (run.label === NOW) return named(run, 'now');
-  if (run.label === KEPT || run.label.startsWith(`${KEPT} `)) return say`in the ${named(run, 'kept')} run`;
+  if (isNamedAsKept(run.label)) return say`in the ${named(run, 'kept')} run`;
   if (/^(With |Without |Alone$)/.test(run.label)) return named(run, inSentence(run.label));
   // Such a name may be a whole clause, as "The coordinator crashes" is.
   if (/^(The|An?) /.test(run.label)) return say`for “${named(run)}”`;
@@ -54,7 +61,8 @@ export function nameMeasure({ label, format }: Subject): string {
   const isShare = format(1).endsWith('%');
   if (isShare && isPlural(name)) return `the share of ${name}`;
   if (isShare && name.endsWith(' picked')) return `the share with the ${name}`;
-  if (/^(messages|steps|rounds|updates|tasks|requests) /.test(name)) return `the number of ${name}`;
+  const counted = /^(mean )?((?:messages|steps|rounds|updates|tasks|requests) .*)/.exec(name);
+  if (counted) return `the ${counted[1] ?? ''}number of ${counted[2]}`;
   const isParticiple = /^(\w+ly )?(\w+ed|seen|timely)($| (and|or|in|within) )/.test(name);
   return `the ${isShare && isParticiple ? 'share ' : ''}${name}`;
 }
@@ -66,6 +74,3 @@ export const isMeasurePlural = (subject: Subject): boolean =>
 /** "the throughput is" or "the tonnes caught average". */
 export const wordMeasure = (subject: Subject): string =>
   `${nameMeasure(subject)} ${isMeasurePlural(subject) ? 'average' : 'is'}`;
-
-/** That, and a shorter way which leaves the measure's name to the chart beside the headline. */
-export const listMeasures = (subject: Subject): string[] => [wordMeasure(subject), 'the result is'];

@@ -15,7 +15,7 @@ import { MAX_NAME_LENGTH } from '../../src/findings/document/shortNames.ts';
 import { switchPaths } from '../../src/findings/document/switches.ts';
 import { settingsOf } from '../../src/findings/document/givenLabels.ts';
 import { examples } from '../../src/content/examples/index.ts';
-import { findLiveMetric, planFinding } from '../../src/findings/headline.ts';
+import { findLiveMetric, planFinding, stateSettings } from '../../src/findings/headline.ts';
 import { readsCurves } from '../../src/findings/runs/sentence.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { unavailableReason } from '../../src/worker/playground/availability.ts';
@@ -132,10 +132,10 @@ it('leaves a failure at another size out of the headline', async () => {
 it('holds an added fault against the same seeds without it', async () => {
   const harmful = await headlineOf(addFault(start, 'byzantine'));
   expect(harmful).toMatch(
-    /^Byzantine agents lower the match after 30 s to [\d.]+% for Neighbours at 8 agents/,
+    /^Byzantine agents lower the match after 30 s from \d+% to [\d.]+% for Neighbours at 8 agents/,
   );
   expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
-    '. Byzantine agents change that little.',
+    '. Byzantine agents make little difference.',
   );
 });
 
@@ -169,7 +169,7 @@ it('does not blame one design for a failure that all share', async () => {
 
 it('holds a fault that has no switch against the same seeds without it', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
-  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew changes that little\.$/);
+  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew makes little difference\.$/);
 });
 
 it('answers “Why?” with the headline’s figure for a fault', async () => {
@@ -180,9 +180,9 @@ it('answers “Why?” with the headline’s figure for a fault', async () => {
   const curvesOf = async (one: ScalingSetup) =>
     simulatedCurves(one, await runner.measure(scalingStudies(one), 'curve'));
   const [curve] = await curvesOf(setup);
-  const [withIt] = (await headlineOf(document)).match(/[\d.]+%/g) ?? [];
+  const [without, withIt] = (await headlineOf(document)).match(/[\d.]+%/g) ?? [];
   expect(explainFaults(setup, curve, await curvesOf(setUpWithoutFaults(setup)!))).toMatch(
-    new RegExp(`Byzantine agents lower match after 30 s from \\d+% to ${withIt}`),
+    new RegExp(`Byzantine agents lower match after 30 s from ${without} to ${withIt}`),
   );
 });
 
@@ -215,10 +215,50 @@ it('puts the gap to a kept run down to the change that has opened it', async () 
   expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/^At 8 agents, .* The main cause is “Liars”\.$/);
   const harmless = addFault(keep(start), 'duplication');
   expect(await headlineOf(tweak(harmless, 'agents', 2))).toMatch(
-    / run at 8\. The main cause is the group size\.$/,
+    / run at 8 agents\. The main cause is the group size\.$/,
   );
   expect(await headlineOf(flip(harmless, LIARS))).toContain('The main cause is “Liars”.');
-  expect(await headlineOf(flip(harmless, RECONNECT))).toContain('your changes make little difference.');
+  expect(await headlineOf(flip(harmless, RECONNECT))).toMatch(
+    /Together, .*“Reconnect”.* make little difference\.$/,
+  );
+});
+
+it('names a single change that the runs’ names do not, or that has no effect', async () => {
+  const { document } = await afterChoosing(stateOf(), 'learner', 'epsilon-greedy');
+  const scenario = { ...document.scenario, topology: { id: 'watts-strogatz' } };
+  const rewired = reviseDocument(catalog, keep(document), scenario);
+  expect(runLabels(catalog, rewired)).toEqual(['Small world', 'Complete graph']);
+  expect(await headlineOf(rewired)).toMatch(/ The new topology makes little difference\.$/);
+  const { document: gossip } = await afterChoosing(stateOf(), 'protocol', 'gossip');
+  const kept = { ...gossip, pinned: [{ scenario: gossip.scenario, commands: [], label: 'Kept' }] };
+  expect(await headlineOf(tweak(kept, 'protocol.fanout', 5))).toMatch(/ “Fanout” causes the gap\.$/);
+});
+
+it('gives the costs of runs whose results alone would mislead', async () => {
+  const votes = tweak(findExample('votes-level-off').document, 'agents', 4);
+  expect(await headlineOf(tweak(keep(votes), 'environment.price', 0.2))).toMatch(
+    / The cost per task is [\d.]+\s¢, against [\d.]+\s¢\.$/,
+  );
+});
+
+it('gives the figures of a general headline before the whole curve is known', async () => {
+  const document = addFault(tweak(findExample('talk').document, 'agents', 8), 'duplication');
+  const runner = runnerFor(document);
+  const steps: string[] = [];
+  const headline = await stateSettings(
+    {
+      ...runner,
+      preview: ({ text }) => steps.push(text),
+      measure(studies, priority) {
+        steps.push(priority);
+        return runner.measure(studies, priority);
+      },
+    },
+    settle(document),
+    10,
+  );
+  expect(steps).toEqual(['point', expect.stringMatching(/\d.*\.$/), 'curve']);
+  expect(headline?.text).toContain(steps[1]);
 });
 
 it('gives a point to a kept run that is smaller than the axis begins', async () => {

@@ -6,7 +6,7 @@ import { formatReading } from '../../src/findings/format.ts';
 import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
-import { findMainChange, type Rules } from '../../src/findings/judge.ts';
+import type { Rules } from '../../src/findings/judge.ts';
 import { wordLoneTrend } from '../../src/findings/trend.ts';
 
 /** Each size's outcomes, at 1, 2, 4, … agents. */
@@ -115,17 +115,6 @@ describe('the headline of any scenario', () => {
     expect(briefOf(throughput, { A: means })).toBe(`At 2 agents, the throughput is ${means[1]}. ${trend}`);
   });
 
-  it.each([
-    [{ A: 85, B: 45 }, 'A'],
-    [{ A: 45, B: 120 }, 'B'],
-    [{ A: 55, B: 42 }, undefined],
-    [{ A: 88, B: 85 }, undefined],
-    [{ A: 0, B: undefined }, undefined],
-  ])('finds the main change from 90 to 40, if undoing each gives %j', (means, main) => {
-    const trials = Object.entries(means).map(([name, mean]) => ({ name, mean }));
-    expect(findMainChange(40, 90, trials)).toBe(main);
-  });
-
   it('does not put the gap to a kept run down to a fault that both have', () => {
     const lines = { Now: [4, 8], Kept: [2, 4] };
     expect(briefOf(time, lines, { faults: { name: 'crashes' }, isAgainstKept: true })).toMatch(
@@ -133,7 +122,7 @@ describe('the headline of any scenario', () => {
     );
     const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
     expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
-      /^At 2 agents, .* Crashes change that little\.$/,
+      /^At 2 agents, .* Crashes make little difference\.$/,
     );
   });
 
@@ -143,7 +132,9 @@ describe('the headline of any scenario', () => {
 
   it('credits a fault with no gain', () => {
     const faults = { name: 'crashes', without: [{ mean: 20, relation: 'behind' as const }] };
-    expect(briefOf(throughput, { A: [4, 8] }, { faults })).toMatch(/^Crashes lower the throughput to 8/);
+    expect(briefOf(throughput, { A: [4, 8] }, { faults })).toMatch(
+      /^Crashes lower the throughput from 20 to 8/,
+    );
     expect(briefOf(time, { A: [4, 8] }, { faults })).toMatch(/^With crashes, the time is 8/);
   });
 
@@ -181,13 +172,13 @@ describe('the headline of any scenario', () => {
   });
 
   it.each([
-    ['ahead', 10_000, 'Crashes raise the time to 29,988 at 2 agents.'],
+    ['ahead', 10_000, 'Crashes raise the time from 10,000 to 29,988 at 2 agents.'],
     [
       'unknown',
       10_000,
       'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but runs vary.',
     ],
-    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes change that little.'],
+    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes make little difference.'],
   ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
     const faults = { name: 'crashes', without: [{ mean, relation }] };
     expect(briefOf({ ...time, format: formatReading }, { A: [29_988, 29_988] }, { faults })).toContain(text);

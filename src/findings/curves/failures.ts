@@ -2,9 +2,9 @@
 import { sum } from 'd3';
 import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
-import { appendIfShort, wordGroup } from '../brief.ts';
+import { appendIfShort, appendRemark, wordGroup } from '../brief.ts';
 import { capitalize, formatPlotted, formatReading } from '../format.ts';
-import { dropGlosses, listMeasures, wordRun } from '../phrases.ts';
+import { dropGlosses, wordMeasure, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import { findTwin, nameSharedFaults } from './faults.ts';
 import { findOtherSize, isKept, runOf, wordElsewhere } from './quoted.ts';
@@ -66,7 +66,9 @@ export function wordViolation(
   const isPartial = samples.some(({ violated, outcomes }) => violated !== outcomes.length);
   const condition = wordCondition(setup, affected, faultless, violates);
   const first = say`${condition ? `${condition}, ${event}` : capitalize(event)}${who}${isPartial && ' in some runs'} at ${formatSize(at)}.`;
-  const isEverywhere = affected.every((curve) => sizesOf(curve).length === curve.samples.length);
+  const isEverywhere = affected.every(
+    (curve) => curve.samples.length > 1 && sizesOf(curve).length === curve.samples.length,
+  );
   const noun = parameter ? 'value' : 'size';
   const phrase = appendIfShort(first, [
     isEverywhere ? say`That happens at every ${noun}.` : undefined,
@@ -89,7 +91,12 @@ function explainLack({ axis }: ScalingSetup, { variant, samples }: SimulatedCurv
 }
 
 /** Where curves have points, if they have none at the size `at`. */
-function wordNearestResult(setup: ScalingSetup, curves: readonly SimulatedCurve[], at: number): Wording {
+function wordNearestResult(
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+  at: number,
+): Wording | undefined {
+  if (curves.every(({ samples }) => samples.length < 2)) return undefined;
   const { parameter, formatSize } = subjectOf(setup);
   const sizes = curves.flatMap(({ points }) => points.map(({ n }) => n));
   const noun = parameter ? 'value' : 'size';
@@ -122,10 +129,7 @@ export function wordLack(
   const elsewhere = curves.map((curve) => wordElsewhere(setup, curve));
   if (!other) return appendIfShort(first, [...elsewhere, wordNearestResult(setup, here, at)]);
   const result = say`${formatPlotted(Number(meanAt(other, at)), subject.unit)} ${wordRun(runOf(other), 'for')}`;
-  return appendIfShort(
-    first,
-    listMeasures(subject).map((measure) => say`${capitalize(measure)} ${result}.`),
-  );
+  return appendRemark([first], [say`${capitalize(wordMeasure(subject))} ${result}.`]);
 }
 
 /** The percentage of a team's tasks that no cause has made fail. It is NaN for what is no team. */

@@ -1,13 +1,16 @@
 /** Which runs a general headline quotes. Each is quoted where its dot is, which may be at another size than the visitor's. */
 import { least } from 'd3';
+import { withCosts } from '../../analysis/studies/scaling/costCurves.ts';
+import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
-import { formatNumber } from '../../engine/contract/format.ts';
+import { MAX_STUDY_AGENTS } from '../../engine/contract/session.ts';
+import { isKeptRun } from '../document/designs.ts';
 import { scenarioDifferences } from '../document/differences.ts';
 import { settingsOf } from '../document/givenLabels.ts';
 import { capitalize, formatPlotted } from '../format.ts';
-import { listMeasures, type NamedRun } from '../phrases.ts';
-import type { ScalingSetup } from '../points/setup.ts';
-import { meanAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
+import { lookAlike, type NamedRun, wordMeasure } from '../phrases.ts';
+import { costAxisOf, type ScalingSetup } from '../points/setup.ts';
+import { findQuotedSize, meanAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
 
 export const runOf = ({ label, variant }: SimulatedCurve): NamedRun => ({
   label,
@@ -16,16 +19,27 @@ export const runOf = ({ label, variant }: SimulatedCurve): NamedRun => ({
 
 /** Whether a curve is that of a run which the visitor has kept. */
 export const isKept = ({ document }: ScalingSetup, { variant }: Pick<SimulatedCurve, 'variant'>): boolean =>
-  variant.index > 0 && !variant.choice && !document.pinned.at(variant.index - 1)?.linked;
+  isKeptRun(document, variant.index);
 
-/** A run's own value on the axis, unless that is the current run's. */
+/** A run's own value on the axis, unless that is the current run's. Groups too large for a study share its last size. */
 export function findOtherSize(
   { catalog, axis, variants, parameter }: ScalingSetup,
   { variant }: Pick<SimulatedCurve, 'variant'>,
 ): number | undefined {
-  const [own, current] = [variant, variants[0]].map((run) => settingsOf(catalog, run)(axis.path));
-  const hasPlace = typeof own === 'number' && !(own === 0 && parameter.param.zeroLabel);
+  const max = axis.path === 'agents' ? MAX_STUDY_AGENTS : Infinity;
+  const [own, current] = [variant, variants[0]].map((run) =>
+    Math.min(max, Number(settingsOf(catalog, run)(axis.path))),
+  );
+  const hasPlace = !Number.isNaN(own) && !(own === 0 && parameter.param.zeroLabel);
   return hasPlace && own !== current ? own : undefined;
+}
+
+/** The experiment at only those sizes at which a headline may quote a run. */
+export function atQuotedSizes(setup: ScalingSetup): ScalingSetup {
+  const { axis, variants, repeats } = setup;
+  const others = [...variants, ...repeats].map((variant) => findOtherSize(setup, { variant }));
+  const sizes = [findQuotedSize(setup), ...others];
+  return { ...setup, axis: { ...axis, values: axis.values.filter((at) => sizes.includes(at)) } };
 }
 
 /** The run that was kept last, or else the best other run on screen. One that is only a dot has the curve that it lies on. */
@@ -66,18 +80,31 @@ export function wordElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wordi
   return say`${wordSubject(setup, curve)} ${result} at ${subjectOf(setup).formatSize(at)}.`;
 }
 
-/** Ways to give the results of the current and a kept run at their different sizes in one sentence, the fullest first. */
-export function listResultsApart(
+/** The results of the current and a kept run at their different sizes. Values of a parameter would crowd out the results. */
+export function wordResultsApart(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
   sizes: readonly number[],
-): Wording[] {
+): Wording {
   const subject = subjectOf(setup);
-  const [now, before] = curves.map((curve, i) =>
-    formatPlotted(Number(meanAt(curve, sizes[i])), subject.unit),
+  const [now, before] = curves.map((curve, i) => {
+    const size = !subject.parameter && ` at ${subject.formatSize(sizes[i])}`;
+    const run = i === 0 ? named(runOf(curve), 'now') : say`in the ${named(runOf(curve), 'kept')} run`;
+    return say`${formatPlotted(Number(meanAt(curve, sizes[i])), subject.unit)} ${run}${size}`;
+  });
+  return say`${capitalize(wordMeasure(subject))} ${now}, against ${before}.`;
+}
+
+/** What two runs cost at their sizes, if the measure has a cost and theirs are far apart. */
+export function wordCosts(curves: readonly SimulatedCurve[], sizes: readonly number[]): Wording | undefined {
+  const metric = costAxisOf(curves[0].variant);
+  if (!metric) return undefined;
+  const [own, other] = curves.map(
+    (curve, i) => withCosts(curve, metric.id).find(({ n }) => n === sizes[i])?.cost,
   );
-  const own = say`${named(runOf(curves[0]), now)} at ${subject.formatSize(sizes[0])}`;
-  const keptSize = (subject.parameter?.format ?? formatNumber)(sizes[1]);
-  const kept = say`${before} in the ${named(runOf(curves[1]), 'kept')} run at ${keptSize}`;
-  return listMeasures(subject).map((measure) => say`${capitalize(measure)} ${own}, and ${kept}.`);
+  if (!own || !other || lookAlike(own, other)) return undefined;
+  const [first, second] = [own, other].map((cost, i) =>
+    named(runOf(curves[i]), formatPlotted(cost, metric.unit)),
+  );
+  return say`The ${inSentence(metric.label)} is ${first}, against ${second}.`;
 }

@@ -7,6 +7,10 @@ import { originalOf } from '../../content/documents/exampleLink.ts';
 
 export const runsOf = (document: PlaygroundDocument): PinnedRun[] => [document, ...document.pinned];
 
+/** Whether a run is one that the visitor has kept, which the controls leave alone. Run 0 is the current one. */
+export const isKeptRun = ({ pinned }: PlaygroundDocument, run: number): boolean =>
+  run > 0 && run <= pinned.length && !pinned[run - 1].linked;
+
 /** The runs that a document's example compares, as it ships them. Empty if it compares none. */
 export function designsOf(document: PlaygroundDocument): PinnedRun[] {
   const original = originalOf(document);

@@ -1,6 +1,7 @@
 /** A kept run that differs from another only in its place on the axis is one more dot on that run's line. */
 import type { PlaygroundDocument } from '../../content/documents/document.ts';
 import type { AxisPlan } from '../../analysis/studies/scaling/experiment.ts';
+import { isKeptRun } from '../document/designs.ts';
 import { scenarioDifferences } from '../document/differences.ts';
 import { type Catalog, isSameValue, modulesOf } from '../document/parameters.ts';
 import type { Variant } from './variants.ts';
@@ -17,7 +18,7 @@ export type Repeat<Run> = Run & { line: string };
 /** Divides the runs into those that have a line and those that repeat an earlier one's. */
 export function separateRepeats<Run extends Planned>(
   catalog: Catalog,
-  { pinned }: PlaygroundDocument,
+  document: PlaygroundDocument,
   runs: readonly Run[],
 ): { variants: Run[]; repeats: Repeat<Run>[] } {
   const hasSameLine = ({ along: a }: Run, { along: b }: Run): boolean =>
@@ -27,7 +28,7 @@ export function separateRepeats<Run extends Planned>(
   const variants: Run[] = [];
   const repeats: Repeat<Run>[] = [];
   for (const run of runs) {
-    const isKept = run.index > 0 && pinned.length > 0 && !pinned[run.index - 1].linked;
+    const isKept = isKeptRun(document, run.index);
     const line = isKept ? variants.find((other) => hasSameLine(run, other)) : undefined;
     if (line) repeats.push({ ...run, line: line.design });
     else variants.push(run);

@@ -8,9 +8,11 @@ import { named, plainText, say, type Wording } from '../../content/examples/find
 import { clauses } from '../../content/questions/clauses.ts';
 import type { Question } from '../../content/questions/question.ts';
 import { askedPairs, replies } from '../../content/questions/replies.ts';
-import { capitalize, formatPlotted } from '../format.ts';
-import { compareOutcomes, findMainChange } from '../judge.ts';
-import { differSlightly, wordDoubt } from '../phrases.ts';
+import { appendRemark } from '../brief.ts';
+import { listCauses } from '../causes.ts';
+import { formatPlotted } from '../format.ts';
+import { compareOutcomes } from '../judge.ts';
+import { differSlightly, wordDoubt, wordLittleEffect } from '../phrases.ts';
 import {
   type Column,
   type Comparison,
@@ -29,10 +31,10 @@ export interface KeptResult {
   at: number;
   mean: number;
   /** By seed. */
-  outcomes?: readonly number[];
+  outcomes: readonly number[];
   colourIndex: number;
-  /** It differs in more than the axis, so its size does not explain its figure. */
-  hasOtherSettings?: boolean;
+  /** The names of what has changed since, apart from the axis. */
+  changes?: readonly string[];
 }
 
 export interface AddedFaults {
@@ -106,13 +108,19 @@ function wordDesign(context: Context, kind: Quote['kind'], { design }: Result): 
   return say`with ${nameDesign(context, design, design.label.replace(/^No /, 'no '))}`;
 }
 
+/** "82% of steps are right". */
+function wordClause(context: Context, result: Result): string {
+  const { label } = context.question.metric;
+  return (clauses[label] ?? `${inSentence(label)} is #`).replace('#', format(context, result));
+}
+
 /** "82% of steps are right with A, and 60% with B". */
 function wordFigures(context: Context, { kind, results }: Quote): Wording {
   const { label } = context.question.metric;
   const ordered = kind === 'range' ? results.toSorted((a, b) => a.mean - b.mean) : results;
   const [value, other] = ordered.map((result) => format(context, result));
   const [first, second] = ordered.map((result) => wordDesign(context, kind, result));
-  const clause = (clauses[label] ?? `${inSentence(label)} is #`).replace('#', value);
+  const clause = wordClause(context, ordered[0]);
   if (results.length === 1) return say`${clause} ${first}`;
   if (kind !== 'range')
     return value === other
@@ -151,35 +159,45 @@ const areUnmoved = ({ faults }: Context, results: readonly Result[]): boolean =>
   });
 
 /** A point of the curve may have stopped early, so the two are compared on the seeds that both have. */
-function mayBeChance({ metric }: Question, own: Result, { outcomes }: KeptResult): boolean {
-  if (!outcomes) return false;
+function relateToKept({ metric }: Question, own: Result, { outcomes }: KeptResult): Relation {
   const seeds = Math.min(own.outcomes.length, outcomes.length);
-  return !isLead(compareOutcomes(own.outcomes.slice(0, seeds), outcomes.slice(0, seeds), rulesFor(metric)));
+  return compareOutcomes(own.outcomes.slice(0, seeds), outcomes.slice(0, seeds), rulesFor(metric));
+}
+
+/** The figures of a design now and as it was kept, and what their gap comes from. */
+function wordChanges(context: Context, own: Result, kept: KeptResult): Wording {
+  const { question, comparison, column, faults } = context;
+  const { axis, metric } = question;
+  const meanIn = (study: Comparison | undefined, at: number): number | undefined =>
+    study && findResult(study, kept.design, at)?.mean;
+  const trials = (kept.changes ?? []).map((name) => ({
+    name,
+    mean: name === faults?.name ? meanIn(faults.without, column.at) : undefined,
+  }));
+  const size = kept.at !== column.at && ` at ${axisPhrase(axis, kept.at)}`;
+  if (size) trials.unshift({ name: `“${axis.label}”`, mean: meanIn(comparison, kept.at) });
+  const relation = relateToKept(question, own, kept);
+  const causes = listCauses({ now: own.mean, kept: kept.mean, unit: metric.unit, relation }, trials);
+  // The name of the design would pass for the difference, and so would faults at the start.
+  const setting = wordSetting({ ...context, faults: undefined });
+  const now = say`${wordClause(context, own)} ${nameDesign(context, own.design, 'now')}`;
+  const before = say`${format(context, kept)} in the ${named({ ...kept, label: 'kept' })} run${size}`;
+  return appendRemark([say`${setting}, ${now}, against ${before}.`], causes);
 }
 
 /** Sets the kept run beside the design that it is a copy of. */
 function wordWithKept(context: Context, quote: Quote): Wording | undefined {
-  const { question, comparison, column, kept } = context;
+  const { question, column, kept } = context;
   const own = column.results.filter(hasValue).find(({ design }) => design.id === kept?.design);
   if (!kept || !own) return undefined;
+  if (kept.changes?.length) return wordChanges(context, own, kept);
   const rivals =
     quote.kind === 'pair' && quote.results.includes(own) ? quote.results.filter((one) => one !== own) : [];
-  const size = kept.at !== column.at && ` at ${axisPhrase(question.axis, kept.at)}`;
-  const gives = size && kept.hasOtherSettings ? 'settings give' : 'run has';
-  const isChance = mayBeChance(question, own, kept);
+  const isChance = !isLead(relateToKept(question, own, kept));
   const doubt = isChance && format(context, own) !== format(context, kept) && wordDoubt(own.mean, kept.mean);
-  const remark = say`The ${named({ ...kept, label: 'kept' })} ${gives} ${format(context, kept)}${size}${doubt}.`;
-  const ofSize = { name: 'size', mean: findResult(comparison, kept.design, kept.at)?.mean };
-  const without = context.faults?.without;
-  const ofFaults = { name: 'faults', mean: without && findResult(without, kept.design, column.at)?.mean };
-  const isDueToSize =
-    ofFaults.mean !== undefined && findMainChange(own.mean, kept.mean, [ofSize, ofFaults]) === ofSize.name;
-  // At the start of the headline, the faults would be read as the cause of the gap.
-  const faults =
-    (isChance && differSlightly(own.mean, kept.mean)) || isDueToSize || areUnmoved(context, [own])
-      ? undefined
-      : context.faults;
-  return withRemark({ ...context, faults }, { kind: 'pair', results: [own, ...rivals] }, remark);
+  const remark = say`The ${named({ ...kept, label: 'kept' })} run has ${format(context, kept)} at ${axisPhrase(question.axis, kept.at)}${doubt}.`;
+  // Both runs have the faults, which at the start of the headline would be read as the cause of the gap.
+  return withRemark({ ...context, faults: undefined }, { kind: 'pair', results: [own, ...rivals] }, remark);
 }
 
 /** Says why a design that would have been quoted has no figure. The curve marks the others. */
@@ -201,10 +219,7 @@ function wordIdleFaults(context: Context, quote: Quote): Wording | undefined {
   const { name, spareSingleAgent } = faults;
   if (areUnmoved(context, quote.results)) {
     const result = wordResult({ ...context, faults: undefined }, quote);
-    const remarks = [name, 'the faults'].map(
-      (noun) => `${capitalize(noun)} ${conjugate(noun, 'change')} little.`,
-    );
-    return remarks.map((remark) => say`${result} ${remark}`).find(fits) ?? result;
+    return appendRemark([result], [name, 'the faults'].map(wordLittleEffect));
   }
   const single = quote.results.find(({ design }) => isBaseline(question, design));
   const teams = quote.results.filter((one) => one !== single);

@@ -46,12 +46,13 @@ describe('the headline of a question', () => {
     expect([2, 4, 8].map((at) => textOf(duel, at, {}, 'storm').split(' ')[0])).toEqual(['No.', 'At', 'Yes.']);
   });
 
+  function keptAt(at: number, mean: number, changes?: string[]) {
+    return { design: 'A', at, mean, outcomes: Array(12).fill(mean), colourIndex: 2, changes };
+  }
+
   it.each<[Circumstances, string]>([
     [{ isProvisional: true }, 'At 2 agents, score is 30% with A, and 50% with one agent. Still measuring…'],
-    [
-      { kept: { design: 'A', at: 8, mean: 70, colourIndex: 2 } },
-      'At 2 agents, score is 30% with A. The kept run has 70% at 8 agents.',
-    ],
+    [{ kept: keptAt(8, 70) }, 'At 2 agents, score is 30% with A. The kept run has 70% at 8 agents.'],
     [
       { faults: { name: 'crashes' } },
       'Under crashes at 2 agents, score is 30% with A, and 50% with one agent. More agents help A.',
@@ -62,32 +63,34 @@ describe('the headline of a question', () => {
     ],
     [
       { faults: { name: 'crashes', without: compare(duel).comparison } },
-      'At 2 agents, score is 30% with A, and 50% with one agent. Crashes change little.',
+      'At 2 agents, score is 30% with A, and 50% with one agent. Crashes make little difference.',
     ],
     [
-      { kept: { design: 'A', at: 8, mean: 70, colourIndex: 2, hasOtherSettings: true } },
-      'At 2 agents, score is 30% with A. The kept settings give 70% at 8 agents.',
+      { kept: keptAt(8, 40, ['“Loss”']) },
+      'At 2 agents, score is 30% now, against 40% in the kept run at 8 agents. The main cause is “Agents”.',
     ],
     [
-      {
-        faults: { name: 'crashes' },
-        kept: { design: 'A', at: 2, mean: 31, outcomes: [11, 51], colourIndex: 2 },
-      },
-      'At 2 agents, score is 30% with A. The kept run has 31%: too close to call.',
+      { faults: { name: 'crashes' }, kept: { ...keptAt(2, 35, ['crashes']), outcomes: [15, 55] } },
+      'At 2 agents, score is 30% now, against 35% in the kept run. The gap may be due to crashes, or to chance.',
+    ],
+    [
+      { faults: { name: 'crashes' }, kept: keptAt(2, 82, ['crashes', '“Loss”']) },
+      'At 2 agents, score is 30% now, against 82% in the kept run. The changes are crashes and “Loss”.',
     ],
     [
       {
         faults: { name: 'crashes', without: compare({ A: [78] }).comparison },
-        kept: { design: 'A', at: 8, mean: 82, colourIndex: 2 },
+        kept: keptAt(2, 82, ['crashes', '“Loss”']),
       },
-      'Under crashes at 2 agents, score is 30% with A. The kept run has 82% at 8 agents.',
+      'At 2 agents, score is 30% now, against 82% in the kept run. The main cause is crashes.',
     ],
     [
-      {
-        faults: { name: 'crashes', without: compare({ A: [35] }).comparison },
-        kept: { design: 'A', at: 8, mean: 82, colourIndex: 2 },
-      },
+      { faults: { name: 'crashes' }, kept: keptAt(8, 82) },
       'At 2 agents, score is 30% with A. The kept run has 82% at 8 agents.',
+    ],
+    [
+      { kept: { ...keptAt(8, 31), outcomes: [11, 51] } },
+      'At 2 agents, score is 30% with A. The kept run has 31% at 8 agents: too close to call.',
     ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
     expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),

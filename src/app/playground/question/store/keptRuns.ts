@@ -4,13 +4,14 @@ import type { Study } from '../../../../analysis/studies/study.ts';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { designsAt } from '../../../../content/questions/setting.ts';
 import { interactiveStudy, questionStudy } from '../../../../content/questions/study.ts';
+import { listChanges } from '../../../../findings/document/changes.ts';
 import { type Catalog, findParameter, withLiveValues } from '../../../../findings/document/parameters.ts';
 import type { StoredResult } from '../../../../findings/points/measurement.ts';
 import { type Comparison, findResult } from '../../../../findings/sweep/comparison.ts';
 import type { KeptResult } from '../../../../findings/sweep/headline.ts';
 import { designScenario, type Experiment, isSameSystem, readSetting, shownQuestion } from './experiment.ts';
 
-interface KeptRun extends Omit<KeptResult, 'mean'> {
+interface KeptRun extends Omit<KeptResult, 'mean' | 'outcomes'> {
   /** Measures its one point. Absent if that lies on its design's present line. */
   study?: Study;
 }
@@ -19,9 +20,10 @@ interface KeptRun extends Omit<KeptResult, 'mean'> {
 export function listKeptRuns(
   catalog: Catalog,
   experiment: Experiment,
-  { pinned }: PlaygroundDocument,
+  { pinned, view }: PlaygroundDocument,
 ): KeptRun[] {
   const { question, setting } = experiment;
+  const labels = Object.fromEntries(question.parameters.map(({ path, label }) => [path, label]));
   return pinned.flatMap((run, index): KeptRun[] => {
     if (run.linked) return [];
     const scenario = withLiveValues(run.scenario, run.commands);
@@ -29,15 +31,22 @@ export function listKeptRuns(
     if (!question.axis.values.includes(at)) return [];
     const [design] = designsAt(shownQuestion(experiment), at);
     const kept = { design: design.id, at, colourIndex: index + 1 };
-    if (isSameSystem(catalog, scenario, designScenario(catalog, question, { ...setting, at }, design)))
-      return at === setting.at ? [] : [kept];
+    const present = designScenario(catalog, question, { ...setting, at }, design);
+    if (isSameSystem(catalog, scenario, present)) return at === setting.at ? [] : [kept];
     const own = readSetting(catalog, question, { ...setting, at, changes: {} }, [{ design, scenario }]);
     if (!own) return [];
     const alone = { ...question, designs: [design], baselines: [], details: [] };
     const vary = question.axis.path in design.patch ? {} : { [question.axis.path]: [at] };
     // Other seeds than those of the curve would open a gap of their own.
     const { seeds } = interactiveStudy(question, setting);
-    return [{ ...kept, study: { ...questionStudy(alone, own, catalog), vary, seeds } }];
+    const study = { ...questionStudy(alone, own, catalog), vary, seeds };
+    const changes = listChanges(
+      catalog,
+      { view, display: { labels } },
+      [present, scenario],
+      question.axis.path,
+    );
+    return [{ ...kept, study, changes: changes.map(({ name }) => name) }];
   });
 }
 
@@ -52,8 +61,8 @@ export function readKeptRuns(
     const sample = run.study
       ? results[measured.indexOf(run)].samples.at(0)
       : findResult(comparison, run.design, run.at)?.sample;
-    const outcomes = sample?.outcomes.map((value) => value ?? NaN);
-    const mean = outcomes ? meanOf(outcomes) : NaN;
-    return Number.isNaN(mean) ? [] : { ...run, mean, outcomes, hasOtherSettings: run.study !== undefined };
+    const outcomes = sample?.outcomes.map((value) => value ?? NaN) ?? [NaN];
+    const mean = meanOf(outcomes);
+    return Number.isNaN(mean) ? [] : { ...run, mean, outcomes };
   });
 }

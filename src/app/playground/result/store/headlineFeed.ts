@@ -21,7 +21,7 @@ export interface ShownHeadline {
   headline?: RunHeadline;
   /** A headline about the present settings, followed by what more agents do. It comes when the curve is finished. */
   withTrend?: Wording;
-  /** True while the headline belongs to earlier settings. */
+  /** True while the headline belongs to earlier settings, or is not complete. */
   isStale: boolean;
   /** From 0 to 1, while that of the new settings is being computed. */
   progress?: number;
@@ -160,9 +160,14 @@ export class HeadlineFeed {
     const report = (progress: number): void => {
       if (!signal.aborted) this.show(this.shown.headline, true, progress);
     };
+    const preview = (headline: RunHeadline): void => {
+      if (!signal.aborted) this.show(headline, true, this.shown.progress);
+    };
     async function work(): Promise<RunHeadline | undefined> {
       const code = await import('./pageRunner.ts');
-      return signal.aborted ? undefined : code.computeHeadline(controller, settled, { signal, report });
+      return signal.aborted
+        ? undefined
+        : code.computeHeadline(controller, settled, { signal, report, preview });
     }
     const headline = await controller.background.prioritize(work).catch(() => undefined);
     if (signal.aborted) return;

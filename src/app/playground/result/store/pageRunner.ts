@@ -31,6 +31,7 @@ import {
 interface Computation {
   signal: AbortSignal;
   report: (progress: number) => void;
+  preview: (headline: RunHeadline) => void;
 }
 
 const areFinal = (results: readonly StoredResult[]): boolean =>
@@ -38,13 +39,14 @@ const areFinal = (results: readonly StoredResult[]): boolean =>
 
 function createRunner(
   { state: { catalog, horizon }, background }: PlaygroundController,
-  { signal, report }: Computation,
+  { signal, report, preview }: Computation,
 ): HeadlineRunner {
   const requested: StudyPart[] = [];
   const reportPoints = (): void => report(meanProgress(requested.map((part) => resultStore.readPart(part))));
   return {
     catalog,
     report,
+    preview,
     service: scalingService,
     setUp: (document) => prepareSetup(catalog, document, horizon),
     async measure(studies, priority) {
