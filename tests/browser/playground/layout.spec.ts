@@ -129,12 +129,12 @@ for (const id of ['fedavg', 'bandit-strategies', 'large-gossip', 'crdts'])
     expect(chart?.y).toBeGreaterThanOrEqual(Math.floor(bottom));
   });
 
-test('a curve against steps marks the step that the runs have reached', async ({ playground, page }) => {
+test('a curve against steps holds still while the runs play', async ({ playground, page }) => {
   await playground.openExample('bandit-strategies');
   await playground.seek(1);
-  await expect(
-    page.getByRole('figure', { name: / against Step limit/ }).getByText(/^1,(199|20[01])$/),
-  ).toBeVisible();
+  const curve = page.getByRole('figure', { name: / against Step limit$/ });
+  await expect(curve.getByRole('img', { name: / is now / })).toBeVisible();
+  await expect(curve.getByText(/^1,(199|20[01])$/)).toHaveCount(0);
 });
 
 test('a phone and a tablet show all compared pictures at once, with their figures', async ({

@@ -1,5 +1,5 @@
 /** Rules by which the axes of a scaling curve keep its shape. */
-import { extent, greatestIndex, max, median, nice, pairs, range, scaleLinear, scaleLog } from 'd3';
+import { extent, greatestIndex, max, median, nice, pairs, range } from 'd3';
 
 interface Line {
   x: readonly number[];
@@ -46,14 +46,6 @@ export function limitForPeak(
   const hasPeak = top > 0 && y[y.length - 1] < PAST_PEAK_SHARE * y[top];
   const limit = MAX_PEAK_RATIO * Math.max(y[top], ...Array.from(earlier.at(0)?.y ?? []));
   return hasPeak && (max(lines, (line) => max(line.y)) ?? 0) > limit ? limit : undefined;
-}
-
-/** A line's value between its points, as it is drawn on these axes. NaN beyond its ends. */
-export function interpolate({ x, y }: Line, at: number, logX: boolean, logY = false): number {
-  if (!(at >= x[0] && at <= x[x.length - 1])) return NaN;
-  if (x.length === 1) return y[0];
-  const value = (logX ? scaleLog : scaleLinear)(x, logY ? y.map(Math.log) : y)(at);
-  return logY ? Math.exp(value) : value;
 }
 
 type Limits = readonly [min: number, max: number];

@@ -26,7 +26,6 @@ import {
   adjustLimits,
   fitPercentages,
   growsLinearly,
-  interpolate,
   limitForPeak,
   ticksAmong,
 } from './axisShape.ts';
@@ -40,7 +39,7 @@ const LOG_RATIO = 30;
 const MIN_LINEAR_SHARE = 0.25;
 /** On a logarithmic axis, larger sizes serve as ticks only if they are powers of two. */
 const MAX_ODD_TICK = 16;
-/** The path of a learner's step limit, and the id of the metric that counts its steps. */
+/** The path of a learner's step limit. */
 const STEPS = 'learner.rounds';
 
 /** A curve that may still lack some of its points. */
@@ -52,7 +51,7 @@ interface ChartInputs {
   curves: readonly GrowingCurve[];
   ghost?: EarlierCurves;
   hasStage: boolean;
-  /** The live figures, for a run beyond the curve and for a learner's present step. */
+  /** The live figures, for a run beyond the curve. */
   snapshot: Snapshot | undefined;
   /** Nothing beyond this value of the swept parameter is drawn, or shapes the y-axis. */
   reach?: number;
@@ -95,7 +94,7 @@ interface Horizontal {
 export const isBeyondCurve = ({ axis, measure }: ScalingSetup, agents: number): boolean =>
   axis.path === 'agents' && measure.kind === 'time' && agents > MAX_STUDY_AGENTS;
 
-/** Whether the axis is a limit on a learner's steps. A run without a limit is at the step that it has reached. */
+/** Whether the axis is a limit on a learner's steps. A run without a limit is quoted at the axis's end. */
 export const isAgainstSteps = ({ axis }: ScalingSetup): boolean => axis.path === STEPS;
 
 /** Whether the x-axis shows a cost in place of the swept parameter. */
@@ -154,8 +153,10 @@ function readLive({ snapshot }: ChartInputs, run: number, metric: string): numbe
   return figure && !figure.isStale ? figure.value : NaN;
 }
 
-function sweptChartAxis({ axis, own, stops }: ScalingSetup, isLog: boolean): CurveAxis {
-  const { label } = axis;
+function sweptChartAxis(setup: ScalingSetup, isLog: boolean): CurveAxis {
+  const { axis, own, stops, parameter } = setup;
+  // "Step limit (steps)" would say it twice.
+  const { label } = isAgainstSteps(setup) ? parameter.param : axis;
   const values = axis.values.filter((at) => !own.includes(at));
   if (axis.path !== 'agents') return { label, include: values, format: (at) => formatTick(axis, at) };
   if (axis.path in stops) return { label, ticks: ticksAmong(stops[axis.path], isLog), include: axis.values };
@@ -164,8 +165,7 @@ function sweptChartAxis({ axis, own, stops }: ScalingSetup, isLog: boolean): Cur
   return sizesAreTicks ? { label, ticks: values } : { label, include: values };
 }
 
-function sweptQuantity(inputs: ChartInputs, isLog: boolean): Quantity {
-  const { setup } = inputs;
+function sweptQuantity({ setup }: ChartInputs, isLog: boolean): Quantity {
   const { axis, parameter, catalog, variants, repeats } = setup;
   return {
     axis: sweptChartAxis(setup, isLog),
@@ -173,7 +173,7 @@ function sweptQuantity(inputs: ChartInputs, isLog: boolean): Quantity {
     ofRun(run) {
       const variant = [...variants, ...repeats].find(({ index }) => index === run);
       const value = variant ? Number(settingsOf(catalog, variant)(axis.path)) : NaN;
-      if (value === 0 && isAgainstSteps(setup)) return readLive(inputs, run, STEPS);
+      if (value === 0 && isAgainstSteps(setup)) return Math.max(...axis.values);
       // A 0 with a label of its own, such as "unlimited", has no place on an axis of positive values.
       return value === 0 && parameter.param.zeroLabel && axis.values[0] > 0 ? NaN : value;
     },
@@ -288,7 +288,6 @@ function buildCurve(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): An
   const dots = curves
     .flatMap((curve) => [curve, ...listRepeats(setup, curve, swept)])
     .flatMap((curve) => presentDot(setup, curve, horizontal, y) ?? [])
-    .concat(curves.flatMap((curve) => endDot(setup, curve, x, y) ?? []))
     .filter((dot) => Number.isFinite(dot.y));
   const setting = swept.ofRun(0);
   const textbook = x === swept && y.textbook ? [{ ...y.textbook, kind: 'law' } as const] : [];
@@ -345,40 +344,23 @@ const listRepeats = ({ repeats }: ScalingSetup, curve: GrowingCurve, swept: Quan
     )
     .map((variant) => ({ ...curve, variant, label: variant.label, colour: runColour(variant.colourIndex) }));
 
-const hasNoStepLimit = (setup: ScalingSetup, { variant }: SimulatedCurve): boolean =>
-  isAgainstSteps(setup) && settingsOf(setup.catalog, variant)(STEPS) === 0;
-
-/** The headline quotes a learner without a step limit at the end of its line, so its figure stands there. */
-function endDot(setup: ScalingSetup, curve: GrowingCurve, x: Quantity, y: Quantity): CurveDot | undefined {
-  const at = curve.points.findIndex(({ n }) => n === setup.axis.values.at(-1));
-  if (at < 0 || !curve.isWhole || !hasNoStepLimit(setup, curve)) return undefined;
-  const mean = y.ofCurve(curve)[at];
-  return dotOf(curve, x.ofCurve(curve)[at], mean, formatMean(mean, y.axis.unit));
-}
-
 /** The dot of a run at its present setting, once that has been measured. */
 function presentDot(
   setup: ScalingSetup,
   curve: GrowingCurve,
-  { swept, x, isLog }: Horizontal,
+  { swept, x }: Horizontal,
   y: Quantity,
 ): CurveDot | undefined {
   const run = curve.variant.index;
   const setting = swept.ofRun(run);
-  if (isBeyondCurve(setup, setting)) {
-    const value = y.ofRun(run);
+  const isBeyond = isBeyondCurve(setup, setting);
+  const value = isBeyond ? y.ofRun(run) : NaN;
+  if (Number.isFinite(value))
     return dotOf(curve, x.ofRun(run), value, formatQuantity(Number(value.toPrecision(3)), y.axis.unit));
-  }
-  const [settings, means] = [swept.ofCurve(curve), y.ofCurve(curve)];
-  const at = hasNoStepLimit(setup, curve) ? -1 : settings.indexOf(setting);
-  // A learner's present step moves along the line, between the measured values.
-  if (at < 0 && isAgainstSteps(setup))
-    return curve.isWhole
-      ? dotOf(curve, setting, interpolate({ x: settings, y: means }, setting, isLog, y.axis.log))
-      : undefined;
-  return at < 0
-    ? undefined
-    : dotOf(curve, x.ofCurve(curve)[at], means[at], formatMean(means[at], y.axis.unit));
+  // Until a run beyond the curve has its result, the headline quotes the curve's end.
+  const at = swept.ofCurve(curve).indexOf(isBeyond ? Math.max(...setup.axis.values) : setting);
+  const mean = y.ofCurve(curve)[at];
+  return at < 0 ? undefined : dotOf(curve, x.ofCurve(curve)[at], mean, formatMean(mean, y.axis.unit));
 }
 
 function promptOf({ axis: { path, label } }: ScalingSetup, isLog: boolean): string {
@@ -386,12 +368,12 @@ function promptOf({ axis: { path, label } }: ScalingSetup, isLog: boolean): stri
   return `${isCount ? `More ${inSentence(label)}` : label}${isLog ? ' (log)' : ''} →`;
 }
 
-function describeBasis(inputs: ChartInputs, { isLowerBetter, real }: Plotted): string | undefined {
+function describeBasis(inputs: ChartInputs, { isLowerBetter, real, ofRun }: Plotted): string | undefined {
   const { document, setup } = inputs;
   const remarks: string[] = [];
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
   if (hasManualActions(inputs)) remarks.push('without your actions');
-  if (isBeyond) remarks.push('last point: one run');
+  if (isBeyond && Number.isFinite(ofRun(0))) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
   if (real) remarks.unshift(real.basis);
   // This explains why a point can differ from the live figure. A line holds two remarks.
