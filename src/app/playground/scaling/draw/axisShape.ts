@@ -112,13 +112,15 @@ export function ticksAmong(stops: readonly number[], isLog: boolean): number[] {
 }
 
 /** Round limits around some percentages, so that a difference of a few points can be seen. */
-export function fitPercentages(values: readonly number[]): { domain: [number, number]; ticks: number[] } {
+export function fitPercentages(values: readonly number[]): { domain: [number, number]; ticks?: number[] } {
   const [lowest = 0, highest = 100] = extent(values);
   const step = highest - lowest < FINE_SPAN ? 5 : 10;
   const raised = step * Math.floor((lowest - PERCENTAGE_MARGIN) / step);
   const floor = raised < MIN_RAISED_FLOOR ? 0 : raised;
   const topStep = floor === 0 ? 2 * step : step;
   const ceiling = Math.min(100, topStep * Math.ceil((highest + PERCENTAGE_MARGIN) / topStep));
+  // From zero, the chart's height decides on the ticks. A raised floor must have one.
+  if (floor === 0) return { domain: [floor, ceiling] };
   const middle = (floor + ceiling) / 2;
   const ticks = ceiling - floor <= 4 * step ? range(floor, ceiling + 1, step) : [floor, middle, ceiling];
   return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
