@@ -35,12 +35,14 @@ const TICK_ROW = TICK_PADDING + 5.5;
 const TITLE_ROW = 28;
 const SETTING_FONT = { size: 13, bold: true };
 /** The least room between the setting's label and another tick's. */
-const SETTING_GAP = 6;
+const SETTING_GAP = 11;
+/** The least room between the ghosts' key and the axis title. */
+const KEY_GAP = 20;
 /** The share of the distance between two bars that a bar may fill. */
 const BAR_SHARE = 0.85;
 /** More points than this are translucent, so that overlaps show. */
 const MAX_OPAQUE_POINTS = 60;
-const RADII = { lonePoint: 1.6, symbol: 3.6, hovered: 4, prominent: 5, growingEnd: 5.5, selected: 7.5 };
+const RADII = { lonePoint: 1.6, inner: 3.2, symbol: 3.6, hovered: 4, prominent: 5, growingEnd: 5.5, selected: 7.5 };
 
 function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
   const { scale, values, labels } = ticks;
@@ -120,10 +122,10 @@ function drawTitleRow(surface: Surface, palette: Palette, layout: ChartLayout): 
   const [right, row] = [plot.x + plot.width, plot.y + plot.height + TITLE_ROW];
   const style = spec.xPrompt ? { fill: palette.ink, bold: true } : { fill: palette.soft };
   const full = spec.xPrompt ?? titleOf(x);
-  const isCrowded = spec.ghost && ghostKeyWidth(layout) + textWidth(full, style) > right;
+  const isCrowded = spec.ghost && ghostKeyWidth(layout) + KEY_GAP + textWidth(full, style) > right;
   const title = isCrowded ? shortTitleOf(x) : full;
   writeWithin(surface, right, title, right, row, { ...style, anchor: 'end' });
-  drawGhostKey(surface, palette, layout, row, right - textWidth(title, style) - END_LABEL_GAP);
+  drawGhostKey(surface, palette, layout, row, right - textWidth(title, style) - KEY_GAP);
 }
 
 /** A chart's x-axis. Ticks give way to the marked ones, and the title follows them in their row if there is room. */
@@ -248,6 +250,22 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
   });
 }
 
+/** A series that is still growing ends in a dot. One that would hide an earlier dot is small, and leaves a ring of it. */
+function drawLiveDots(surface: Surface, palette: Palette, layout: ChartLayout, styles: SeriesStyle[]): void {
+  const dots = layout.series.flatMap((one, series) => {
+    const at = one.live && positionOf(layout, { series, index: lastDefined(layout, one) });
+    return at ? { ...at, fill: styles[series].colour } : [];
+  });
+  for (const [i, { x, y, fill }] of dots.entries()) {
+    const hides = dots
+      .slice(0, i)
+      .some((other) => other.fill !== fill && Math.hypot(other.x - x, other.y - y) < RADII.inner);
+    surface.path({ fill, stroke: hides ? palette.paper : undefined }, (path) =>
+      circle(path, x, y, hides ? RADII.inner : RADII.growingEnd),
+    );
+  }
+}
+
 /** The points of series with a `symbol`. They lie over the lines and their dots. */
 function drawProminentPoints(
   surface: Surface,
@@ -289,11 +307,7 @@ export function drawChart(
       isRunColour(series[i].colour ?? i) && Boolean(styles[i].dash?.length);
     for (const i of sort(range(series.length).reverse(), isDashedRun))
       drawSeries(surface, layout, series[i], styles[i]);
-    series.forEach((one, i) => {
-      // A series that is still growing ends in a dot.
-      const at = one.live && positionOf(layout, { series: i, index: lastDefined(layout, one) });
-      if (at) surface.path({ fill: styles[i].colour }, (path) => circle(path, at.x, at.y, RADII.growingEnd));
-    });
+    drawLiveDots(surface, palette, layout, styles);
     drawProminentPoints(surface, palette, layout, styles);
     drawGaps(surface, palette, layout);
   });
