@@ -1,5 +1,5 @@
 /** Draws a chart's axes and series, on screen and in exports. `drawChart`, at the end, is the entry point. */
-import { area, curveLinear, curveStepAfter, line, min, range, sort, sum } from 'd3';
+import { area, curveLinear, curveStepAfter, line, range, sort, sum } from 'd3';
 import { isRunColour, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, padRect, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
@@ -11,6 +11,7 @@ import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { shadeGap } from './gap.ts';
 import { drawGhostKey, drawGhosts, ghostKeyWidth, pointToGhost } from './ghosts.ts';
+import { guideAt } from './guides.ts';
 import {
   type ChartLayout,
   END_LABEL_GAP,
@@ -61,31 +62,6 @@ export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks:
   writeWithin(surface, right, title, right, bottom + TITLE_ROW, { fill: palette.soft, anchor: 'end' });
 }
 
-/** A dotted line at the value that the text names, up to the highest line. */
-function drawNamedGuide(surface: Surface, palette: Palette, layout: ChartLayout, named: number): void {
-  const { x, y, plot, series } = layout;
-  const bottom = plot.y + plot.height;
-  const heights = series.flatMap((one) => {
-    const index = Array.from(one.x).indexOf(named);
-    return isDefined(layout, one, index) ? y.scale(one.y[index]) : [];
-  });
-  const top = Math.max(plot.y, min(heights) ?? plot.y);
-  surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) =>
-    segment(path, x.scale(named), bottom + 4, x.scale(named), top),
-  );
-}
-
-/** A line from the setting's tick up to its dots. */
-function drawSettingGuide(surface: Surface, palette: Palette, layout: ChartLayout, setting: number): void {
-  const { x, y, plot, series } = layout;
-  const [at, bottom] = [x.scale(setting), plot.y + plot.height];
-  const points = series.filter((one) => one.live && one.x[0] === setting && isDefined(layout, one, 0));
-  const top = Math.min(bottom, ...points.map((one) => y.scale(one.y[0])));
-  surface.path({ stroke: palette.soft, opacity: 0.55 }, (path) =>
-    segment(path, at, bottom + 4, at, Math.max(plot.y, top)),
-  );
-}
-
 /** Draws the ticks of the setting and of the named value. Returns the stretches of the axis that their labels cover. */
 function drawMarkedTicks(surface: Surface, palette: Palette, layout: ChartLayout): [number, number][] {
   const { x, plot, spec, width } = layout;
@@ -94,7 +70,10 @@ function drawMarkedTicks(surface: Surface, palette: Palette, layout: ChartLayout
   );
   const ticks = values.map((value) => {
     const isSetting = value === spec.setting;
-    (isSetting ? drawSettingGuide : drawNamedGuide)(surface, palette, layout, value);
+    const guide = guideAt(layout, value);
+    surface.path({ stroke: palette.soft, ...(isSetting ? { opacity: 0.55 } : { dash: [2, 3] }) }, (path) =>
+      segment(path, guide.x, plot.y + plot.height + 4, guide.x, guide.y),
+    );
     const label = x.format?.(value) ?? formatNumber(value / x.factor);
     const font = isSetting ? SETTING_FONT : {};
     return { label, font, half: textWidth(label, font) / 2 };

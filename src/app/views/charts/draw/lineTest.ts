@@ -51,12 +51,8 @@ function tracesOf(layout: ChartLayout): Trace[] {
   return traces;
 }
 
-/** Whether a vertical line at one of these x values passes through an area. */
-export const crossesVertical = ({ x: { scale } }: ChartLayout, xs: readonly number[], area: Rect): boolean =>
-  xs.some((x) => Math.abs(scale(x) - area.x - area.width / 2) < area.width / 2);
-
-export const crossesMarker = (layout: ChartLayout, area: Rect): boolean =>
-  crossesVertical(layout, layout.spec.markers?.map(({ x }) => x) ?? [], area);
+export const crossesMarker = ({ spec: { markers = [] }, x: { scale } }: ChartLayout, area: Rect): boolean =>
+  markers.some(({ x }) => Math.abs(scale(x) - area.x - area.width / 2) < area.width / 2);
 
 /** Whether any line, other than the series `except`, crosses an area. */
 export type LineTest = (area: Rect, except?: number) => boolean;

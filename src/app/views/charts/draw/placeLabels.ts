@@ -6,16 +6,10 @@
  * strips, and in each only level with its anchor, or just above or below something that is in its way.
  */
 import { least, range, sort, sum } from 'd3';
-import { clamp, overlaps, type Point, type Rect, type Size } from '../../drawing/draw/surface.ts';
+import { clamp, overlaps, padRect, type Point, type Rect, type Size } from '../../drawing/draw/surface.ts';
+import { listStraightLines } from './guides.ts';
 import { type ChartLayout, ghostLayout } from './layout.ts';
-import {
-  createLineTest,
-  crossesMarker,
-  crossesVertical,
-  distanceToLine,
-  listSpans,
-  type Span,
-} from './lineTest.ts';
+import { createLineTest, distanceToLine, listSpans, type Span } from './lineTest.ts';
 
 /** A point that a label can belong to. */
 export interface Anchor extends Point {
@@ -58,7 +52,10 @@ const COST = {
   leader: 8,
   leaderCrossesLine: 30,
   coversGhost: 30,
-  coversGuide: 14,
+  coversGuide: 50,
+  /** For each pixel by which a line is nearer than `LINE_GAP` and `AIR` allow. */
+  tight: 5,
+  atRightEdge: 6,
   outOfOrder: 40,
   leftOfAnchor: 3,
   /** For each pixel above or below the anchor. */
@@ -70,6 +67,8 @@ const COST = {
 const GOOD_ENOUGH = 25;
 /** From a line's middle to a label: half the line's width, and a space. */
 const LINE_GAP = 2.5;
+/** A label keeps this much more from a line where it can. It keeps it from a guide too. */
+const AIR = 3.5;
 /** Between two labels, which would otherwise read as one. */
 const LABEL_GAP = { x: 8, y: 2 };
 /** A label is plainly its line's if every other line is this much further away. */
@@ -132,16 +131,22 @@ function listStrips({ anchors, shapes }: LabelRequest, room: Rect): Strip[] {
   return strips.sort((a, b) => a.cost - b.cost);
 }
 
-/** The tops at which a label stands in the room and clear of what blocks its strip. Some clear the `ghosts` too. */
+const spansIn = (strip: Strip, areas: readonly Rect[]): Span[] =>
+  areas
+    .filter(({ x, width }) => x < strip.x + strip.width && strip.x < x + width)
+    .map(({ y, height }) => [y, y + height]);
+
+/** The tops at which a label stands in the room and clear of what blocks its strip. Some clear the `faint` lines too. */
 function listTops(
   { anchor, height }: Strip,
   room: Rect,
   blocked: readonly Span[],
-  ghosts: readonly Span[],
+  faint: readonly Span[],
 ): number[] {
   const [highest, lowest] = [room.y, room.y + room.height - height];
   const tops = [clamp(anchor.y - height / 2, highest, lowest)];
-  for (const [from, to] of [...blocked, ...ghosts]) tops.push(from - height, to);
+  for (const [from, to] of [...blocked, ...faint]) tops.push(from - height - AIR, to + AIR);
+  for (const [from, to] of blocked) tops.push(from - height, to);
   const isClear = (top: number): boolean =>
     blocked.every(([from, to]) => top + height < from + ROUNDING || top > to - ROUNDING);
   return tops.filter((top) => top >= highest && top <= lowest && isClear(top));
@@ -159,13 +164,17 @@ function traceLeader({ anchor, leader }: Pick<LabelPlace, 'anchor' | 'leader'>):
   }));
 }
 
-/** By how many pixels other lines are too near a label, and whether one is nearer than its own. */
+/** By how many pixels other lines are too near a label, whether one is nearer than its own, and how near the nearest is. */
 function measureDoubt(layout: ChartLayout, { own }: LabelRequest, box: Rect, gap: number) {
   let [toOwn, toOther] = [Math.min(gap, REACH), REACH + AMPLE_LEAD];
   for (const series of layout.series.keys())
     if (own.includes(series)) toOwn = distanceToLine(layout, series, box, toOwn);
     else toOther = distanceToLine(layout, series, box, toOther);
-  return { doubt: clamp(toOwn + AMPLE_LEAD - toOther, 0, AMPLE_LEAD), isByWrongLine: toOther < toOwn - 1 };
+  return {
+    doubt: clamp(toOwn + AMPLE_LEAD - toOther, 0, AMPLE_LEAD),
+    isByWrongLine: toOther < toOwn - 1,
+    nearest: Math.min(toOwn, toOther),
+  };
 }
 
 /** Whether the labels of two lines at one x fail to show which is the upper one. Where the lines meet, they must not share a row. */
@@ -186,13 +195,15 @@ const withGap = ({ x, y, width, height }: Rect): Rect => ({
 interface Surroundings {
   layout: ChartLayout;
   ghosts: ChartLayout;
+  /** With their air. */
+  guides: readonly Rect[];
   room: Rect;
   dots: readonly Rect[];
 }
 
 /** A label's place in a strip, with its full cost. Undefined if it cannot stand there, or would cost `bound` or more. */
 function judgePlace(
-  { layout, ghosts }: Surroundings,
+  { layout, ghosts, guides, room }: Surroundings,
   request: LabelRequest,
   { x, width, height, shape, anchor }: Strip,
   top: number,
@@ -204,20 +215,21 @@ function judgePlace(
   const isAlong = anchor !== request.anchors[0];
   let cost = anchor.cost + request.shapes[shape].cost + Math.max(NEAR_ENOUGH, gap) + sideCost(x, anchor);
   cost += COST.offLevel * Math.abs(top + height / 2 - anchor.y);
+  if (x + width > room.x + room.width - AIR) cost += COST.atRightEdge;
+  if (guides.some((guide) => overlaps(guide, box))) cost += COST.coversGuide;
   if (cost >= bound || (isAlong && gap > MAX_UNJOINED)) return undefined;
 
-  const { doubt, isByWrongLine } = measureDoubt(layout, request, box, gap);
+  const { doubt, isByWrongLine, nearest } = measureDoubt(layout, request, box, gap);
   const leader = gap > MAX_UNJOINED || isByWrongLine ? edge : undefined;
   if (request.isOptional && (leader || doubt > 0)) return undefined;
   cost += doubt * (isAlong ? COST.alongOtherLine : COST.nearOtherLine);
+  cost += COST.tight * Math.max(0, LINE_GAP + AIR - nearest);
   if (isByWrongLine) cost += COST.byWrongLine;
   if (leader) cost += COST.leader;
   if (cost >= bound) return undefined;
 
-  const { setting = NaN, named = NaN } = layout.spec;
   const crossesLine = createLineTest(layout);
   if (createLineTest(ghosts)(box)) cost += COST.coversGhost;
-  if (crossesMarker(layout, box) || crossesVertical(layout, [setting, named], box)) cost += COST.coversGuide;
   if (traceLeader({ anchor, leader }).some((speck) => crossesLine(speck))) cost += COST.leaderCrossesLine;
   return { box, shape, anchor, leader, cost };
 }
@@ -238,10 +250,9 @@ function choosePlace(
   for (const strip of strips) {
     if (best && strip.cost >= best.cost) break;
     const blocked = avoidsLines ? listSpans(around.layout, strip, LINE_GAP) : [];
-    for (const { x, y, width, height } of obstacles)
-      if (x < strip.x + strip.width && strip.x < x + width) blocked.push([y, y + height]);
-    const ghosts = listSpans(around.ghosts, strip, LINE_GAP);
-    for (const top of listTops(strip, around.room, blocked, ghosts)) {
+    blocked.push(...spansIn(strip, obstacles));
+    const faint = [...listSpans(around.ghosts, strip, LINE_GAP), ...spansIn(strip, around.guides)];
+    for (const top of listTops(strip, around.room, blocked, faint)) {
       const place = judgePlace(around, request, strip, top, best?.cost ?? Infinity);
       if (!place) continue;
       if (
@@ -262,7 +273,8 @@ export function placeLabels(
   room: Rect,
   dots: readonly Rect[],
 ): Places {
-  const around = { layout, ghosts: ghostLayout(layout), room, dots };
+  const guides = listStraightLines(layout).map((line) => padRect(line, AIR));
+  const around = { layout, ghosts: ghostLayout(layout), guides, room, dots };
   const strips = requests.map((request) => listStrips(request, room));
   function placeInOrder(order: readonly number[]): Places {
     const chosen: Places = requests.map(() => undefined);
