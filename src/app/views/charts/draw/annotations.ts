@@ -210,6 +210,6 @@ export function drawAnnotations(
   const { markers, references } = listGuides(layout);
   const crossesLine = createLineTest(layout);
   for (const reference of references) drawReferenceLabel(palette, layout, reference, labels, crossesLine);
-  drawMarkerLabels(surface, palette, layout, markers, labels);
+  if (!layout.spec.hasMarkerLane) drawMarkerLabels(surface, palette, layout, markers, labels);
   drawPointLabels(surface, palette, layout, labels);
 }

@@ -24,6 +24,7 @@ import {
   titleOf,
 } from './layout.ts';
 import { drawLineLabels } from './lineLabels.ts';
+import { fillMarkerLane, withNamedMarkers } from './markerLabels.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
@@ -267,9 +268,11 @@ function drawProminentPoints(
 export function drawChart(
   surface: Surface,
   palette: Palette,
-  layout: ChartLayout,
+  whole: ChartLayout,
   hovered: readonly ChartPoint[] = [],
 ): void {
+  const lane = fillMarkerLane(whole);
+  const layout = withNamedMarkers(whole, lane);
   const { plot, series, spec } = layout;
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
   if (spec.shadesGap) shadeGap(surface, palette, layout, styles);
@@ -296,6 +299,8 @@ export function drawChart(
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x - 5, height: plot.height + 8 };
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
   for (const { box } of placeGaps(layout)) labels.reserve(box);
+  for (const { text, box } of lane)
+    labels.write(text, box.x + box.width / 2, box.y + box.height / 2, { fill: palette.soft, anchor: 'middle' });
   drawLineLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);

@@ -8,7 +8,6 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import { clamp, contains, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { baselineOffset, textWidth } from '../../drawing/draw/text.ts';
-import { placeGaps } from './annotations.ts';
 import { findEnds } from './directLabels.ts';
 import {
   type ChartLayout,
@@ -169,6 +168,7 @@ function listWhiskers({ series, x, y }: ChartLayout): Rect[] {
 export function layOutLineLabels(
   layout: ChartLayout,
   styles: readonly SeriesStyle[],
+  taken: readonly Rect[] = [],
 ): { label: LineLabel; place?: LabelPlace }[] {
   const { plot, spec } = layout;
   const top = spec.title ? plot.y - 8 : 0;
@@ -184,8 +184,8 @@ export function layOutLineLabels(
       .map((at) => padRect({ ...at, width: 0, height: 0 }, DOT_RADIUS + 1));
   });
   const labels = listLineLabels(layout, styles);
-  const crosses = placeGaps(layout).map(({ box }) => padRect(box, 1));
-  const places = placeLabels(layout, labels, room, [...dots, ...crosses, ...listWhiskers(layout)]);
+  const marks = taken.map((box) => padRect(box, CLEARANCE));
+  const places = placeLabels(layout, labels, room, [...dots, ...marks, ...listWhiskers(layout)]);
   return labels.map((label, i) => ({ label, place: places[i] }));
 }
 
@@ -230,7 +230,7 @@ export function drawLineLabels(
   styles: readonly SeriesStyle[],
   placer: LabelPlacer,
 ): void {
-  for (const { label, place } of layOutLineLabels(layout, styles)) {
+  for (const { label, place } of layOutLineLabels(layout, styles, placer.taken)) {
     const { rows } = label.shapes[place?.shape ?? 0];
     if (!place) {
       if (!label.isOptional) surface.omit?.(rows[0][0].text);

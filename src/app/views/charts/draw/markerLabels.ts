@@ -3,7 +3,7 @@ import { cross as cartesianProduct, range } from 'd3';
 import { type LabelPlacer, listShorterForms, textBox } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
-import type { Surface } from '../../drawing/draw/surface.ts';
+import { clamp, overlaps, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { ChartLayout } from './layout.ts';
 import { createLineTest, crossesMarker } from './lineTest.ts';
@@ -19,6 +19,8 @@ const HEIGHT_PER_LABEL = 75;
 /** Distances of a label from its marker. Beyond the first, a line joins the two. */
 const DISTANCES = [5, 30, 55, 80];
 const ROW_STEP = 8;
+/** From the top of the plot to the middle of the lane above it, and the room between two names there. */
+const LANE = { offset: 11, gap: 16 };
 
 type MarkerGroup = ChartMarker & { labels: Set<string> };
 
@@ -32,6 +34,37 @@ export function groupMarkers(markers: readonly ChartMarker[], scale: (x: number)
     else groups.push({ ...marker, labels: new Set([marker.label]) });
   }
   return groups;
+}
+
+const describeOthers = ({ labels }: MarkerGroup): string => (labels.size > 1 ? ` +${labels.size - 1} more` : '');
+
+/** The names that have room in the lane, the latest first, each centred on its marker. A repeated name stands once. */
+export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text: string; box: Rect }[] {
+  const { spec, plot, x } = layout;
+  const markers = spec.hasMarkerLane ? (spec.markers ?? []) : [];
+  const inSight = markers.filter((marker) => marker.x >= x.domain[0] && marker.x <= x.domain[1]);
+  const names: ReturnType<typeof fillMarkerLane> = [];
+  for (const marker of groupMarkers(inSight, x.scale).slice(-MAX_LABELS).toReversed()) {
+    if (names.some((name) => name.marker.label === marker.label)) continue;
+    const middle = (x.scale(marker.x) + x.scale(marker.end ?? marker.x)) / 2;
+    for (const form of listShorterForms(marker.label)) {
+      const text = form + describeOthers(marker);
+      const box = textBox(text, middle, plot.y - LANE.offset, { anchor: 'middle' });
+      box.x = clamp(box.x, plot.x, plot.x + plot.width - box.width);
+      if (box.width > plot.width || names.some((name) => overlaps(padRect(name.box, LANE.gap), box))) continue;
+      names.push({ marker, text, box });
+      break;
+    }
+  }
+  return names;
+}
+
+/** The same chart without the instants that its lane leaves unnamed. */
+export function withNamedMarkers(layout: ChartLayout, lane: readonly { marker: ChartMarker }[]): ChartLayout {
+  const { spec } = layout;
+  if (!spec.hasMarkerLane) return layout;
+  const markers = spec.markers?.filter(({ x, end }) => end !== undefined || lane.some(({ marker }) => marker.x === x));
+  return { ...layout, spec: { ...spec, markers } };
 }
 
 /**
@@ -64,7 +97,7 @@ export function drawMarkerLabels(
     const previous = Math.max(
       ...groups.filter((other) => other.x < marker.x).map((other) => x.scale(other.x)),
     );
-    const more = marker.labels.size > 1 ? ` +${marker.labels.size - 1} more` : '';
+    const more = describeOthers(marker);
     const candidates = cartesianProduct(listShorterForms(marker.label), listPlaces(layout, marker));
     for (const [mayPass, [text, { edge, side, distance }]] of cartesianProduct([false, true], candidates)) {
       const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
