@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { planFrame } from '../../../src/app/playground/charts/store/frame.ts';
-import { suggestSmoothing } from '../../../src/app/playground/charts/store/smoothing.ts';
+import { runsAlong, suggestSmoothing } from '../../../src/app/playground/charts/store/smoothing.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { demoScenario } from '../../../src/engine/contract/demo.ts';
@@ -47,12 +47,25 @@ it('shows all charts of a demo once the user has chosen one', () => {
   expect(planFrame(catalog, chosen, true, opened).live).toBe(Infinity);
 });
 
-it('smooths a time chart that jumps at every sample, but no wave or constant', () => {
-  const smoothingOf = (valueAt: (i: number) => number) =>
-    suggestSmoothing([{ y: Array.from({ length: 300 }, (_, i) => valueAt(i)) }]);
+function lineOf(valueAt: (i: number) => number, length = 300) {
+  const x = Array.from({ length }, (_, i) => i);
+  return { x, y: x.map(valueAt) };
+}
+
+it('smooths a time chart that jumps at every sample, even in one part, but no wave or constant', () => {
+  const smoothingOf = (valueAt: (i: number) => number) => suggestSmoothing([lineOf(valueAt)]);
   expect(smoothingOf((i) => i % 2)).toBeGreaterThan(1);
+  expect(smoothingOf((i) => (i < 20 ? i % 2 : 1))).toBeGreaterThan(1);
   expect(smoothingOf((i) => Math.sin(i / 10))).toBeUndefined();
+  expect(smoothingOf((i) => 100 + (i % 2))).toBeUndefined();
   expect(smoothingOf(() => 4)).toBeUndefined();
+});
+
+it('tells an earlier line from the present one if it lies apart, or reaches further', () => {
+  const present = lineOf((i) => i);
+  expect(runsAlong(lineOf((i) => i + 2, 200), present)).toBe(true);
+  expect(runsAlong(lineOf((i) => i / 2, 200), present)).toBe(false);
+  expect(runsAlong(lineOf((i) => i, 400), present)).toBe(false);
 });
 
 it('turns from one agent’s tables to the group, until the user turns back', () => {

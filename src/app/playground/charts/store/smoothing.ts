@@ -1,14 +1,58 @@
-import { extent, pairs, sum } from 'd3';
+/** What keeps the lines of a small time chart legible. */
+import { bisectLeft, extent } from 'd3';
+import { movingAverage } from '../../../views/charts/draw/series.ts';
 
-/** A line that covers its own range this many times fills a small plot with ink. */
-const MAX_SWEEPS = 30;
-const SMOOTHED_SAMPLES = 20;
-
-function isJagged({ y }: { y: readonly number[] }): boolean {
-  const [low = 0, high = 0] = extent(y);
-  return sum(pairs(y), ([a, b]) => Math.abs(b - a)) > MAX_SWEEPS * (high - low);
+interface Line {
+  x: readonly number[];
+  y: readonly number[];
 }
 
-/** The samples of a moving average that makes these lines legible, or undefined if they need none. */
-export const suggestSmoothing = (lines: readonly { y: readonly number[] }[]): number | undefined =>
-  lines.some(isJagged) ? SMOOTHED_SAMPLES : undefined;
+/** A line is a scribble where it turns more than `turns` times within a `stretch` of the x-axis, which is a share. */
+const SCRIBBLE = { turns: 6, stretch: 0.12 };
+/** A difference below this share of the lines' range is hardly wider than a line. */
+const MIN_SEEN_SHARE = 0.05;
+const WIDTHS = [1, 3, 5, 10, 20, 40];
+
+function measureRange(columns: readonly (readonly number[])[]): number {
+  const [low = 0, high = 0] = extent(columns.flat());
+  return high - low;
+}
+
+/** The x values at which a line has turned back by more than `swing`. */
+function listTurns(x: readonly number[], y: Float64Array, swing: number): number[] {
+  const turns: number[] = [];
+  let [furthest, direction] = [NaN, 1];
+  for (const [i, value] of y.entries()) {
+    if (Number.isNaN(value)) continue;
+    const retreat = direction * (furthest - value);
+    if (retreat > swing) {
+      turns.push(x[i]);
+      direction = -direction;
+    }
+    if (retreat > swing || !(retreat > 0)) furthest = value;
+  }
+  return turns;
+}
+
+/** The samples of the shortest moving average that makes these lines legible, or undefined if they need none. */
+export function suggestSmoothing(lines: readonly Line[], isLog = false): number | undefined {
+  const heights = lines.map(({ y }) => (isLog ? y.map((value) => (value > 0 ? Math.log(value) : NaN)) : y));
+  // A linear axis includes zero.
+  const swing = MIN_SEEN_SHARE * measureRange(isLog ? heights : [...heights, [0]]);
+  const stretch = SCRIBBLE.stretch * measureRange([...lines.map(({ x }) => x), [0]]);
+  const isLegible = (width: number): boolean =>
+    lines.every(({ x }, line) => {
+      const turns = listTurns(x, movingAverage(heights[line], width), swing);
+      return turns.slice(SCRIBBLE.turns).every((at, i) => at - turns[i] > stretch);
+    });
+  const width = WIDTHS.find(isLegible) ?? WIDTHS.at(-1);
+  return width === 1 ? undefined : width;
+}
+
+/** Whether a line runs along another for all its length, so that it could not be told from it. */
+export function runsAlong(line: Line, other: Line): boolean {
+  const tolerance = MIN_SEEN_SHARE * measureRange([line.y, other.y, [0]]);
+  return line.x.every(
+    (at, i) => Number.isNaN(line.y[i]) || Math.abs(line.y[i] - other.y[bisectLeft(other.x, at)]) <= tolerance,
+  );
+}

@@ -138,13 +138,12 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
     .filter(({ series }) => !dots.some(({ own }) => own.includes(series)))
     .map(({ series, x, y }): LineLabel => {
       const anchors = listAnchorsAlong(layout, series);
-      const { label, hasOptionalLabel } = all[series];
+      const { label } = all[series];
       return {
         series,
         own: [...all.keys()].filter((i) => i === series || (all[i].decoration && all[i].label === label)),
         anchors: anchors.length > 0 ? anchors : [{ x, y, cost: 0 }],
         shapes: listShapes(names[series], undefined, valueSize),
-        isOptional: hasOptionalLabel,
       };
     });
   // Of two lines that meet, `findEnds` has put the one that was higher first.
@@ -233,7 +232,7 @@ export function drawLineLabels(
   for (const { label, place } of layOutLineLabels(layout, styles, placer.taken)) {
     const { rows } = label.shapes[place?.shape ?? 0];
     if (!place) {
-      if (!label.isOptional) surface.omit?.(rows[0][0].text);
+      surface.omit?.(rows[0][0].text);
       continue;
     }
     const { colour } = styles[label.series];

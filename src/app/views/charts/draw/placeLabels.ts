@@ -27,8 +27,6 @@ export interface LabelRequest {
   /** The label may stand far from the first, and is then joined to it. It stands close to any other. */
   anchors: readonly Anchor[];
   shapes: readonly LabelShape[];
-  /** It is left out if it could be taken for another line's. */
-  isOptional?: boolean;
 }
 
 export interface LabelPlace {
@@ -221,7 +219,6 @@ function judgePlace(
 
   const { doubt, isByWrongLine, nearest } = measureDoubt(layout, request, box, gap);
   const leader = gap > MAX_UNJOINED || isByWrongLine ? edge : undefined;
-  if (request.isOptional && (leader || doubt > 0)) return undefined;
   cost += doubt * (isAlong ? COST.alongOtherLine : COST.nearOtherLine);
   cost += COST.tight * Math.max(0, LINE_GAP + AIR - nearest);
   if (isByWrongLine) cost += COST.byWrongLine;
@@ -278,16 +275,15 @@ export function placeLabels(
   const strips = requests.map((request) => listStrips(request, room));
   function placeInOrder(order: readonly number[]): Places {
     const chosen: Places = requests.map(() => undefined);
-    for (const label of sort(order, (i) => Boolean(requests[i].isOptional))) {
+    for (const label of order) {
       const choose = (avoidsLines: boolean): LabelPlace | undefined =>
         choosePlace(around, requests[label], strips[label], { label, chosen, avoidsLines });
       // Where the lines leave no room at all, a name on a line is better than none.
-      chosen[label] = choose(true) ?? (requests[label].isOptional ? undefined : choose(false));
+      chosen[label] = choose(true) ?? choose(false);
     }
     return chosen;
   }
-  const costsOf = (places: Places): number[] =>
-    places.map((place, i) => (requests[i].isOptional ? 0 : (place?.cost ?? COST.omitted)));
+  const costsOf = (places: Places): number[] => places.map((place) => place?.cost ?? COST.omitted);
 
   const downwards = range(requests.length);
   const first = placeInOrder(downwards);
