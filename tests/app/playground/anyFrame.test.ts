@@ -63,9 +63,24 @@ it('smooths a time chart that jumps at every sample, even in one part, but no wa
 
 it('tells an earlier line from the present one if it lies apart, or reaches further', () => {
   const present = lineOf((i) => i);
-  expect(runsAlong(lineOf((i) => i + 2, 200), present)).toBe(true);
-  expect(runsAlong(lineOf((i) => i / 2, 200), present)).toBe(false);
-  expect(runsAlong(lineOf((i) => i, 400), present)).toBe(false);
+  expect(
+    runsAlong(
+      lineOf((i) => i + 2, 200),
+      present,
+    ),
+  ).toBe(true);
+  expect(
+    runsAlong(
+      lineOf((i) => i / 2, 200),
+      present,
+    ),
+  ).toBe(false);
+  expect(
+    runsAlong(
+      lineOf((i) => i, 400),
+      present,
+    ),
+  ).toBe(false);
 });
 
 it('turns from one agent’s tables to the group, until the user turns back', () => {

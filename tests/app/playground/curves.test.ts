@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { MetricSeries } from '../../../src/engine/contract/session.ts';
 import { combineSeeds, curveOf } from '../../../src/findings/runs/lines.ts';
-import { timeAxis } from '../../../src/app/playground/charts/store/timeAxis.ts';
+import { needsLogCounter, timeAxis } from '../../../src/app/playground/charts/store/timeAxis.ts';
 import { fitAxis } from '../../../src/app/views/charts/draw/axis.ts';
 
 /** One sample a second, and one round every two. */
@@ -45,4 +45,11 @@ it('the time axis grows to the whole timeline and keeps its unit', () => {
   expect(axes.map(({ domain }) => domain[1])).toEqual([0.75, 0.75, 1.5, 3, 3]);
   expect(new Set(axes.map(({ title }) => title))).toEqual(new Set(['Time (s)']));
   expect(timeAxis(0, 3, [2, 2.5]).domain).toEqual([2, 2.5]);
+});
+
+it('an axis of episodes turns logarithmic where one run would be crushed, and then stays so for a while', () => {
+  expect(needsLogCounter([12, 125], false)).toBe(true);
+  expect(needsLogCounter([1, 10], false)).toBe(false);
+  expect(needsLogCounter([], true)).toBe(false);
+  expect([false, true].map((isLog) => needsLogCounter([30, 125], isLog))).toEqual([false, true]);
 });

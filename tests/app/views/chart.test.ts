@@ -95,6 +95,30 @@ describe('chart', () => {
     expect(words.filter((word) => word.startsWith('Edit'))).toEqual(['Edit 3']);
   });
 
+  it('names markers in a lane above the plot, and draws no line for one that has no name there', () => {
+    const markers = [
+      { x: 1, label: 'Picture changes' },
+      { x: 2.9, label: 'Crash' },
+      { x: 3, label: 'Picture changes' },
+    ];
+    const args = [[line([1, 2, 3, 4, 5])], { markers, hasMarkerLane: true }] satisfies Parameters<
+      typeof draw
+    >;
+    const { texts, paths } = draw(...args);
+    const names = texts.filter(({ text }) => /Picture|Crash/.test(text));
+    expect(names.map(({ text }) => text)).toEqual(['Picture changes']);
+    expect(names[0].y).toBeLessThan(layOut(...args).plot.y - 6);
+    expect(paths.find(({ dash }) => dash?.[0] === 2)?.d.match(/M/g)).toHaveLength(1);
+  });
+
+  it('leaves a ring of a dot that another would hide', () => {
+    const dots = [0, 1].map((colour) => ({ label: '', x: [1], y: [1], colour, live: true }));
+    const outlined = (series: ChartSeries[]) =>
+      draw(series).paths.filter(({ stroke }) => stroke === palette.paper);
+    expect(outlined(dots).map(({ fill }) => fill)).toEqual([palette.series[1]]);
+    expect(outlined([dots[0], { ...dots[1], y: [2] }])).toEqual([]);
+  });
+
   it('writes ticks in the unit of the axis title', () => {
     const { y } = layOut([line([0.01, 0.38])]);
     expect(y.title).toBe('Latency (ms)');

@@ -98,6 +98,11 @@ describe('a ghost', () => {
     expect(layOut(lines, { ghost: second }).ghosts).toEqual([second.lines[1]]);
   });
 
+  it('is left out among four lines', () => {
+    const lines = [rising, high, [5, 5, 5], [60, 60, 60]];
+    expect(layOut(lines, { ghost: ghostOf([10, 50, 70]) }).ghosts).toEqual([]);
+  });
+
   it('gives only its value if it lies mostly beyond the axis', () => {
     const ghost = ghostOf([10, 300, 500]);
     expect(layOut([rising], { ghost }).ghosts).toEqual([]);

@@ -139,3 +139,19 @@ it('a value has its name also where the margin holds the notes', () => {
   const layout = layOut([SIZES.map(() => 80), SIZES.map(() => 20)], 2, wide, { labels: 'direct' });
   expect(readLabels(layout).map(({ text }) => text)).toEqual(['Neighbours 80%', 'Talk to everyone 20%']);
 });
+
+it('a label keeps off a level line and the guide of the setting', () => {
+  const means = [[20, 40, 60, 62, 62], SIZES.map(() => 30)];
+  const layout = layOut(means, 2, LAPTOP, { references: [{ y: 67, label: 'Limit' }] });
+  const level = { ...layout.plot, y: layout.y.scale(67) - 2, height: 4 };
+  const guide = { x: layout.x.scale(6) - 2, y: layout.y.scale(60), width: 4, height: LAPTOP.height };
+  const labels = readLabels(layout);
+  expect(labels).toHaveLength(2);
+  expect(labels.filter(({ box }) => overlaps(box, level) || overlaps(box, guide))).toEqual([]);
+});
+
+it('a label keeps a space from its line where there is room', () => {
+  const layout = layOut([SIZES.map(() => 80), SIZES.map(() => 30)], 2, LAPTOP);
+  const distances = readLabels(layout).map(({ box }, line) => distanceToLine(layout, line, box));
+  expect(distances.map((distance) => distance > 5)).toEqual([true, true]);
+});

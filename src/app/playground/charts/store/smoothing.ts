@@ -13,6 +13,8 @@ const SCRIBBLE = { turns: 6, stretch: 0.12 };
 const MIN_SEEN_SHARE = 0.05;
 const WIDTHS = [1, 3, 5, 10, 20, 40];
 
+const logOf = (value: number): number => (value > 0 ? Math.log(value) : NaN);
+
 function measureRange(columns: readonly (readonly number[])[]): number {
   const [low = 0, high = 0] = extent(columns.flat());
   return high - low;
@@ -35,15 +37,20 @@ function listTurns(x: readonly number[], y: Float64Array, swing: number): number
 }
 
 /** The samples of the shortest moving average that makes these lines legible, or undefined if they need none. */
-export function suggestSmoothing(lines: readonly Line[], isLog = false): number | undefined {
-  const heights = lines.map(({ y }) => (isLog ? y.map((value) => (value > 0 ? Math.log(value) : NaN)) : y));
-  // A linear axis includes zero.
-  const swing = MIN_SEEN_SHARE * measureRange(isLog ? heights : [...heights, [0]]);
-  const stretch = SCRIBBLE.stretch * measureRange([...lines.map(({ x }) => x), [0]]);
+export function suggestSmoothing(
+  lines: readonly Line[],
+  axes?: Record<'x' | 'y', { log?: boolean }>,
+): number | undefined {
+  const [across, up] = (['x', 'y'] as const).map((side) => {
+    const isLog = axes?.[side].log;
+    const columns = lines.map((line) => (isLog ? line[side].map(logOf) : line[side]));
+    // A linear axis includes zero.
+    return { columns, range: measureRange(isLog ? columns : [...columns, [0]]) };
+  });
   const isLegible = (width: number): boolean =>
-    lines.every(({ x }, line) => {
-      const turns = listTurns(x, movingAverage(heights[line], width), swing);
-      return turns.slice(SCRIBBLE.turns).every((at, i) => at - turns[i] > stretch);
+    across.columns.every((x, line) => {
+      const turns = listTurns(x, movingAverage(up.columns[line], width), MIN_SEEN_SHARE * up.range);
+      return !turns.slice(SCRIBBLE.turns).some((at, i) => at - turns[i] < SCRIBBLE.stretch * across.range);
     });
   const width = WIDTHS.find(isLegible) ?? WIDTHS.at(-1);
   return width === 1 ? undefined : width;

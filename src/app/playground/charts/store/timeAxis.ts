@@ -16,3 +16,13 @@ export function timeAxis(time: number, horizon: number, zoom?: readonly [number,
   if (zoom) return { label: 'Time', unit: 's', domain: zoom };
   return { label: 'Time', unit: 's', domain: [0, chartedTime(time, horizon)], magnitude: horizon };
 }
+
+/** Ratios of two runs' counts. They differ, so that the axis does not flip back and forth during playback. */
+const LOG_COUNTER_RATIO = { enter: 6, leave: 3 };
+const MIN_LOG_COUNT = 40;
+
+/** Whether one run has so many more episodes or rounds than another that a linear axis would crush the other's line. */
+export function needsLogCounter(counts: readonly number[], isLog: boolean): boolean {
+  const most = Math.max(...counts);
+  return most >= MIN_LOG_COUNT && most > LOG_COUNTER_RATIO[isLog ? 'leave' : 'enter'] * Math.min(...counts);
+}

@@ -22,13 +22,7 @@ import { settingsOf } from '../../../../findings/document/givenLabels.ts';
 import { isLogX, isLogY, presentationFor } from '../../../../findings/points/axis.ts';
 import { type SimulatedCurve, subjectOf } from '../../../../findings/curves/reading.ts';
 import { costAxisOf, type ScalingSetup } from '../../../../findings/points/setup.ts';
-import {
-  adjustLimits,
-  fitPercentages,
-  growsLinearly,
-  limitForPeak,
-  ticksAmong,
-} from './axisShape.ts';
+import { adjustLimits, fitPercentages, growsLinearly, limitForPeak, ticksAmong } from './axisShape.ts';
 import { chartGhost, dotOf, type EarlierCurves, withoutRuns, formatMean, valuesOf } from './curveMarks.ts';
 
 /** Against cost, every line reaches at least this multiple of its lowest cost. */

@@ -44,7 +44,15 @@ const KEY_GAP = 20;
 const BAR_SHARE = 0.85;
 /** More points than this are translucent, so that overlaps show. */
 const MAX_OPAQUE_POINTS = 60;
-const RADII = { lonePoint: 1.6, inner: 3.2, symbol: 3.6, hovered: 4, prominent: 5, growingEnd: 5.5, selected: 7.5 };
+const RADII = {
+  lonePoint: 1.6,
+  inner: 3.2,
+  symbol: 3.6,
+  hovered: 4,
+  prominent: 5,
+  growingEnd: 5.5,
+  selected: 7.5,
+};
 
 function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
   const { scale, values, labels } = ticks;
@@ -300,7 +308,10 @@ export function drawChart(
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
   for (const { box } of placeGaps(layout)) labels.reserve(box);
   for (const { text, box } of lane)
-    labels.write(text, box.x + box.width / 2, box.y + box.height / 2, { fill: palette.soft, anchor: 'middle' });
+    labels.write(text, box.x + box.width / 2, box.y + box.height / 2, {
+      fill: palette.soft,
+      anchor: 'middle',
+    });
   drawLineLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);

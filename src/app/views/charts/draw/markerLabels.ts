@@ -36,7 +36,8 @@ export function groupMarkers(markers: readonly ChartMarker[], scale: (x: number)
   return groups;
 }
 
-const describeOthers = ({ labels }: MarkerGroup): string => (labels.size > 1 ? ` +${labels.size - 1} more` : '');
+const describeOthers = ({ labels }: MarkerGroup): string =>
+  labels.size > 1 ? ` +${labels.size - 1} more` : '';
 
 /** The names that have room in the lane, the latest first, each centred on its marker. A repeated name stands once. */
 export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text: string; box: Rect }[] {
@@ -51,7 +52,8 @@ export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text
       const text = form + describeOthers(marker);
       const box = textBox(text, middle, plot.y - LANE.offset, { anchor: 'middle' });
       box.x = clamp(box.x, plot.x, plot.x + plot.width - box.width);
-      if (box.width > plot.width || names.some((name) => overlaps(padRect(name.box, LANE.gap), box))) continue;
+      if (box.width > plot.width || names.some((name) => overlaps(padRect(name.box, LANE.gap), box)))
+        continue;
       names.push({ marker, text, box });
       break;
     }
@@ -63,7 +65,9 @@ export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text
 export function withNamedMarkers(layout: ChartLayout, lane: readonly { marker: ChartMarker }[]): ChartLayout {
   const { spec } = layout;
   if (!spec.hasMarkerLane) return layout;
-  const markers = spec.markers?.filter(({ x, end }) => end !== undefined || lane.some(({ marker }) => marker.x === x));
+  const markers = spec.markers?.filter(
+    ({ x, end }) => end !== undefined || lane.some(({ marker }) => marker.x === x),
+  );
   return { ...layout, spec: { ...spec, markers } };
 }
 
