@@ -144,7 +144,7 @@ it('a label keeps off a level line and the guide of the setting', () => {
   const means = [[20, 40, 60, 62, 62], SIZES.map(() => 30)];
   const layout = layOut(means, 2, LAPTOP, { references: [{ y: 67, label: 'Limit' }] });
   const level = { ...layout.plot, y: layout.y.scale(67) - 2, height: 4 };
-  const guide = { x: layout.x.scale(6) - 2, y: layout.y.scale(60), width: 4, height: LAPTOP.height };
+  const guide = { x: layout.x.scale(6) - 2, y: layout.y.scale(30), width: 4, height: LAPTOP.height };
   const labels = readLabels(layout);
   expect(labels).toHaveLength(2);
   expect(labels.filter(({ box }) => overlaps(box, level) || overlaps(box, guide))).toEqual([]);

@@ -8,7 +8,7 @@ interface Line {
 }
 
 /** A line is a scribble where it turns more than `turns` times within a `stretch` of the x-axis, which is a share. */
-const SCRIBBLE = { turns: 6, stretch: 0.12 };
+const SCRIBBLE = { turns: 5, stretch: 0.12 };
 /** A difference below this share of the lines' range is hardly wider than a line. */
 const MIN_SEEN_SHARE = 0.05;
 const WIDTHS = [1, 3, 5, 10, 20, 40];

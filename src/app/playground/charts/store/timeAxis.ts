@@ -19,7 +19,7 @@ export function timeAxis(time: number, horizon: number, zoom?: readonly [number,
 
 /** Ratios of two runs' counts. They differ, so that the axis does not flip back and forth during playback. */
 const LOG_COUNTER_RATIO = { enter: 6, leave: 3 };
-const MIN_LOG_COUNT = 40;
+const MIN_LOG_COUNT = 30;
 
 /** Whether one run has so many more episodes or rounds than another that a linear axis would crush the other's line. */
 export function needsLogCounter(counts: readonly number[], isLog: boolean): boolean {

@@ -352,7 +352,7 @@ function presentDot(
   if (Number.isFinite(value))
     return dotOf(curve, x.ofRun(run), value, formatQuantity(Number(value.toPrecision(3)), y.axis.unit));
   // Until a run beyond the curve has its result, the headline quotes the curve's end.
-  const at = swept.ofCurve(curve).indexOf(isBeyond ? Math.max(...setup.axis.values) : setting);
+  const at = isBeyond && curve.isWhole ? curve.points.length - 1 : swept.ofCurve(curve).indexOf(setting);
   const mean = y.ofCurve(curve)[at];
   return at < 0 ? undefined : dotOf(curve, x.ofCurve(curve)[at], mean, formatMean(mean, y.axis.unit));
 }

@@ -3,11 +3,17 @@ import { cross as cartesianProduct, groups, least } from 'd3';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { type Colour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
-import type { Point, Rect, Surface, TextStyle } from '../../drawing/draw/surface.ts';
+import {
+  FONT_SIZE,
+  type Point,
+  type Rect,
+  type Surface,
+  type TextStyle,
+} from '../../drawing/draw/surface.ts';
 import { isPlottable } from './axis.ts';
 import { type ChartLayout, lastDefined, positionOf } from './layout.ts';
 import { createLineTest, crossesMarker } from './lineTest.ts';
-import { drawMarkerLabels } from './markerLabels.ts';
+import { drawMarkerLabels, LANE } from './markerLabels.ts';
 import type { SeriesStyle } from './series.ts';
 import type { ChartSpec } from './types.ts';
 
@@ -169,8 +175,9 @@ export function drawGuides(surface: Surface, palette: Palette, layout: ChartLayo
       surface.path({ fill: palette.soft, opacity: PERIOD_OPACITY }, (path) =>
         path.rect(x.scale(start), plot.y, Math.min(right, x.scale(end)) - x.scale(start), plot.height),
       );
+  const top = spec.hasMarkerLane ? plot.y - LANE.offset - FONT_SIZE / 2 : plot.y;
   surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) => {
-    for (const marker of markers) segment(path, x.scale(marker.x), plot.y, x.scale(marker.x), bottom);
+    for (const marker of markers) segment(path, x.scale(marker.x), top, x.scale(marker.x), bottom);
     for (const reference of references)
       segment(path, plot.x, y.scale(reference.y), right, y.scale(reference.y));
   });

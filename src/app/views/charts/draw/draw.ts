@@ -307,11 +307,7 @@ export function drawChart(
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x - 5, height: plot.height + 8 };
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
   for (const { box } of placeGaps(layout)) labels.reserve(box);
-  for (const { text, box } of lane)
-    labels.write(text, box.x + box.width / 2, box.y + box.height / 2, {
-      fill: palette.soft,
-      anchor: 'middle',
-    });
+  for (const { text, box } of lane) labels.write(text, box.x, box.y + box.height / 2, { fill: palette.soft });
   drawLineLabels(surface, palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);

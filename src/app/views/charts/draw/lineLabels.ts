@@ -175,7 +175,7 @@ export function layOutLineLabels(
   const edge = hasMargin ? EDGE_GAP.inMargin : EDGE_GAP.inPlot;
   const right =
     spec.labels === 'direct' && layout.hasDirectLabels ? plot.x + plot.width : layout.width - edge;
-  const room = { x: plot.x + 2, y: top, width: right - plot.x - 2, height: plot.y + plot.height - 1 - top };
+  const room = { x: plot.x + 4, y: top, width: right - plot.x - 4, height: plot.y + plot.height - 1 - top };
   const dots = layout.series.flatMap((one, series): Rect[] => {
     const ends = one.live ? [lastDefined(layout, one)] : [];
     return (one.symbol ? range(one.x.length) : ends)

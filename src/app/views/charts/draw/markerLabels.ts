@@ -3,7 +3,7 @@ import { cross as cartesianProduct, range } from 'd3';
 import { type LabelPlacer, listShorterForms, textBox } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
-import { clamp, overlaps, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { overlaps, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { ChartLayout } from './layout.ts';
 import { createLineTest, crossesMarker } from './lineTest.ts';
@@ -20,7 +20,7 @@ const HEIGHT_PER_LABEL = 75;
 const DISTANCES = [5, 30, 55, 80];
 const ROW_STEP = 8;
 /** From the top of the plot to the middle of the lane above it, and the room between two names there. */
-const LANE = { offset: 11, gap: 16 };
+export const LANE = { offset: 11, gap: 32 };
 
 type MarkerGroup = ChartMarker & { labels: Set<string> };
 
@@ -39,7 +39,7 @@ export function groupMarkers(markers: readonly ChartMarker[], scale: (x: number)
 const describeOthers = ({ labels }: MarkerGroup): string =>
   labels.size > 1 ? ` +${labels.size - 1} more` : '';
 
-/** The names that have room in the lane, the latest first, each centred on its marker. A repeated name stands once. */
+/** The names that have room in the lane, the latest first, each like a flag on its marker. A repeated name stands once. */
 export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text: string; box: Rect }[] {
   const { spec, plot, x } = layout;
   const markers = spec.hasMarkerLane ? (spec.markers ?? []) : [];
@@ -47,16 +47,22 @@ export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text
   const names: ReturnType<typeof fillMarkerLane> = [];
   for (const marker of groupMarkers(inSight, x.scale).slice(-MAX_LABELS).toReversed()) {
     if (names.some((name) => name.marker.label === marker.label)) continue;
-    const middle = (x.scale(marker.x) + x.scale(marker.end ?? marker.x)) / 2;
-    for (const form of listShorterForms(marker.label)) {
+    const places = cartesianProduct(listShorterForms(marker.label), [1, -1], (form, side) => {
       const text = form + describeOthers(marker);
-      const box = textBox(text, middle, plot.y - LANE.offset, { anchor: 'middle' });
-      box.x = clamp(box.x, plot.x, plot.x + plot.width - box.width);
-      if (box.width > plot.width || names.some((name) => overlaps(padRect(name.box, LANE.gap), box)))
-        continue;
-      names.push({ marker, text, box });
-      break;
-    }
+      const start = x.scale(marker.x) + side * DISTANCES[0];
+      return {
+        marker,
+        text,
+        box: textBox(text, start, plot.y - LANE.offset, { fill: '', anchor: side > 0 ? 'start' : 'end' }),
+      };
+    });
+    const place = places.find(
+      ({ box }) =>
+        box.x >= plot.x &&
+        box.x + box.width <= plot.x + plot.width &&
+        !names.some((name) => overlaps(padRect(name.box, LANE.gap), box)),
+    );
+    if (place) names.push(place);
   }
   return names;
 }

@@ -42,7 +42,7 @@ export interface LabelPlace {
 type Places = (LabelPlace | undefined)[];
 
 const COST = {
-  byWrongLine: 45,
+  byWrongLine: 50,
   /** For each pixel by which another line is nearer than `AMPLE_LEAD` allows. */
   nearOtherLine: 1.5,
   /** The same for a label along its line, where no dot or end shows which line it means. */
@@ -62,7 +62,7 @@ const COST = {
   omitted: 5000,
 };
 /** If no label costs more, no other arrangement is tried. */
-const GOOD_ENOUGH = 25;
+const GOOD_ENOUGH = 32;
 /** From a line's middle to a label: half the line's width, and a space. */
 const LINE_GAP = 2.5;
 /** A label keeps this much more from a line where it can. It keeps it from a guide too. */
@@ -93,6 +93,8 @@ interface Strip extends Size {
   shape: number;
   anchor: Anchor;
   cost: number;
+  /** What the lines take of it, and the faint ones. Measured on first use, and kept for every order of the labels. */
+  spans?: { lines: Span[]; faint: Span[] };
 }
 
 const nearestIn = ({ x, y, width, height }: Rect, point: Point): Point => ({
@@ -213,6 +215,7 @@ function judgePlace(
   const isAlong = anchor !== request.anchors[0];
   let cost = anchor.cost + request.shapes[shape].cost + Math.max(NEAR_ENOUGH, gap) + sideCost(x, anchor);
   cost += COST.offLevel * Math.abs(top + height / 2 - anchor.y);
+  if (gap > MAX_UNJOINED) cost += COST.leader;
   if (x + width > room.x + room.width - AIR) cost += COST.atRightEdge;
   if (guides.some((guide) => overlaps(guide, box))) cost += COST.coversGuide;
   if (cost >= bound || (isAlong && gap > MAX_UNJOINED)) return undefined;
@@ -222,7 +225,6 @@ function judgePlace(
   cost += doubt * (isAlong ? COST.alongOtherLine : COST.nearOtherLine);
   cost += COST.tight * Math.max(0, LINE_GAP + AIR - nearest);
   if (isByWrongLine) cost += COST.byWrongLine;
-  if (leader) cost += COST.leader;
   if (cost >= bound) return undefined;
 
   const crossesLine = createLineTest(layout);
@@ -246,9 +248,11 @@ function choosePlace(
   let best: LabelPlace | undefined;
   for (const strip of strips) {
     if (best && strip.cost >= best.cost) break;
-    const blocked = avoidsLines ? listSpans(around.layout, strip, LINE_GAP) : [];
-    blocked.push(...spansIn(strip, obstacles));
-    const faint = [...listSpans(around.ghosts, strip, LINE_GAP), ...spansIn(strip, around.guides)];
+    const { lines, faint } = (strip.spans ??= {
+      lines: listSpans(around.layout, strip, LINE_GAP),
+      faint: [...listSpans(around.ghosts, strip, LINE_GAP), ...spansIn(strip, around.guides)],
+    });
+    const blocked = [...(avoidsLines ? lines : []), ...spansIn(strip, obstacles)];
     for (const top of listTops(strip, around.room, blocked, faint)) {
       const place = judgePlace(around, request, strip, top, best?.cost ?? Infinity);
       if (!place) continue;
