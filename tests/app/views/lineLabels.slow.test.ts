@@ -3,6 +3,7 @@ import { cross, min, pairs, range } from 'd3';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawChart } from '../../../src/app/views/charts/draw/draw.ts';
+import { drawValueGuides } from '../../../src/app/views/charts/draw/guides.ts';
 import { type ChartLayout, layOutChart } from '../../../src/app/views/charts/draw/layout.ts';
 import { layOutLineLabels } from '../../../src/app/views/charts/draw/lineLabels.ts';
 import { seriesStyle } from '../../../src/app/views/charts/draw/series.ts';
@@ -148,6 +149,19 @@ it('a label keeps off a level line and the guide of the setting', () => {
   const labels = readLabels(layout);
   expect(labels).toHaveLength(2);
   expect(labels.filter(({ box }) => overlaps(box, level) || overlaps(box, guide))).toEqual([]);
+});
+
+it('a guide stops under a label that has no other place', () => {
+  const layout = layOut([SIZES.map(() => 90)], 2, LAPTOP);
+  const label = { x: layout.x.scale(6) - 20, y: 100, width: 40, height: 14 };
+  const topOf = (labels: Rect[]) =>
+    Number(
+      capture((surface) => drawValueGuides(surface, palette, layout, labels))
+        .paths[0].d.split(',')
+        .at(-1),
+    );
+  expect(topOf([])).toBeCloseTo(layout.y.scale(90), 0);
+  expect(topOf([label])).toBeGreaterThan(label.y + label.height);
 });
 
 it('a label keeps a space from its line where there is room', () => {

@@ -11,7 +11,7 @@ import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { shadeGap } from './gap.ts';
 import { drawGhostKey, drawGhosts, ghostKeyWidth, pointToGhost } from './ghosts.ts';
-import { guideAt } from './guides.ts';
+import { drawValueGuides, listMarkedValues } from './guides.ts';
 import {
   type ChartLayout,
   END_LABEL_GAP,
@@ -23,7 +23,7 @@ import {
   spreadPositions,
   titleOf,
 } from './layout.ts';
-import { drawLineLabels } from './lineLabels.ts';
+import { drawLineLabels, layOutLineLabels } from './lineLabels.ts';
 import { fillMarkerLane, withNamedMarkers } from './markerLabels.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
@@ -74,15 +74,9 @@ export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks:
 /** Draws the ticks of the setting and of the named value. Returns the stretches of the axis that their labels cover. */
 function drawMarkedTicks(surface: Surface, palette: Palette, layout: ChartLayout): [number, number][] {
   const { x, plot, spec, width } = layout;
-  const values = sort(new Set([spec.setting ?? NaN, spec.named ?? NaN])).filter(
-    (value) => value >= x.domain[0] && value <= x.domain[1],
-  );
+  const values = listMarkedValues(layout);
   const ticks = values.map((value) => {
     const isSetting = value === spec.setting;
-    const guide = guideAt(layout, value);
-    surface.path({ stroke: palette.soft, ...(isSetting ? { opacity: 0.55 } : { dash: [2, 3] }) }, (path) =>
-      segment(path, guide.x, plot.y + plot.height + 4, guide.x, guide.y),
-    );
     const label = x.format?.(value) ?? formatNumber(value / x.factor);
     const font = isSetting ? SETTING_FONT : {};
     return { label, font, half: textWidth(label, font) / 2 };
@@ -283,9 +277,17 @@ export function drawChart(
   const layout = withNamedMarkers(whole, lane);
   const { plot, series, spec } = layout;
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
+  const taken = [...placeGaps(layout), ...lane].map(({ box }) => box);
+  const lineLabels = layOutLineLabels(layout, styles, taken);
   if (spec.shadesGap) shadeGap(surface, palette, layout, styles);
   drawAxes(surface, palette, layout);
   drawGuides(surface, palette, layout);
+  drawValueGuides(
+    surface,
+    palette,
+    layout,
+    lineLabels.flatMap(({ place }) => place?.box ?? []),
+  );
   // The clip is a little larger than the plot, so that dots on its edges stay whole.
   const clip = padRect(plot, 6);
   surface.clip(clip, () => drawGhosts(surface, palette, layout));
@@ -308,7 +310,7 @@ export function drawChart(
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
   for (const { box } of placeGaps(layout)) labels.reserve(box);
   for (const { text, box } of lane) labels.write(text, box.x, box.y + box.height / 2, { fill: palette.soft });
-  drawLineLabels(surface, palette, layout, styles, labels);
+  drawLineLabels(surface, palette, layout, styles, lineLabels, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);
   for (const ghost of layout.ghostsOffScale) pointToGhost(palette, layout, ghost, labels);

@@ -227,9 +227,10 @@ export function drawLineLabels(
   palette: Palette,
   layout: ChartLayout,
   styles: readonly SeriesStyle[],
+  labels: ReturnType<typeof layOutLineLabels>,
   placer: LabelPlacer,
 ): void {
-  for (const { label, place } of layOutLineLabels(layout, styles, placer.taken)) {
+  for (const { label, place } of labels) {
     const { rows } = label.shapes[place?.shape ?? 0];
     if (!place) {
       surface.omit?.(rows[0][0].text);
