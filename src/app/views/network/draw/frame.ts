@@ -8,7 +8,7 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import { clamp, type Point } from '../../drawing/draw/surface.ts';
 import type { NodeColours } from './encoding.ts';
 import type { MessageMark } from './messageMarks.ts';
-import { edgeLength, type Projection, pointOnEdge } from './projection.ts';
+import { edgeLength, type Projection, pointOnEdge, scaleRadius } from './projection.ts';
 import type { Selection } from './selection.ts';
 import type { WeightedEdge } from './traffic.ts';
 
@@ -71,7 +71,7 @@ export interface NetworkFrame {
 export const usesRaster = ({ onScreenCount }: Projection): boolean => onScreenCount > MAX_VECTOR_AGENTS;
 
 export const nodeRadius = ({ projection, sizes }: NetworkFrame, agent: number): number =>
-  Math.min(Math.max(30, projection.radius), projection.radius * (sizes?.[agent] ?? 1));
+  scaleRadius(projection.radius, sizes?.[agent]);
 
 /** The distance of each direction's lane from the centre line, or 0 if edges are drawn undirected. */
 export function laneOffset({ data, traffic, projection, pixels }: NetworkFrame): number {

@@ -1,6 +1,7 @@
 /** Converts a layout's normalized positions to positions in the view, and gives the geometry of the links between them. */
 import { clamp, type PathBuilder, type Point, type Size } from '../../drawing/draw/surface.ts';
 import type { Placement } from '../layout/layouts.ts';
+import { separateNodes } from './separate.ts';
 import { fitTiles } from './tiles/fit.ts';
 
 /** Zoom factor `k`, and the offset of the picture as a share of the view's size. */
@@ -30,7 +31,7 @@ export interface Projection extends Size {
 }
 
 /** A pane of a comparison, or a view more than twice as wide as it is high, widens any layout by up to this much. */
-const STRIP_STRETCH = 1.7;
+const STRIP_STRETCH = 2.6;
 /** Below 3 × 3, a link from one side to the other is part of a drawing, and stays straight. */
 const MIN_TORUS_AGENTS = 9;
 /** A smaller view leaves only a narrow margin for captions. */
@@ -38,6 +39,10 @@ const MIN_CAPTIONED_HEIGHT = 250;
 const MIN_CAPTIONED_WIDTH = 400;
 /** The width that a widened layout leaves free for captions at its sides, unless it then fills less than half. */
 const STRIP_CAPTION_ROOM = 230;
+/** A node's own size enlarges it up to this radius. */
+const MAX_SCALED_RADIUS = 30;
+/** Nodes that are sized by their links leave room for the ring around a hub, at this many radii. */
+const HUB_REACH = 1.2;
 /** A node this far outside the view still counts as on screen. */
 const OVERSCAN = 20;
 /** Nodes grow with this power of the zoom. It is below 1, so that crowded nodes come apart. */
@@ -46,10 +51,13 @@ const RADIUS_ZOOM_EXPONENT = 0.7;
 const NEIGHBOUR_TILE_RADII = 5;
 /** Coordinates that differ by less than this are taken as equal. */
 const TOLERANCE = 0.5;
+const SAMPLE_SPACING = 12;
 
 export interface ProjectionOptions {
   /** The layout is a ring, whose links bend towards the centre. */
   curved: boolean;
+  /** The nodes stay where the layout has put them, even if they are crowded. */
+  keepsShape?: boolean;
   /** Leaves a margin for names beside the nodes. */
   labelled: boolean;
   /** Makes the nodes larger, to hold glyphs. */
@@ -60,6 +68,8 @@ export interface ProjectionOptions {
   hasStrips?: boolean;
   /** The nodes differ in size, so that most are smaller than the average. */
   sized?: boolean;
+  /** Factors on the radius, if they stay the same during a run. */
+  fixedSizes?: Float32Array;
   /** The positions are the topology's own, in which links may wrap around. */
   mayWrap?: boolean;
   /** The view is one of several side by side. */
@@ -115,26 +125,31 @@ function fitNodeRadius(
   return Math.max(ideal, smallest);
 }
 
-/** The view's coordinates of each node, and which nodes are in the view or just outside it. */
+export const scaleRadius = (radius: number, factor = 1): number =>
+  Math.min(Math.max(MAX_SCALED_RADIUS, radius), radius * factor);
+
+/** The view's coordinates of each node, the radius at which none overlap, and which are in the view or just outside it. */
 function placeNodes(
   positions: Float32Array,
-  centre: Point,
-  extent: Size,
+  { centre, extent, radius }: Pick<Projection, 'centre' | 'extent' | 'radius'>,
   { width, height }: Size,
-  reach = OVERSCAN,
+  { tiled, keepsShape, fixedSizes }: ProjectionOptions,
 ) {
   const n = positions.length / 2;
-  const x = new Float32Array(n);
-  const y = new Float32Array(n);
+  const x = new Float32Array(n).map((_, i) => centre.x + positions[2 * i] * extent.width);
+  const y = new Float32Array(n).map((_, i) => centre.y + positions[2 * i + 1] * extent.height);
+  const bounds = { x: centre.x - extent.width / 2, y: centre.y - extent.height / 2, ...extent };
+  const radiusOf = (node: number): number =>
+    fixedSizes ? HUB_REACH * scaleRadius(radius, fixedSizes[node]) : radius;
+  const shrink = keepsShape ? 1 : separateNodes({ x, y, radiusOf, areSquares: tiled }, bounds);
+  const reach = tiled ? radius : OVERSCAN;
   const onScreen = new Uint8Array(n);
   let onScreenCount = 0;
   for (let i = 0; i < n; i++) {
-    x[i] = centre.x + positions[2 * i] * extent.width;
-    y[i] = centre.y + positions[2 * i + 1] * extent.height;
     onScreen[i] = x[i] > -reach && x[i] < width + reach && y[i] > -reach && y[i] < height + reach ? 1 : 0;
     onScreenCount += onScreen[i];
   }
-  return { x, y, onScreen, onScreenCount };
+  return { x, y, radius: shrink * radius, onScreen, onScreenCount };
 }
 
 /** Fits a normalized layout into the view under the camera, and chooses the radius of the nodes. */
@@ -149,12 +164,11 @@ export function project(
   const n = positions.length / 2;
   const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
   if (options.tiled) {
-    const fit = fitTiles(placement, size);
+    const fit = fitTiles(placement, size, options.keepsShape);
     const extent = { width: fit.width * camera.k, height: fit.height * camera.k };
-    const radius = fit.radius * camera.k;
-    const nodes = placeNodes(positions, centre, extent, size, radius);
+    const nodes = placeNodes(positions, { centre, extent, radius: fit.radius * camera.k }, size, options);
     const { curved, hasRepairs } = options;
-    return { width, height, ...nodes, radius, extent, centre, curved, wrapBulge: 0, hasRepairs };
+    return { width, height, ...nodes, extent, centre, curved, wrapBulge: 0, hasRepairs };
   }
   const room = roomInsideMargins(n, size, options);
 
@@ -177,8 +191,8 @@ export function project(
   // A lattice with three or more nodes to a side has a spacing of at most 0.5.
   const mayBeTorus = options.mayWrap && spacing < 0.6 && n >= MIN_TORUS_AGENTS;
   const wrapBulge = mayBeTorus ? 0.9 * gap * camera.k : 0;
-  const nodes = placeNodes(positions, centre, extent, size);
-  return { width, height, ...nodes, radius, extent, centre, curved: options.curved, wrapBulge };
+  const nodes = placeNodes(positions, { centre, extent, radius }, size, options);
+  return { width, height, ...nodes, extent, centre, curved: options.curved, wrapBulge };
 }
 
 /** The control point of a link's quadratic curve. It is the midpoint if the link is straight. */
@@ -230,4 +244,10 @@ export function pointOnEdge(projection: Projection, a: number, b: number, t: num
     x: (1 - t) ** 2 * x[a] + 2 * t * (1 - t) * control.x + t * t * x[b] - (y[b] - y[a]) * side,
     y: (1 - t) ** 2 * y[a] + 2 * t * (1 - t) * control.y + t * t * y[b] + (x[b] - x[a]) * side,
   };
+}
+
+/** Points along a link, too close together for a line of text to fit between them. */
+export function sampleEdge(projection: Projection, a: number, b: number): Point[] {
+  const count = Math.ceil(edgeLength(projection, a, b) / SAMPLE_SPACING);
+  return Array.from({ length: count }, (_, i) => pointOnEdge(projection, a, b, (i + 0.5) / count));
 }

@@ -1,5 +1,5 @@
 /** Draws the agents of a run with a `pixels` glyph. Each is a tile that shows its own picture, in one colour. */
-import { lab } from 'd3';
+import { groups, lab } from 'd3';
 import { GUESS, PIXEL_COUNT, PIXEL_IS_SLOW, PIXEL_STATUS } from '../../../../../engine/contract/pixels.ts';
 import { NUMBERED_NAME } from '../../../drawing/draw/names.ts';
 import {
@@ -12,7 +12,14 @@ import {
 } from '../../../drawing/draw/palette.ts';
 import { drawPixels } from '../../../drawing/draw/pixels.ts';
 import { circle, clockFace, cross, roundedRect, symbol } from '../../../drawing/draw/shapes.ts';
-import { clamp, type PathBuilder, type Surface } from '../../../drawing/draw/surface.ts';
+import {
+  clamp,
+  overlaps,
+  padRect,
+  type PathBuilder,
+  type Rect,
+  type Surface,
+} from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
 import { type NetworkFrame, nodeRadius } from '../frame.ts';
 import { glyphReading } from '../glyphs.ts';
@@ -25,9 +32,6 @@ const MAX_LIAR_OVERHANG = 5;
 /** More labels, or labels on smaller tiles, would hide the pictures. */
 const MAX_LABELS = 12;
 const MIN_LABELLED_RADIUS = 8;
-/** Under smaller tiles a label covers a neighbour, so that many equal ones are written once. */
-const MIN_ROOMY_RADIUS = 16;
-const MAX_CRAMPED_LABELS = 3;
 
 export const isLiar = ({ pixels }: NetworkFrame, agent: number): boolean =>
   glyphReading(pixels, agent)?.[PIXEL_STATUS] === GUESS.lie;
@@ -115,16 +119,39 @@ function labelOf(frame: NetworkFrame, agent: number): string | undefined {
   return isStraggler(frame, agent) ? 'Slow' : undefined;
 }
 
-function drawLabel(surface: Surface, frame: NetworkFrame, agent: number, text: string): void {
-  const { palette, projection } = frame;
+/** A label hangs from the lower edge of its tile. */
+function layOutLabel(frame: NetworkFrame, agent: number, text: string) {
+  const { projection } = frame;
   const radius = nodeRadius(frame, agent);
   const font = { size: Math.round(clamp(0.46 * radius, 10, 14)), bold: true };
   const height = 2 * font.size - 7;
   const width = textWidth(text, font) + 0.8 * height;
   const x = clamp(projection.x[agent] - width / 2, 0, projection.width - width);
   const y = Math.min(projection.y[agent] + 0.88 * radius, projection.height - height);
-  surface.path({ fill: palette.ink }, (path) => roundedRect(path, { x, y, width, height }, height / 2));
-  surface.text(text, x + width / 2, y + height / 2, { ...font, fill: palette.paper, anchor: 'middle' });
+  return { agent, text, font, box: { x, y, width, height } };
+}
+
+type Label = ReturnType<typeof layOutLabel>;
+
+/** Labels that would cover another tile are left out, unless none with their text would remain. */
+function chooseLabels(frame: NetworkFrame, agents: readonly number[], labels: readonly Label[]): Label[] {
+  const { x, y } = frame.projection;
+  const boxOf = (agent: number): Rect =>
+    padRect({ x: x[agent], y: y[agent], width: 0, height: 0 }, nodeRadius(frame, agent));
+  const isClear = ({ agent, box }: Label): boolean =>
+    agents.every((other) => other === agent || !overlaps(box, boxOf(other)));
+  return groups(labels, ({ text }) => text).flatMap(([, equal]) =>
+    equal.some(isClear) ? equal.filter(isClear) : equal.slice(-1),
+  );
+}
+
+function drawLabel(surface: Surface, { ink, paper }: Palette, { text, font, box }: Label): void {
+  surface.path({ fill: ink }, (path) => roundedRect(path, box, box.height / 2));
+  surface.text(text, box.x + box.width / 2, box.y + box.height / 2, {
+    ...font,
+    fill: paper,
+    anchor: 'middle',
+  });
 }
 
 export function drawTiles(surface: Surface, frame: NetworkFrame, agents: readonly number[]): void {
@@ -133,12 +160,10 @@ export function drawTiles(surface: Surface, frame: NetworkFrame, agents: readonl
   for (const agent of agents) if (frame.alive[agent]) drawBadges(surface, frame, agent);
   const labels = agents.flatMap((agent) => {
     const text = labelOf(frame, agent);
-    return text ? [{ agent, text }] : [];
+    return text ? [layOutLabel(frame, agent, text)] : [];
   });
   if (frame.projection.radius < MIN_LABELLED_RADIUS) return;
   const shown = labels.length > MAX_LABELS ? labels.filter(({ agent }) => isLiar(frame, agent)) : labels;
   if (shown.length > MAX_LABELS) return;
-  const isCramped = frame.projection.radius < MIN_ROOMY_RADIUS && shown.length > MAX_CRAMPED_LABELS;
-  const written = isCramped ? new Map(shown.map((label) => [label.text, label])).values() : shown;
-  for (const { agent, text } of written) drawLabel(surface, frame, agent, text);
+  for (const label of chooseLabels(frame, agents, shown)) drawLabel(surface, frame.palette, label);
 }

@@ -2,8 +2,10 @@ import { median, range } from 'd3';
 import { clamp, type Size } from '../../../drawing/draw/surface.ts';
 import type { Placement } from '../../layout/layouts.ts';
 
-/** The factor by which a layout's aspect ratio may change to fill the view. */
-const MAX_STRETCH = 1.55;
+/** The factor by which a layout's aspect ratio may change to fill the view, and a view over twice as wide as high. */
+const MAX_STRETCH = { usual: 1.55, strip: 3.2 };
+/** Tiles that a layout crowds keep this share of the distance that they would have if spread evenly. */
+const MIN_EVEN_PITCH = 0.68;
 const MAX_RADIUS = 72;
 /** Room for the selection's outline, and under the last row for a label. */
 const PADDING = { width: 6, height: 11 };
@@ -24,9 +26,13 @@ function measurePitch(positions: Float32Array, { width, height }: Size): number 
 }
 
 /** The extent of the tiles' centres, and half a tile's side, with which a layout fills the view. */
-export function fitTiles({ positions, aspect, stretch }: Placement, size: Size): Size & { radius: number } {
+export function fitTiles(
+  { positions, aspect, stretch }: Placement,
+  size: Size,
+  keepsShape = false,
+): Size & { radius: number } {
   const maxRadius = Math.min(MAX_RADIUS, size.width / 4, size.height / 4);
-  const freedom = Math.max(stretch, MAX_STRETCH);
+  const freedom = Math.max(stretch, MAX_STRETCH[size.width > 2 * size.height ? 'strip' : 'usual']);
   let fit = { width: 1, height: 1, radius: maxRadius / Math.sqrt(positions.length / 2 || 1) };
   if (positions.length <= 2) return fit;
   // The margin depends on the tiles' size, which depends on the margin. Half steps make that converge.
@@ -35,7 +41,8 @@ export function fitTiles({ positions, aspect, stretch }: Placement, size: Size):
     const down = Math.max(1, size.height - 2 * (fit.radius + PADDING.height));
     const width = Math.min(across, down * aspect * freedom);
     const height = Math.min(down, (across / aspect) * freedom);
-    const pitch = measurePitch(positions, { width, height });
+    const evenPitch = keepsShape ? 0 : Math.sqrt((width * height) / (positions.length / 2));
+    const pitch = Math.max(measurePitch(positions, { width, height }), MIN_EVEN_PITCH * evenPitch);
     // Small tiles leave less of the pitch to the links, and the largest ones move together.
     const wanted = pitch * clamp(0.42 - pitch / 900, 0.33, 0.4);
     const shrink = Math.min(1, (1.15 * maxRadius) / wanted);
