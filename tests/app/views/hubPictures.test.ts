@@ -1,6 +1,6 @@
 import { sum } from 'd3';
 import { expect, it } from 'vitest';
-import { drawHubs } from '../../../src/app/views/network/draw/drawHubs.ts';
+import { drawHubs, hubLegend } from '../../../src/app/views/network/draw/drawHubs.ts';
 import { survivingGraph } from '../../../src/app/views/network/layout/survivingGraph.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { splitComponents } from '../../../src/worker/layout/adjacency.ts';
@@ -9,11 +9,12 @@ import { show } from './showNetwork.ts';
 
 const documentOf = (id: string) => examples.filter((example) => example.id === id)[0].document;
 
-it('names the largest hub', () => {
+it('rings the hubs, and names them in the legend', () => {
   const { frame, data } = show(documentOf('scale-free-gossip').scenario, 8);
-  const sizes = new Float32Array(data.n).fill(1);
-  const { words } = capture((surface) => drawHubs(surface, { ...frame, sizes }));
-  expect(words).toEqual(['Hub', '51 links']);
+  const sized = { ...frame, sizes: new Float32Array(data.n).fill(1) };
+  expect(capture((surface) => drawHubs(surface, sized)).words).toEqual([]);
+  expect(hubLegend(sized)).toMatchObject([{ label: 'Hub', mark: 'outline' }]);
+  expect(hubLegend(frame)).toEqual([]);
 });
 
 it.each([0, 1])('the largest island of self-healing’s run %i holds the connected survivors', (run) => {

@@ -20,8 +20,9 @@ import {
   slowStyle,
 } from './drawEdges.ts';
 import { findNumberName } from './drawGlyphs.ts';
+import { hubLegend } from './drawHubs.ts';
 import { isComet, namesMessages } from './drawMarks.ts';
-import { hasCaptions, namesStates } from './drawNames.ts';
+import { hasCaptions, namesEveryState } from './drawNames.ts';
 import { judgesSides, listSides, partitionColour } from './drawSides.ts';
 import { describeStrips, findStrips, stripLegend } from './drawStrips.ts';
 import { hasByzantineCategory } from './encoding.ts';
@@ -95,9 +96,10 @@ function nodeLegend(frame: NetworkFrame): LegendItem[] {
     return !isExplainedByCaption && !isExplainedByInset && !isNamedInNode;
   });
   return [
-    ...(namesStates(frame) ? [] : colours.legend),
+    ...(namesEveryState(frame) ? [] : colours.legend),
     ...glyphLegend(glyphs, palette),
     ...stripLegend(frame),
+    ...hubLegend(frame),
   ];
 }
 

@@ -2,7 +2,7 @@
 import { sort } from 'd3';
 import { BLUE, PURPLE, ORANGE } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, padRect, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { outerRadius } from './drawGlyphs.ts';
 import { cutStyle, drawTileLoss, placeLosses, slowStyle, strokeEdges } from './drawEdges.ts';
@@ -11,7 +11,7 @@ import { textColourOn } from './encoding.ts';
 import type { MessageMark } from './messageMarks.ts';
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import { findGlyph, glyphColour } from './glyphs.ts';
-import { edgeLength, pointOnEdge } from './projection.ts';
+import { edgeLength, pointOnEdge, sampleEdge } from './projection.ts';
 import { traceTile } from './tiles/drawTiles.ts';
 import { listPairs } from './traffic.ts';
 
@@ -50,10 +50,9 @@ function versionOf({ data, byzantine }: NetworkFrame, row: number): string | und
 }
 
 /** Keeps names off the thick links of a glyph, on which they could not be read. */
-function reserveLinks(placer: LabelPlacer, { glyphs, projection: { x, y } }: NetworkFrame): void {
+function reserveLinks(placer: LabelPlacer, { glyphs, projection }: NetworkFrame): void {
   for (const [a, b] of glyphs.flatMap(({ pairs }) => (pairs ? listPairs(pairs) : [])))
-    for (const share of [0.3, 0.5, 0.7])
-      placer.reserveDisc(x[a] + share * (x[b] - x[a]), y[a] + share * (y[b] - y[a]), 6);
+    for (const at of sampleEdge(projection, a, b)) placer.reserve(padRect({ ...at, width: 0, height: 0 }, 5));
 }
 
 /** Names each type of message once, beside the oldest one that has room, and a drop that the legend does not explain. */

@@ -29,6 +29,8 @@ const MIN_NAMING_WIDTH = 240;
 /** Longer names of states, and all of them in a narrower picture, are left to the legend. */
 const MAX_STATE_LENGTH = 14;
 const MIN_STATE_NAMING_WIDTH = 340;
+/** With more agents, a state that several of them share is left to the legend. */
+const MAX_STATE_NAMING_AGENTS = 7;
 /** The state of every agent that is not named as a leader or a candidate. */
 const IMPLIED_STATE = 'follower';
 /** A narrower picture has no room for both the captions and the labels of a partition's sides. */
@@ -64,18 +66,24 @@ export const hasCaptions = ({
   glyphs.length > 0 && data.n <= MAX_CAPTIONED_AGENTS && projection.radius >= MIN_CAPTIONED_RADIUS;
 
 /** Whether the captions include the states, as in "Agent 3 · candidate". Most of their names must be short. */
-export function namesStates(frame: NetworkFrame): boolean {
+function namesStates(frame: NetworkFrame): boolean {
   if (!hasCaptions(frame) || frame.projection.width < MIN_STATE_NAMING_WIDTH) return false;
   const states = frame.colours.legend;
   const longStates = states.filter(({ label }) => label.length > MAX_STATE_LENGTH);
   return longStates.length < states.length / 2;
 }
 
+/** Whether every agent's state is written beside it, so that the legend need not list the states. */
+export const namesEveryState = (frame: NetworkFrame): boolean =>
+  namesStates(frame) && frame.data.n <= MAX_STATE_NAMING_AGENTS;
+
 function stateName(frame: NetworkFrame, agent: number): string | undefined {
   const { alive, colours } = frame;
   if (!alive[agent]) return 'crashed';
   const state = colours.categories?.[colours.classes[agent]];
-  return namesStates(frame) && state !== IMPLIED_STATE ? state : undefined;
+  const isUnique = colours.classes.every((one, other) => other === agent || one !== colours.classes[agent]);
+  const isNamed = isUnique ? namesStates(frame) : namesEveryState(frame);
+  return isNamed && state !== IMPLIED_STATE ? state : undefined;
 }
 
 /** The first lines that a caption can have, the most complete first. */
@@ -89,6 +97,10 @@ function listHeadings(frame: NetworkFrame, agent: number, names: readonly string
 /** Whether a glyph takes the middle of a node, where its name would be. */
 const isOccupied = ({ glyphs }: NetworkFrame, agent: number): boolean =>
   glyphs.some((glyph) => ['number', 'pie', 'fill'].includes(glyph.kind) && glyphReading(glyph, agent));
+
+/** Whether a short name is an index, which would be read as one of the numbers in the nodes. */
+const isLikeCount = ({ glyphs, isBesideCounts }: NetworkFrame, short: string): boolean =>
+  Boolean(findGlyph(glyphs, 'number') ?? isBesideCounts) && /^\d+$/.test(short);
 
 /** Writes a name inside a running agent's node. Returns whether it fitted. */
 function writeInside(surface: Surface, frame: NetworkFrame, agent: number, text: string): boolean {
@@ -141,7 +153,8 @@ function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string
   const seeksQuorum = glyphReading(findGlyph(frame.glyphs, 'pips'), agent) !== undefined;
   if (judgesSides(frame) && projection.width < MIN_WIDTH_BESIDE_SIDES && !seeksQuorum) return;
   const brief = NUMBERED_NAME.test(name) ? short : label.truncated(BRIEF_NAME_WIDTH);
-  const full = data.n > MAX_UNCROWDED_AGENTS ? brief : label.truncated(FULL_NAME_WIDTH);
+  const isAbbreviated = data.n > MAX_UNCROWDED_AGENTS && (caption || !isLikeCount(frame, short));
+  const full = isAbbreviated ? brief : label.truncated(FULL_NAME_WIDTH);
   const headings = projection.width < MIN_NAMING_WIDTH ? [] : listHeadings(frame, agent, [full, brief]);
   // The empty heading comes last, and leaves the caption to stand alone.
   const headingsOrNone = [...headings, ''];
@@ -174,9 +187,7 @@ function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string
 function writeShortName(frame: NetworkFrame, label: AgentLabeller): void {
   const { data, alive, projection } = frame;
   const { agent, name, short } = label;
-  // An index would be read as one of the numbers in the other nodes.
-  const hasCounts = findGlyph(frame.glyphs, 'number') ?? frame.isBesideCounts;
-  const isAmbiguous = hasCounts && alive[agent] && /^\d+$/.test(short);
+  const isAmbiguous = alive[agent] && isLikeCount(frame, short);
   if (!isAmbiguous && label.inside(short)) return;
   const hasOwnName = data.graph.names && !DEFAULT_NAME.test(name);
   const isCrashedInSmallRun =

@@ -1,11 +1,20 @@
 /** Finds room for a label of one or more lines beside a node, on the side that faces away from its links. */
-import { sort } from 'd3';
-import { clamp, FONT_SIZE, type Point, type Size, type TextStyle } from '../../drawing/draw/surface.ts';
+import { least, range, sort } from 'd3';
+import {
+  clamp,
+  contains,
+  FONT_SIZE,
+  padRect,
+  type Point,
+  type Size,
+  type TextStyle,
+} from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { layOutBadge, outerRadius } from './drawGlyphs.ts';
 import { findStrips, measureStripPitch } from './drawStrips.ts';
 import type { NetworkFrame } from './frame.ts';
+import { sampleEdge } from './projection.ts';
 
 const MIN_LINE_HEIGHT = 15;
 const LINE_GAP = 2;
@@ -14,6 +23,11 @@ const SIDE_GAP = 5;
 const VERTICAL_GAP = 3;
 /** How far a disc reaches along each axis in a diagonal direction, as a share of its radius. */
 const DIAGONAL_REACH = 0.72;
+
+/** Messages travel up to this far from the middle of their link. */
+const LANE_GAP = 8;
+/** An agent with more links has no clear side. */
+const MAX_AVOIDED_LINKS = 16;
 
 /** Each part is −1, 0 or 1. A positive `dy` points down. */
 interface Direction {
@@ -59,14 +73,31 @@ export function placeBeside(
   const fitsAt = (centre: Point): boolean =>
     lines.every(({ text, font }, line) => placer.fits(text, centre.x, lineY(centre, line), font));
 
-  const position = listDirections(node)
+  const free = listDirections(node)
     .map((direction) => findLabelCentre(node, size, direction))
-    .find(fitsAt);
+    .filter(fitsAt);
+  const lanes = sampleLinks(node);
+  const countCovered = ({ x, y }: Point): number => {
+    const box = padRect({ x: x - width / 2, y: y - size.height / 2, ...size }, LANE_GAP);
+    return lanes.filter((at) => contains(box, at)).length;
+  };
+  const position = least(free, countCovered);
   if (!position) return false;
   const background = isCentral(frame, agent) ? frame.palette.paper : undefined;
   for (const [line, { text, font }] of lines.entries())
     placer.write(text, position.x, lineY(position, line), font, background);
   return true;
+}
+
+/** Points along the links of an agent, on which its messages travel. */
+function sampleLinks({ frame, agent }: LabelledNode): Point[] {
+  const { data, projection } = frame;
+  const { complete, offsets, targets, n } = data.graph;
+  const others = complete ? range(n) : [...targets.subarray(offsets[agent], offsets[agent + 1])];
+  if (others.length > MAX_AVOIDED_LINKS) return [];
+  const isOutside = ({ x, y }: Point): boolean =>
+    Math.hypot(x - projection.x[agent], y - projection.y[agent]) > outerRadius(frame, agent);
+  return others.flatMap((other) => sampleEdge(projection, agent, other)).filter(isOutside);
 }
 
 /** Whether an agent is in the middle of the picture, where its links go in every direction. */
@@ -116,7 +147,10 @@ function findLabelCentre(
       y: y + dy * (radius + strip + VERTICAL_GAP + height / 2),
     };
   }
-  const reach = dy === 0 ? radius : DIAGONAL_REACH * radius;
+  // A label that would stick out above or below slides in along the side of its node.
+  const wantedY = y + dy * (DIAGONAL_REACH * radius + height / 2);
+  const centreY = clamp(wantedY, height / 2, projection.height - height / 2);
+  const reach = dy === 0 || centreY !== wantedY ? radius : DIAGONAL_REACH * radius;
   let distance = reach + SIDE_GAP + width / 2;
   if (dx > 0 && dy >= 0) {
     // A label at the right or lower right clears the whole node, and the badge that may stick out there.
@@ -124,5 +158,5 @@ function findLabelCentre(
     const overhang = badge ? Math.max(0, badge.x + badge.width - x - radius) : 0;
     distance += overhang + radius - reach;
   }
-  return { x: x + dx * distance, y: y + dy * (reach + height / 2) };
+  return { x: x + dx * distance, y: centreY };
 }

@@ -38,11 +38,9 @@ function poisonShare(state: ModelState, attack: number, agent: number): number {
 export const trainingGlyphs = (server = NO_AGENT): Glyph<ModelState, { attack: number }>[] => [
   {
     kind: 'pie',
-    label:
-      server === NO_AGENT
-        ? 'Classes that an agent holds'
-        : 'Classes held by a client or predicted by the server',
-    parts: (_state, { training }) => training?.classNames() ?? [],
+    label: server === NO_AGENT ? 'Classes that an agent holds' : 'Client’s data or server’s predictions',
+    parts: (_state, { training }) =>
+      (training?.classNames() ?? []).map((name) => name.replace(/^\d+$/, 'Class $&')),
     applies: (_state, host) => showsClasses(host, server),
     read: (state, { training }, _values, agent) =>
       agent === server ? training?.countPredictions(agentModel(state, agent)) : training?.countClasses(agent),
