@@ -88,17 +88,14 @@ it('blames handoffs only where they lose state', () => {
   expect(lossless).toMatchObject({ labels: [], failed: 100 - lossless.solved });
 });
 
-it.each([
-  [68, 'fail, as 32% of parts are wrong'],
-  [97, 'get a part wrong'],
-])('explains failures with %i percent of parts right', (partsRight, label) => {
+it('explains plain errors with one figure', () => {
   const values: Record<string, number> = {
     'environment.allRight': 40,
     'architecture.failedByError': 60,
-    'environment.stepsRight': partsRight,
+    'environment.stepsRight': 68,
   };
   const lost = readOutcomes('environment.allRight', [{ read: (id) => values[id] ?? NaN }], 0)?.lost;
-  expect(lost?.label).toBe(label);
+  expect(lost).toMatchObject({ label: 'get a part wrong', percent: 60 });
 });
 
 it('adds up to 100% when every share rounds up', () => {

@@ -100,9 +100,7 @@ function explainErrors(run: ComparedRun): Reason {
   if (misrouted > 0) return { label: 'fail at a wrong expert', percent: misrouted, outcome: 'misrouted' };
   if (run.team?.specialties?.every((skill) => skill < 0) && run.groups)
     return { label: 'fail at a generalist', percent, outcome: 'error' };
-  const wrongParts = Math.round(100 - run.read('environment.stepsRight'));
-  const label = wrongParts >= 5 ? `fail, as ${wrongParts}% of parts are wrong` : 'get a part wrong';
-  return { label, percent, outcome: 'error' };
+  return { label: 'get a part wrong', percent, outcome: 'error' };
 }
 
 /** Where parts are routed by skill, a rare other failure would hide what the routing does. */

@@ -6,7 +6,7 @@ import { boundsOfLabel, samplePoints } from '../../../../src/app/views/stage/dra
 import type { Script } from '../../../../src/app/views/stage/draw/script.ts';
 import { paintStage, planStage } from '../../../../src/app/views/stage/draw/stage.ts';
 import { createTiming } from '../../../../src/app/views/stage/draw/timing.ts';
-import { contains, overlaps } from '../../../../src/app/views/drawing/draw/surface.ts';
+import { contains, overlaps, padRect } from '../../../../src/app/views/drawing/draw/surface.ts';
 import { capture, palette } from '../helpers.ts';
 import { attempts, everyDesign, runTasks, TASKS, team } from './cases.ts';
 
@@ -156,6 +156,17 @@ it('a note has a leader, and lies across no link unless it has a plate', () => {
     expect(note.leader).toHaveLength(2);
     expect(note.hasPlate ? [] : crossing).toEqual([]);
   }
+});
+
+it('a note with room around it keeps clear of the trays', () => {
+  const scripts = everyDesign(2).flatMap(([, scenario]) =>
+    runTasks(scenario).replays.map((replay) => stage(replay, { width: 632, height: 460 }).script),
+  );
+  const notes = scripts.flatMap(({ labels, trays }) =>
+    labels.filter(({ size }) => size).map((note) => ({ box: padRect(boundsOfLabel(note), 5), trays })),
+  );
+  expect(notes.length).toBeGreaterThan(10);
+  expect(notes.filter(({ box, trays }) => trays.some((tray) => overlaps(box, tray)))).toEqual([]);
 });
 
 it('says when parts are wrong only because they build on an error', () => {

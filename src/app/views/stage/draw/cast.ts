@@ -18,7 +18,7 @@ const MAX_DOTS = 64;
 /** Closer together, the tiles beside the discs could not be read. */
 const MIN_DISC_PITCH = 15;
 /** Each voter also has lines to its pile, which would merge. */
-const MIN_VOTER_PITCH = 19;
+const MIN_VOTER_PITCH = 20;
 /** Where agents have specialties, the letters on the discs have to be read too. */
 const MIN_SPECIALIST_PITCH = 24;
 const MAX_DISC_PITCH = 58;

@@ -27,6 +27,9 @@ const CROSSING_COST = 60;
 /** The penalty for a note that has another mark within `SIDE_GAP` pixels to its left or right. */
 const CLOSENESS_COST = 40;
 const SIDE_GAP = 9;
+/** The penalty for a note that is within `CLEARANCE` pixels of any mark or link, and so seems to touch it. */
+const TOUCHING_COST = 65;
+const CLEARANCE = 6;
 /** Lines are tested for collisions at points this many pixels apart. */
 const SAMPLE_SPACING = 4;
 /** The width of a text such as "12 others", which stands for a pile of different answers. */
@@ -179,6 +182,12 @@ function assessCandidate(candidate: Candidate, surroundings: Surroundings): Plac
   const widened = { ...box, x: box.x - SIDE_GAP, width: box.width + 2 * SIDE_GAP };
   let { cost } = candidate;
   if (hasPlate) cost += PLATE_COST;
+  const surround = padRect(box, CLEARANCE);
+  if (
+    obstacles.some((one) => overlaps(surround, one)) ||
+    linkPoints.some((point) => contains(surround, point))
+  )
+    cost += TOUCHING_COST;
   if (crossings.length > 0) cost += CROSSING_COST;
   if (otherMarks.some((one) => overlaps(widened, one))) cost += CLOSENESS_COST;
   // The note names its part, so its leader can stop at the tray instead of crossing other tiles.

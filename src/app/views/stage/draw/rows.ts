@@ -11,7 +11,9 @@ const HEADER = { usual: 30, small: 22 };
 const MIN_TALL_ROW = 125;
 /** At this height of a row, three fit on a phone above the chart. */
 const MIN_ROW = 90;
-const PADDING = 4;
+/** Above and below a scene. A roomy row keeps its marks further from the header and the legend. */
+const PADDING = { roomy: 8, usual: 4, small: 2 };
+const MIN_ROOMY_ROW = 210;
 /** Under a header, a room of this size has marks of their usual size. */
 const USUAL_ROOM = { width: 632, height: 200 };
 /** A replay's river leaves the answer's tray, and is no wider than that. */
@@ -40,7 +42,7 @@ export function layOutRows(weights: readonly number[], { width, height }: Size):
   const meanHeight = height / weights.length;
   const hasSmallHeader = isNarrowStage(width) || meanHeight < MIN_TALL_ROW;
   const headerHeight = hasSmallHeader ? HEADER.small : HEADER.usual;
-  const padding = hasSmallHeader ? PADDING / 2 : PADDING;
+  const padding = hasSmallHeader ? PADDING.small : PADDING[meanHeight < MIN_ROOMY_ROW ? 'usual' : 'roomy'];
   const margin = headerHeight + 2 * padding;
   // Marks shrink more slowly than a low row does, and take the gaps between them.
   const fit = (Math.max(0, meanHeight - margin) / USUAL_ROOM.height) ** 0.75;
