@@ -3,16 +3,20 @@ import { max } from 'd3';
 import type { PlotAxis, PlotPoint, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { layOutTicks, type Ticks } from '../../charts/draw/axis.ts';
-import { writeWithin } from '../../drawing/draw/labels.ts';
+import { textBox, writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import {
   clamp,
+  FONT_SIZE,
+  overlaps,
+  padRect,
   type Point,
   type Rect,
   type Size,
   type Surface,
+  type TextStyle,
   TICK_PADDING,
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -34,6 +38,9 @@ const MIN_PLOT_WIDTH = 150;
 const MAX_HEIGHT = 640;
 const RING_SCALE = 1.3;
 const NOTE_OFFSET = 17;
+const LANDMARK_GAP = 1.5;
+/** The vertical steps that a landmark may take, in order of preference. */
+const NUDGES = [0, 2, -2, 4, -4, 6, -6, 8, -8];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
 
@@ -91,7 +98,7 @@ function drawAxes(
   scene: PlotScene,
   layout: PlotLayout,
 ): void {
-  const { plot, x, y } = layout;
+  const { plot, y } = layout;
   const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
   const fill = palette.soft;
   if (scene.y.label) {
@@ -101,12 +108,40 @@ function drawAxes(
     const title = titleOf(scene.y);
     const left = clamp(rect.x + rect.width - textWidth(title), rect.x, Math.max(rect.x, plot.x - 30));
     writeWithin(surface, rect.width, title, left, rect.y + 7, { fill });
-    surface.axis({ ...y, side: 'left', position: plot.x, colour: fill });
   }
   if (!scene.x.label) return;
   surface.path({ stroke: palette.muted }, (path) => segment(path, plot.x, bottom, right, bottom));
-  surface.axis({ ...x, side: 'bottom', position: bottom + 2, colour: fill });
   writeWithin(surface, right - rect.x, titleOf(scene.x), right, bottom + 29, { fill, anchor: 'end' });
+}
+
+/** A tick goes without its label if that would lie under one of the `marks`. */
+function drawTicks(
+  surface: Surface,
+  { soft: colour }: Palette,
+  scene: PlotScene,
+  { plot, x, y }: PlotLayout,
+  marks: readonly Rect[],
+): void {
+  const bottom = plot.y + plot.height + 2;
+  const listClear = (
+    { labels, values, scale }: Ticks,
+    boxAt: (label: string, at: number) => Rect,
+  ): string[] =>
+    labels.map((label, i) =>
+      marks.some((mark) => overlaps(mark, boxAt(label, scale(values[i])))) ? '' : label,
+    );
+  if (scene.y.label) {
+    const style = { fill: colour, anchor: 'end' } as const;
+    const labels = listClear(y, (label, at) => textBox(label, plot.x - TICK_PADDING, at, style));
+    surface.axis({ ...y, labels, side: 'left', position: plot.x, colour });
+  }
+  if (scene.x.label) {
+    const style = { fill: colour, anchor: 'middle' } as const;
+    const labels = listClear(x, (label, at) =>
+      textBox(label, at, bottom + TICK_PADDING + FONT_SIZE / 2, style),
+    );
+    surface.axis({ ...x, labels, side: 'bottom', position: bottom, colour });
+  }
 }
 
 /** Tints the background. The regions are a grid of cells from the bottom left, each with the index of its style. */
@@ -227,26 +262,45 @@ function drawPoints(
   return { areas, legend };
 }
 
-/** Landmarks are texts at fixed places in the plot, each with an optional note under it. */
+const isClear = (box: Rect, taken: readonly Rect[]): boolean =>
+  !taken.some((other) => overlaps(padRect(box, LANDMARK_GAP), other));
+
+/**
+ * Landmarks are texts at fixed places in the plot, each with an optional note under it. A text steps aside from the
+ * `marks` next to it, and a note that would touch a mark or a text is left out.
+ */
 function drawLandmarks(
   surface: Surface,
   palette: Palette,
   { landmarks = [] }: PlotScene,
   { plot, x, y }: PlotLayout,
+  marks: readonly Rect[],
 ): void {
   const size = clamp(Math.floor(plot.width / 32), 11, 13);
   const largeSize = clamp(Math.floor(plot.width / 25), 12, 18);
   const font = { size, fill: palette.ink, halo: palette.paper } as const;
-  for (const { at, text, note, colour, isLarge, anchor = 'middle' } of landmarks) {
-    const [left, top] = [x.scale(at[0]), y.scale(at[1])];
+  const taken = [...marks];
+  const placed = landmarks.map((landmark) => {
+    const { at, text, note, colour, isLarge } = landmark;
+    const anchor: TextStyle['anchor'] = landmark.anchor ?? 'middle';
+    const [left, wanted] = [x.scale(at[0]), y.scale(at[1])];
     const plainSize = note ? size + 2 : size;
-    surface.text(text, left, top, {
+    const style: TextStyle = {
       ...font,
       anchor,
       ...(colour && { fill: resolveColour(palette, hueColours[colour]), bold: true }),
       size: isLarge ? largeSize : plainSize,
-    });
-    if (note) surface.text(note, left, top + NOTE_OFFSET, { ...font, anchor });
+    };
+    const boxAt = (top: number): Rect => textBox(text, left, top, style);
+    const top = wanted + (NUDGES.find((nudge) => isClear(boxAt(wanted + nudge), taken)) ?? 0);
+    surface.text(text, left, top, style);
+    taken.push(boxAt(top));
+    return { note, left, top: top + NOTE_OFFSET, style: { ...font, anchor } satisfies TextStyle };
+  });
+  for (const { note, left, top, style } of placed) {
+    if (!note) continue;
+    if (isClear(textBox(note, left, top, style), taken)) surface.text(note, left, top, style);
+    else surface.omit?.(note);
   }
 }
 
@@ -280,7 +334,9 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   }
   lineLegend.delete('');
   const { areas, legend } = drawPoints(surface, palette, scene, layout, shifts);
-  drawLandmarks(surface, palette, scene, layout);
+  const marks = areas.map((area) => area.rect);
+  drawTicks(surface, palette, scene, layout, marks);
+  drawLandmarks(surface, palette, scene, layout, marks);
   return { areas, legend: [...legend, ...lineLegend.values()], description: describePlot(scene) };
 }
 

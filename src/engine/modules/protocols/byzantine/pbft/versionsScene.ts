@@ -14,7 +14,6 @@ import type { State } from './state.ts';
 /** The horizontal positions of the columns of replicas, of the left edge of the votes, and of the headings. */
 const X = { primary: 0.05, replica: 0.29, votes: 0.48, outcome: 0.94, leftHeading: 0.18, votesHeading: 0.6 };
 const HEADING_Y = 0.98;
-const QUORUM_LINE_Y = { bottom: 0.08, top: 0.75, label: 0.79 };
 const REPLICA_WIDTH = 0.12;
 /** The primary is alone in its column, and the backups divide their height among them. */
 const PRIMARY_HEIGHT = 1;
@@ -36,7 +35,7 @@ const VERSIONS: Record<Version, { style: SceneStyle; y: number }> = {
 const VERSION_NAMES: readonly Version[] = ['A', 'B'];
 
 const LIAR: SceneStyle = { label: '', colour: 'wrong' };
-const INK: SceneStyle = { label: '', colour: 'ink' };
+const QUORUM: SceneStyle = { label: 'Quorum', colour: 'ink' };
 const HONEST_REPLICA: SceneStyle = { label: '', colour: 'grey' };
 const CRASHED: SceneStyle = { label: '', colour: 'grey', pale: true, glyph: '×' };
 const MISSING_VOTE: SceneStyle = { label: '', colour: 'grey', isMissing: true };
@@ -48,14 +47,16 @@ export function versionsScene(state: State, host: Host): PlotScene {
   const batch = readBatchVotes(state, host);
   const replicas = drawReplicas(batch, host);
   const quorumX = findQuorumX(host);
-  const quorumLine: PlotLine = {
-    positions: [
-      [quorumX, QUORUM_LINE_Y.bottom],
-      [quorumX, QUORUM_LINE_Y.top],
-    ],
-    style: INK,
-    look: 'dashed',
-  };
+  const quorumLines = Object.values(VERSIONS).map(
+    ({ y }): PlotLine => ({
+      positions: [
+        [quorumX, y - VOTE_HEIGHT / 2],
+        [quorumX, y + VOTE_HEIGHT],
+      ],
+      style: QUORUM,
+      look: 'dashed',
+    }),
+  );
   return {
     kind: 'plot',
     label: `Batch ${batch.sequence}`,
@@ -69,11 +70,10 @@ export function versionsScene(state: State, host: Host): PlotScene {
     })),
     x: { range: [0, 1] },
     y: { range: [0, 1] },
-    lines: [...replicas.lines, quorumLine],
+    lines: [...replicas.lines, ...quorumLines],
     points: [...replicas.points, ...VERSION_NAMES.flatMap((version) => drawVotes(batch, host, version))],
     landmarks: [
       ...createHeadings(batch, host),
-      { at: [quorumX, QUORUM_LINE_Y.label], text: 'quorum' },
       ...VERSION_NAMES.map((version) => labelVotes(batch, host, version)),
     ],
   };
