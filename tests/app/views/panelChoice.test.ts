@@ -19,10 +19,16 @@ it.each([
   expect(choosePanels(panels, room, chosen, edited).map(({ title }) => title)).toEqual(shown);
 });
 
-it('leaves out the panels that only fill room when three runs are compared', () => {
-  expect(dropFillers(panels, 2)).toEqual(panels);
-  expect(dropFillers(panels, 3)).toEqual(panels.slice(0, 2));
+it('leaves out the panels that only fill room when runs are compared', () => {
+  expect(dropFillers(panels, 1)).toEqual(panels);
+  expect(dropFillers(panels, 2)).toEqual(panels.slice(0, 2));
   expect(dropFillers(panels.slice(2), 3)).toEqual(panels.slice(2));
+});
+
+it('leaves out the panels that yield when runs are compared, but never all', () => {
+  const yielding = panels.map((panel) => ({ ...panel, yields: true }));
+  expect(dropFillers([yielding[0], panels[1]], 2)).toEqual([panels[1]]);
+  expect(dropFillers(yielding, 2)).toEqual([yielding[0]]);
 });
 
 it('keeps one legend entry for a ramp whose range changes', () => {

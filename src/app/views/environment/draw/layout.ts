@@ -61,11 +61,12 @@ export function drawPanels(
   };
 }
 
-/** From this many compared runs on, a pane is too small for panels that only fill spare room. */
-const CROWDED_RUNS = 3;
-
-export const dropFillers = (shown: Panel[], runs: number): Panel[] =>
-  runs < CROWDED_RUNS ? shown : shown.filter(({ main, isFooter }, i) => i === 0 || main || isFooter);
+/** The pane of a compared run is too small for panels that only fill spare room, or that yield to others. */
+export function dropFillers(shown: Panel[], runs: number): Panel[] {
+  if (runs < 2) return shown;
+  const kept = shown.filter(({ main, isFooter, yields }, i) => (i === 0 || main || isFooter) && !yields);
+  return kept.some(({ isFooter }) => !isFooter) ? kept : shown.slice(0, 1);
+}
 
 /** The panel of the scene that is being edited, or else the one with the chosen title, or else the overview. */
 export function choosePanels(
