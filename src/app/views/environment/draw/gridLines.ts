@@ -16,8 +16,8 @@ const MIN_BAND_CELL = 16;
 /** The width of a step that every route takes, as a share of a cell. */
 const BAND_SHARE = 0.34;
 /** A route starts and ends this far along its first and last step, so that "Start" and "Goal" stay legible. */
-const ROUTE_START = 0.45;
-const ROUTE_END = 0.55;
+const ROUTE_START = 0.53;
+const ROUTE_END = 0.5;
 /** How far an arrow stops before its target's centre, in cells. A grid with titles has large discs there. */
 const ARROW_CLEARANCE = { glyph: 0.3, largeDisc: 0.45 };
 

@@ -68,7 +68,7 @@ function drawAction(
 export function drawMarks(
   surface: Surface,
   palette: Palette,
-  { marks = [], moves }: GridScene,
+  { marks = [], moves, places }: GridScene,
   boxes: readonly Rect[],
 ): LegendItem[] {
   const legend = new Map<string, LegendItem>();
@@ -79,8 +79,8 @@ export function drawMarks(
       ? drawAction(surface, palette, mark, box, move)
       : drawOutline(surface, palette, mark, box);
     if (item.label && !legend.has(item.label)) legend.set(item.label, item);
-    // A mark's text stands in the top right corner.
-    if (mark.text && box.width >= MIN_TEXT_CELL)
+    // A mark's text stands in the top right corner, unless an agent would cover it.
+    if (mark.text && !places.includes(mark.cell) && box.width >= MIN_TEXT_CELL)
       surface.text(mark.text, box.x + 0.95 * box.width, box.y + 0.2 * box.height, {
         fill: palette.ink,
         size: clamp(0.16 * box.width, 10, 14),

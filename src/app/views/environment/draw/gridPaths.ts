@@ -94,12 +94,11 @@ export function drawTrail(
     const areAdjacent = distance < 2 * size;
     return areAdjacent ? halfway(points[step], points[other]) : points[step];
   };
-  // The line stops short of a last cell that has a label, such as the goal.
-  const lastCell = trail[trail.length - 1];
-  const drawn = cellKinds[cells[lastCell]] === 'floor' ? points : points.slice(0, -1);
   const width = trail.length > MAX_BOLD_STEPS ? 1 / (surface.ratio ?? 1) : clamp(size / 11, 1.25, 5);
   surface.path({ stroke: palette.soft, width, opacity: TRAIL_OPACITY }, (path) => {
-    for (const [step, { x, y }] of drawn.entries()) {
+    for (const [step, { x, y }] of points.entries()) {
+      // The line stays out of the cells that have a label, such as the start and the goal.
+      if (cellKinds[cells[trail[step]]] !== 'floor') continue;
       const [from, to] = [findJoint(step, step - 1), findJoint(step, step + 1)];
       path.moveTo(from.x, from.y);
       path.quadraticCurveTo(x, y, to.x, to.y);

@@ -14,7 +14,7 @@ const RAMP_STEPS = 32;
 /** The colour of the highest value, and its share in the cell. It stays pale, so that the agents stand out. */
 const PALE_RAMP = { hue: BLUE, strength: 0.38, ticks: 5 };
 /** Values under titles are the subject of the picture, and deepen towards the colour of the goal. */
-const STRONG_RAMP = { hue: GREEN, strength: 0.85, ticks: 10 };
+const STRONG_RAMP = { hue: GREEN, strength: 0.6, ticks: 10 };
 /** In smaller cells, a number would not be legible. */
 const MIN_NUMBERED_CELL = 32;
 /** The size of a number's tag, as shares of the cell. */

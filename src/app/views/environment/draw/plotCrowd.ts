@@ -18,6 +18,7 @@ import { counterparts } from './scenePainter.ts';
 /** The angle of the wedge above the source that is kept free for the milestones' labels. */
 const WEDGE = 0.95;
 const LABEL_HEIGHT = 15;
+const MAX_HEIGHT = 660;
 /** Canvas takes more than linear time over one long path. */
 const MARKS_PER_PATH = 32;
 /** The first agents are drawn larger, so that the branching can be followed. */
@@ -118,7 +119,7 @@ function drawMilestones(
     labelledRadius = radius;
     const count = formatNumber(informed);
     const share = informed < agents ? `${count} of ${formatNumber(agents)}` : `All ${count}`;
-    const text = index === 0 ? `${share} know` : count;
+    const text = `${index === 0 ? share : count} know`;
     const style = { size: 13, bold: true, fill: palette.ink, anchor: 'middle' } as const;
     surface.text(text, x, y - radius - LABEL_HEIGHT / 2, style);
   }
@@ -156,7 +157,11 @@ function drawCrowd(
 export const crowdPanel = (context: PanelContext, scene: PlotScene, crowd: PlotCrowd): Panel => ({
   title: scene.label,
   minHeight: 80,
-  maxHeight: 660,
+  maxHeight: MAX_HEIGHT,
+  fill({ width, height }) {
+    const diameter = Math.min(width, Math.min(height, MAX_HEIGHT) - LABEL_HEIGHT);
+    return { width: diameter, height: diameter + LABEL_HEIGHT };
+  },
   draw: (surface, rect) => drawCrowd(surface, rect, context, scene, crowd),
   table: () => ({
     headers: ['Informed agents', 'Time (s)'],

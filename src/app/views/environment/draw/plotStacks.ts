@@ -16,7 +16,7 @@ const LINE_HEIGHT = 17;
 const GAP = 3;
 const PADDING = 5;
 /** The distance between the centres of dots. Below the least, a dot stands for several agents. */
-const [MIN_PITCH, MAX_PITCH] = [5, 26];
+const [MIN_PITCH, MAX_PITCH] = [5, 46];
 /** With less height, compared runs are assumed to stand above one another, and only the first has labels, on top. */
 const MIN_LABELLED_HEIGHT = 100;
 /** A dot's radius as a share of the pitch. */

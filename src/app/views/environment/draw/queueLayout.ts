@@ -9,6 +9,8 @@ import { clamp, type Point, type Rect } from '../../drawing/draw/surface.ts';
 const DISC_GAP = 1.5;
 /** The search for a free place moves up and down in steps of this many pixels. */
 const Y_STEP = 2;
+/** Where the lane is full, it moves towards the front in these steps, and at most this far. */
+const [X_STEP, MAX_SHIFT] = [12, 96];
 const MAX_SERVER_RADIUS = 11;
 /** A desk is about this many times as wide as high. */
 const DESK_ASPECT = 1.5;
@@ -29,8 +31,8 @@ function overlaps(a: Circle, b: Circle): boolean {
   return dx * dx + dy * dy < minDistance * minDistance;
 }
 
-/** The free y nearest to the middle of the lane. In a full lane, the disc lies over others at its edge. */
-function findFreeY(x: number, radius: number, placed: readonly Disc[], lane: Rect): number {
+/** The free y nearest to the middle of the lane, if there is one. */
+function findFreeY(x: number, radius: number, placed: readonly Disc[], lane: Rect): number | undefined {
   const middle = lane.y + lane.height / 2;
   const maxOffset = Math.max(0, lane.height / 2 - radius);
   const near = placed.filter((other) => Math.abs(other.x - x) < other.radius + radius + DISC_GAP);
@@ -39,7 +41,17 @@ function findFreeY(x: number, radius: number, placed: readonly Disc[], lane: Rec
     if (isFree(middle + offset)) return middle + offset;
     if (isFree(middle - offset)) return middle - offset;
   }
-  return middle + maxOffset;
+  return undefined;
+}
+
+/** The first free place from `x` towards the front. In a full lane, the disc lies over others at its edge. */
+function findPlace(x: number, radius: number, placed: readonly Disc[], lane: Rect): Point {
+  const last = Math.min(x + MAX_SHIFT, lane.x + lane.width - radius);
+  for (let shifted = x; shifted <= last; shifted += X_STEP) {
+    const y = findFreeY(shifted, radius, placed, lane);
+    if (y !== undefined) return { x: shifted, y };
+  }
+  return { x, y: lane.y + Math.max(lane.height / 2, lane.height - radius) };
 }
 
 /**
@@ -57,7 +69,7 @@ export function placeWaiting(
   for (const item of sort(items, (one) => -radiusOf(one))) {
     const radius = radiusOf(item);
     const x = clamp(right - (item.at + 0.5) * pitch, lane.x + radius, right - radius);
-    placed.push({ item, x, y: findFreeY(x, radius, placed, lane), radius });
+    placed.push({ item, ...findPlace(x, radius, placed, lane), radius });
   }
   return placed;
 }

@@ -54,11 +54,12 @@ function listMembers(scene: Scene, count: number): Pick<Member, 'agent' | 'state
   return range(count).map((agent) => ({ agent, state: stateOf(agent) }));
 }
 
-/** Returns the gaps. */
+/** Each plank hangs from its agent, or from the name under that. Returns the gaps. */
 function drawPlanks(
-  { surface, palette }: Marks,
+  { surface, palette, wordSize }: Marks,
   deck: Rect,
   members: readonly Member[],
+  named: readonly Member[],
   scene: Scene,
 ): Rect[] {
   if (!scene.quorum) surface.path({ fill: palette.ink }, (path) => roundedRect(path, deck, 3));
@@ -71,8 +72,12 @@ function drawPlanks(
       : { stroke: palette.series[ORANGE], dash: [4, 3], width: 1.5 };
     surface.path(look, (path) => roundedRect(path, box, 3));
     if (!holder) return [box];
+    const top = holder.y + (named.includes(holder) ? holder.radius + 1.5 * wordSize : 0);
     surface.path({ stroke: palette.muted, width: 1.25 }, (path) =>
-      traceCourse(path, [holder, { x: box.x + box.width / 2, y: box.y }]),
+      traceCourse(path, [
+        { x: holder.x, y: top },
+        { x: box.x + box.width / 2, y: box.y },
+      ]),
     );
     return [];
   });
@@ -113,7 +118,19 @@ function drawRequests(
   }
 }
 
-function drawMembers(marks: Marks, members: readonly Member[], hasNames: boolean): void {
+/** One agent of each notable state, as far as their names stay apart. */
+function chooseNamed({ wordSize }: Marks, members: readonly Member[]): Member[] {
+  const named: Member[] = [];
+  for (const state of ['down', 'leader', 'spare'] as const) {
+    const member = members.findLast(
+      (one) => one.state === state && named.every(({ x }) => Math.abs(x - one.x) > 3.6 * wordSize),
+    );
+    if (member) named.push(member);
+  }
+  return named;
+}
+
+function drawMembers(marks: Marks, members: readonly Member[], named: readonly Member[]): void {
   const { surface, palette, wordSize } = marks;
   const blue = palette.series[BLUE];
   const fills = {
@@ -125,21 +142,14 @@ function drawMembers(marks: Marks, members: readonly Member[], hasNames: boolean
   };
   for (const { x, y, radius, state } of members)
     surface.path({ fill: fills[state] }, (path) => circle(path, x, y, radius));
-  if (!hasNames) return;
-  const named: Member[] = [];
-  for (const state of ['down', 'leader', 'spare'] as const) {
-    const member = members.findLast(
-      (one) => one.state === state && named.every(({ x }) => Math.abs(x - one.x) > 3.2 * wordSize),
-    );
-    if (!member) continue;
-    named.push(member);
+  for (const { x, y, radius, state } of named) {
     const style = {
       fill: state === 'spare' ? palette.soft : fills[state],
       halo: palette.paper,
       bold: true,
       anchor: 'middle',
     } as const;
-    marks.word(state, { x: member.x, y: member.y + member.radius + 0.8 * wordSize }, style);
+    marks.word(state, { x, y: y + radius + 0.8 * wordSize }, style);
   }
 }
 
@@ -179,12 +189,13 @@ export const bridgeLayout: FlowLayout<Scene> = {
       radius,
     }));
     const members = glideTo(marks, context, scene, places);
+    const named = rect.height > 10 * wordSize ? chooseNamed(marks, members) : [];
 
     const width = min(compared, lengthOf) ?? deck.width;
     const top = deck.y + 1.6 * pieceSize;
     const gorge = { x: middle - width / 2, y: top, width, height: bottom - top - 2 };
     const pile = marks.planPile(gorge, scene.late, max(compared, ({ late }) => late) ?? 0);
-    const gaps = drawPlanks(marks, deck, members, scene);
+    const gaps = drawPlanks(marks, deck, members, named, scene);
     for (const gap of gaps.slice(0, 1))
       marks.river(
         [gap.y + gap.height + 1, bottom].map((y) => ({ x: gap.x + gap.width / 2, y })),
@@ -205,7 +216,7 @@ export const bridgeLayout: FlowLayout<Scene> = {
     marks.wrappedNote(scene.note, { x: rect.x, y: rect.y + 0.7 * noteSize }, noteWidth, {
       halo: palette.paper,
     });
-    drawMembers(marks, members, rect.height > 10 * wordSize);
+    drawMembers(marks, members, named);
     const isCatchingUp = !context.data.finished && context.data.end < context.time - scene.timeout;
     const late = isCatchingUp ? 'too late' : `${formatNumber(scene.late)} too late`;
     marks.note(

@@ -30,6 +30,8 @@ const MAX_FLOATING = 8;
 /** In seconds of playback. */
 const LEAVING_SECONDS = 0.9;
 const BANK_STEP = 4;
+/** Fewer workers are no larger than this many. */
+const MIN_SEATS = 5;
 
 /** From -1/2 to 1/2 across the river. Steps of the golden ratio keep neighbours apart. */
 const laneOf = (index: number): number => ((index * 0.618) % 1) - 0.5;
@@ -83,11 +85,11 @@ function drawQueue(marks: Marks, room: Rect, length: number, capacity: number): 
 }
 
 export const funnelLayout: FlowLayout<Scene> = {
-  aspect: 4,
+  aspect: 2.8,
   minHeight: 36,
   draw(marks, rect, scene, context) {
     const { surface, palette, noteSize, pieceSize, wordSize } = marks;
-    const radius = Math.max(1, Math.min(rect.height / 2 - 2, 0.13 * rect.width));
+    const radius = Math.max(1, Math.min(rect.height / 2 - 2, 0.17 * rect.width));
     const ring = { x: rect.x + radius + 2, y: rect.y + rect.height / 2, radius };
     // A low picture moves the river up, to leave a line for the note.
     const fullWidth = Math.max(1, Math.min(1.2 * radius, rect.height - 1.4 * noteSize));
@@ -109,7 +111,9 @@ export const funnelLayout: FlowLayout<Scene> = {
     const bank = (side: number): Course =>
       [...range(ring.x, end, BANK_STEP), end].map((x) => ({ x, y: y + (side * widthAt(x)) / 2 }));
     marks.riverBetween(bank(-1), bank(1));
-    surface.path({ fill: palette.paper }, (path) => circle(path, ring.x, ring.y, radius + 3));
+    surface.path({ fill: palette.paper, stroke: palette.muted }, (path) =>
+      circle(path, ring.x, ring.y, radius + 1),
+    );
 
     const float = (from: number, to: number, progress: number, lane: number): void => {
       const x = from + clamp(progress, 0, 1) * (to - from);
@@ -144,7 +148,12 @@ export const funnelLayout: FlowLayout<Scene> = {
       drawPadlock(marks, lock);
     }
     marks.end({ x: end, y: y - after / 2, width: END_WIDTH * rect.width, height: after }, 'served');
-    const workers = glideTo(marks, context, scene, placeOnRing(scene.workers, ring));
+    const workers = glideTo(
+      marks,
+      context,
+      scene,
+      placeOnRing(scene.workers, { ...ring, radius: 0.92 * radius }, MIN_SEATS),
+    );
     drawWorkers(marks, workers);
 
     const line = { x: start + pieceSize, y: y + fullWidth / 2 + 0.8 * noteSize };
@@ -164,6 +173,7 @@ export const funnelLayout: FlowLayout<Scene> = {
       legend: [
         { label: 'Working', mark: 'symbol', colour: palette.series[BLUE] },
         { label: 'Waiting', mark: 'symbol', colour: palette.muted },
+        ...(scene.rule ? [{ label: 'Holds the lock', mark: 'symbol', colour: palette.ink } as const] : []),
         { label: 'Request (a sample)', mark: 'box', colour: marks.pieceColour('moving') },
       ],
       note: noteSample(workers.length, scene.workerCount, 'worker'),

@@ -30,9 +30,9 @@ export function readFigure({ figures, data, time }: PanelContext, metric: FullNa
   return Number.isFinite(shown) ? shown : data.metricAt(metric, time) || 0;
 }
 
-/** Clockwise from the top, inside `bounds`, and as large as they can be without touching. */
-export function placeOnRing<T>(items: readonly T[], bounds: Place): (T & Place)[] {
-  const gap = 0.8 * Math.sin(Math.PI / Math.max(14, items.length));
+/** Clockwise from the top, inside `bounds`, and as large as they, or else `minSeats` of them, can be without touching. */
+export function placeOnRing<T>(items: readonly T[], bounds: Place, minSeats = 14): (T & Place)[] {
+  const gap = 0.8 * Math.sin(Math.PI / Math.max(minSeats, items.length));
   const orbit = Math.max(1, bounds.radius) / (1 + gap);
   return items.map((item, i) => {
     const angle = (2 * Math.PI * (i + 0.5)) / items.length;

@@ -3,8 +3,8 @@ import { leastIndex } from 'd3';
 import type { Scene } from '../../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../../drawing/draw/legend.ts';
 import { ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
-import { circle, cross, roundedRect } from '../../../drawing/draw/shapes.ts';
-import { contains, type Point, type Surface } from '../../../drawing/draw/surface.ts';
+import { circle, cross, roundedRect, symbol } from '../../../drawing/draw/shapes.ts';
+import { clamp, contains, type Point, type Surface } from '../../../drawing/draw/surface.ts';
 import type { HitArea, Panel, PanelContext } from '../panel.ts';
 import type { Circle } from '../queueLayout.ts';
 import { distance } from './motion.ts';
@@ -55,6 +55,21 @@ function drawSelection(surface: Surface, { ink }: Palette, area: HitArea): void 
     );
 }
 
+/** The triangle of the network view, on the disc of each running Byzantine agent. Returns its entry in the legend. */
+function drawByzantine(surface: Surface, context: PanelContext, areas: readonly HitArea[]): LegendItem[] {
+  const { data, palette, time } = context;
+  const [alive, byzantine] = [data.aliveAt(time), data.byzantineAt(time)];
+  const colour = palette.series[ORANGE];
+  const marked = areas.filter(
+    ({ agent = -1, shape }) => shape === 'disc' && alive[agent] && byzantine[agent],
+  );
+  for (const { x, y, radius } of marked.map(findDisc))
+    surface.path({ fill: colour, stroke: palette.paper, width: 1.2 }, (path) =>
+      symbol(path, 'triangle', x + 0.7 * radius, y - 0.55 * radius, clamp(0.45 * radius, 3.5, 9)),
+    );
+  return marked.length > 0 ? [{ label: 'Byzantine', mark: 'symbol', symbol: 'triangle', colour }] : [];
+}
+
 /** The agents that a scene crosses out itself, as when it shows them both before and after their crash. */
 function listCrossedOut(scene: Scene): Set<number | undefined> {
   if (scene.kind !== 'plot' && scene.kind !== 'graph') return new Set();
@@ -87,6 +102,8 @@ export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene):
       return { ...area, describe: () => [...area.describe(), 'Crashed'] };
     });
     const legend: LegendItem[] = [...drawn.legend];
+    // Other scenes show a liar by its colour or in words.
+    if (scene.kind === 'flow') legend.push(...drawByzantine(surface, context, areas));
     // A grid's agents move, and a flow has words of its own.
     const canName = scene.kind !== 'grid' && scene.kind !== 'flow';
     if (seats.size > 1) legend.push(...drawMessages(surface, rect, context, seats, canName));
