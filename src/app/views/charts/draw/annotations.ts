@@ -175,7 +175,7 @@ export function drawGuides(surface: Surface, palette: Palette, layout: ChartLayo
       surface.path({ fill: palette.soft, opacity: PERIOD_OPACITY }, (path) =>
         path.rect(x.scale(start), plot.y, Math.min(right, x.scale(end)) - x.scale(start), plot.height),
       );
-  const top = spec.hasMarkerLane ? plot.y - LANE.offset - FONT_SIZE / 2 : plot.y;
+  const top = spec.hasMarkerLane ? plot.y - LANE.offset - FONT_SIZE / 3 : plot.y;
   surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) => {
     for (const marker of markers) segment(path, x.scale(marker.x), top, x.scale(marker.x), bottom);
     for (const reference of references)

@@ -38,7 +38,7 @@ const WORD_GAP = 5;
 const WIDTH_ERROR = 0.08;
 const DOT_RADIUS = 5.5;
 /** What a shape costs, in pixels of further distance from the line. */
-const SHAPE_COST = { stacked: 1, wrapped: 7, plain: 8, small: 75 };
+const SHAPE_COST = { stacked: 1, wrapped: 7, plain: 20, small: 75 };
 /** What a name costs for standing along its line, and for each pixel back from the end. */
 const ALONG_COST = { base: 6, perPixel: 0.08 };
 /** The room that later labels keep from these, or they would read as part of them. */

@@ -19,8 +19,8 @@ const HEIGHT_PER_LABEL = 75;
 /** Distances of a label from its marker. Beyond the first, a line joins the two. */
 const DISTANCES = [5, 30, 55, 80];
 const ROW_STEP = 8;
-/** From the top of the plot to the middle of the lane above it, and the room between two names there. */
-export const LANE = { offset: 11, gap: 32 };
+/** From the top of the plot to the middle of the lane above it, between two names there, and to the chart's right edge. */
+export const LANE = { offset: 10, gap: 32, edge: 13 };
 
 type MarkerGroup = ChartMarker & { labels: Set<string> };
 
@@ -59,7 +59,7 @@ export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text
     const place = places.find(
       ({ box }) =>
         box.x >= plot.x &&
-        box.x + box.width <= plot.x + plot.width &&
+        box.x + box.width <= layout.width - LANE.edge &&
         !names.some((name) => overlaps(padRect(name.box, LANE.gap), box)),
     );
     if (place) names.push(place);

@@ -48,8 +48,8 @@ const COST = {
   /** The same for a label along its line, where no dot or end shows which line it means. */
   alongOtherLine: 6,
   leader: 8,
-  leaderCrossesLine: 30,
-  coversGhost: 30,
+  leaderCrossesLine: 55,
+  coversGhost: 50,
   coversGuide: 50,
   /** For each pixel by which a line is nearer than `LINE_GAP` and `AIR` allow. */
   tight: 5,
