@@ -89,7 +89,7 @@ export const isBeyondCurve = ({ axis, measure }: ScalingSetup, agents: number): 
   axis.path === 'agents' && measure.kind === 'time' && agents > MAX_STUDY_AGENTS;
 
 /** Whether the axis is a limit on a learner's steps. A run without a limit is quoted at the axis's end. */
-export const isAgainstSteps = ({ axis }: ScalingSetup): boolean => axis.path === STEPS;
+const isAgainstSteps = ({ axis }: ScalingSetup): boolean => axis.path === STEPS;
 
 /** Whether the x-axis shows a cost in place of the swept parameter. */
 export const isAgainstCost = ({ variants, settings }: ScalingSetup): boolean =>
