@@ -15,6 +15,7 @@ it('rings the hubs, and names them in the legend', () => {
   expect(capture((surface) => drawHubs(surface, sized)).words).toEqual([]);
   expect(hubLegend(sized)).toMatchObject([{ label: 'Hub', mark: 'outline' }]);
   expect(hubLegend(frame)).toEqual([]);
+  expect(hubLegend({ ...sized, alive: new Uint8Array(data.n) })).toEqual([]);
 });
 
 it.each([0, 1])('the largest island of self-healing’s run %i holds the connected survivors', (run) => {

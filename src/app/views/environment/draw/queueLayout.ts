@@ -11,7 +11,7 @@ const DISC_GAP = 1.5;
 const Y_STEP = 2;
 /** Where the lane is full, it moves towards the front in these steps, and at most this far. */
 const [X_STEP, MAX_SHIFT] = [12, 96];
-const MAX_SERVER_RADIUS = 11;
+const MAX_SERVER_RADIUS = 16;
 /** A desk is about this many times as wide as high. */
 const DESK_ASPECT = 1.5;
 

@@ -12,18 +12,20 @@ const MIN_AGENTS = 30;
 const MAX_AGENTS = 600;
 const RING_GAP = 2.5;
 
-function listHubs({ data: { graph, n }, projection, sizes }: NetworkFrame): number[] {
+function listHubs({ data: { graph, n }, projection, sizes, alive }: NetworkFrame): number[] {
   if (!sizes || n < MIN_AGENTS || n > MAX_AGENTS) return [];
   const hubDegree = minHubDegree(graph);
-  return range(n).filter((agent) => projection.onScreen[agent] && degree(graph, agent) >= hubDegree);
+  return range(n).filter(
+    (agent) => alive[agent] && projection.onScreen[agent] && degree(graph, agent) >= hubDegree,
+  );
 }
 
 export const hubLegend = (frame: NetworkFrame): LegendItem[] =>
   listHubs(frame).length > 0 ? [{ label: 'Hub', mark: 'outline', colour: frame.palette.ink }] : [];
 
 export function drawHubs(surface: Surface, frame: NetworkFrame): void {
-  const { alive, palette, projection } = frame;
-  for (const hub of listHubs(frame).filter((agent) => alive[agent]))
+  const { palette, projection } = frame;
+  for (const hub of listHubs(frame))
     surface.path({ stroke: palette.ink, width: 2 }, (path) =>
       circle(path, projection.x[hub], projection.y[hub], outerRadius(frame, hub) + RING_GAP),
     );

@@ -2,11 +2,18 @@
 import { sort } from 'd3';
 import { BLUE, PURPLE, ORANGE } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, padRect, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
-import type { LabelPlacer } from '../../drawing/draw/labels.ts';
+import {
+  clamp,
+  contains,
+  padRect,
+  type PathStyle,
+  type Point,
+  type Surface,
+} from '../../drawing/draw/surface.ts';
+import { type LabelPlacer, textBox } from '../../drawing/draw/labels.ts';
 import { outerRadius } from './drawGlyphs.ts';
 import { cutStyle, drawTileLoss, placeLosses, slowStyle, strokeEdges } from './drawEdges.ts';
-import { blockedTest, markSegment, type NetworkFrame } from './frame.ts';
+import { blockedTest, forEachLink, markSegment, type NetworkFrame } from './frame.ts';
 import { textColourOn } from './encoding.ts';
 import type { MessageMark } from './messageMarks.ts';
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
@@ -19,7 +26,9 @@ import { listPairs } from './traffic.ts';
 const MAX_NAMED_MARKS = 40;
 const MIN_NAMING_RADIUS = 11;
 const MAX_NAMING_AGENTS = 32;
-const LABEL_OFFSET = 14;
+const LABEL_OFFSET = 17;
+const LABEL_GAP = 2;
+const MAX_AVOIDED_LINKS = 150;
 /** A name that is nearer to a cross would be read as the cross's. */
 const CROSS_CLEARANCE = 16;
 /** Where a message's name may stand, in order of preference: the x and y direction, and the text's anchor. */
@@ -55,7 +64,17 @@ function reserveLinks(placer: LabelPlacer, { glyphs, projection }: NetworkFrame)
     for (const at of sampleEdge(projection, a, b)) placer.reserve(padRect({ ...at, width: 0, height: 0 }, 5));
 }
 
-/** Names each type of message once, beside the oldest one that has room, and a drop that the legend does not explain. */
+/** Points along the thin links, or along the first of them in a dense graph. */
+function sampleLinks(frame: NetworkFrame): Point[] {
+  const links = frame.traffic.map(({ from, to }) => [from, to]);
+  forEachLink(frame, (a, b) => links.push([a, b]));
+  return links.slice(0, MAX_AVOIDED_LINKS).flatMap(([a, b]) => sampleEdge(frame.projection, a, b));
+}
+
+/**
+ * Names each type of message once, beside the oldest one that has room, and a drop that the legend does not explain.
+ * A name that cannot avoid the links hides them behind it.
+ */
 export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void {
   const { data, palette, marks } = frame;
   if (!namesMessages(frame)) return;
@@ -72,6 +91,7 @@ export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void
     .filter(({ state }) => (state === 'dropped' ? crosses.length === 0 : state === 'moving' && !isCrowded))
     .filter(({ row }) => !versionOf(frame, row))
     .sort((a, b) => sentAt[a.row] - sentAt[b.row] || serial[a.row] - serial[b.row]);
+  const links = candidates.length > 0 ? sampleLinks(frame) : [];
   const named = new Set<string>();
   for (const mark of candidates) {
     const style = messageStyles(data).of(mark.row);
@@ -84,10 +104,15 @@ export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void
       : networkColour(style.keepsColour ? style : UNTYPED, palette);
     const text = { fill, halo: palette.paper };
     const [, { x, y }] = markSegment(frame, mark);
-    const isPlaced = LABEL_PLACES.some(([dx, dy, anchor]) =>
-      placer.place(name, x + dx * LABEL_OFFSET, y + dy * LABEL_OFFSET, { ...text, anchor }),
-    );
-    if (isPlaced) named.add(name);
+    const free = LABEL_PLACES.flatMap(([dx, dy, anchor]) => {
+      const place = { x: x + dx * LABEL_OFFSET, y: y + dy * LABEL_OFFSET, style: { ...text, anchor } };
+      const box = padRect(textBox(name, place.x, place.y, place.style), LABEL_GAP);
+      return placer.findRoom(box) ? { ...place, isOnLink: links.some((at) => contains(box, at)) } : [];
+    });
+    const place = free.find(({ isOnLink }) => !isOnLink) ?? free.at(0);
+    if (!place) continue;
+    placer.write(name, place.x, place.y, place.style, place.isOnLink ? palette.paper : undefined);
+    named.add(name);
   }
 }
 

@@ -26,6 +26,8 @@ const DIAGONAL_REACH = 0.72;
 
 /** Messages travel up to this far from the middle of their link. */
 const LANE_GAP = 8;
+/** A taller label gives way to a shorter form rather than cover a link. */
+const MAX_LINES_ON_LINKS = 2;
 /** An agent with more links has no clear side. */
 const MAX_AVOIDED_LINKS = 16;
 
@@ -81,8 +83,9 @@ export function placeBeside(
     const box = padRect({ x: x - width / 2, y: y - size.height / 2, ...size }, LANE_GAP);
     return lanes.filter((at) => contains(box, at)).length;
   };
-  const position = least(free, countCovered);
-  if (!position) return false;
+  const isAtEdge = ({ y }: Point): boolean => Math.min(y, frame.projection.height - y) <= size.height / 2;
+  const position = least(free, (centre) => countCovered(centre) + (isAtEdge(centre) ? 0.5 : 0));
+  if (!position || (lines.length > MAX_LINES_ON_LINKS && countCovered(position) > 0)) return false;
   const background = isCentral(frame, agent) ? frame.palette.paper : undefined;
   for (const [line, { text, font }] of lines.entries())
     placer.write(text, position.x, lineY(position, line), font, background);
