@@ -4,6 +4,11 @@ import { layOutChart, wrapName } from '../../../src/app/views/charts/draw/layout
 import type { LegendItem } from '../../../src/app/views/drawing/draw/legend.ts';
 import { fitLegend } from '../../../src/app/views/drawing/draw/slideLegend.ts';
 import { withoutRepeats } from '../../../src/app/views/network/draw/drawNames.ts';
+import { drawNodes } from '../../../src/app/views/network/draw/drawNodes.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { capture } from './helpers.ts';
+import { show } from './showNetwork.ts';
 
 it('lines that lack the same point share one cross', () => {
   const gaps = [1, 1, 2].map((x, run) => ({ x, colour: { run } }));
@@ -31,4 +36,15 @@ it('types of message add no row to a legend, and states are never folded for the
   expect(fitLegend([...messages, ...list('symbol', 4)]).rest).toEqual(messages.slice(2));
   expect(fitLegend([...messages, ...list('symbol', 8)]).rest).toEqual([]);
   expect(fitLegend(list('line', 12)).rest).toEqual([]);
+});
+
+it.each([
+  [4, true],
+  [10, false],
+])('with %i agents, a shared state is written beside each: %s', (agents, isWritten) => {
+  const scenario = { ...(examples.find(({ id }) => id === 'raft')?.document.scenario as Scenario), agents };
+  const { frame } = show({ ...scenario, protocol: { id: 'multi-paxos' } }, 1);
+  const { words } = capture((surface) => drawNodes(surface, frame));
+  expect(words.some((text) => text.endsWith('· leader'))).toBe(true);
+  expect(words.some((text) => text.endsWith('· acceptor'))).toBe(isWritten);
 });

@@ -12,6 +12,7 @@ import { Memo } from '../../drawing/draw/memo.ts';
 import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { counterparts } from './scenePainter.ts';
 
@@ -19,6 +20,8 @@ import { counterparts } from './scenePainter.ts';
 const WEDGE = 0.95;
 const LABEL_HEIGHT = 15;
 const MAX_HEIGHT = 660;
+/** A narrower picture labels its outer ring without the size of the crowd. */
+const MIN_DETAILED_WIDTH = 150;
 /** Canvas takes more than linear time over one long path. */
 const MARKS_PER_PATH = 32;
 /** The first agents are drawn larger, so that the branching can be followed. */
@@ -103,24 +106,26 @@ function listAreas(context: PanelContext, crowd: PlotCrowd, points: Point[], rad
   });
 }
 
-/** From the outside in. A label that would touch the previous one is left out. */
+/** From the outside in. A label that would touch the previous one, or the tree, is left out. */
 function drawMilestones(
   surface: Surface,
   palette: Palette,
   { agents, milestones }: PlotCrowd,
   dial: Dial,
+  width: number,
 ): void {
   const { x, y } = dial.centre;
   let labelledRadius = Infinity;
   for (const [index, { informed, seconds }] of milestones.toReversed().entries()) {
     const radius = seconds * dial.pixelsPerSecond;
     surface.path({ stroke: palette.muted }, (path) => circle(path, x, y, radius));
-    if (labelledRadius - radius < LABEL_HEIGHT) continue;
-    labelledRadius = radius;
     const count = formatNumber(informed);
     const share = informed < agents ? `${count} of ${formatNumber(agents)}` : `All ${count}`;
-    const text = `${index === 0 ? share : count} know`;
+    const text = `${index === 0 && width >= MIN_DETAILED_WIDTH ? share : count} know`;
     const style = { size: 13, bold: true, fill: palette.ink, anchor: 'middle' } as const;
+    const fitsWedge = index === 0 || textWidth(text, style) < 2 * radius * Math.tan(WEDGE / 2);
+    if (!fitsWedge || labelledRadius - radius < LABEL_HEIGHT) continue;
+    labelledRadius = radius;
     surface.text(text, x, y - radius - LABEL_HEIGHT / 2, style);
   }
 }
@@ -138,7 +143,7 @@ function drawCrowd(
     centre: { x: rect.x + rect.width / 2, y: rect.y + (rect.height + LABEL_HEIGHT) / 2 },
     pixelsPerSecond: Math.max(1, Math.min(rect.width, rect.height - LABEL_HEIGHT) / 2 - 2) / longest,
   };
-  drawMilestones(surface, palette, crowd, dial);
+  drawMilestones(surface, palette, crowd, dial, rect.width);
   const points = drawCachedTree(surface, rect, context, crowd, dial);
   const agents = listAreas(context, crowd, points, measureDot(dial));
   const steps = crowd.milestones.map(

@@ -246,7 +246,11 @@ function drawReviewLine(
   const ahead = [...held, ...waiting].find(({ item }) => item.id === overtaking?.id);
   if (overtaking && ahead) {
     const startX = lane.x + lane.width - (overtaking.from + 1) * scale.pitch;
-    drawOvertaking(surface, palette, lane, startX, ahead, overtaking.text);
+    // The arc stops in front of the servers, so that it covers none of them.
+    const target = held.includes(ahead)
+      ? { ...ahead, x: serverArea.x, y: lane.y + lane.height / 4, radius: 0 }
+      : ahead;
+    drawOvertaking(surface, palette, lane, startX, target, overtaking.text);
   } else if (named) drawCallout(surface, palette, lane, named, waiting);
   drawFooter(surface, palette, lane, waitingText);
 

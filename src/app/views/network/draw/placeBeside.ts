@@ -25,7 +25,7 @@ const VERTICAL_GAP = 3;
 const DIAGONAL_REACH = 0.72;
 
 /** Messages travel up to this far from the middle of their link. */
-const LANE_GAP = 8;
+const LANE_GAP = 10;
 /** A taller label gives way to a shorter form rather than cover a link. */
 const MAX_LINES_ON_LINKS = 2;
 /** An agent with more links has no clear side. */
