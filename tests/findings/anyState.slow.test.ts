@@ -123,6 +123,16 @@ it('names runs after their one differing control, unless their sizes differ too'
   expect(runLabels(catalog, keep(findExample('specialists').document)).at(-1)).toBe('Kept specialists');
 });
 
+it('gives a kept run its switches from the start when the present run restarts with them', () => {
+  const crashing = keep(flip(start, CRASHES));
+  const scenario = settle(crashing).scenario;
+  const [restarted] = reviseDocument(catalog, crashing, { ...scenario, agents: 4 }).pinned;
+  expect(restarted).toEqual({ scenario, commands: [] });
+  // A switch that lies ahead stays in both runs.
+  const { pinned } = reviseDocument(catalog, crashing, crashing.scenario, crashing.commands);
+  expect(pinned).toEqual(crashing.pinned);
+});
+
 it('leaves a failure at another size out of the headline', async () => {
   expect(await headlineOf(flip(keep(flip(start, CRASHES)), RECONNECT))).toMatch(
     /^With crashes.*, the match .* with Reconnect on.* with Reconnect off/,

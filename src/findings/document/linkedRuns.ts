@@ -22,6 +22,7 @@ import {
   withLiveValues,
   withValue,
 } from './parameters.ts';
+import { switchCommands } from './switches.ts';
 
 /** Whether the pinned run has this parameter at the current run's value, and accepts the new `value`. */
 function canFollow(
@@ -99,6 +100,25 @@ function withUpdatedLabels(
   });
 }
 
+/**
+ * A restart gives the current run its switches from the start. A kept run that flipped them later, and so perhaps got
+ * another task, would no longer compare with it.
+ */
+function withSwitchesFromStart(
+  { display }: PlaygroundDocument,
+  run: PinnedRun,
+  removed: readonly Command[],
+): PinnedRun {
+  const switched = switchCommands(display, run.commands);
+  const shared = commandsWithout(switched, commandsWithout(switched, removed));
+  if (shared.length === 0) return run;
+  return {
+    ...run,
+    scenario: withLiveValues(run.scenario, shared),
+    commands: commandsWithout(run.commands, shared),
+  };
+}
+
 /** The pinned runs after the current run restarts with another scenario, and of its commands only those `kept`. */
 export function followRestart(
   catalog: Catalog,
@@ -108,7 +128,7 @@ export function followRestart(
 ): PinnedRun[] {
   const removed = commandsWithout(document.commands, kept);
   const pinned = document.pinned.flatMap((run): PinnedRun[] => {
-    if (!run.linked) return [run];
+    if (!run.linked) return [withSwitchesFromStart(document, run, removed)];
     // It is dropped, because runs in different environments cannot be compared.
     if (scenario.environment.id !== document.scenario.environment.id) return [];
     const contrast = contrastOf(catalog, document, run);
