@@ -94,12 +94,14 @@ function roomInsideMargins(n: number, size: Size, options: ProjectionOptions): S
   const expectedRadius = Math.min(maxNodeRadius(n, size, options), shorter / Math.sqrt(n) / 3);
   const padding = clamp(shorter / 25, 8, 22);
   const margin = expectedRadius + padding;
+  // A widened layout reaches both sides, where a node may be far larger than the average.
+  const sideMargin = options.sized ? Math.max(margin, Math.min(MAX_SCALED_RADIUS, width / 20)) : margin;
   const sideRoom = options.roomy && width >= MIN_CAPTIONED_WIDTH ? width / 4 : Math.min(50, width / 12);
   // The top and bottom agents of a ring have their captions above and below them.
   const captionRoom = options.roomy && height >= MIN_CAPTIONED_HEIGHT ? 56 : 20;
   const stripRoom = options.hasStrips ? 1.7 * expectedRadius : 0;
   return {
-    width: Math.max(1, width - 2 * margin - (options.labelled ? sideRoom : 0)),
+    width: Math.max(1, width - 2 * sideMargin - (options.labelled ? sideRoom : 0)),
     height: Math.max(1, height - 2 * margin - Math.max(stripRoom, options.labelled ? captionRoom : 0)),
   };
 }
