@@ -113,13 +113,16 @@ export const consensusExamples: Example[] = defineExamples([
             ballots > numberOf(worst, 'agents') ? 'Yes' : undefined,
             cause + outcome,
           );
-        const verdict = worst.bySeed(COMMITTED).includes(0) ? 'Sometimes' : 'Not with these timeouts';
-        return conclude(
-          worst,
-          COMMITTED,
-          verdict,
-          `in ${worst.time}, one group decides ${countCommands(worst)} and the other ${countCommands(best)}`,
-        );
+        const stalling = runs.find((run) => run.bySeed(COMMITTED).includes(0));
+        if (stalling)
+          return conclude(
+            worst,
+            COMMITTED,
+            'Sometimes',
+            `some runs of “${stalling.label}” decide nothing in ${worst.time}`,
+          );
+        const counts = `“${best.label}” decides ${countCommands(best)} in ${best.time}, and “${worst.label}” ${countCommands(worst)}`;
+        return conclude(worst, COMMITTED, 'Not with these timeouts', counts);
       },
     },
     suggestion: 'raise Latency to 300 ms.',
