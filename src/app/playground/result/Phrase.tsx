@@ -2,11 +2,12 @@ import { createElement, Fragment, type ReactNode } from 'react';
 import type { Wording } from '../../../content/examples/finding.ts';
 import { runColour } from '../../views/drawing/draw/palette.ts';
 
+/** A number stays on one line with its unit. */
 function renderPiece({ text, colourIndex }: Wording[number]): ReactNode {
-  if (colourIndex === undefined) return text;
+  const whiteSpace = /^\S*\d \S+$/.test(text) ? 'nowrap' : undefined;
+  if (colourIndex === undefined) return whiteSpace ? <span style={{ whiteSpace }}>{text}</span> : text;
   const color = colourIndex < 0 ? undefined : `var(--run-${runColour(colourIndex).run})`;
-  const isQuantity = /^\S*\d \S+$/.test(text);
-  return <strong style={{ color, whiteSpace: isQuantity ? 'nowrap' : undefined }}>{text}</strong>;
+  return <strong style={{ color, whiteSpace }}>{text}</strong>;
 }
 
 /** A headline whose designs are named in their colours. */
