@@ -89,7 +89,11 @@ function listUnsureFaults({ designs }: Finding, topic: Topic, faults?: Faults): 
   const without = designs.length === 1 ? faults?.without?.at(0) : undefined;
   if (!faults || !without || isLead(without.relation)) return [];
   const figure = `${roughen(topic).format(without.mean)} ${wordWithout(faults.name)}`;
-  return [say`It is ${figure}, but runs vary.`, say`It is about ${figure}.`];
+  return [
+    say`It is ${figure}, but the gap may be chance.`,
+    say`It is ${figure}, but runs vary.`,
+    say`It is about ${figure}.`,
+  ];
 }
 
 /** Ways to give the result of one line, the fullest first. */
@@ -131,7 +135,7 @@ function wordValues(
   const isSpared = faults?.areInFirstOnly && !isNamedAfter(rival.label, faults.name);
   const second = isSpared ? named(rival, wordWithout(faults.name)) : wordRun(rival, preposition);
   if (value !== other) return say`${value} ${first}, against ${other} ${second}`;
-  return hasOtherLines || faults?.areInFirstOnly || (faults && isAgainstKept)
+  return faults?.areInFirstOnly || (isAgainstKept ? faults : hasOtherLines)
     ? say`${value} ${first}, and the same ${second}`
     : say`${value} in both runs`;
 }

@@ -1,10 +1,10 @@
 /** What the gap between the present and a kept run comes from, for scenarios and questions alike. */
-import type { Relation } from '../analysis/statistics/relation.ts';
+import { defaultMargin, type Relation } from '../analysis/statistics/relation.ts';
 import { conjugate } from '../analysis/studies/scaling/findings.ts';
 import { say, type Wording } from '../content/examples/finding.ts';
 import { listOf } from '../content/examples/resultPhrases.ts';
 import { capitalize, formatPlotted } from './format.ts';
-import { differSlightly, wordLittleEffect } from './phrases.ts';
+import { wordLittleEffect } from './phrases.ts';
 
 /** Undoing the main change closes at least this share of the gap. */
 const MAIN_SHARE = 0.5;
@@ -49,7 +49,7 @@ export function listCauses({ now, kept, unit, relation }: Gap, trials: readonly 
     return [say`The gap may be due to ${names}, or to chance.`, say`The gap may be chance.`];
   if (isSingle) return [say`${capitalize(names)} ${conjugate(names, 'cause')} the gap.`];
   // The shares of so small a gap would be mostly noise.
-  const isWide = !differSlightly(now, kept);
+  const isWide = Math.abs(now - kept) > defaultMargin(now, kept, unit === '%');
   const main = isWide && findMainChange(now, kept, trials);
   if (main) return [say`The main cause is ${main}.`];
   if (isWide && trials.length === 2 && trials.every(({ mean }) => mean !== undefined))

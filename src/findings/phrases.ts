@@ -20,7 +20,7 @@ export const differSlightly = (a: number, b: number): boolean =>
 
 /** Ends a comparison of two means whose difference may be chance. */
 export const wordDoubt = (a: number, b: number): string =>
-  differSlightly(a, b) ? ': too close to call' : `, but runs vary${lookAlike(a, b) ? '' : ' widely'}`;
+  differSlightly(a, b) ? ': too close to call' : ', but the gap may be chance';
 
 export const wordLittleEffect = (cause: string): Wording =>
   say`${capitalize(cause)} ${conjugate(cause, 'make')} little difference.`;

@@ -176,7 +176,7 @@ describe('the headline of any scenario', () => {
     [
       'unknown',
       10_000,
-      'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but runs vary.',
+      'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but the gap may be chance.',
     ],
     ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes make little difference.'],
   ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
@@ -186,8 +186,8 @@ describe('the headline of any scenario', () => {
 
   it.each([
     [[86, 10], 'too close to call'],
-    [[80, 10], 'but runs vary.'],
-    [[40, 10], 'runs vary widely'],
+    [[80, 10], 'but the gap may be chance.'],
+    [[40, 10], 'but the gap may be chance.'],
   ])('does not call a wide gap close: %j', (other, verdict) => {
     const finding = readFinding([lineOf('A', [[20, 80]]), lineOf('B', [other])], time, 1);
     expect(plainText(wordBriefly(finding, time))).toContain(verdict);

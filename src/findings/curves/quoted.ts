@@ -80,19 +80,23 @@ export function wordElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wordi
   return say`${wordSubject(setup, curve)} ${result} at ${subjectOf(setup).formatSize(at)}.`;
 }
 
-/** The results of the current and a kept run at their different sizes. Values of a parameter would crowd out the results. */
+/** The results of the current and a kept run at their different sizes. */
 export function wordResultsApart(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
   sizes: readonly number[],
 ): Wording {
   const subject = subjectOf(setup);
-  const [now, before] = curves.map((curve, i) => {
-    const size = !subject.parameter && ` at ${subject.formatSize(sizes[i])}`;
-    const run = i === 0 ? named(runOf(curve), 'now') : say`in the ${named(runOf(curve), 'kept')} run`;
-    return say`${formatPlotted(Number(meanAt(curve, sizes[i])), subject.unit)} ${run}${size}`;
-  });
-  return say`${capitalize(wordMeasure(subject))} ${now}, against ${before}.`;
+  const { formatSize, parameter } = subject;
+  const [now, before] = curves.map((curve, i) =>
+    formatPlotted(Number(meanAt(curve, sizes[i])), subject.unit),
+  );
+  const [own, kept] = [named(runOf(curves[0]), 'now'), named(runOf(curves[1]), 'kept')];
+  // In "4 s at 1 s", a parameter's value would pass for another result.
+  const [here, there] = parameter
+    ? [`(${formatSize(sizes[0])})`, `(${parameter.format(sizes[1])})`]
+    : sizes.map((size) => `at ${formatSize(size)}`);
+  return say`${capitalize(wordMeasure(subject))} ${now} ${own} ${here}, against ${before} in the ${kept} run ${there}.`;
 }
 
 /** What two runs cost at their sizes, if the measure has a cost and theirs are far apart. */

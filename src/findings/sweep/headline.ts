@@ -1,6 +1,6 @@
 /** A question's headline in two short sentences: figures that its curve shows at the visitor's size, and one remark. */
 import { least } from 'd3';
-import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
+import type { Relation } from '../../analysis/statistics/relation.ts';
 import { conjugate } from '../../analysis/studies/scaling/findings.ts';
 import { axisPhrase, inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { DesignLabel } from '../../analysis/studies/sweep/sweep.ts';
@@ -12,7 +12,7 @@ import { appendRemark } from '../brief.ts';
 import { listCauses } from '../causes.ts';
 import { formatPlotted } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
-import { differSlightly, wordDoubt, wordLittleEffect } from '../phrases.ts';
+import { differSlightly, wordLittleEffect } from '../phrases.ts';
 import {
   type Column,
   type Comparison,
@@ -165,17 +165,20 @@ function relateToKept({ metric }: Question, own: Result, { outcomes }: KeptResul
 }
 
 /** The figures of a design now and as it was kept, and what their gap comes from. */
-function wordChanges(context: Context, own: Result, kept: KeptResult): Wording {
-  const { question, comparison, column, faults } = context;
+function wordWithKept(context: Context): Wording | undefined {
+  const { question, comparison, column, faults, kept } = context;
+  const own = column.results.filter(hasValue).find(({ design }) => design.id === kept?.design);
+  if (!kept || !own) return undefined;
   const { axis, metric } = question;
   const meanIn = (study: Comparison | undefined, at: number): number | undefined =>
     study && findResult(study, kept.design, at)?.mean;
-  const trials = (kept.changes ?? []).map((name) => ({
-    name,
-    mean: name === faults?.name ? meanIn(faults.without, column.at) : undefined,
+  const trials = (kept.changes ?? []).map((change) => ({
+    name: change,
+    mean: change === faults?.name ? meanIn(faults.without, column.at) : undefined,
   }));
   const size = kept.at !== column.at && ` at ${axisPhrase(axis, kept.at)}`;
-  if (size) trials.unshift({ name: `“${axis.label}”`, mean: meanIn(comparison, kept.at) });
+  const name = axis.path === 'agents' ? 'the group size' : `“${axis.label}”`;
+  if (size) trials.unshift({ name, mean: meanIn(comparison, kept.at) });
   const relation = relateToKept(question, own, kept);
   const causes = listCauses({ now: own.mean, kept: kept.mean, unit: metric.unit, relation }, trials);
   // The name of the design would pass for the difference, and so would faults at the start.
@@ -183,21 +186,6 @@ function wordChanges(context: Context, own: Result, kept: KeptResult): Wording {
   const now = say`${wordClause(context, own)} ${nameDesign(context, own.design, 'now')}`;
   const before = say`${format(context, kept)} in the ${named({ ...kept, label: 'kept' })} run${size}`;
   return appendRemark([say`${setting}, ${now}, against ${before}.`], causes);
-}
-
-/** Sets the kept run beside the design that it is a copy of. */
-function wordWithKept(context: Context, quote: Quote): Wording | undefined {
-  const { question, column, kept } = context;
-  const own = column.results.filter(hasValue).find(({ design }) => design.id === kept?.design);
-  if (!kept || !own) return undefined;
-  if (kept.changes?.length) return wordChanges(context, own, kept);
-  const rivals =
-    quote.kind === 'pair' && quote.results.includes(own) ? quote.results.filter((one) => one !== own) : [];
-  const isChance = !isLead(relateToKept(question, own, kept));
-  const doubt = isChance && format(context, own) !== format(context, kept) && wordDoubt(own.mean, kept.mean);
-  const remark = say`The ${named({ ...kept, label: 'kept' })} run has ${format(context, kept)} at ${axisPhrase(question.axis, kept.at)}${doubt}.`;
-  // Both runs have the faults, which at the start of the headline would be read as the cause of the gap.
-  return withRemark({ ...context, faults: undefined }, { kind: 'pair', results: [own, ...rivals] }, remark);
 }
 
 /** Says why a design that would have been quoted has no figure. The curve marks the others. */
@@ -279,7 +267,7 @@ function wordQuote(context: Context, quote: Quote): Wording {
   if (context.isProvisional) return withRemark(context, quote, say`Still measuring…`);
   const failure = wordFailure(context);
   return (
-    wordWithKept(context, quote) ??
+    wordWithKept(context) ??
     (failure && withRemark(context, quote, failure)) ??
     wordIdleFaults(context, quote) ??
     wordAnswer(context, quote)

@@ -52,7 +52,10 @@ describe('the headline of a question', () => {
 
   it.each<[Circumstances, string]>([
     [{ isProvisional: true }, 'At 2 agents, score is 30% with A, and 50% with one agent. Still measuring…'],
-    [{ kept: keptAt(8, 70) }, 'At 2 agents, score is 30% with A. The kept run has 70% at 8 agents.'],
+    [
+      { kept: keptAt(8, 70) },
+      'At 2 agents, score is 30% now, against 70% in the kept run at 8 agents. The group size causes the gap.',
+    ],
     [
       { faults: { name: 'crashes' } },
       'Under crashes at 2 agents, score is 30% with A, and 50% with one agent. More agents help A.',
@@ -67,7 +70,7 @@ describe('the headline of a question', () => {
     ],
     [
       { kept: keptAt(8, 40, ['“Loss”']) },
-      'At 2 agents, score is 30% now, against 40% in the kept run at 8 agents. The main cause is “Agents”.',
+      'At 2 agents, score is 30% now, against 40% in the kept run at 8 agents. The main cause is the group size.',
     ],
     [
       { faults: { name: 'crashes' }, kept: { ...keptAt(2, 35, ['crashes']), outcomes: [15, 55] } },
@@ -86,11 +89,11 @@ describe('the headline of a question', () => {
     ],
     [
       { faults: { name: 'crashes' }, kept: keptAt(8, 82) },
-      'At 2 agents, score is 30% with A. The kept run has 82% at 8 agents.',
+      'At 2 agents, score is 30% now, against 82% in the kept run at 8 agents. The group size causes the gap.',
     ],
     [
       { kept: { ...keptAt(8, 31), outcomes: [11, 51] } },
-      'At 2 agents, score is 30% with A. The kept run has 31% at 8 agents: too close to call.',
+      'At 2 agents, score is 30% now, against 31% in the kept run at 8 agents. The gap may be due to the group size, or to chance.',
     ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
     expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),
