@@ -23,7 +23,7 @@ import {
   wordRun,
   wordWithout,
 } from './phrases.ts';
-import { type Chart, listTrends } from './trend.ts';
+import { type Chart, listTrends, wordReversal } from './trend.ts';
 
 /** About this many characters fit two lines. A trend that would take a headline beyond them is left out. */
 const SHORT_LENGTH = 125;
@@ -155,11 +155,14 @@ function wordPresence(
 }
 
 /** Says that two different figures are no lead, if that is so. */
-function wordVerdict({ designs, noLead }: Finding, topic: Topic): string {
+function wordVerdict({ designs, noLead, leads }: Finding, topic: Topic): string {
   const [mean, other] = designs.map(({ now }) => now.mean);
   const { format } = roughen(topic);
   if (format(mean) === format(other)) return '';
-  if (noLead?.kind === 'close') return wordDoubt(mean, other);
+  const ahead = designs[mean > other === (topic.better === 'more') ? 0 : 1];
+  // Clear leads at other sizes, all of them the same way, leave little room for chance.
+  const isBorneOut = leads.length > 0 && leads.every(({ design }) => design === ahead);
+  if (noLead?.kind === 'close') return isBorneOut ? '' : wordDoubt(mean, other);
   return noLead?.kind === 'tie' && lookAlike(mean, other) ? ': a tie' : '';
 }
 
@@ -169,9 +172,8 @@ function listOpenings(finding: Finding, topic: Topic, { faults, isAgainstKept }:
   const plain = `At ${size}`;
   if (!faults) return [plain];
   const { name, areInFirstOnly } = faults;
-  if (isAgainstKept && !areInFirstOnly)
-    return [`With ${name} in both runs at ${size}`, `With ${name} in both runs`, plain];
-  return [`With ${name} ${wordGroup(topic, finding.at)}`, `With ${name}`];
+  if (isAgainstKept && !areInFirstOnly) return [`With ${name} in both runs at ${size}`, plain];
+  return [`With ${name} ${wordGroup(topic, finding.at)}`];
 }
 
 /** Ways to give the result of two lines, the fullest first. The figures name no winner, so they can do without the verdict. */
@@ -182,11 +184,7 @@ function listPairResults(finding: Finding, topic: Topic, circumstances: Circumst
   const namesFaults = presence && circumstances.faults?.areInFirstOnly;
   const openings = listOpenings(finding, topic, namesFaults ? {} : circumstances);
   const verdict = circumstances.caveats?.length ? '' : wordVerdict(finding, topic);
-  // The verdict is worth more than the size, but less than the name of a fault, which the first two openings have.
-  return [
-    ...openings.slice(0, 2).map((opening) => say`${opening}, ${result}${verdict}.`),
-    ...openings.map((opening) => say`${opening}, ${result}.`),
-  ];
+  return [verdict, ''].flatMap((ending) => openings.map((opening) => say`${opening}, ${result}${ending}.`));
 }
 
 /** The result of one or two lines at the finding's size, where each must have a point, and what more agents do. */
@@ -201,6 +199,9 @@ export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circu
   });
   if (caveats.length > 0) return appendRemark(results, caveats);
   const effects = idle.length > 0 ? idle : listUnsureFaults(finding, topic, faults);
-  const result = results.find(isShort) ?? chooseFitting(results);
+  const result = chooseFitting(results);
+  // Figures at one size would mislead without it, if the other run wins elsewhere.
+  const reversal = wordReversal(finding, topic);
+  if (reversal && fits(say`${result} ${reversal}`)) return say`${result} ${reversal}`;
   return appendIfShort(result, [...effects, ...listTrends(finding, topic, circumstances)]);
 }

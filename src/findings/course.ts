@@ -88,7 +88,7 @@ export function findShared(courses: readonly Course[]): Course | undefined {
 /** Whether a line has done nearly all its moving by the visitor's size, although it goes on for as far again. */
 export function hasLittleAhead(design: DesignResult): boolean {
   const { points, now } = design;
-  const end = lastPoint(design);
   const allowed = LEVEL_SHARE * spanOf(points.map(({ mean }) => mean));
-  return end.at >= 2 * now.at && Math.abs(end.mean - now.mean) <= allowed && lookAlike(end.mean, now.mean);
+  const isNear = (mean: number): boolean => Math.abs(mean - now.mean) <= allowed && lookAlike(mean, now.mean);
+  return lastPoint(design).at >= 2 * now.at && points.every(({ at, mean }) => at <= now.at || isNear(mean));
 }

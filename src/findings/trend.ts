@@ -60,6 +60,7 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   if (topic.parameter) return undefined;
   const more = capitalize(nameGrowth(topic));
   if (kind === 'flat') return say`${more} change little.`;
+  if (kind === 'drifts' && designs.every(hasLittleAhead)) return say`${more} than that change little.`;
   if (topic.isNeutral || topic.isTraffic || !designs.every(gains)) return undefined;
   if (kind === 'settles') return say`${more} help up to ${at ? say`about ${marked(at)}` : 'a point'}.`;
   if (kind !== 'moves') return undefined;
@@ -67,13 +68,21 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   return designs.some(hasLittleAhead) ? undefined : say`${more} help.`;
 }
 
-/** How the gap between two lines changes, if they cross or meet. */
-function wordGap({ designs, leads, standings, winner, at }: Finding, topic: Topic): Wording | undefined {
+/** Where the line that is behind at the visitor's size clearly wins, if anywhere. */
+export function wordReversal({ designs, leads, at }: Finding, topic: Topic): Wording | undefined {
+  const sign = topic.better === 'more' ? 1 : -1;
+  const others = leads.filter(({ design }) =>
+    designs.some(({ now }) => sign * (now.mean - design.now.mean) > 0),
+  );
+  const size = others.find(({ from }) => from > at)?.from ?? others.at(-1)?.to;
+  return size === undefined
+    ? undefined
+    : say`At ${marked(size, topic.formatSize(size))}, the order is reversed.`;
+}
+
+/** How the gap between two lines ends, if they meet. */
+function wordGap({ designs, standings, winner, at }: Finding, topic: Topic): Wording | undefined {
   if (!winner) return undefined;
-  const others = leads.filter(({ design }) => design !== winner);
-  const reversal = others.find(({ from }) => from > at)?.from ?? others.at(-1)?.to;
-  if (reversal !== undefined)
-    return say`At ${marked(reversal, topic.formatSize(reversal))}, the order is reversed.`;
   const end = standings[standings.length - 1];
   if (end.noLead?.kind === 'fail') return say`At ${marked(end.at, topic.formatSize(end.at))}, both fail.`;
   const [here, there] = [at, end.at].map((size) => designs.map((one) => pointAt(one, size).mean));

@@ -238,10 +238,10 @@ it('names a single change that the runs’ names do not, or that has no effect',
   const scenario = { ...document.scenario, topology: { id: 'watts-strogatz' } };
   const rewired = reviseDocument(catalog, keep(document), scenario);
   expect(runLabels(catalog, rewired)).toEqual(['Small world', 'Complete graph']);
-  expect(await headlineOf(rewired)).toMatch(/ The new topology makes little difference\.$/);
+  expect(await headlineOf(rewired)).toMatch(/ “Small world” makes little difference\.$/);
   const { document: gossip } = await afterChoosing(stateOf(), 'protocol', 'gossip');
   const kept = { ...gossip, pinned: [{ scenario: gossip.scenario, commands: [], label: 'Kept' }] };
-  expect(await headlineOf(tweak(kept, 'protocol.fanout', 5))).toMatch(/ “Fanout” causes the gap\.$/);
+  expect(await headlineOf(tweak(kept, 'protocol.fanout', 5))).toMatch(/ Higher “Fanout” causes the gap\.$/);
 });
 
 it('gives the costs of runs whose results alone would mislead', async () => {
@@ -267,8 +267,8 @@ it('gives the figures of a general headline before the whole curve is known', as
     settle(document),
     10,
   );
-  expect(steps).toEqual(['point', expect.stringMatching(/\d.*\.$/), 'curve']);
-  expect(headline?.text).toContain(steps[1]);
+  const [figure] = / is \d+ /.exec(headline?.text ?? '') ?? ['no figure'];
+  expect(steps).toEqual(['point', expect.stringContaining(figure), 'curve']);
 });
 
 it('gives a point to a kept run that is smaller than the axis begins', async () => {

@@ -90,6 +90,35 @@ describe('the headline of any scenario', () => {
     );
   });
 
+  it('names a crossing also where the runs are alike at the visitor’s size', () => {
+    expect(briefOf(throughput, { A: [41, 41, 41], B: [40, 40, 80] })).toContain(
+      'At 4 agents, the order is reversed.',
+    );
+  });
+
+  it('does not put a gap down to chance if it is clear at other sizes', () => {
+    const verdictOf = (other: number) => {
+      const lines = [lineOf('A', [50, [10, 70, 10, 70], 50]), lineOf('B', [other, 60, other])];
+      return plainText(wordBriefly(readFinding(lines, throughput, 2), throughput));
+    };
+    expect(verdictOf(50)).toContain('may be chance');
+    expect(verdictOf(90)).not.toContain('may be chance');
+  });
+
+  it('does not say that a noisy line rises, if that lies behind the visitor', () => {
+    const trendOf = (last: number) => {
+      const line = lineOf('A', [
+        [10, 70],
+        [118, 58],
+        [60, 120],
+        [last + 30, last - 30],
+      ]);
+      return plainText(wordBriefly(readFinding([line], throughput, 2), throughput));
+    };
+    expect(trendOf(89)).toContain('More agents than that change little.');
+    expect(trendOf(120)).toContain('The curve tends to rise');
+  });
+
   it('leads with a fault that only the present run has', () => {
     const faults = { name: 'crashes', areInFirstOnly: true };
     expect(briefOf(time, { Now: [4, 8], Kept: [2, 4] }, { faults })).toMatch(

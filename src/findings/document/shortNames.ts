@@ -16,6 +16,9 @@ export const NOW = 'Now';
 export const KEPT = 'Kept';
 export const EARLIER = 'Earlier settings';
 
+/** "Small world" for "Small world (Watts–Strogatz)". */
+export const dropSource = (label: string): string => label.replace(/ \(.*\)$/, '');
+
 const namePresence = (label: string, isPresent: boolean): string =>
   isPresent ? label : `No ${inSentence(label)}`;
 
@@ -38,8 +41,7 @@ export function nameSetting(
   const { path, text, missing } = difference;
   if (missing) return path === 'population' ? 'Default population' : namePresence(missing, false);
   const parameter = findParameter(catalog, scenario, path);
-  // "Small world" is name enough for "Small world (Watts–Strogatz)".
-  if (!parameter) return capitalize(text.length > MAX_NAME_LENGTH ? text.replace(/ \(.*\)$/, '') : text);
+  if (!parameter) return capitalize(text.length > MAX_NAME_LENGTH ? dropSource(text) : text);
   const { param, value } = parameter;
 
   const obstacle = display?.obstacles?.find((one) => one.path === path);
