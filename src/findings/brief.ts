@@ -80,8 +80,8 @@ function listIdleFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wo
   if (!faults || !areIdle) return [];
   const { name, list = name } = faults;
   return list === name
-    ? [name, 'the fault'].map(wordLittleEffect)
-    : [say`${capitalize(list)} make little difference.`, wordLittleEffect('the faults')];
+    ? [wordLittleEffect(name), wordLittleEffect('the fault')]
+    : [wordLittleEffect(list, true), wordLittleEffect('the faults')];
 }
 
 /** Ways to give a single line's figure without the faults, if their effect is too uncertain to be put in a word. */

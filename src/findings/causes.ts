@@ -42,7 +42,7 @@ export function listCauses({ now, kept, unit, relation }: Gap, trials: readonly 
   const isSingle = trials.length === 1;
   if (relation === 'tied' || formatPlotted(now, unit) === formatPlotted(kept, unit))
     return [
-      isSingle ? wordLittleEffect(names) : say`Together, ${names} make little difference.`,
+      isSingle ? wordLittleEffect(names) : wordLittleEffect(`together, ${names}`, true),
       wordLittleEffect(isSingle ? 'your change' : 'your changes'),
     ];
   if (relation === 'unknown')

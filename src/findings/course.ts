@@ -1,7 +1,7 @@
 /** How much of a line's shape its drawn means plainly show. Any size that it names is that of `findShape`. */
 import { maxIndex } from 'd3';
 import type { DesignResult } from '../content/examples/finding.ts';
-import { firstPoint, lastPoint, pointAt } from '../content/examples/lines.ts';
+import { firstPoint, lastPoint } from '../content/examples/lines.ts';
 import { lookAlike } from './phrases.ts';
 
 /** A stretch of a line looks level if it spans at most this share of the line's range. */
@@ -13,8 +13,11 @@ const MIN_LEVEL_POINTS = 3;
 
 /** A line as the eye reads it. */
 export interface Course {
-  /** A line that "settles" is level from `at` on, and one that "starts" is level up to there. */
-  kind: 'flat' | 'erratic' | 'moves' | 'drifts' | 'settles' | 'starts' | 'turns';
+  /**
+   * A line that "settles" is level from `at` on, and one that "starts" is level up to there. One that "wavers" has its
+   * peak there, but turns elsewhere too.
+   */
+  kind: 'flat' | 'erratic' | 'moves' | 'drifts' | 'settles' | 'starts' | 'turns' | 'wavers';
   /** For a line that turns, this is its first direction. */
   verb?: 'rise' | 'fall';
   at?: number;
@@ -26,16 +29,32 @@ export const spanOf = (means: readonly number[]): number => Math.max(...means) -
 const findSetback = (values: readonly number[]): number =>
   Math.max(...values.map((value, i) => value - Math.min(...values.slice(i))));
 
+/** The two sides of a peak, each in the order that leads up to it. */
+const listSlopes = (values: readonly number[], top: number): number[][] => [
+  values.slice(0, top + 1),
+  values.slice(top).toReversed(),
+];
+
+/** The course of a line that is clearly best at the size `peak`. */
+function readPeak({ points }: DesignResult, peak: number): Course {
+  const top = points.findIndex(({ at }) => at === peak);
+  const sign = points[top].mean > points[0].mean ? 1 : -1;
+  const values = points.map(({ mean }) => sign * mean);
+  const isEven = listSlopes(values, top).every(
+    (slope) => findSetback(slope) <= SETBACK_SHARE * spanOf(values),
+  );
+  return { kind: isEven ? 'turns' : 'wavers', verb: sign > 0 ? 'rise' : 'fall', at: peak };
+}
+
 /** The course of a line whose means rise and fall. It turns if it does each just once. */
 function readTurn({ points }: DesignResult): Course {
   for (const sign of [1, -1]) {
     const values = points.map(({ mean }) => sign * mean);
     const top = maxIndex(values);
-    const slopes = [values.slice(0, top + 1), values.slice(top).toReversed()];
     const allowed = SETBACK_SHARE * spanOf(values);
     const isPlain = (slope: number[]): boolean =>
       findSetback(slope) <= allowed && values[top] - slope[0] > allowed && !lookAlike(values[top], slope[0]);
-    if (slopes.every(isPlain)) return { kind: 'turns', verb: sign > 0 ? 'rise' : 'fall' };
+    if (listSlopes(values, top).every(isPlain)) return { kind: 'turns', verb: sign > 0 ? 'rise' : 'fall' };
   }
   return { kind: 'erratic' };
 }
@@ -65,15 +84,15 @@ export function readCourse(design: DesignResult): Course {
   const { kind, peak } = design.shape;
   const means = design.points.map(({ mean }) => mean);
   const [first, last] = [firstPoint(design).mean, lastPoint(design).mean];
-  const verbTo = (mean: number): Course['verb'] => (mean > first ? 'rise' : 'fall');
-  if (peak !== undefined) return { kind: 'turns', verb: verbTo(pointAt(design, peak).mean), at: peak };
+  const verb = last > first ? 'rise' : 'fall';
+  if (peak !== undefined) return readPeak(design, peak);
   const isSure = kind !== 'flat' && kind !== 'unclear';
   if (!isSure && lookAlike(Math.min(...means), Math.max(...means))) return { kind: 'flat' };
   const isEven = findSetback(last > first ? means : means.toReversed()) <= SETBACK_SHARE * spanOf(means);
-  if (isEven && kind === 'worsens' && hasLittleAhead(design)) return { kind: 'settles', verb: verbTo(last) };
-  if (isEven && isSure) return readSlope(design, verbTo(last));
+  if (isEven && kind === 'worsens' && hasLittleAhead(design)) return { kind: 'settles', verb };
+  if (isEven && isSure) return readSlope(design, verb);
   const turn = readTurn(design);
-  return turn.kind === 'erratic' && (isEven || isSure) ? { kind: 'drifts', verb: verbTo(last) } : turn;
+  return turn.kind === 'erratic' && (isEven || isSure) ? { kind: 'drifts', verb } : turn;
 }
 
 /** What is true of all these courses, if anything. */
@@ -82,7 +101,8 @@ export function findShared(courses: readonly Course[]): Course | undefined {
   if (courses.some((one) => one.verb !== verb)) return undefined;
   if (courses.every((one) => one.kind === kind))
     return { kind, verb, at: courses.every((one) => one.at === at) ? at : undefined };
-  return !verb || courses.some((one) => one.kind === 'turns') ? undefined : { kind: 'drifts', verb };
+  const hasTurn = courses.some((one) => one.kind === 'turns' || one.kind === 'wavers');
+  return !verb || hasTurn ? undefined : { kind: 'drifts', verb };
 }
 
 /** Whether a line has done nearly all its moving by the visitor's size, although it goes on for as far again. */

@@ -22,10 +22,11 @@ export const differSlightly = (a: number, b: number): boolean =>
 export const wordDoubt = (a: number, b: number): string =>
   differSlightly(a, b) ? ': too close to call' : ', but the gap may be chance';
 
-export const wordLittleEffect = (cause: string): Wording =>
-  say`${capitalize(cause)} ${conjugate(cause, 'make')} little difference.`;
-
 export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === 'grow';
+
+/** It speaks of the quoted measure only, since liars can ruin a model and leave its pace alone. */
+export const wordLittleEffect = (cause: string, areSeveral = isPlural(cause)): Wording =>
+  say`${capitalize(cause)} hardly ${areSeveral ? 'change' : 'changes'} this figure.`;
 
 export const wordWithout = (noun: string): string => `without ${isPlural(noun) ? 'them' : 'it'}`;
 
@@ -34,7 +35,7 @@ export const isNamedAfter = (label: string, fault: string): boolean =>
   label.toLowerCase().endsWith(fault.toLowerCase());
 
 /** Whether a run's name says only that it was kept, and not how it differs. */
-export const isNamedAsKept = (label: string): boolean => label === KEPT || label.startsWith(`${KEPT} `);
+export const isNamedAsKept = (label: string): boolean => label.split(/[: ]/)[0] === KEPT;
 
 /** "now", "in the kept run" or "with Gossip". */
 export function wordRun(run: NamedRun, preposition = 'with'): Wording {

@@ -33,13 +33,14 @@ function nameGrowth({ formatSize, parameter }: Topic): string {
 
 /** "rises with more agents" or "peaks at 8 agents". Without a topic, it is just "rises". */
 function wordCourse({ kind, verb, at }: Course, areSeveral: boolean, topic?: Topic): Wording {
-  const s = areSeveral ? '' : 's';
+  const [s, is] = areSeveral ? ['', 'are'] : ['s', 'is'];
   const growth = topic && ` with ${nameGrowth(topic)}`;
   const size = topic && at !== undefined && marked(at, topic.formatSize(at));
   const [turn, back] = verb === 'rise' ? [`peak${s}`, 'fall'] : [`bottom${s} out`, 'rise'];
   switch (kind) {
     case 'flat':
-      return say`change${s} little${growth}`;
+      // Without its cause, "changes little" would seem to deny a gap that was just quoted.
+      return growth ? say`change${s} little${growth}` : say`${is} nearly flat`;
     case 'erratic':
       return say`show${s} no clear trend`;
     case 'moves':
@@ -50,6 +51,8 @@ function wordCourse({ kind, verb, at }: Course, areSeveral: boolean, topic?: Top
       return say`${verb}${s}, then level${s} off${size && say` at ${size}`}`;
     case 'starts':
       return size ? say`${verb}${s} mainly beyond ${size}` : say`${verb}${s} after a level start`;
+    case 'wavers':
+      return size ? say`${is} ${verb === 'rise' ? 'highest' : 'lowest'} at ${size}` : say`${is} uneven`;
     case 'turns':
       return size ? say`${turn} at ${size}, then ${back}${s}` : say`seem${s} to ${verb}, then ${back}`;
   }
@@ -125,12 +128,12 @@ export function listTrends(
   const courses = designs.map(readCourse);
   const shared = Math.min(...reaches) >= end ? findShared(courses) : undefined;
   const isOfBoth = designs.length > 1 && shared !== undefined;
+  const both = hasOtherLines ? 'Those two curves' : 'Both curves';
   return [
     wordGap(finding, topic),
     shared && !hasOtherLines ? wordGain(designs, shared, topic) : undefined,
     ...[topic, undefined].map(
-      (detail) =>
-        say`${isOfBoth ? 'Both curves' : own} ${wordCourse(shared ?? courses[0], isOfBoth, detail)}.`,
+      (detail) => say`${isOfBoth ? both : own} ${wordCourse(shared ?? courses[0], isOfBoth, detail)}.`,
     ),
   ];
 }

@@ -24,8 +24,8 @@ it.each([
   ['behind', 40, { A: 55, B: 55, C: 55 }, 'The changes are A, B and C.'],
   ['behind', 88, { A: 90, B: 88 }, 'The changes are A and B.'],
   ['unknown', 40, { A: 85, B: 45 }, 'The gap may be due to A and B, or to chance.'],
-  ['unknown', 90.1, { crashes: undefined }, 'Crashes make little difference.'],
-  ['tied', 89, { A: 90, B: 89 }, 'Together, A and B make little difference.'],
+  ['unknown', 90.1, { crashes: undefined }, 'Crashes hardly change this figure.'],
+  ['tied', 89, { A: 90, B: 89 }, 'Together, A and B hardly change this figure.'],
 ] as const)(
   'words a result that is %s at %d against 90, with the trials %j',
   (relation, now, means, text) => {

@@ -119,6 +119,11 @@ describe('the headline of any scenario', () => {
     expect(trendOf(120)).toContain('The curve tends to rise');
   });
 
+  it('says only where a line peaks if it also turns elsewhere', () => {
+    expect(briefOf(throughput, { A: [10, 50, 40, 30, 20] })).toContain('peaks at 2 agents, then falls.');
+    expect(briefOf(throughput, { A: [10, 50, 30, 48, 20] })).toContain('The curve is highest at 2 agents.');
+  });
+
   it('leads with a fault that only the present run has', () => {
     const faults = { name: 'crashes', areInFirstOnly: true };
     expect(briefOf(time, { Now: [4, 8], Kept: [2, 4] }, { faults })).toMatch(
@@ -151,7 +156,7 @@ describe('the headline of any scenario', () => {
     );
     const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
     expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
-      /^At 2 agents, .* Crashes make little difference\.$/,
+      /^At 2 agents, .* Crashes hardly change this figure\.$/,
     );
   });
 
@@ -207,7 +212,7 @@ describe('the headline of any scenario', () => {
       10_000,
       'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but the gap may be chance.',
     ],
-    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes make little difference.'],
+    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes hardly change this figure.'],
   ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
     const faults = { name: 'crashes', without: [{ mean, relation }] };
     expect(briefOf({ ...time, format: formatReading }, { A: [29_988, 29_988] }, { faults })).toContain(text);

@@ -207,7 +207,7 @@ function wordIdleFaults(context: Context, quote: Quote): Wording | undefined {
   const { name, spareSingleAgent } = faults;
   if (areUnmoved(context, quote.results)) {
     const result = wordResult({ ...context, faults: undefined }, quote);
-    return appendRemark([result], [name, 'the faults'].map(wordLittleEffect));
+    return appendRemark([result], [wordLittleEffect(name), wordLittleEffect('the faults')]);
   }
   const single = quote.results.find(({ design }) => isBaseline(question, design));
   const teams = quote.results.filter((one) => one !== single);
