@@ -1,5 +1,5 @@
 /** The failures that enter a headline: runs without a result at the visitor's size, and unsafe runs at any size. */
-import { sum } from 'd3';
+import { sort, sum } from 'd3';
 import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
 import { appendIfShort, appendRemark, wordGroup } from '../brief.ts';
@@ -7,7 +7,7 @@ import { capitalize, formatPlotted, formatReading } from '../format.ts';
 import { dropGlosses, wordMeasure, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import { findTwin, nameSharedFaults } from './faults.ts';
-import { findOtherSize, isKept, runOf, wordElsewhere } from './quoted.ts';
+import { findOtherSize, isKept, runOf } from './quoted.ts';
 import { meanAt, type SimulatedCurve, subjectOf } from './reading.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
@@ -106,6 +106,19 @@ function wordNearestResult(
   return say`Some other ${noun}s give a result.`;
 }
 
+/** The result of each run that has one at its own size. Kept runs come first, since they have the pictures. */
+function listOtherResults(setup: ScalingSetup, curves: readonly SimulatedCurve[], at: number): Wording[] {
+  const subject = subjectOf(setup);
+  return sort(curves, (curve) => !isKept(setup, curve)).flatMap((curve): Wording[] => {
+    const size = findOtherSize(setup, curve);
+    const mean = meanAt(curve, size ?? at);
+    if (mean === undefined) return [];
+    const result = say`${formatPlotted(mean, subject.unit)} ${wordRun(runOf(curve), 'for')}`;
+    const where = size !== undefined && ` at ${subject.formatSize(size)}`;
+    return [say`${capitalize(wordMeasure(subject))} ${result}${where}.`];
+  });
+}
+
 /** Why the runs at the size `at` have no result, and the result of one that has. Undefined if all have one. */
 export function wordLack(
   setup: ScalingSetup,
@@ -125,11 +138,10 @@ export function wordLack(
   const opening = condition ? `${condition} ${wordGroup(subject, at)}` : `At ${subject.formatSize(at)}`;
   const reason = reasons.length > 1 ? 'runs fail or do not finish' : reasons[0];
   const first = say`${opening}, ${reason}${wordAffected(setup, lacking, curves)}.`;
-  const other = here.find((curve) => !lacks(curve));
-  const elsewhere = curves.map((curve) => wordElsewhere(setup, curve));
-  if (!other) return appendIfShort(first, [...elsewhere, wordNearestResult(setup, here, at)]);
-  const result = say`${formatPlotted(Number(meanAt(other, at)), subject.unit)} ${wordRun(runOf(other), 'for')}`;
-  return appendRemark([first], [say`${capitalize(wordMeasure(subject))} ${result}.`]);
+  const results = listOtherResults(setup, curves, at);
+  return results.length > 0
+    ? appendRemark([first], results)
+    : appendIfShort(first, [wordNearestResult(setup, here, at)]);
 }
 
 /** The percentage of a team's tasks that no cause has made fail. It is NaN for what is no team. */

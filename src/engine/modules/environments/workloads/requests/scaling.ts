@@ -137,7 +137,12 @@ function recoveryMeasure(values: Values, { agents, architecture }: Scenario): Sc
 
 export function requestScaling(values: Values, scenario: Scenario): Scaling {
   const isOpen = values.arrivals !== 'closed';
-  const latency = { unit: 's', kind: 'time', breakdown: 'latency' } as const;
+  const latency = {
+    unit: 's',
+    kind: 'time',
+    breakdown: 'latency',
+    missing: 'no request is answered',
+  } as const;
   const help = 'At the scenario’s own load.';
   return {
     sizes: isOpen ? [3, 36] : [1, 64],
