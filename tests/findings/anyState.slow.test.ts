@@ -123,6 +123,12 @@ it('names runs after their one differing control, unless their sizes differ too'
   expect(runLabels(catalog, keep(findExample('specialists').document)).at(-1)).toBe('Kept specialists');
 });
 
+it('does not name a kept run after a setting while the present one has the name of a design', () => {
+  const hunters = addFault(keep(findExample('predator-prey').document), 'duplication');
+  const labels = runLabels(catalog, hunters);
+  expect([labels[0], labels.at(-1)]).toEqual(['Sharing sightings', 'Kept: sharing sightings']);
+});
+
 it('gives a kept run its switches from the start when the present run restarts with them', () => {
   const crashing = keep(flip(start, CRASHES));
   const scenario = settle(crashing).scenario;
@@ -145,7 +151,7 @@ it('holds an added fault against the same seeds without it', async () => {
     /^Byzantine agents lower the match after 30 s from \d+% to [\d.]+% for Neighbours at 8 agents/,
   );
   expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
-    '. Byzantine agents make little difference.',
+    '. Byzantine agents hardly change this figure.',
   );
 });
 
@@ -153,7 +159,9 @@ it('quotes a kept run at its own size, whether it is a line or only a dot', asyn
   const [figure] = /\d+%/.exec(await headlineOf(keep(start))) ?? [];
   const smaller = tweak(keep(start), 'agents', 2);
   expect(await headlineOf(smaller)).toContain(`. The kept run has ${figure} at 8 agents.`);
-  expect(await headlineOf(flip(smaller, LIARS))).toContain(`. The kept settings give ${figure} at 8 agents.`);
+  expect(await headlineOf(flip(smaller, LIARS))).toContain(
+    `. The match after 30 s is ${figure} in the kept run at 8 agents.`,
+  );
 });
 
 it('draws a run that was kept before packets were lost', async () => {
@@ -179,7 +187,7 @@ it('does not blame one design for a failure that all share', async () => {
 
 it('holds a fault that has no switch against the same seeds without it', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
-  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew makes little difference\.$/);
+  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew hardly changes this figure\.$/);
 });
 
 it('answers “Why?” with the headline’s figure for a fault', async () => {
@@ -229,7 +237,7 @@ it('puts the gap to a kept run down to the change that has opened it', async () 
   );
   expect(await headlineOf(flip(harmless, LIARS))).toContain('The main cause is “Liars”.');
   expect(await headlineOf(flip(harmless, RECONNECT))).toMatch(
-    /Together, .*“Reconnect”.* make little difference\.$/,
+    /Together, .*“Reconnect”.* hardly change this figure\.$/,
   );
 });
 
@@ -238,7 +246,7 @@ it('names a single change that the runs’ names do not, or that has no effect',
   const scenario = { ...document.scenario, topology: { id: 'watts-strogatz' } };
   const rewired = reviseDocument(catalog, keep(document), scenario);
   expect(runLabels(catalog, rewired)).toEqual(['Small world', 'Complete graph']);
-  expect(await headlineOf(rewired)).toMatch(/ “Small world” makes little difference\.$/);
+  expect(await headlineOf(rewired)).toMatch(/ “Small world” hardly changes this figure\.$/);
   const { document: gossip } = await afterChoosing(stateOf(), 'protocol', 'gossip');
   const kept = { ...gossip, pinned: [{ scenario: gossip.scenario, commands: [], label: 'Kept' }] };
   expect(await headlineOf(tweak(kept, 'protocol.fanout', 5))).toMatch(/ Higher “Fanout” causes the gap\.$/);

@@ -6,7 +6,7 @@
 import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { isNamedByExample, runsOf } from './designs.ts';
+import { isKeptRun, isNamedByExample, runsOf } from './designs.ts';
 import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
 import { contrastOf, labelAfterChange, nameExampleRun } from './givenLabels.ts';
 import { type Catalog, withLiveValues } from './parameters.ts';
@@ -56,9 +56,6 @@ function nameByDifference(
   document: PlaygroundDocument,
   run: PinnedRun,
 ): string | undefined {
-  // Among a question's designs, a kept run with the name of a setting would pass for one more design.
-  const isAmongDesigns = document.view.question && document.pinned.some(({ linked }) => linked);
-  if (isAmongDesigns && run !== document && !run.linked) return undefined;
   const settings = finalSettings(run);
   const differences = (run === document ? document.pinned : [document]).flatMap((other) =>
     scenarioDifferences(catalog, settings, finalSettings(other)),
@@ -66,14 +63,24 @@ function nameByDifference(
   return nameOnlyDifference(catalog, document.display, settings, differences);
 }
 
-/** "Kept monolith" for a copy of one of an example's designs, and otherwise "Kept". */
+/** The paths of the settings that tell the page's designs apart. */
+function listContrast(catalog: Catalog, document: PlaygroundDocument): string[] {
+  const own = contrastOf(catalog, document, document);
+  if (own.length > 0) return own;
+  return document.pinned
+    .filter(({ linked }) => linked)
+    .flatMap(({ scenario }) => scenarioDifferences(catalog, document.scenario, scenario))
+    .map(({ path }) => path);
+}
+
+/** "Kept monolith" for a copy of one of the page's designs, and otherwise "Kept". */
 function nameKeptRun(
   catalog: Catalog,
   document: PlaygroundDocument,
   run: PinnedRun,
   givenNames: readonly (string | undefined)[],
 ): string {
-  const contrast = contrastOf(catalog, document, document);
+  const contrast = listContrast(catalog, document);
   const settings = finalSettings(run);
   const names = runsOf(document)
     .map(finalSettings)
@@ -81,8 +88,9 @@ function nameKeptRun(
       const differences = scenarioDifferences(catalog, settings, other);
       const isCopy = contrast.length > 0 && !differences.some(({ path }) => contrast.includes(path));
       const name = isCopy && labelAfterChange(catalog, givenNames[i], other, settings);
-      // "Kept sharing" would read as if the run had gone on doing that.
-      return name && !/^\w+ing\b/.test(name) ? `${KEPT} ${inSentence(name)}` : [];
+      if (!name) return [];
+      // "Kept sharing" would read as if the run had gone on doing that, and "Kept 3 opinions" as a count.
+      return `${KEPT}${/^(\w+ing\b|\d)/.test(name) ? ':' : ''} ${inSentence(name)}`;
     });
   return names.find(({ length }) => length <= MAX_NAME_LENGTH) ?? KEPT;
 }
@@ -137,7 +145,13 @@ export function nameRuns(
   const runs = runsOf(document);
   const given = runs.map((run, i) => findGivenName(catalog, document, run, designs[i]));
   if (runs.length === 1) return [given[0] ?? 'This run'];
-  const found = runs.map((run, i) => given[i] ?? nameByDifference(catalog, document, run));
+  // Beside a design's name, that of a setting would pass for one more design: "Ten rounds" against "Ring".
+  const isAmongDesigns = given[0] !== undefined && document.pinned.some(({ linked }) => linked);
+  const found = runs.map(
+    (run, i) =>
+      given[i] ??
+      (isAmongDesigns && isKeptRun(document, i) ? undefined : nameByDifference(catalog, document, run)),
+  );
   const [name, ...pinnedNames] = found.map((one, i) => {
     const isDistinct = found.indexOf(one) === found.lastIndexOf(one);
     if (one !== undefined && (isDistinct || given[i] !== undefined)) return one;

@@ -21,7 +21,8 @@ import { settingsOf } from '../document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf, showsCurve } from '../document/presentation.ts';
 import { lineupOf } from '../document/lineup.ts';
-import { KEPT, NOW } from '../document/shortNames.ts';
+import { NOW } from '../document/shortNames.ts';
+import { isNamedAsKept } from '../phrases.ts';
 import type { Figure } from './figure.ts';
 import { noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -78,10 +79,10 @@ export function readsCurves(catalog: Catalog, document: PlaygroundDocument): boo
   return showsCurve(document) && (!hasSentence || isRebuilt(catalog, document));
 }
 
-const placesOfRuns = new Map([
-  [NOW, 'now'],
-  [KEPT, 'in the kept run'],
-]);
+function placeRun(label: string): string {
+  if (label === NOW) return 'now';
+  return isNamedAsKept(label) ? 'in the kept run' : `for “${label}”`;
+}
 
 const endings: Record<Relation, string> = {
   ahead: '.',
@@ -100,15 +101,14 @@ function stateMetric(
   if (!metric) return undefined;
   const { label, better } = metric;
   // The panes show the present run beside the kept one.
-  const kept = all.findLast((run) => run.label === KEPT);
+  const kept = all.findLast((run) => isNamedAsKept(run.label));
   const runs = kept ? [all[0], kept] : all;
   const [first, second] = runs;
   const isJudged = seeds > 1 && !moment;
   const short = runs.find((run) => run.shortage(id));
   if (short) return `${label}: too little has completed${second ? ` in “${short.label}”` : ''} for a result.`;
   if (runs.length === 1) return `${label}: ${first.text(id)}${moment ? ` at ${moment}` : ''}.`;
-  const quote = (run: Reading): string =>
-    `${run.text(id)} ${placesOfRuns.get(run.label) ?? `for “${run.label}”`}`;
+  const quote = (run: Reading): string => `${run.text(id)} ${placeRun(run.label)}`;
   if (runs.length === 2) {
     if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
     const values = runs.map(quote);
