@@ -27,3 +27,15 @@ test('a kept run takes the second picture, and the other design is one choice aw
   await chooser.selectOption('Show all runs');
   await expect(names).toHaveCount(3);
 });
+
+test('beside a kept run, an obstacle restarts the run in place of hiding another picture', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('hidden-picture');
+  await playground.seek(0.3);
+  await playground.click('Keep this run');
+  await page.getByRole('switch', { name: 'Crashes' }).check();
+  await expect(page.locator('.playground-pane .playground-run-name')).toHaveText(['Crashes', 'No crashes']);
+  await expect(page.getByText('Crashes: on')).toHaveCount(0);
+});
