@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { LegendItem } from '../../../src/app/views/drawing/draw/legend.ts';
 import { choosePanels, dropFillers } from '../../../src/app/views/environment/draw/layout.ts';
 import type { Panel } from '../../../src/app/views/environment/draw/panel.ts';
-import { SteadyLegend } from '../../../src/app/views/environment/draw/steadyLegend.ts';
+import { SteadyLegend } from '../../../src/app/views/drawing/draw/steadyLegend.ts';
 
 const panels = [{ title: 'Map', main: true }, { title: 'Payoffs', main: true }, { title: 'Log' }] as Panel[];
 const map = { kind: 'grid', label: 'Map' } as const;

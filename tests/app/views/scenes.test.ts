@@ -18,7 +18,7 @@ import { textWidth } from '../../../src/app/views/drawing/draw/text.ts';
 import { dropGenericTitle } from '../../../src/app/views/environment/draw/heading.ts';
 import { drawPanels, overviewPanels } from '../../../src/app/views/environment/draw/layout.ts';
 import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
-import { SteadyLegend } from '../../../src/app/views/environment/draw/steadyLegend.ts';
+import { SteadyLegend } from '../../../src/app/views/drawing/draw/steadyLegend.ts';
 import { gossip } from '../session/helpers.ts';
 import { capture, palette } from './helpers.ts';
 

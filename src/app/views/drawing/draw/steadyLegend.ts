@@ -1,4 +1,4 @@
-import type { LegendItem } from '../../drawing/draw/legend.ts';
+import type { LegendItem } from './legend.ts';
 
 /** During playback, an entry stays for this many updates (a few seconds) after its marks have left the picture. */
 const GRACE_UPDATES = 12;
