@@ -197,7 +197,7 @@ it('a debate rings exactly the agents that switched', () => {
   const debated = runTasks(attempts('debate', 3)).replays.filter(({ debates }) => debates.length > 0);
   expect(debated.length).toBeGreaterThan(0);
   for (const replay of debated)
-    expect(stage(replay).script.tiles.filter(({ look }) => look.isRinged)).toHaveLength(
+    expect(stage(replay).script.tiles.filter(({ look }) => look.ring === 'copied')).toHaveLength(
       replay.attempts.filter(({ cause }) => cause === 'copied').length,
     );
 });

@@ -211,6 +211,22 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
   };
 }
 
+/** A dot for each agent, in a row that runs to the right from `start`. Returns their centres. */
+export function placeDotRow(
+  draft: Draft,
+  agents: readonly number[],
+  start: Point,
+  pitch: number,
+): Map<number, Point> {
+  const placed = agents.map((agent, i) => ({
+    agent,
+    radius: pitch * DOT_SHARE,
+    ...shift(start, (i + 0.5) * pitch),
+  }));
+  addDiscs(draft, placed, { isDot: true });
+  return new Map(placed.map((dot) => [dot.agent, dot]));
+}
+
 /** The whole height of the stage, around `x`. */
 export const columnBox = ({ area }: Draft, x: number, width: number): Rect => ({
   x: x - width / 2,

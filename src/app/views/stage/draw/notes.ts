@@ -4,6 +4,7 @@
  */
 import type { CauseKind } from '../../../../engine/contract/causes.ts';
 import { PROPAGATED } from '../../../../engine/contract/results.ts';
+import type { ReplayAttempt, TaskReplay } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
 import { type Draft, type Note, showsOneItem, skillLetter, stepText, type Tray } from './script.ts';
@@ -25,26 +26,49 @@ const LIMITS: Partial<Record<CauseKind, string>> = {
   late: 'right, but late',
 };
 
-/** How a wrong result got into the answer, by the first of these that its chain of causes has. */
+/** How a wrong result without a right rival got into the answer, by the first of these that its chain of causes has. */
 const FATES: readonly [CauseKind, string][] = [
-  ['spoiled', 'spoils the right one'],
-  ['outvoted', 'outvotes the right one'],
   ['reviewMissed', 'check missed it'],
   ['testsMissed', 'tests missed it'],
   ['reviewRejected', 'caught, not repaired'],
   ['testsRejected', 'caught, not repaired'],
 ];
 
-const UNCHECKED = 'nobody checks';
+const UNCHECKED = 'no check ran';
 
 /** The start of a note about a step, with its space. A task of one step needs none. */
 export const namePart = ({ replay }: Draft, step: number): string =>
   replay.steps.length === 1 ? '' : `part ${stepText(replay, step)} `;
 
-function describeFate({ replay }: Draft, step: number): string {
-  const fate = FATES.find(([kind]) =>
-    replay.causes.some((cause) => cause.kind === kind && cause.step === step),
+/** Why a result lost to the submitted one: a check failed it and passed the winner, or fewer agents ended with it. */
+export function explainLoss(
+  { attempts, steps }: TaskReplay,
+  step: number,
+  loser: number,
+): 'rejected' | 'outvoted' | 'not chosen' {
+  const ofStep = attempts.filter((attempt) => attempt.step === step);
+  const latest = [...new Map(ofStep.map((attempt) => [attempt.agent, attempt])).values()];
+  const [losers, winners] = [loser, steps[step].result].map((wanted) =>
+    latest.filter(({ result }) => result === wanted),
   );
+  const hasFailed = ({ hasPassedTests }: ReplayAttempt): boolean => hasPassedTests === false;
+  if (losers.length > 0 && losers.every(hasFailed) && !winners.every(hasFailed)) return 'rejected';
+  return winners.length > losers.length ? 'outvoted' : 'not chosen';
+}
+
+/** How a wrong result got into the answer, by why the right one lost. */
+const WINS = {
+  rejected: 'right one rejected',
+  outvoted: 'outvotes the right one',
+  'not chosen': 'chosen over the right one',
+};
+
+function describeFate({ replay }: Draft, step: number): string {
+  const hasCause = (kind: CauseKind): boolean =>
+    replay.causes.some((cause) => cause.kind === kind && cause.step === step);
+  if (hasCause('spoiled')) return 'spoils the right one';
+  if (hasCause('outvoted')) return WINS[explainLoss(replay, step, RIGHT)];
+  const fate = FATES.find(([kind]) => hasCause(kind));
   if (fate) return fate[1];
   if (replay.reviews.some((review) => review.step === step)) return 'redo not checked';
   const hasRivals = replay.attempts.filter((attempt) => attempt.step === step).length > 1;

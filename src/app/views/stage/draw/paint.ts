@@ -1,10 +1,10 @@
 /** Draws one moment of a task's animation on the stage, from the marks of its `Script`. */
-import { easeSinInOut, range } from 'd3';
+import { easeSinInOut, range, sort } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect } from '../../drawing/draw/shapes.ts';
 import { padRect, type PathBuilder, type Point, type Surface } from '../../drawing/draw/surface.ts';
-import { formatNumber } from '../../../common/format.ts';
+import { capitalize, formatNumber } from '../../../common/format.ts';
 import { boundsOfLabel, fontOfLabel } from './placeNotes.ts';
 import { measureRoute, type Route } from './routes.ts';
 import {
@@ -26,7 +26,9 @@ import { PILL_FONT } from './trays.ts';
 const TRAIL_LENGTH = 80;
 const TRAIL_SEGMENTS = 10;
 /** Smaller tiles have no room for their text. */
-const MIN_TEXT_TILE = 11;
+export const MIN_TEXT_TILE = 11;
+/** How much wider than its tile a ring is. */
+export const RING_MARGIN = 5;
 /** With more messages in flight, they are small and have no trails. */
 const MAX_TRAILS = 24;
 
@@ -115,11 +117,11 @@ function drawTray(surface: Surface, palette: Palette, tray: Tray): void {
 }
 
 function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
-  const { state, isRinged } = look;
+  const { state, ring } = look;
   const colour = tileColour(palette, state);
-  if (isRinged)
+  if (ring)
     surface.path({ fill: palette.paper, stroke: palette.ink, width: 1.4 }, (path) =>
-      tilePath(path, at, size + 5),
+      tilePath(path, at, size + RING_MARGIN),
     );
   if (state === 'missing')
     surface.path({ fill: palette.paper, stroke: colour, width: 1.4, dash: [3, 2] }, (path) =>
@@ -269,9 +271,15 @@ export function paintScript(
   }
 }
 
-/** With `explainsLetters`, it says what the letter on a wrong answer means. */
-export function stageLegend(palette: Palette, hasMissing: boolean, explainsLetters: boolean): LegendItem[] {
+/** The usual marks, and the rarer ones that the scripts have. With `explainsLetters`, it says what a letter means. */
+export function stageLegend(
+  palette: Palette,
+  scripts: readonly Script[],
+  { explainsLetters, hasCrash }: { explainsLetters: boolean; hasCrash: boolean },
+): LegendItem[] {
   const orange = palette.series[ORANGE];
+  const looks = scripts.flatMap(({ tiles }) => tiles.map(({ look }) => look));
+  const rings = sort(new Set(looks.flatMap(({ ring }) => ring ?? [])));
   const items: LegendItem[] = [
     { label: 'At work or right', mark: 'symbol', colour: palette.series[BLUE] },
     { label: 'Waiting', mark: 'symbol', colour: palette.muted },
@@ -284,7 +292,15 @@ export function stageLegend(palette: Palette, hasMissing: boolean, explainsLette
     },
     { label: 'Message', mark: 'comet', colour: palette.live },
   ];
-  return hasMissing
-    ? [...items, { label: 'Missing', mark: 'outline', symbol: 'square', colour: orange, dash: [2.5, 1.5] }]
-    : items;
+  if (looks.some(({ state }) => state === 'missing'))
+    items.push({ label: 'Missing', mark: 'outline', symbol: 'square', colour: orange, dash: [2.5, 1.5] });
+  if (rings.length > 0)
+    items.push({
+      label: capitalize(rings.join(' or ')),
+      mark: 'outline',
+      symbol: 'square',
+      colour: palette.ink,
+    });
+  if (hasCrash) items.push({ label: 'Crashed', mark: 'crashed', colour: palette.soft });
+  return items;
 }

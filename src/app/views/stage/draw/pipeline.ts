@@ -8,9 +8,11 @@
 import { group, min, range, sort } from 'd3';
 import type { ReplayAttempt, ReplayMessage, TaskReplay } from '../../../../engine/contract/replay.ts';
 import { OPEN, RIGHT } from '../../../../engine/contract/work.ts';
-import { formatCount } from '../../../common/format.ts';
-import type { Point } from '../../drawing/draw/surface.ts';
-import { type Cast, columnBox, placeAgents } from './cast.ts';
+import { formatCount, formatNumber } from '../../../common/format.ts';
+import { fitLabel } from '../../drawing/draw/labels.ts';
+import { clamp, type Point } from '../../drawing/draw/surface.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
+import { type Cast, columnBox, placeAgents, placeDotRow } from './cast.ts';
 import { addFailureNotes, addSpreadNote, namePart } from './notes.ts';
 import { shift } from './routes.ts';
 import {
@@ -21,6 +23,7 @@ import {
   moveFrom,
   ONLY_STEP,
   resultLook,
+  ringIfRejected,
   showsOneItem,
   since,
   type Span,
@@ -35,6 +38,8 @@ const GAP = 58;
 const RELAY = { gap: 28, trayWidth: 26, radius: 9 };
 /** An agent that the line skips stands this far above the trays. */
 const SKIPPED = { radius: 11, rise: 32 };
+/** The dots of agents that have no step, and the gap between them and their caption. */
+const IDLE = { pitch: 14, maxDots: 16, gap: 6 };
 /** Beside a narrower tray, the agents' names would touch its caption. */
 const MIN_TRAY_BETWEEN_NAMES = 44;
 /** The time that a finished tile takes to move into its tray. */
@@ -77,7 +82,7 @@ export function stagePipeline(original: Draft): void {
     !draft.isNarrow && stations.length === line.length && ends.task.width >= MIN_TRAY_BETWEEN_NAMES;
   const answeredAt = when(replay.endedAt) + FILE_SECONDS;
 
-  const centres = new Map<number, Point>();
+  const centres = addIdleAgents(draft, ends, workerCount);
   for (const station of stations) {
     const { agent, outTray } = station;
     const cast = addAgent(draft, station, ends, isNamed ? `Agent ${agent}` : `${agent}`);
@@ -98,7 +103,6 @@ export function stagePipeline(original: Draft): void {
 
   addReviewDots(draft, placeOf);
   addAnswerTiles(draft, ends.answer, answeredAt);
-  labelIdleAgents(draft, ends, replay.agents - workerCount);
   if (isRelay) {
     const { cells: route, cellSize: size } = ends.task;
     draft.script.tiles.push({
@@ -255,7 +259,8 @@ function fillTray(draft: Draft, { agent, outTray }: Station, held: Span): void {
       const next = attempts.at(i + 1);
       const from = arrivalOf(attempt);
       const to = next ? Math.min(held.to, arrivalOf(next)) : held.to;
-      const look = { ...resultLook(draft, step, attempt.result), isRinged: attempt.hasPassedTests === false };
+      const ring = ringIfRejected(attempt.hasPassedTests === false);
+      const look = { ...resultLook(draft, step, attempt.result), ring };
       if (to > from)
         script.tiles.push({ look, route: [outTray.cells[step]], size: outTray.cellSize, step, from, to });
     }
@@ -279,13 +284,26 @@ function addAnswerTiles(draft: Draft, answer: Tray, answeredAt: number): void {
     });
 }
 
-function labelIdleAgents(draft: Draft, ends: Ends, idleCount: number): void {
-  if (idleCount === 0) return;
-  const { area } = draft;
-  addLabel(draft, `${formatCount(idleCount, 'agent')} without a step`, {
-    x: ends.xAt(0.5),
-    y: Math.min(captionPoint(ends.task).y + 16, area.y + area.height - 7),
-  });
+/** The agents beyond the number of steps: a row of dots under the line, and the reason beside it. Returns their places. */
+function addIdleAgents(draft: Draft, ends: Ends, stepCount: number): Map<number, Point> {
+  const { area, replay } = draft;
+  if (replay.agents <= stepCount) return new Map();
+  const idle = range(stepCount, replay.agents);
+  const reason = `${formatNumber(idle.length)} idle: the task has only ${formatCount(stepCount, 'part')}`;
+  // The captions of the task and the answer can be on the same line, and wider than their trays.
+  const room = ends.end.x - ends.start.x - 2 * IDLE.pitch;
+  const { text } = fitLabel(reason, room - IDLE.gap - IDLE.pitch);
+  const captionWidth = IDLE.gap + textWidth(text);
+  const fitting = clamp(Math.floor((room - captionWidth) / IDLE.pitch), 1, IDLE.maxDots);
+  const hasCrashed = (agent: number): boolean => replay.crashes.some((crash) => crash.agent === agent);
+  const shown = sort(sort(idle, (agent) => !hasCrashed(agent)).slice(0, fitting));
+  const dotsWidth = shown.length * IDLE.pitch;
+  const start = {
+    x: ends.xAt(0.5) - (dotsWidth + captionWidth) / 2,
+    y: Math.min(captionPoint(ends.task).y + 20, area.y + area.height - 7),
+  };
+  addLabel(draft, text, shift(start, dotsWidth + IDLE.gap), { anchor: 'start' });
+  return placeDotRow(draft, shown, start, IDLE.pitch);
 }
 
 /** By step, the second of the animation at which its first attempt starts. */

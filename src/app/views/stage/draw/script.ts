@@ -23,9 +23,12 @@ export interface TileLook {
   text: string;
   /** What the text of a result identifies, unless it is only a symbol. */
   names?: 'step' | 'mistake';
-  /** A result that was rejected, or adopted from another agent. */
-  isRinged?: boolean;
+  /** Why a result has a ring around it. */
+  ring?: 'rejected' | 'copied';
 }
+
+export const ringIfRejected = (isRejected: boolean): TileLook['ring'] =>
+  isRejected ? 'rejected' : undefined;
 
 /** The text of a tile that stands for several different answers. */
 export const MIXED = '…';

@@ -4,12 +4,13 @@
  * marks, while it is being built (see script.ts). `when` converts a simulated time to seconds of the animation. A
  * `Cast` is a group of agents with their places (see cast.ts).
  */
-import { group, groups, max, min, range } from 'd3';
+import { greatest, group, groups, max, min, pairs, range, sort } from 'd3';
 import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
 import { type Cast, columnBox, placeAgents, placeRing } from './cast.ts';
-import { addFailureNotes, namePart } from './notes.ts';
+import { addFailureNotes, explainLoss, namePart } from './notes.ts';
+import { MIN_TEXT_TILE, RING_MARGIN } from './paint.ts';
 import { curve, type Route } from './routes.ts';
 import {
   addLink,
@@ -19,6 +20,7 @@ import {
   type Span,
   moveFrom,
   resultLook,
+  ringIfRejected,
   since,
   stepText,
   type TileLook,
@@ -32,6 +34,8 @@ const MAX_DOTS_AT_ONCE = 96;
 const STAGGER_SECONDS = 0.9;
 /** Where messages are exchanged, a step's results leave their cells this long after the last one is in. */
 const DECISION_DELAY_SECONDS = 0.3;
+/** Where an agent's results wrap, they keep this far from those of the next agent. */
+const ROW_GAP = 10;
 
 /** The geometry of the table of results. */
 interface ResultTable {
@@ -42,6 +46,8 @@ interface ResultTable {
   /** Where results enter the box of the team's rule. */
   ruleEntry: Point;
   cellSize: number;
+  /** From one cell of an agent to the next. */
+  pitch: number;
   cellOf(agent: number, step: number): Point;
   /** The right end of an agent's row, from which its results travel to the rule. */
   rowEnd(agent: number): Point;
@@ -92,21 +98,35 @@ function placeTeam(draft: Draft, ends: Ends): Cast {
   return placeAgents(draft, agents, columnBox(draft, ends.xAt(0.15), width * 0.2));
 }
 
-/** Fits a column for each step between the agents and the rule. */
-function layOutTable({ replay, isNarrow, axis }: Draft, cast: Cast, ruleEntry: Point): ResultTable {
+/** Fits a cell for each step between an agent and the rule. They wrap if only that makes their numbers legible. */
+function layOutTable({ replay, isNarrow, axis, area }: Draft, cast: Cast, ruleEntry: Point): ResultTable {
   const stepCount = replay.steps.length;
   const left = cast.bounds.x + cast.bounds.width + (isNarrow ? 4 : 12);
   const availableWidth = ruleEntry.x - left - (isNarrow ? 12 : 36);
-  const columnWidth = Math.min(cast.tileSize + 3, availableWidth / stepCount);
+  const heights = sort(cast.agents.map((agent) => cast.centre(agent).y));
+  const availableHeight = (min(pairs(heights, (a, b) => b - a)) ?? area.height / 2) - ROW_GAP;
+  const grids = range(1, stepCount + 1).map((lines) => {
+    const columns = Math.ceil(stepCount / lines);
+    const tallest = lines > 1 ? availableHeight / lines : Infinity;
+    const pitch = Math.min(cast.tileSize + 3, availableWidth / columns, tallest);
+    return { lines, columns, pitch, cellSize: Math.max(1.5, Math.min(cast.tileSize, pitch - 2)) };
+  });
+  const legible = grids.filter((grid) => grid.cellSize >= MIN_TEXT_TILE);
+  const { lines, columns, pitch, cellSize } =
+    legible[0] === grids[0] ? grids[0] : (greatest(legible, (grid) => grid.cellSize) ?? grids[0]);
   return {
     cast,
     isMesh: replay.links === 'mesh',
     ruleEntry,
-    cellSize: Math.max(1.5, Math.min(cast.tileSize, columnWidth - 2)),
-    cellOf: (agent, step) => ({ x: left + (step + 0.5) * columnWidth, y: cast.centre(agent).y }),
+    cellSize,
+    pitch,
+    cellOf: (agent, step) => ({
+      x: left + ((step % columns) + 0.5) * pitch,
+      y: cast.centre(agent).y + (Math.floor(step / columns) - (lines - 1) / 2) * pitch,
+    }),
     rowEnd(agent) {
       if (cast.isCrowd) return { x: left - 8, y: axis };
-      return { x: left + stepCount * columnWidth + 2, y: cast.centre(agent).y };
+      return { x: left + columns * pitch + 2, y: cast.centre(agent).y };
     },
   };
 }
@@ -151,11 +171,15 @@ function addPeerLinks(draft: Draft, cast: Cast): void {
   }
 }
 
-/** An agent's results for one step replace each other in its cell. */
-function fillCell(draft: Draft, attempts: readonly ReplayAttempt[], cell: Point, size: number): void {
+/** An agent's results for one step replace each other in its cell. A ringed one shrinks, so that its ring stays in the cell. */
+function fillCell(draft: Draft, table: ResultTable, attempts: readonly ReplayAttempt[], cell: Point): void {
   const { replay, script, when } = draft;
   const [{ step }] = attempts;
   const add = (look: TileLook, from: number, to: number): void => {
+    const size = Math.max(
+      1.5,
+      Math.min(table.cellSize, look.ring ? table.pitch - RING_MARGIN - 1 : Infinity),
+    );
     if (to > from) script.tiles.push({ look, route: [cell], size, step, from, to });
   };
   const startOf = ({ cause, from, to }: ReplayAttempt): number => when(cause === 'copied' ? to : from);
@@ -163,8 +187,8 @@ function fillCell(draft: Draft, attempts: readonly ReplayAttempt[], cell: Point,
     const next = attempts.at(i + 1);
     const { cause, to, result, hasPassedTests } = attempt;
     add({ state: 'working', text: stepText(replay, step) }, startOf(attempt), when(to));
-    const isRinged = cause === 'copied' || hasPassedTests === false;
-    add({ ...resultLook(draft, step, result), isRinged }, when(to), next ? startOf(next) : Infinity);
+    const ring = cause === 'copied' ? 'copied' : ringIfRejected(hasPassedTests === false);
+    add({ ...resultLook(draft, step, result), ring }, when(to), next ? startOf(next) : Infinity);
   }
 }
 
@@ -197,7 +221,7 @@ function sendResults(
     const attempt = own[own.length - 1];
     const { step, result } = attempt;
     const cell = table.cellOf(agent, step);
-    fillCell(draft, own, cell, size);
+    fillCell(draft, table, own, cell);
     const route = [cell, ...routeToRule(table, agent)];
     const look = resultLook(draft, step, result);
     draft.script.tiles.push({ ...move, route, size, step, look, isSent: !table.isMesh });
@@ -213,7 +237,7 @@ function sendCrowdResult(draft: Draft, table: ResultTable, step: number, move: S
   return route;
 }
 
-/** Notes on the first mistake that was copied from a peer, and on the first that was outvoted. */
+/** Notes on the first mistake that was copied from a peer, and on the first that lost to a right result. */
 function noteMistakes(draft: Draft, lastResults: readonly LastResult[]): Note[] {
   const { replay, when } = draft;
   const mistakes = lastResults.filter(({ attempt }) => attempt.result !== RIGHT);
@@ -221,10 +245,11 @@ function noteMistakes(draft: Draft, lastResults: readonly LastResult[]): Note[] 
   const copied = mistakes.find(({ attempt }) => attempt.cause === 'copied');
   if (copied)
     notes.push({ text: 'copied a mistake', tone: 'wrong', from: when(copied.attempt.to), at: copied.cell });
-  const outvoted = mistakes.find(({ attempt }) => replay.steps[attempt.step].result === RIGHT);
-  if (outvoted && replay.rule !== 'join') {
-    const text = `${namePart(draft, outvoted.attempt.step)}wrong: outvoted`;
-    notes.push({ text, tone: 'wrong', from: outvoted.reachesRuleAt, at: outvoted.cell });
+  const loser = mistakes.find(({ attempt }) => replay.steps[attempt.step].result === RIGHT);
+  if (loser && replay.rule !== 'join') {
+    const { step, result } = loser.attempt;
+    const text = `${namePart(draft, step)}wrong: ${explainLoss(replay, step, result)}`;
+    notes.push({ text, tone: 'wrong', from: loser.reachesRuleAt, at: loser.cell });
   }
   return notes;
 }

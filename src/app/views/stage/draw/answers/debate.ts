@@ -86,7 +86,11 @@ function addFinalTile(draft: Draft, debate: Debate, { agent, result, source }: R
   const tile = { route: [placeOf(agent)], size: cast.tileSize, step: ONLY_STEP };
   script.tiles.push(
     { ...tile, from: halfway, to: end, look: { state: 'working', text: '?' } },
-    { ...tile, ...since(end), look: { ...resultLook(draft, ONLY_STEP, result), isRinged: hasSwitched } },
+    {
+      ...tile,
+      ...since(end),
+      look: { ...resultLook(draft, ONLY_STEP, result), ring: hasSwitched ? 'copied' : undefined },
+    },
   );
 }
 

@@ -12,7 +12,16 @@ import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { addFailureNotes, addMismatchNote, namePart } from '../notes.ts';
 import { curve, measureRoute, shift } from '../routes.ts';
-import { addLink, type Draft, type Note, resultLook, stepText, type Tile, type TileLook } from '../script.ts';
+import {
+  addLink,
+  type Draft,
+  type Note,
+  resultLook,
+  ringIfRejected,
+  stepText,
+  type Tile,
+  type TileLook,
+} from '../script.ts';
 import { INSTANT } from '../timing.ts';
 import { addTrays, addWaitingTiles, type Ends, submitTile } from '../trays.ts';
 import { type Job, listJobs } from './jobs.ts';
@@ -163,7 +172,7 @@ function addResult(scene: Scene, job: Job, desk: Point, verdict: Verdict): Point
   const rest = (look: TileLook, at: Point, from: number, to: number): void =>
     addTile(scene, { step: attempt.step, look, route: [at], from, to });
   const unjudged = resultLook(draft, attempt.step, attempt.result);
-  const judged = { ...unjudged, isRinged: isRejected };
+  const judged = { ...unjudged, ring: ringIfRejected(isRejected) };
 
   const arrivedAt = arrivalOf(draft, job);
   const recipient = report.at(-1)?.recipients[0];
