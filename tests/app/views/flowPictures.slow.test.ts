@@ -250,3 +250,26 @@ it('a pile’s key follows its scale', () => {
   );
   expect(keys).toEqual(['= 1 task', '= 4 tasks']);
 });
+
+function drawFlow(layout: 'funnel' | 'machines', time: number, width: number, setting?: Setting) {
+  const { scene, data } = look(layout, time, setting);
+  const panel = flowPanel(
+    { data, palette, time, until: time, range: { from: 0, to: time }, agent: -1 },
+    scene,
+  );
+  return capture((surface) => panel.draw(surface, { x: 0, y: 0, width, height: 200 }));
+}
+
+it('the lock’s label is whole in a narrow pane, and left out where it has no room', () => {
+  const run = [0, 1, 2].find((one) => look('funnel', 1, { run: one }).scene.rule?.text === 'One at a time');
+  expect(drawFlow('funnel', 1, 308, { run }).words).toContain('One at a time');
+  expect(drawFlow('funnel', 1, 120, { run }).words.filter((word) => /^One|…$/.test(word))).toEqual([]);
+});
+
+it('the count of copies makes way for the name of the other services', () => {
+  const [few, many] = [4, 12].map((agents) => {
+    const { texts } = drawFlow('machines', 30, 632, { set: { agents } });
+    return texts.find(({ text }) => text.includes('busy service'))?.x ?? NaN;
+  });
+  expect(few).toBeLessThan(many);
+});

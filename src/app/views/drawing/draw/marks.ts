@@ -164,7 +164,7 @@ export class Marks {
       this.note({ text: line, isBad }, { x, y: y + 1.15 * i * this.noteSize }, width, style);
   }
 
-  /** The cause in one line, which leaves out the detail if it is too long. Returns its width. */
+  /** The cause in one line, without its detail if that is too long, and left out rather than cut. Returns its width. */
   note(
     { text, detail, isBad }: FlowNote,
     { x, y }: Point,
@@ -174,6 +174,10 @@ export class Marks {
     const { series, ink } = this.palette;
     const font = { fill: isBad ? series[ORANGE] : ink, size: this.noteSize, bold: true, ...style };
     const fitted = fitLabel(detail ? `${text}: ${detail}` : text, width, font);
+    if (fitted.text.endsWith('…')) {
+      this.surface.omit?.(text);
+      return 0;
+    }
     this.surface.text(fitted.text, x, y, { ...font, size: fitted.size });
     return textWidth(fitted.text, { ...font, size: fitted.size });
   }

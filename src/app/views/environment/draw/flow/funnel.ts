@@ -6,6 +6,7 @@ import { type Course, type Marks, traceCourse } from '../../../drawing/draw/mark
 import { BLUE } from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Rect } from '../../../drawing/draw/surface.ts';
+import { textWidth } from '../../../drawing/draw/text.ts';
 import { agentArea } from '../panel.ts';
 import {
   compareFlows,
@@ -160,7 +161,8 @@ export const funnelLayout: FlowLayout<Scene> = {
     const right = rect.x + rect.width;
     const noteEnd = line.x + marks.note(scene.note, line, (right - line.x) * (scene.rule ? 0.45 : 1)) + 8;
     if (scene.rule) {
-      const x = Math.max(lock.x, (noteEnd + right) / 2 - 3 * pieceSize);
+      const half = Math.min(textWidth(scene.rule.text, { size: wordSize, bold: true }), right - noteEnd) / 2;
+      const x = Math.max(lock.x, (noteEnd + right) / 2 - 3 * pieceSize, Math.ceil(noteEnd + half));
       const style = {
         fill: scene.rule.sendsUpdates ? palette.live : palette.ink,
         size: wordSize,

@@ -5,7 +5,8 @@ import type { LegendItem } from '../../../drawing/draw/legend.ts';
 import { bend, type Course, type Marks, pointAlong, traceCourse } from '../../../drawing/draw/marks.ts';
 import { BLUE, OCHRE, ORANGE } from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
-import type { Point, Rect } from '../../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect } from '../../../drawing/draw/surface.ts';
+import { textWidth } from '../../../drawing/draw/text.ts';
 import { agentArea, type PanelContext } from '../panel.ts';
 import { compareFlows, type FlowLayout, type FlowOf, glideTo, noteSample, progressSince } from './shared.ts';
 
@@ -230,7 +231,10 @@ export const machinesLayout: FlowLayout<Scene> = {
     const others = machines.filter(({ runs }) => runs === 'other');
     if (others.length > 0) drawCalls(marks, floor + 0.4 * pieceSize, machines, scene, context);
 
-    const start = rect.width > 40 * wordSize ? left : rect.x;
+    // The note moves left to leave the name of the other services under their machines.
+    const noteWidth = textWidth(note.text, { size: noteSize, bold: true });
+    const latestStart = (mean(others, middleOf) ?? Infinity) - 4 * noteSize - noteWidth;
+    const start = rect.width > 40 * wordSize ? clamp(latestStart, rect.x, left) : rect.x;
     const end =
       start +
       marks.note(
