@@ -8,7 +8,7 @@ import type { RunData } from '../../../src/app/session/runData.ts';
 import { drawPanels } from '../../../src/app/views/environment/draw/layout.ts';
 import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
 import { recentTasks } from '../../../src/app/views/environment/draw/taskSteps.ts';
-import { drive } from '../session/helpers.ts';
+import { drive, gossip } from '../session/helpers.ts';
 import { capture, palette } from './helpers.ts';
 
 const open = (id: string, demo: Demo) => drive(demoScenario('architecture', id, demo));
@@ -133,4 +133,24 @@ describe('a team', () => {
     const finished = recentTasks({ data, until: 150 }, 20).filter(({ isSubmitted }) => isSubmitted);
     expect(new Set(finished.flatMap(({ attempts }) => attempts))).toEqual(new Set([1, 2, 3]));
   });
+});
+
+it.each([
+  ['fraud-review', 60],
+  ['moderation', 60],
+  ['triage', 7200],
+])('a team on %s is not drawn as idle servers', (id, time) => {
+  const [alone, inTeam] = [undefined, { id: 'pool' }].map((architecture) => {
+    const { data, seek } = drive({ ...gossip, agents: 4, environment: { id }, architecture });
+    seek(time);
+    const context = { data, palette, time, until: time, range: { from: 0, to: time }, agent: -1 };
+    const scenes = data.scenesAt(time).filter((scene) => scene.kind === 'queues' && scene.size);
+    const [panel] = environmentPanels(context, scenes);
+    return capture((surface) => panel.draw(surface, { x: 0, y: 0, width: 630, height: 300 }));
+  });
+  const isExplained = ({ result }: typeof alone): boolean =>
+    result.legend.some(({ label }) => label.startsWith('Team member'));
+  expect([alone, inTeam].map(isExplained)).toEqual([false, true]);
+  expect(inTeam.paths.filter(({ fill, stroke }) => fill === palette.soft && !stroke)).toHaveLength(4);
+  expect(inTeam.result.description).toContain('waiting or in progress');
 });

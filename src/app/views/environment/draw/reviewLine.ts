@@ -47,6 +47,7 @@ const MEDICAL_RADIUS_SHARE = 0.2;
 /** The share of its cell that such a desk takes, which sets neighbouring pairs apart. */
 const PAIR_SHARE = 0.88;
 const FONT = { size: 14, bold: true };
+const TEAM_LABEL = 'Team member (work not shown)';
 
 interface Scale {
   /** From one place in line to the next. */
@@ -144,13 +145,16 @@ function drawMedicalCross(surface: Surface, { x, y, radius }: Circle, stroke: st
   });
 }
 
-/** The servers under their title, each a disc that is hollow while idle. Returns it and that of the item held. */
+/**
+ * The servers under their title, each a disc that is hollow while idle, and grey if its item is unknown (undefined).
+ * Returns it and that of the item held.
+ */
 function drawServers(
   surface: Surface,
   palette: Palette,
   area: Rect,
   title: string,
-  serving: NonNullable<Queue['serving']>,
+  serving: readonly (QueueItem | null | undefined)[],
   { radiusOf }: Scale,
   isMedical = false,
 ): { seat: Circle; held: Disc | null }[] {
@@ -170,12 +174,13 @@ function drawServers(
     const item = serving[server];
     const desk = isMedical ? fitPair(cell) : cell;
     const seat = placeServer(desk, isMedical ? MEDICAL_RADIUS_SHARE : undefined);
-    surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
+    const fill = item ? palette.series[BLUE] : palette.soft;
+    surface.path(item === null ? { stroke: palette.soft } : { fill }, (path) =>
       circle(path, seat.x, seat.y, seat.radius),
     );
     // A cross in a hollow disc would resemble the mark of a crash.
     if (isMedical && item) drawMedicalCross(surface, seat, palette.paper);
-    return { seat, held: item && placeHeld(item, radiusOf, desk, seat) };
+    return { seat, held: item ? placeHeld(item, radiusOf, desk, seat) : null };
   });
 }
 
@@ -228,8 +233,11 @@ function drawReviewLine(
   const alive = context.data.aliveAt(context.time);
   const crashed = sum(agents ?? [], (agent) => Number(alive[agent] === 0));
   const staffText = formatCount(servers - crashed, scene.serverLabel ?? 'server');
-  const waitingText = `${formatNumber(length)} waiting`;
-  const desks = drawServers(surface, palette, serverArea, staffText, serving, scale, scene.isMedical);
+  // Agents without an entry in `serving` are a team, whose items stay in the queue until they are answered.
+  const team = serving.length === 0 ? (agents ?? []) : [];
+  const seated = team.length > 0 ? team.map((agent) => (alive[agent] === 0 ? null : undefined)) : serving;
+  const waitingText = `${formatNumber(length)} waiting${team.length > 0 ? ' or in progress' : ''}`;
+  const desks = drawServers(surface, palette, serverArea, staffText, seated, scale, scene.isMedical);
   const glide = (disc: Disc): Disc => ({
     ...disc,
     ...context.motion?.place(`${scene.label} ${disc.item.id}`, disc),
@@ -263,10 +271,11 @@ function drawReviewLine(
     ],
     legend: [
       ...sort(painter.discLegend, ({ label }) => label),
+      ...(team.length > 0 ? [{ label: TEAM_LABEL, mark: 'symbol', colour: palette.soft } as const] : []),
       { label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft },
     ],
     description: `${[staffText, waitingText, overtaking?.text, shown && `Shown: ${shown}`].filter(Boolean).join('. ')}.`,
-    note: serving.length < servers ? `Showing ${serving.length} of ${serversText}.` : '',
+    note: seated.length < servers ? `Showing ${seated.length} of ${serversText}.` : '',
   };
 }
 

@@ -2,7 +2,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { exp } from '../../../../math/index.ts';
-import { abbreviate, keepLargest, MAX_SERVERS } from '../shared/scene.ts';
+import { abbreviate, describeServers, keepLargest, MAX_SERVERS } from '../shared/scene.ts';
 import { expectedLoss, isInReview } from './alerts.ts';
 import type { Values } from './params.ts';
 import type { Alert, FraudReviewState } from './state.ts';
@@ -36,6 +36,7 @@ export function scenes(state: FraudReviewState, { n }: Host, values: Values): Sc
     .filter((alert) => !isInReview(alert))
     .sort((a, b) => a.rank - b.rank);
   const serving = Array.from(state.currentAlert.subarray(0, MAX_SERVERS), (id) => state.alerts.get(id));
+  const held = serving.map((alert) => (alert ? toItem(alert, 0) : null));
   const deadline = settleSeconds > 0 ? `; paid unchecked after ${settleSeconds} s` : '';
   return [
     {
@@ -51,9 +52,7 @@ export function scenes(state: FraudReviewState, { n }: Host, values: Values): Sc
           name: 'Held payments',
           length: state.waiting,
           items: keepLargest(waiting.map(toItem)),
-          servers: n,
-          agents: [...serving.keys()],
-          serving: serving.map((alert) => (alert ? toItem(alert, 0) : null)),
+          ...describeServers(state, n, held),
         },
       ],
     },

@@ -1,7 +1,7 @@
 /** The picture of moderation: the flagged posts in the order of their review, and the one that each moderator has. */
 import type { Host } from '../../../../contract/host.ts';
 import type { QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { abbreviate, keepLargest, MAX_SERVERS } from '../shared/scene.ts';
+import { abbreviate, describeServers, keepLargest, MAX_SERVERS } from '../shared/scene.ts';
 import type { Values } from './params.ts';
 import { findItem, type ModerationState, QUEUED } from './state.ts';
 
@@ -74,9 +74,7 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
           name: 'Flagged posts',
           length: state.waiting,
           items: keepLargest(listWaitingPosts(state)),
-          servers: n,
-          agents: [...serving.keys()],
-          serving,
+          ...describeServers(state, n, serving),
         },
       ],
     },

@@ -1,5 +1,5 @@
 /** Limits and helpers for the queue pictures of triage, fraud review and moderation. */
-import type { QueueItem } from '../../../../contract/scene.ts';
+import type { Queue, QueueItem } from '../../../../contract/scene.ts';
 
 /** The most items that one row of a scene shows. */
 export const MAX_ROW_ITEMS = 200;
@@ -20,6 +20,17 @@ export function keepLargest(items: readonly QueueItem[]): QueueItem[] {
   }
   return kept;
 }
+
+/** The servers of a queue with the items that they hold. A team does not tell the environment who holds which. */
+export const describeServers = (
+  { usesArchitecture }: { usesArchitecture: boolean },
+  servers: number,
+  held: readonly (QueueItem | null)[],
+): Pick<Queue, 'servers' | 'agents' | 'serving'> => ({
+  servers,
+  agents: [...held.keys()],
+  serving: usesArchitecture ? [] : held,
+});
 
 /** "850", "1.2k", "31k" or "2.5M", for labels with little room. */
 export function abbreviate(value: number): string {

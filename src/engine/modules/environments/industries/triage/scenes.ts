@@ -10,7 +10,7 @@ import type {
   SceneStyle,
 } from '../../../../contract/scene.ts';
 import type { SceneTotals } from '../../../../contract/sceneTotals.ts';
-import { keepLargest, MAX_ROW_ITEMS, MAX_SERVERS } from '../shared/scene.ts';
+import { describeServers, keepLargest, MAX_ROW_ITEMS, MAX_SERVERS } from '../shared/scene.ts';
 import { isWithinTarget, targetSeconds } from './care.ts';
 import type { Values } from './params.ts';
 import {
@@ -118,6 +118,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
   });
   const inOrder = waiting.toSorted((a, b) => a.rank - b.rank || a.id - b.id);
   const serving = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));
+  const held = serving.map((patient) => (patient ? toItem(patient, 0) : null));
   // In order of arrival, an earlier patient waits only if a crash has interrupted the treatment.
   const canOvertake = !state.usesArchitecture && values.order !== 'first';
   // While most less urgent patients still wait, the mean of the few who were seen would mislead.
@@ -137,10 +138,8 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
         name: 'Waiting room',
         length: waiting.length,
         items: keepLargest(inOrder.map(toItem)),
-        servers: host.n,
-        agents: [...serving.keys()],
+        ...describeServers(state, host.n, held),
         overtaking: canOvertake ? findOvertaking(serving, inOrder) : undefined,
-        serving: serving.map((patient) => (patient ? toItem(patient, 0) : null)),
       },
     ],
     totals: { ...MEAN_WAITS, bars },
