@@ -198,3 +198,16 @@ describe('pictures of a mechanism', () => {
     expect(second.colours([5, 6], palette).classes[0]).toBe(wide.classes[1]);
   });
 });
+
+it('the legend has a triangle for Byzantine agents, also where the nodes are round', () => {
+  const scale = new ChannelScale({
+    id: 'x',
+    label: 'X',
+    categories: ['waiting', 'Byzantine'],
+    read: () => [],
+  });
+  expect(scale.colours([0, 1], palette, true).legend.map(({ symbol }) => symbol)).toEqual([
+    'circle',
+    'triangle',
+  ]);
+});

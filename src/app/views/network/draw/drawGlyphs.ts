@@ -81,12 +81,11 @@ export class GlyphPainter {
     // A reading is this agent's numbers in a glyph: one, except for a pie's weights and the pips' count and target.
     const fill = findGlyph(glyphs, 'fill');
     const level = glyphReading(fill, agent);
-    if (fill) {
-      const colour = glyphColour(fill, palette, style.fill);
-      if (level) this.drawFill(node, level[0], colour);
-      // A node that has the colour of the level, but no level, would look full.
-      else if (fill.colour && colour === style.fill) this.cover(node, palette.muted);
-    }
+    const levelColour = fill && glyphColour(fill, palette, style.fill);
+    if (level && levelColour) this.drawFill(node, level[0], levelColour);
+    // A node that has the colour of the level, but no level, would look full.
+    const grey = !level && fill?.colour && levelColour === style.fill ? palette.muted : undefined;
+    if (grey) this.cover(node, grey);
 
     const pie = findGlyph(glyphs, 'pie');
     const weights = glyphReading(pie, agent);
@@ -106,11 +105,12 @@ export class GlyphPainter {
         : undefined;
     if (tint) this.cover(node, tint);
 
+    const cover = tint ?? grey;
     // Text over several colours needs a halo.
     const ink =
       level || weights
         ? { fill: palette.ink, halo: palette.paper }
-        : { fill: tint ? textColourOn(tint, palette) : style.text };
+        : { fill: cover ? textColourOn(cover, palette) : style.text };
     if (tint || !counter?.colour) this.drawNumberAndPips(node, agent, ink);
 
     const badge = layOutBadge(frame, agent);

@@ -190,7 +190,8 @@ export class ChannelScale {
           label: capitalize(categories[i]),
           mark: 'symbol',
           colour: fill,
-          symbol: shape,
+          // A round Byzantine agent has a triangle as its badge.
+          symbol: isByzantine(categories[i]) ? 'triangle' : shape,
         }),
       )
       .filter((_, index) => this.seen[index]);
