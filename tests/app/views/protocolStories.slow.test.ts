@@ -234,6 +234,7 @@ it.each([
   [0, 11.8, ['4 of 4 vote yes', 'decision: abort'], { dashed: 0, decisions: 4 }],
   [1, 2, ['3 of 4 vote yes', 'undecided'], { dashed: 1, decisions: 0 }],
   [1, 4.5, ['3 of 4 vote yes', 'decision: abort'], { dashed: 1, decisions: 3 }],
+  [1, 7, ['3 of 4 vote yes', 'undecided (new transaction)'], { dashed: 1, decisions: 0 }],
 ])('two-phase commit’s run %i at %f s says %j, with a lock per blocked agent', (run, time, texts, arrows) => {
   const { ofKind, metrics } = look('two-phase-commit', time, run);
   const [scene] = ofKind('plot');

@@ -90,9 +90,10 @@ function listMessages({ n }: Host, { agent, vote, outcome }: Row, isDecided: boo
 function describeDecision({ participants, outcomes }: State, rows: Row[], transaction: number) {
   if (participants[COORDINATOR].finished.has(transaction))
     return { text: `decision: ${outcomes.get(transaction)}`, colour: DECISION.colour };
-  return rows.some(({ outcome }) => outcome === 'blocked')
-    ? { text: 'no decision arrives', colour: MISSING.colour }
-    : { text: 'undecided' };
+  if (rows.some(({ outcome }) => outcome === 'blocked'))
+    return { text: 'no decision arrives', colour: MISSING.colour };
+  // A later transaction would otherwise look like the first one outlasting the timeout.
+  return { text: transaction > 0 ? 'undecided (new transaction)' : 'undecided' };
 }
 
 export function phasesScenes(state: State, host: Host): GraphScene[] {
