@@ -88,6 +88,7 @@ it('turns from one agent’s tables to the group, until the user turns back', ()
   expect(built.view.main).toBe('network');
   const turnedBack: PlaygroundDocument = { ...built, view: { ...built.view, main: 'environment' } };
   expect(change(turnedBack, { faults: [{ id: 'crash' }, { id: 'slow' }] }).view.main).toBe('environment');
+  expect(change(openDemo('epsilon-greedy'), { ...crashes, agents: 2 }).view.main).toBe('environment');
   expect(change(openDemo('q-learning'), crashes).view.main).toBe('environment');
 });
 
