@@ -22,6 +22,8 @@ interface Gap {
   kept: number;
   unit?: string;
   relation: Relation;
+  /** The two curves are apart in the same way at every size. */
+  isSteady?: boolean;
 }
 
 /** The one change that accounts for most of the gap between two results, if there is such. */
@@ -37,7 +39,10 @@ export function findMainChange(now: number, kept: number, trials: readonly Trial
  * Ways to say what a gap comes from, the fullest first. There is a trial for every change. Without their names, a
  * reader would put the gap down to whatever the headline mentions first.
  */
-export function listCauses({ now, kept, unit, relation }: Gap, trials: readonly Trial[]): Wording[] {
+export function listCauses(
+  { now, kept, unit, relation, isSteady }: Gap,
+  trials: readonly Trial[],
+): Wording[] {
   const names = listOf(trials.map(({ name }) => name));
   const isSingle = trials.length === 1;
   if (relation === 'tied' || formatPlotted(now, unit) === formatPlotted(kept, unit))
@@ -45,7 +50,7 @@ export function listCauses({ now, kept, unit, relation }: Gap, trials: readonly 
       isSingle ? wordLittleEffect(names) : wordLittleEffect(`together, ${names}`, true),
       wordLittleEffect(isSingle ? 'your change' : 'your changes'),
     ];
-  if (relation === 'unknown')
+  if (relation === 'unknown' && !isSteady)
     return [say`The gap may be due to ${names}, or to chance.`, say`The gap may be chance.`];
   if (isSingle) return [say`${capitalize(names)} ${conjugate(names, 'cause')} the gap.`];
   // The shares of so small a gap would be mostly noise.

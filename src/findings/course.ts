@@ -1,8 +1,9 @@
 /** How much of a line's shape its drawn means plainly show. Any size that it names is that of `findShape`. */
 import { maxIndex } from 'd3';
+import type { ScalingCurve } from '../analysis/studies/scaling/curve.ts';
 import type { DesignResult } from '../content/examples/finding.ts';
 import { firstPoint, lastPoint } from '../content/examples/lines.ts';
-import { lookAlike } from './phrases.ts';
+import { differSlightly, lookAlike } from './phrases.ts';
 
 /** A stretch of a line looks level if it spans at most this share of the line's range. */
 const LEVEL_SHARE = 0.1;
@@ -10,6 +11,8 @@ const LEVEL_SHARE = 0.1;
 const SETBACK_SHARE = 0.2;
 /** With fewer points, a level stretch may be just one short step, unless it follows the line's bend. */
 const MIN_LEVEL_POINTS = 3;
+/** Fewer points often fall on one side of another line by chance. */
+const MIN_STEADY_POINTS = 5;
 
 /** A line as the eye reads it. */
 export interface Course {
@@ -80,7 +83,7 @@ function readSlope({ points, shape, now }: DesignResult, verb: Course['verb']): 
   return upTo ? { kind: 'starts', verb, at: shape.holdsTo } : { kind: 'moves', verb };
 }
 
-export function readCourse(design: DesignResult): Course {
+function readWholeCourse(design: DesignResult): Course {
   const { kind, peak } = design.shape;
   const means = design.points.map(({ mean }) => mean);
   const [first, last] = [firstPoint(design).mean, lastPoint(design).mean];
@@ -95,6 +98,18 @@ export function readCourse(design: DesignResult): Course {
   return turn.kind === 'erratic' && (isEven || isSure) ? { kind: 'drifts', verb } : turn;
 }
 
+/** A noisy line that goes no further than it is at the visitor's size has settled, whatever it did before. */
+export function readCourse(design: DesignResult): Course {
+  const course = readWholeCourse(design);
+  const { points, now } = design;
+  const sign = course.verb === 'rise' ? 1 : -1;
+  const ahead = points.filter(({ at }) => at > now.at);
+  const hasStopped = ahead.length > 0 && ahead.every(({ mean }) => sign * (mean - now.mean) <= 0);
+  return hasStopped && (course.kind === 'moves' || course.kind === 'drifts')
+    ? { kind: 'settles', verb: course.verb }
+    : course;
+}
+
 /** What is true of all these courses, if anything. */
 export function findShared(courses: readonly Course[]): Course | undefined {
   const [{ kind, verb, at }] = courses;
@@ -103,6 +118,16 @@ export function findShared(courses: readonly Course[]): Course | undefined {
     return { kind, verb, at: courses.every((one) => one.at === at) ? at : undefined };
   const hasTurn = courses.some((one) => one.kind === 'turns' || one.kind === 'wavers');
   return !verb || hasTurn ? undefined : { kind: 'drifts', verb };
+}
+
+/** Whether one line is plainly on the same side of another at every size, which no reader would put down to chance. */
+export function isSteadyGap(a: Pick<ScalingCurve, 'points'>, b: Pick<ScalingCurve, 'points'>): boolean {
+  const sides = a.points.flatMap(({ n, mean }) => {
+    const other = b.points.find((point) => point.n === n)?.mean;
+    if (other === undefined) return [];
+    return differSlightly(mean, other) ? 0 : Math.sign(mean - other);
+  });
+  return sides.length >= MIN_STEADY_POINTS && sides.every((side) => side !== 0 && side === sides[0]);
 }
 
 /** Whether a line has done nearly all its moving by the visitor's size, although it goes on for as far again. */

@@ -1,6 +1,9 @@
 /** Numbers as a finding's sentences quote them. */
 import { type DisplayUnit, displayUnit, formatNumber, formatQuantity } from '../engine/contract/format.ts';
 
+/** Smaller figures come from the limits of arithmetic, and not from the model. */
+const ROUNDING_ERROR = 1e-12;
+
 /** A model that diverges reaches figures whose digits nobody would count. */
 const inWords = (value: number): string =>
   value.toLocaleString('en', { notation: 'compact', compactDisplay: 'long' });
@@ -16,6 +19,7 @@ export function formatReading(value: number, unit = ''): string {
 
 /** A point of a curve, in its label and in the headline. Near 100% it keeps a decimal, since 99.9% is not 99%. */
 export function formatPlotted(value: number, unit = ''): string {
+  if (unit === '' && value > 0 && value < ROUNDING_ERROR) return 'nearly 0';
   const isNearlyAll = unit === '%' && value >= 99.5 && value < 100 - 1e-6;
   return isNearlyAll ? formatQuantity(Math.min(99.9, value), unit) : formatReading(value, unit);
 }

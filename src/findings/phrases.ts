@@ -26,7 +26,11 @@ export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === '
 
 /** It speaks of the quoted measure only, since liars can ruin a model and leave its pace alone. */
 export const wordLittleEffect = (cause: string, areSeveral = isPlural(cause)): Wording =>
-  say`${capitalize(cause)} hardly ${areSeveral ? 'change' : 'changes'} this figure.`;
+  say`${capitalize(cause)} hardly ${areSeveral ? 'affect' : 'affects'} this figure.`;
+
+/** Goes from one figure to another, which "in the kept run" follows. */
+export const wordAgainst = (figure: string, other: string): string =>
+  figure === other ? 'as' : `against ${other}`;
 
 export const wordWithout = (noun: string): string => `without ${isPlural(noun) ? 'them' : 'it'}`;
 

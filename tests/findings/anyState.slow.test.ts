@@ -151,7 +151,7 @@ it('holds an added fault against the same seeds without it', async () => {
     /^Byzantine agents lower the match after 30 s from \d+% to [\d.]+% for Neighbours at 8 agents/,
   );
   expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
-    '. Byzantine agents hardly change this figure.',
+    '. Byzantine agents hardly affect this figure.',
   );
 });
 
@@ -187,7 +187,7 @@ it('does not blame one design for a failure that all share', async () => {
 
 it('holds a fault that has no switch against the same seeds without it', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
-  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew hardly changes this figure\.$/);
+  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew hardly affects this figure\.$/);
 });
 
 it('answers “Why?” with the headline’s figure for a fault', async () => {
@@ -237,7 +237,7 @@ it('puts the gap to a kept run down to the change that has opened it', async () 
   );
   expect(await headlineOf(flip(harmless, LIARS))).toContain('The main cause is “Liars”.');
   expect(await headlineOf(flip(harmless, RECONNECT))).toMatch(
-    /Together, .*“Reconnect”.* hardly change this figure\.$/,
+    /Together, .*“Reconnect”.* hardly affect this figure\.$/,
   );
 });
 
@@ -246,7 +246,7 @@ it('names a single change that the runs’ names do not, or that has no effect',
   const scenario = { ...document.scenario, topology: { id: 'watts-strogatz' } };
   const rewired = reviseDocument(catalog, keep(document), scenario);
   expect(runLabels(catalog, rewired)).toEqual(['Small world', 'Complete graph']);
-  expect(await headlineOf(rewired)).toMatch(/ “Small world” hardly changes this figure\.$/);
+  expect(await headlineOf(rewired)).toMatch(/ The topology “Small world” hardly affects this figure\.$/);
   const { document: gossip } = await afterChoosing(stateOf(), 'protocol', 'gossip');
   const kept = { ...gossip, pinned: [{ scenario: gossip.scenario, commands: [], label: 'Kept' }] };
   expect(await headlineOf(tweak(kept, 'protocol.fanout', 5))).toMatch(/ Higher “Fanout” causes the gap\.$/);

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
+import { isSteadyGap } from '../../src/findings/course.ts';
 import { plainText } from '../../src/content/examples/finding.ts';
 import { findMainChange, listCauses } from '../../src/findings/causes.ts';
 
@@ -24,11 +26,25 @@ it.each([
   ['behind', 40, { A: 55, B: 55, C: 55 }, 'The changes are A, B and C.'],
   ['behind', 88, { A: 90, B: 88 }, 'The changes are A and B.'],
   ['unknown', 40, { A: 85, B: 45 }, 'The gap may be due to A and B, or to chance.'],
-  ['unknown', 90.1, { crashes: undefined }, 'Crashes hardly change this figure.'],
-  ['tied', 89, { A: 90, B: 89 }, 'Together, A and B hardly change this figure.'],
+  ['unknown', 90.1, { crashes: undefined }, 'Crashes hardly affect this figure.'],
+  ['tied', 89, { A: 90, B: 89 }, 'Together, A and B hardly affect this figure.'],
 ] as const)(
   'words a result that is %s at %d against 90, with the trials %j',
   (relation, now, means, text) => {
     expect(plainText(listCauses({ now, kept: 90, unit: '%', relation }, trialsOf(means))[0])).toBe(text);
   },
 );
+
+it('does not put a gap down to chance if the curves are apart at every size', () => {
+  const lineOf = (...means: number[]) =>
+    createCurve(
+      '',
+      means.map((mean, i) => [2 ** i, mean] as const),
+    );
+  const kept = lineOf(90, 90, 90, 90, 90);
+  expect(isSteadyGap(lineOf(60, 70, 80, 70, 60), kept)).toBe(true);
+  for (const line of [lineOf(60, 70, 89, 70, 60), lineOf(60, 70, 120, 70, 60), lineOf(60, 70)])
+    expect(isSteadyGap(line, kept)).toBe(false);
+  const gap = { now: 70, kept: 90, relation: 'unknown', isSteady: true } as const;
+  expect(plainText(listCauses(gap, [{ name: 'crashes' }])[0])).toBe('Crashes cause the gap.');
+});

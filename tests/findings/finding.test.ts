@@ -2,7 +2,7 @@ import { randomLcg, randomNormal, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
 import { namedSize, plainText } from '../../src/content/examples/finding.ts';
-import { formatReading } from '../../src/findings/format.ts';
+import { formatPlotted, formatReading } from '../../src/findings/format.ts';
 import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
@@ -119,6 +119,15 @@ describe('the headline of any scenario', () => {
     expect(trendOf(120)).toContain('The curve tends to rise');
   });
 
+  it('does not say that a line goes on falling if it rises beyond the visitor’s size', () => {
+    const line = lineOf('A', [2400, [300, 700], [200, 1000], [250, 1150]]);
+    expect(plainText(wordBriefly(readFinding([line], time, 2), time))).toContain('falls, then levels off');
+  });
+
+  it('calls a rounding error nearly 0', () => {
+    expect([4e-14, 0, 0.002].map((value) => formatPlotted(value))).toEqual(['nearly 0', '0', '0.002']);
+  });
+
   it('says only where a line peaks if it also turns elsewhere', () => {
     expect(briefOf(throughput, { A: [10, 50, 40, 30, 20] })).toContain('peaks at 2 agents, then falls.');
     expect(briefOf(throughput, { A: [10, 50, 30, 48, 20] })).toContain('The curve is highest at 2 agents.');
@@ -156,7 +165,7 @@ describe('the headline of any scenario', () => {
     );
     const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
     expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
-      /^At 2 agents, .* Crashes hardly change this figure\.$/,
+      /^At 2 agents, .* Crashes hardly affect this figure\.$/,
     );
   });
 
@@ -212,7 +221,7 @@ describe('the headline of any scenario', () => {
       10_000,
       'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but the gap may be chance.',
     ],
-    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes hardly change this figure.'],
+    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes hardly affect this figure.'],
   ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
     const faults = { name: 'crashes', without: [{ mean, relation }] };
     expect(briefOf({ ...time, format: formatReading }, { A: [29_988, 29_988] }, { faults })).toContain(text);

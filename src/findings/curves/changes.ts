@@ -2,6 +2,7 @@
 import type { Wording } from '../../content/examples/finding.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { listCauses } from '../causes.ts';
+import { isSteadyGap } from '../course.ts';
 import { type Change, listChanges } from '../document/changes.ts';
 import type { Difference } from '../document/differences.ts';
 import {
@@ -86,5 +87,8 @@ export function explainGap(
   const [now, before] = [meanAt(current, at), meanAt(kept, keptAt)];
   if (trials.length === 0 || now === undefined || before === undefined) return [];
   const relation = compareOutcomes(outcomesAt(current, at), outcomesAt(kept, keptAt), rulesOf(setup));
-  return listCauses({ now, kept: before, unit: setup.measure.unit, relation }, trials);
+  return listCauses(
+    { now, kept: before, unit: setup.measure.unit, relation, isSteady: isSteadyGap(current, kept) },
+    trials,
+  );
 }

@@ -8,7 +8,7 @@ import { isKeptRun } from '../document/designs.ts';
 import { scenarioDifferences } from '../document/differences.ts';
 import { settingsOf } from '../document/givenLabels.ts';
 import { capitalize, formatPlotted } from '../format.ts';
-import { lookAlike, type NamedRun, wordMeasure } from '../phrases.ts';
+import { lookAlike, type NamedRun, wordAgainst, wordMeasure } from '../phrases.ts';
 import { costAxisOf, type ScalingSetup } from '../points/setup.ts';
 import { findQuotedSize, meanAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
 
@@ -80,12 +80,12 @@ export function wordElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wordi
   return say`${wordSubject(setup, curve)} ${result} at ${subjectOf(setup).formatSize(at)}.`;
 }
 
-/** The results of the current and a kept run at their different sizes. */
-export function wordResultsApart(
+/** Ways to give the results of the current and a kept run at their different sizes, the fullest first. */
+export function listResultsApart(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
   sizes: readonly number[],
-): Wording {
+): Wording[] {
   const subject = subjectOf(setup);
   const { formatSize, parameter } = subject;
   const [now, before] = curves.map((curve, i) =>
@@ -93,10 +93,12 @@ export function wordResultsApart(
   );
   const [own, kept] = [named(runOf(curves[0]), 'now'), named(runOf(curves[1]), 'kept')];
   // In "4 s at 1 s", a parameter's value would pass for another result.
-  const [here, there] = parameter
-    ? [`(${formatSize(sizes[0])})`, `(${parameter.format(sizes[1])})`]
-    : sizes.map((size) => `at ${formatSize(size)}`);
-  return say`${capitalize(wordMeasure(subject))} ${now} ${own} ${here}, against ${before} in the ${kept} run ${there}.`;
+  const [here, there] = sizes.map((size) => (parameter ? `(${formatSize(size)})` : `at ${formatSize(size)}`));
+  const places = parameter ? [there, `(${parameter.format(sizes[1])})`] : [there];
+  return places.map(
+    (place) =>
+      say`${capitalize(wordMeasure(subject))} ${now} ${own} ${here}, ${wordAgainst(now, before)} in the ${kept} run ${place}.`,
+  );
 }
 
 /** What two runs cost at their sizes, if the measure has a cost and theirs are far apart. */

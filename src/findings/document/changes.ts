@@ -11,10 +11,13 @@ import { dropSource } from './shortNames.ts';
 
 /** What one control has changed. */
 export interface Change {
-  /** "crashes", "“Ring”", "“Liars”" or "higher “Fanout”". */
+  /** "crashes", "the topology “Ring”", "“Liars”" or "higher “Fanout”". */
   name: string;
   differences: readonly Difference[];
 }
+
+/** The page's title may name no module of these families, so a bare “Specialists” would puzzle. */
+const UNTITLED_FAMILIES = ['population', 'topology', 'network'];
 
 type Controls = Pick<PlaygroundDocument, 'display' | 'view'>;
 
@@ -33,7 +36,9 @@ function nameChange(
 ): string {
   if (missing) return `the lack of ${inSentence(missing)}`;
   const parameter = findParameter(catalog, scenario, path);
-  if (!parameter) return path.includes('.') ? inSentence(text) : `“${dropSource(text)}”`;
+  if (!parameter && path.includes('.')) return inSentence(text);
+  if (!parameter)
+    return UNTITLED_FAMILIES.includes(path) ? `the ${path} “${dropSource(text)}”` : `“${dropSource(text)}”`;
   const { labels, obstacles = [], alternatives, presets } = display ?? {};
   if (presets && presetPaths(display).includes(path) && !view.controls?.includes(path))
     return `“${presets.label}”`;

@@ -108,7 +108,8 @@ function stateMetric(
   const short = runs.find((run) => run.shortage(id));
   if (short) return `${label}: too little has completed${second ? ` in “${short.label}”` : ''} for a result.`;
   if (runs.length === 1) return `${label}: ${first.text(id)}${moment ? ` at ${moment}` : ''}.`;
-  const quote = (run: Reading): string => `${run.text(id)} ${placeRun(run.label)}`;
+  const quote = (run: Reading): string =>
+    `${run.text(id)} ${placeRun(kept && run === first ? NOW : run.label)}`;
   if (runs.length === 2) {
     if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
     const values = runs.map(quote);

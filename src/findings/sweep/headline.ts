@@ -12,7 +12,7 @@ import { appendRemark } from '../brief.ts';
 import { listCauses } from '../causes.ts';
 import { formatPlotted } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
-import { differSlightly, wordLittleEffect } from '../phrases.ts';
+import { differSlightly, wordAgainst, wordLittleEffect } from '../phrases.ts';
 import {
   type Column,
   type Comparison,
@@ -184,8 +184,8 @@ function wordWithKept(context: Context): Wording | undefined {
   // The name of the design would pass for the difference, and so would faults at the start.
   const setting = wordSetting({ ...context, faults: undefined });
   const now = say`${wordClause(context, own)} ${nameDesign(context, own.design, 'now')}`;
-  const before = say`${format(context, kept)} in the ${named({ ...kept, label: 'kept' })} run${size}`;
-  return appendRemark([say`${setting}, ${now}, against ${before}.`], causes);
+  const before = say`${wordAgainst(format(context, own), format(context, kept))} in the ${named({ ...kept, label: 'kept' })} run${size}`;
+  return appendRemark([say`${setting}, ${now}, ${before}.`], causes);
 }
 
 /** Says why a design that would have been quoted has no figure. The curve marks the others. */

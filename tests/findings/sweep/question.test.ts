@@ -66,7 +66,7 @@ describe('the headline of a question', () => {
     ],
     [
       { faults: { name: 'crashes', without: compare(duel).comparison } },
-      'At 2 agents, score is 30% with A, and 50% with one agent. Crashes hardly change this figure.',
+      'At 2 agents, score is 30% with A, and 50% with one agent. Crashes hardly affect this figure.',
     ],
     [
       { kept: keptAt(8, 40, ['“Loss”']) },
