@@ -24,7 +24,7 @@ type Controls = Pick<PlaygroundDocument, 'display' | 'view'>;
 /** "higher " or "fewer ". Empty for what is no number, or where 0 stands for a word such as "unlimited". */
 function wordDirection(label: string, { param, value }: Parameter, before?: Parameter): string {
   if (param.kind !== 'number' || !before || (param.zeroLabel && [value, before.value].includes(0))) return '';
-  const [more, less] = isPlural(label) ? ['more ', 'fewer '] : ['higher ', 'lower '];
+  const [more, less] = isPlural(label) && !param.percent ? ['more ', 'fewer '] : ['higher ', 'lower '];
   return Number(value) > Number(before.value) ? more : less;
 }
 
