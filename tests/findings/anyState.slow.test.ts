@@ -211,6 +211,15 @@ it('does not blame a fault for runs that fail without it too', async () => {
   );
 });
 
+it('counts no messages to decide for a group that has stalled', async () => {
+  const { document } = await afterChoosing(stateOf(), 'protocol', 'bracha-agreement');
+  const isolated = { ...document.scenario, topology: { id: 'stochastic-block', inside: 0, outside: 0 } };
+  expect(await headlineOf(document)).toContain('messages to decide is');
+  expect(await headlineOf(reviseDocument(catalog, document, isolated))).toMatch(
+    /^At 4 agents, the agents do not all decide\./,
+  );
+});
+
 it('says so if a team whose tokens it counts solves next to nothing', async () => {
   const { document: demo } = await afterChoosing(stateOf(), 'architecture', 'decentralized');
   const document = {

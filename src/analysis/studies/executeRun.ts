@@ -24,6 +24,9 @@ const CHUNK_EVENTS = 1000;
 /** The values of `Row.ended` for a run that did not finish its work. */
 const UNFINISHED = ['time', 'events', 'failed', 'violated', 'diverged'];
 
+const lacksValues = ({ finishedOnly, failsIfStalled }: Study, ended: Row['ended']): boolean =>
+  Boolean(ended === 'stalled' ? failsIfStalled : finishedOnly && UNFINISHED.includes(ended));
+
 const scenarioCache = new WeakMap<Study, Map<string, Scenario>>();
 
 /** A cell's validated scenario, cached for all its seeds. */
@@ -54,7 +57,7 @@ export function* executeRun(
     ? yield* simulateHighest(study, study.search, scenario, isLate)
     : yield* simulate(study, scenario, isLate);
   const names = namesFor(study, run.design);
-  const hasValues = outcome !== null && !(study.finishedOnly && UNFINISHED.includes(outcome.ended));
+  const hasValues = outcome !== null && !lacksValues(study, outcome.ended);
   const read = hasValues ? yield* readMetrics(outcome.world, names) : {};
   if (outcome && onWarning) for (const warning of listWarnings(outcome.world, scenario)) onWarning(warning);
   return {

@@ -42,6 +42,8 @@ export interface Study {
   maxEvents?: number;
   /** Runs that fail, or that a limit ends before their verdict or threshold, have no values. */
   finishedOnly?: boolean;
+  /** Nor have runs that end in a stall. */
+  failsIfStalled?: boolean;
   /** A point whose first run has no value gets no further seeds, if that run is made first. */
   skipsUnfinished?: boolean;
   /** A parameter that follows the number of agents, such as the load at a fixed load per agent. */

@@ -96,6 +96,8 @@ export interface ScalingMeasure extends Quantity {
    * changed for `quietSeconds`. Default: after the scenario's duration.
    */
   until?: 'verdict' | 'settled' | ScalingTarget | number;
+  /** A run whose verdict is a stall has no result. Otherwise it is measured there, as a rumour that has died out is. */
+  failsIfStalled?: boolean;
   /** A run without a verdict is abandoned after this many seconds. Default: 100 durations, and at least an hour. */
   maxSeconds?: number;
   /** Default: the scenario's duration. */

@@ -131,7 +131,7 @@ function stoppingRule({ measure, seconds, target, vary, scenario }: Experiment):
     };
   if (until === 'verdict') {
     const maxSeconds = measure.maxSeconds ?? Math.max(MIN_VERDICT_SECONDS, VERDICT_DURATIONS * seconds);
-    return { ...limits, maxSeconds };
+    return { ...limits, maxSeconds, ...(measure.failsIfStalled && { failsIfStalled: true }) };
   }
   const reach = { measure: until.metric, [until.direction]: target ?? until.value, after: until.after };
   // A declared level may take any time to reach. One found by a trial run takes about the duration.

@@ -44,7 +44,12 @@ export const reliableBroadcastScaling = (_values: unknown, scenario: Scenario): 
 
 /** A protocol that agrees on one value has no workload, and is done when the honest agents have decided. */
 export function agreementScaling(_values: unknown, scenario: Scenario): Scaling {
-  const experiment = { set: withoutUpdates(scenario), until: 'verdict' } as const;
+  const experiment = {
+    set: withoutUpdates(scenario),
+    until: 'verdict',
+    failsIfStalled: true,
+    missing: 'the agents do not all decide',
+  } as const;
   return {
     isExclusive: true,
     sizes: [4, 19],
