@@ -12,7 +12,6 @@ import { type Demo, type DemoFamily } from '../../engine/contract/demo.ts';
 import { finderOf } from '../../engine/contract/description.ts';
 import { exercisesProtocol, profileOf } from '../../engine/contract/profile.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { unmetNeed } from '../../engine/scenario/prerequisites.ts';
 import type { Example, TryAction } from '../../content/examples/example.ts';
 import { runDifferences } from './differences.ts';
 import { lineupOf } from './lineup.ts';
@@ -94,17 +93,8 @@ export const shownFamily = ({ scenario, view: { subject } }: PlaygroundDocument)
 export const findDemo = (catalog: Catalog, family: Family, id?: string): Demo | undefined =>
   catalog.find((section) => section.family === family)?.parts.find((part) => part.id === id)?.demo;
 
-/** Whether each agent has its own copy of the environment and sends nothing, which leaves the network without a link. */
-function isNetworkEmpty(catalog: Catalog, scenario: Scenario): boolean {
-  const find = finderOf(catalog);
-  const { separates } = profileOf(find, scenario, 'environment');
-  return separates === 'agents' && unmetNeed(find, scenario, 'messages') !== null;
-}
-
-export function defaultPicture(catalog: Catalog, scenario: Scenario): 'environment' | 'network' {
-  const { hasOwnPicture } = profileOf(finderOf(catalog), scenario, 'environment');
-  return hasOwnPicture || isNetworkEmpty(catalog, scenario) ? 'environment' : 'network';
-}
+export const defaultPicture = (catalog: Catalog, scenario: Scenario): 'environment' | 'network' =>
+  profileOf(finderOf(catalog), scenario, 'environment').hasOwnPicture ? 'environment' : 'network';
 
 /** Whether the scenario is a table of steps, which Your system edits and answers. */
 export const hasSteps = (catalog: Catalog, scenario: Scenario): boolean =>

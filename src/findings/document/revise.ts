@@ -79,15 +79,14 @@ export function reviseControls(catalog: Catalog, document: PlaygroundDocument, s
   return [...new Set([...controls.filter((path) => path === 'agents' || paths.includes(path)), ...paths])];
 }
 
-/** Fewer agents that send nothing are only lone discs in a network. */
-const MIN_SILENT_GROUP = 4;
+/** Fewer agents are only lone discs in a network. */
+const MIN_GROUP = 4;
 
 /** Whether agents that talk or fail would be out of sight, because each has its own copy of the environment. */
 function hidesGroup(catalog: Catalog, scenario: Scenario): boolean {
   const { separates, hasOwnPicture } = profileOf(finderOf(catalog), scenario, 'environment');
   const hasGroupEvents = Boolean(scenario.protocol ?? scenario.faults?.length);
-  const minAgents = defaultPicture(catalog, scenario) === 'network' ? 2 : MIN_SILENT_GROUP;
-  return separates === 'agents' && !hasOwnPicture && scenario.agents >= minAgents && hasGroupEvents;
+  return separates === 'agents' && !hasOwnPicture && scenario.agents >= MIN_GROUP && hasGroupEvents;
 }
 
 /** A demo's picture gives way to the network when a module brings the group into play, or rewires agents that talk. */

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import {
   blankDocument,
   chartsOf,
-  comparedPicture,
   controlsOf,
   headingOf,
   initialHorizon,
@@ -65,12 +64,4 @@ it('keeps the charts that a scenario has, or else takes those of its environment
 it('plays ten pulls a second, on a timeline of about 30 s of playback', () => {
   expect(learningPace(catalog, documentWith(bandit).scenario)).toBe(5);
   expect(initialHorizon({}, 7)).toBe(200);
-});
-
-it.each<[string, PlaygroundDocument['view'], string]>([
-  ['flooding', {}, 'environment'],
-  ['flooding', { compared: 'network' }, 'network'],
-  ['gossip', {}, 'network'],
-])('separate learners with %s and the view %j are compared in the %s', (id, view, picture) => {
-  expect(comparedPicture(catalog, documentWith({ ...bandit, protocol: { id } }, view))).toBe(picture);
 });
