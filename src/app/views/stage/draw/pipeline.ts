@@ -287,7 +287,10 @@ function addAnswerTiles(draft: Draft, answer: Tray, answeredAt: number): void {
 /** The agents beyond the number of steps: a row of dots under the line, and the reason beside it. Returns their places. */
 function addIdleAgents(draft: Draft, ends: Ends, stepCount: number): Map<number, Point> {
   const { area, replay } = draft;
-  if (replay.agents <= stepCount) return new Map();
+  const { y: captionY } = captionPoint(ends.task);
+  const y = Math.min(captionY + 20, area.y + area.height - 7);
+  // In a low row, they would print over the captions.
+  if (replay.agents <= stepCount || y - captionY < IDLE.pitch) return new Map();
   const idle = range(stepCount, replay.agents);
   const reason = `${formatNumber(idle.length)} idle: the task has only ${formatCount(stepCount, 'part')}`;
   // The captions of the task and the answer can be on the same line, and wider than their trays.
@@ -298,10 +301,7 @@ function addIdleAgents(draft: Draft, ends: Ends, stepCount: number): Map<number,
   const hasCrashed = (agent: number): boolean => replay.crashes.some((crash) => crash.agent === agent);
   const shown = sort(sort(idle, (agent) => !hasCrashed(agent)).slice(0, fitting));
   const dotsWidth = shown.length * IDLE.pitch;
-  const start = {
-    x: ends.xAt(0.5) - (dotsWidth + captionWidth) / 2,
-    y: Math.min(captionPoint(ends.task).y + 20, area.y + area.height - 7),
-  };
+  const start = { x: ends.xAt(0.5) - (dotsWidth + captionWidth) / 2, y };
   addLabel(draft, text, shift(start, dotsWidth + IDLE.gap), { anchor: 'start' });
   return placeDotRow(draft, shown, start, IDLE.pitch);
 }
