@@ -83,6 +83,13 @@ export function wordReversal({ designs, leads, at }: Finding, topic: Topic): Wor
     : say`At ${marked(size, topic.formatSize(size))}, the order is reversed.`;
 }
 
+/** The nearest size at which one of two lines clearly wins, if they are level at the visitor's. */
+export function wordParting({ leads, noLead, at }: Finding, topic: Topic): Wording | undefined {
+  const size = leads.find(({ from }) => from > at)?.from ?? leads.at(-1)?.to;
+  if (size === undefined || !noLead || noLead.kind === 'close') return undefined;
+  return say`The runs differ at ${marked(size, topic.formatSize(size))}.`;
+}
+
 /** How the gap between two lines ends, if they meet. */
 function wordGap({ designs, standings, winner, at }: Finding, topic: Topic): Wording | undefined {
   if (!winner) return undefined;

@@ -7,7 +7,7 @@ import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
 import type { Rules } from '../../src/findings/judge.ts';
-import { wordLoneTrend } from '../../src/findings/trend.ts';
+import { wordLoneTrend, wordParting } from '../../src/findings/trend.ts';
 
 /** Each size's outcomes, at 1, 2, 4, … agents. */
 function lineOf(label: string, sizes: (number | number[])[]): Line {
@@ -122,6 +122,17 @@ describe('the headline of any scenario', () => {
   it('does not say that a line goes on falling if it rises beyond the visitor’s size', () => {
     const line = lineOf('A', [2400, [300, 700], [200, 1000], [250, 1150]]);
     expect(plainText(wordBriefly(readFinding([line], time, 2), time))).toContain('falls, then levels off');
+  });
+
+  it('says where two lines part, if they are level at the visitor’s size', () => {
+    const partingAt = (at: number, other: number[]) =>
+      wordParting(
+        readFinding([lineOf('A', [50, 50, 50, 50]), lineOf('B', other)], throughput, at),
+        throughput,
+      );
+    expect(plainText(partingAt(2, [50, 50, 30, 20])!)).toBe('The runs differ at 4 agents.');
+    expect(partingAt(4, [50, 50, 30, 20])).toBeUndefined();
+    expect(partingAt(2, [50, 50, 50, 50])).toBeUndefined();
   });
 
   it('calls a rounding error nearly 0', () => {
