@@ -23,6 +23,7 @@ import type { LiveSession } from '../../session/liveSession.ts';
 
 /** A run that joins during playback is only a few frames behind, and a text about that would flicker. */
 const NEARLY_CAUGHT_UP = 0.9;
+const AVERAGING = 'Computing averages…';
 
 const loadImportDialog = async () => (await import('../files/ImportDialog.tsx')).ImportDialog;
 
@@ -98,9 +99,10 @@ function useReplayText(): string {
 }
 
 /** What is being computed, or that playback fast-forwards or cannot keep up. Otherwise empty. */
-function useProgressText(): string {
-  const { clock, store } = useController();
+function useProgressText(hasCharts: boolean): string {
+  const { clock, background, store } = useController();
   const { playing, achievedSpeed, speed, caughtUp } = useStore(clock.status);
+  const { remaining } = useStore(background.store);
   const isBusy = useStore(store, isReplacingRun);
   const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
   const viewSpeed = usePlayground('viewSpeed');
@@ -111,7 +113,7 @@ function useProgressText(): string {
     return `Fast-forwarding at ${formatNumber(speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
     return `Running ${achievedSpeed < 1 ? 'below real time:' : 'at'} ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
-  return '';
+  return showsRun && hasCharts && remaining > 0 ? AVERAGING : '';
 }
 
 /** Whether the run on the screen still lacks a command or a rewind, which are too brief for a progress text. */
@@ -165,12 +167,12 @@ export const StartingStatus = (): ReactNode => (
 );
 
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
-export function RunStatus(): ReactNode {
+export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const { background } = useController();
   const session = useSession();
   const { runs } = useStore(background.store);
   const labels = useRunLabels();
-  const progress = useProgressText();
+  const progress = useProgressText(hasCharts);
   const replay = useReplayText();
   const outcome = useOutcomeText();
   const isOutdated = useIsOutdated();
@@ -190,7 +192,7 @@ export function RunStatus(): ReactNode {
           {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
           {outcome}
         </span>{' '}
-        <span>{replay || progress}</span>
+        <span data-background={!replay && progress === AVERAGING}>{replay || progress}</span>
       </p>
       {warnings.length > 0 && (
         <Menu
