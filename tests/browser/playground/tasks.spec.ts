@@ -21,7 +21,7 @@ test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag:
   await expect(playground.view.getByRole('img', { name: /Hubs: \d+% told/ })).toBeVisible();
   await playground.show('Network');
   await expect(playground.view.getByRole('img', { name: /200 agents and \d{3} links/ })).toBeVisible();
-  await expect(playground.view.getByRole('list', { name: 'Legend' })).toContainText(/Neighbours: \d to \d\d/);
+  await expect(playground.view.getByRole('list', { name: 'Legend' })).toContainText('Hub');
   await playground.seek(0.1);
   expect(await playground.lastValue('Coverage')).toBeLessThan(30);
   await playground.seek(1);
