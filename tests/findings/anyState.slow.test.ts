@@ -170,6 +170,11 @@ it('draws a run that was kept before packets were lost', async () => {
   expect((await runnerFor(lossy).setUp(lossy)).variants).toHaveLength(2);
 });
 
+it.each(['loss', 'duplication', 'corruption'])('plots the error that %s leaves in an average', async (id) => {
+  const document = addFault(findExample('push-sum').document, id);
+  expect((await runnerFor(document).setUp(document)).measure.id).toBe('remaining-error');
+});
+
 it('reads the curve of a page under More once it has a fault, another network or a kept run', () => {
   const { document } = findExample('debate-or-vote');
   const rewired = reviseDocument(catalog, document, { ...document.scenario, network: { id: 'exponential' } });

@@ -212,6 +212,12 @@ describe('averaging raises no alarm', () => {
     const world = open({ id: 'push-sum' }, [], { network: { ...network, duplication: 0.3 } });
     expect(measureAt(world, 300.01)['protocol.mass']).toBeCloseTo(50);
   });
+
+  it('if duplicates multiply the mass until it overflows', () => {
+    const world = open({ id: 'push-sum' }, [], { network: { ...network, duplication: 0.3 } });
+    world.advance(8000);
+    expect(world.verdict).toBeNull();
+  });
 });
 
 describe('Byzantine agents', () => {

@@ -32,6 +32,8 @@ const CLOCK_TIMER = 0;
 const MIN_WEIGHT = 1e-280;
 /** The relative rounding error allowed in the conserved sums. */
 const MASS_TOLERANCE = 1e-9;
+/** Beyond this total weight, the total sum may overflow. */
+const MAX_CHECKED_WEIGHT = 1e290;
 
 const RULES = {
   start: { when: 'At the start', action: 'Sum s is your value; weight w is 1.' },
@@ -302,6 +304,7 @@ function checkMassConservation(state: PushSumState, host: Host): void {
     weightError += w[agent];
   }
   // Duplicates make the totals grow exponentially, and the rounding errors with them.
+  if (added.w > MAX_CHECKED_WEIGHT) return;
   const tolerance = MASS_TOLERANCE * Math.max(1, added.w);
   if (Math.abs(sumError) > tolerance * truth.magnitude)
     host.violate(

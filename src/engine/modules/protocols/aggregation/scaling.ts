@@ -13,7 +13,10 @@ const agreementTarget: ScalingTarget = {
   value: -4,
 };
 
-/** The first measure on a lossy network, where the estimates settle on a value other than the true mean. */
+/** The faults that lose or repeat messages. */
+const MASS_FAULTS = ['loss', 'duplication', 'corruption'];
+
+/** The first measure if messages are lost or repeated, since the estimates then settle away from the true mean. */
 const remainingError: ScalingMeasure = {
   id: 'remaining-error',
   label: 'Remaining error',
@@ -44,15 +47,16 @@ const slowerMixing = ({ id, degree }: Scenario['topology']): Mechanism => ({
 /** An averaging run is done when the agents' estimates agree to within a target. */
 export function averagingScaling(
   { periodSeconds }: { periodSeconds: number },
-  { topology, network, remedies: mitigations = [] }: Scenario,
+  { topology, network, faults = [], remedies: mitigations = [] }: Scenario,
 ): Scaling {
-  const losesMessages = network.loss !== 0 && mitigations.length === 0;
+  const hasBursts = faults.some(({ id, enabled }) => enabled !== false && MASS_FAULTS.includes(id));
+  const mayMissMean = (Boolean(network.loss || network.duplication) || hasBursts) && mitigations.length === 0;
   const error = { ...remainingError, until: SETTLING_ROUNDS * periodSeconds };
   return {
     // The default range of agents. On other topologies, large groups need too many rounds or messages.
     sizes: topology.id === 'random-regular' ? [8, 512] : [8, 64],
     measures: [
-      ...(losesMessages ? [error] : []),
+      ...(mayMissMean ? [error] : []),
       {
         id: 'convergence-time',
         label: 'Time to agree',
@@ -78,7 +82,7 @@ export function averagingScaling(
         until: agreementTarget,
       },
       // A run without losses needs it too, to have a line beside a run with them.
-      ...(losesMessages ? [] : [error]),
+      ...(mayMissMean ? [] : [error]),
     ],
   };
 }
