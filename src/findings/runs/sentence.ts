@@ -3,11 +3,9 @@
  * This file chooses the statement, and passes over one that quotes a missing value.
  */
 import { exampleOf, originalOf } from '../../content/documents/exampleLink.ts';
-import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
 import type { Reading, ResultStatement } from '../../content/examples/answer.ts';
-import { relationOf } from '../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../content/examples/results.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import { formatReading, formatTime } from '../format.ts';
@@ -21,8 +19,7 @@ import { settingsOf } from '../document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf, showsCurve } from '../document/presentation.ts';
 import { lineupOf } from '../document/lineup.ts';
-import { NOW } from '../document/shortNames.ts';
-import { isNamedAsKept } from '../phrases.ts';
+import { stateMetric } from './anyMetric.ts';
 import type { Figure } from './figure.ts';
 import { noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -79,54 +76,12 @@ export function readsCurves(catalog: Catalog, document: PlaygroundDocument): boo
   return showsCurve(document) && (!hasSentence || isRebuilt(catalog, document));
 }
 
-function placeRun(label: string): string {
-  if (label === NOW) return 'now';
-  return isNamedAsKept(label) ? 'in the kept run' : `for “${label}”`;
-}
-
-const endings: Record<Relation, string> = {
-  ahead: '.',
-  behind: '.',
-  tied: ': a tie.',
-  unknown: ': too close to call.',
-};
-
-/** States one metric, and over several seeds who leads in it. Its label need not be a noun. */
-function stateMetric(
-  { results, moment, seeds }: Evidence,
-  id: string,
-  all: readonly Reading[],
-): string | undefined {
+/** States one metric of any runs. */
+function stateAnyMetric({ results, moment, seeds }: Evidence, id: string): ResultStatement {
   const metric = results[0].describe(id);
-  if (!metric) return undefined;
-  const { label, better } = metric;
-  // The panes show the present run beside the kept one.
-  const kept = all.findLast((run) => isNamedAsKept(run.label));
-  const runs = kept ? [all[0], kept] : all;
-  const [first, second] = runs;
-  const isJudged = seeds > 1 && !moment;
-  const short = runs.find((run) => run.shortage(id));
-  if (short) return `${label}: too little has completed${second ? ` in “${short.label}”` : ''} for a result.`;
-  if (runs.length === 1) return `${label}: ${first.text(id)}${moment ? ` at ${moment}` : ''}.`;
-  const quote = (run: Reading): string =>
-    `${run.text(id)} ${placeRun(kept && run === first ? NOW : run.label)}`;
-  if (runs.length === 2) {
-    if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
-    const values = runs.map(quote);
-    return `${label}${moment ? ` at ${moment}` : ''}: ${values.join(', and ')}${isJudged ? endings[relationOf(id, first, second)] : '.'}`;
-  }
-  if (!better || !isJudged) {
-    const ranked = runs.toSorted((a, b) => a.value(id) - b.value(id));
-    const [low, high] = [ranked[0], ranked[ranked.length - 1]];
-    return low.text(id) === high.text(id)
-      ? `${label}: ${low.text(id)} in all runs.`
-      : `${label}: ${quote(low)}, and up to ${quote(high)}.`;
-  }
-  const sign = better === 'more' ? -1 : 1;
-  const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
-  return isLead(relationOf(id, best, next))
-    ? `${label}: “${best.label}” does best.`
-    : `${label}: no run is clearly best.`;
+  const sizes = results.map((run) => run.read('world.alive').value);
+  return (...runs) =>
+    metric && stateMetric({ ...metric, id }, runs, { moment, isJudged: seeds > 1 && !moment, sizes });
 }
 
 /** Says that a run has stopped, since its figures then no longer compare with those of the others. */
@@ -198,11 +153,7 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
   const leading = chartsOf(catalog, document).find((chart) => results[0].describe(chart));
   const general = [document.pinned.length > 0 ? mainFigureOf(document) : undefined, leading]
     .filter((id) => id !== undefined)
-    .map(
-      (id): ResultStatement =>
-        (...runs) =>
-          stateMetric(evidence, id, runs),
-    );
+    .map((id) => stateAnyMetric(evidence, id));
   const faults = nameFaults(
     findSharedFaults(runsOf(document).map((run) => listAddedFaults(catalog, document, run))),
   );
@@ -224,9 +175,7 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
     const scope = isMixed ? 'Including the time before the change' : 'In this run';
     // The panes may not have got as far as the figures, so a sentence without a deadline of its own gets one.
     const opening = readsEnd && !asClause(text).startsWith('within ') ? 'By the end of this run' : scope;
-    return general.some((one) => one === statement)
-      ? text.replace(': ', ` ${inSentence(opening)}: `)
-      : `${opening}, ${asClause(text)}`;
+    return `${opening}, ${asClause(text)}`;
   }
   return '';
 }

@@ -63,7 +63,7 @@ describe('a run on screen', () => {
   it('is never judged against another', () => {
     const { example: _example, ...document } = findExample('how-far').document;
     expect(stateAt(document, 5)).toMatch(
-      /^[^:]+: \d+\/s for “Lock and updates”, and up to \d+\/s for “Nothing shared”\.$/,
+      /^At 5\ss, the \w+ is \d+\/s for “Lock and updates”, and up to \d+\/s for “Nothing shared”\.$/,
     );
   });
 });
@@ -76,12 +76,12 @@ describe('the sentence of a paused run', () => {
 
   it('states the first chart of a scenario without an example', () => {
     const view = { charts: ['environment.spread'] };
-    expect(stateAt({ ...blankDocument, view }, 5)).toMatch(/^Coverage: [\d.]+% at 5\u00a0s\.$/);
+    expect(stateAt({ ...blankDocument, view }, 5)).toMatch(/^At 5\u00a0s, the coverage is [\d.]+%\.$/);
   });
 
   it('counts rounds where the charts do', () => {
     const { example: _example, ...document } = findExample('fedavg').document;
-    expect(stateAt({ ...document, pinned: [] }, 10)).toMatch(/ at round\u00a0\d+\.$/);
+    expect(stateAt({ ...document, pinned: [] }, 10)).toMatch(/^At round\u00a0\d+, /);
   });
 
   it('reads a single run at the playhead, between two samples', () => {
@@ -99,15 +99,25 @@ describe('the sentence of a paused run', () => {
       },
     ];
     expect(statePlayhead(catalog, takeSnapshot({ document, runs, time: 4.4, horizon: 10 }))).toBe(
-      'Coverage: 83% at 4.4\u00a0s.',
+      'At 4.4\u00a0s, the coverage is 83%.',
     );
+  });
+
+  it('gives the sizes of the present and a kept run, if they differ', () => {
+    const besideKept = (agents: number) => {
+      const scenario = { ...blankDocument.scenario, agents: 10 };
+      const pinned = [{ scenario: { ...scenario, agents }, commands: [], label: 'Kept' }];
+      return stateAt({ ...blankDocument, scenario, pinned, view: { charts: ['world.sent'] } }, 5);
+    };
+    expect(besideKept(40)).toMatch(/ in the kept run\. They have 10 and 40 running agents\.$/);
+    expect(besideKept(10)).toMatch(/ in both runs\.$/);
   });
 
   it('states both values of two runs without an example', () => {
     const { example: _example, display: _display, ...document } = findExample('small-world-gossip').document;
     expect(stateAt(document, 25)).toMatch(
-      /^Coverage at 25\ss: \d+% for “Small world”, and \d+% for “No shortcuts”\.$/,
+      /^At 25\ss, the coverage is \d+% for “Small world”, against \d+% for “No shortcuts”\.$/,
     );
-    expect(stateAt(document, 80)).toBe('Coverage: 100% in both runs.');
+    expect(stateAt(document, 80)).toBe('At 80\u00a0s, the coverage is 100% in both runs.');
   });
 });

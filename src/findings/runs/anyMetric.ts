@@ -1,0 +1,77 @@
+/** The sentence for runs that have neither a curve nor words of their own. */
+import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
+import type { Reading } from '../../content/examples/answer.ts';
+import { relationOf } from '../../content/examples/resultPhrases.ts';
+import type { MetricInfo } from '../../engine/contract/frame.ts';
+import { NOW } from '../document/shortNames.ts';
+import { capitalize, formatReading } from '../format.ts';
+import { isMeasurePlural, isNamedAsKept, lookAlike, nameMeasure } from '../phrases.ts';
+
+type Metric = Pick<MetricInfo, 'id' | 'label' | 'unit' | 'better'>;
+
+interface Basis {
+  /** Names the playhead, if the runs are read there. */
+  moment?: string;
+  /** There are enough finished seeds to say who leads. */
+  isJudged: boolean;
+  /** The number of running agents in each run, or NaN. */
+  sizes: readonly number[];
+}
+
+const endings: Record<Relation, string> = {
+  ahead: '',
+  behind: '',
+  tied: ': a tie',
+  unknown: ': too close to call',
+};
+
+function placeRun(label: string): string {
+  if (label === NOW) return 'now';
+  return isNamedAsKept(label) ? 'in the kept run' : `for “${label}”`;
+}
+
+/** "the coverage is 80% now, against 60% in the kept run". */
+function wordFigures(
+  { id, label, unit, better }: Metric,
+  runs: readonly Reading[],
+  isJudged: boolean,
+): string {
+  const measured = { label, format: (value: number): string => formatReading(value, unit) };
+  const name = nameMeasure(measured);
+  const subject = `${name} ${isMeasurePlural(measured) ? 'come to' : 'is'}`;
+  const [first, second] = runs;
+  const short = runs.find((run) => run.shortage(id));
+  if (short) return `too little has completed${second ? ` ${placeRun(short.label)}` : ''} to measure ${name}`;
+  if (runs.length === 1) return `${subject} ${first.text(id)}`;
+  if (runs.every((run) => run.text(id) === first.text(id)))
+    return `${subject} ${first.text(id)} in ${runs.length === 2 ? 'both' : 'all'} runs`;
+  const quote = (run: Reading): string =>
+    `${run.text(id)} ${placeRun(run === first && isNamedAsKept(second.label) ? NOW : run.label)}`;
+  if (runs.length === 2)
+    return `${subject} ${quote(first)}, against ${quote(second)}${isJudged ? endings[relationOf(id, first, second)] : ''}`;
+  const ranked = runs.toSorted((a, b) => a.value(id) - b.value(id));
+  if (!better || !isJudged)
+    return `${subject} ${quote(ranked[0])}, and up to ${quote(ranked[ranked.length - 1])}`;
+  const [best, next] = better === 'more' ? ranked.toReversed() : ranked;
+  return isLead(relationOf(id, best, next))
+    ? `judged by ${name}, “${best.label}” does best`
+    : `judged by ${name}, no run is clearly best`;
+}
+
+/** The size of a group can explain a gap by itself, and the names Now and Kept do not give it. */
+function wordSizes(now: number, kept: number): string {
+  if (Number.isNaN(now + kept) || lookAlike(now, kept)) return '';
+  return ` They have ${formatReading(Math.round(now))} and ${formatReading(Math.round(kept))} running agents.`;
+}
+
+export function stateMetric(
+  metric: Metric,
+  runs: readonly Reading[],
+  { moment, isJudged, sizes }: Basis,
+): string {
+  // The panes show the present run beside the kept one.
+  const kept = runs.findLastIndex((run) => isNamedAsKept(run.label));
+  const figures = wordFigures(metric, kept > 0 ? [runs[0], runs[kept]] : runs, isJudged);
+  const result = moment ? `At ${moment}, ${figures}.` : `${capitalize(figures)}.`;
+  return kept > 0 ? result + wordSizes(sizes[0], sizes[kept]) : result;
+}
