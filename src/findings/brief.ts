@@ -2,7 +2,7 @@
  * The headline of any scenario, in two short sentences: the result at the visitor's size, and what more agents do. The
  * result is the figure that the chart writes beside its dot.
  */
-import { least } from 'd3';
+import { cross, least } from 'd3';
 import { isLead, type Relation } from '../analysis/statistics/relation.ts';
 import { conjugate, roughen, type Subject } from '../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../analysis/studies/sweep/format.ts';
@@ -79,9 +79,10 @@ function listIdleFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wo
   });
   if (!faults || !areIdle) return [];
   const { name, list = name } = faults;
+  const { scope } = topic;
   return list === name
-    ? [wordLittleEffect(name), wordLittleEffect('the fault')]
-    : [wordLittleEffect(list, true), wordLittleEffect('the faults')];
+    ? [wordLittleEffect(name, { scope }), wordLittleEffect('the fault', { scope })]
+    : [wordLittleEffect(list, { areSeveral: true, scope }), wordLittleEffect('the faults', { scope })];
 }
 
 /** Ways to give a single line's figure without the faults, if their effect is too uncertain to be put in a word. */
@@ -95,6 +96,10 @@ function listUnsureFaults({ designs }: Finding, topic: Topic, faults?: Faults): 
     say`It is about ${figure}.`,
   ];
 }
+
+/** Whether the first line is clearly worse than without the faults. */
+const isHarmed = ({ better }: Topic, faults?: Faults): boolean =>
+  faults?.without?.at(0)?.relation === (better === 'more' ? 'behind' : 'ahead');
 
 /** Ways to give the result of one line, the fullest first. */
 function listLoneResults(
@@ -115,7 +120,7 @@ function listLoneResults(
   const plain = say`With ${name}, ${wordMeasure(topic)} ${value} at ${size}.`;
   const without = faults.without?.at(0);
   // Crashed agents send fewer messages, which is no gain to credit them with.
-  if (!without || without.relation !== (topic.better === 'more' ? 'behind' : 'ahead')) return [plain];
+  if (!without || !isHarmed(topic, faults)) return [plain];
   const verb = conjugate(name, without.relation === 'ahead' ? 'raise' : 'lower');
   // Without the earlier figure, a reader would take it from the pale line, which may show another change.
   const change = say`from ${format(without.mean)} to ${value}`;
@@ -173,10 +178,10 @@ function listOpenings(finding: Finding, topic: Topic, { faults, isAgainstKept }:
   if (!faults) return [plain];
   const { name, areInFirstOnly } = faults;
   if (isAgainstKept && !areInFirstOnly) return [`With ${name} in both runs at ${size}`, plain];
-  return [`With ${name} ${wordGroup(topic, finding.at)}`];
+  return [name, 'faults'].map((one) => `With ${one} ${wordGroup(topic, finding.at)}`);
 }
 
-/** Ways to give the result of two lines, the fullest first. The figures name no winner, so they can do without the verdict. */
+/** Ways to give the result of two lines, the fullest first. A doubt is shortened before it goes. */
 function listPairResults(finding: Finding, topic: Topic, circumstances: Circumstances): Wording[] {
   const presence = wordPresence(finding, topic, circumstances);
   const values = wordValues(finding, topic, circumstances);
@@ -184,7 +189,21 @@ function listPairResults(finding: Finding, topic: Topic, circumstances: Circumst
   const namesFaults = presence && circumstances.faults?.areInFirstOnly;
   const openings = listOpenings(finding, topic, namesFaults ? {} : circumstances);
   const verdict = circumstances.caveats?.length ? '' : wordVerdict(finding, topic);
-  return [verdict, ''].flatMap((ending) => openings.map((opening) => say`${opening}, ${result}${ending}.`));
+  const doubts = verdict && finding.noLead?.kind === 'close' ? [', perhaps by chance'] : [];
+  return [[verdict, ...doubts], ['']].flatMap((endings) =>
+    cross(openings, endings, (opening, ending) => say`${opening}, ${result}${ending}.`),
+  );
+}
+
+/** If neither of two designs clearly leads, what the faults do says more than their gap. */
+function wordSharedHarm(finding: Finding, topic: Topic, circumstances: Circumstances): Wording | undefined {
+  const { faults, isAgainstKept } = circumstances;
+  const rival = dropGlosses(finding.designs).at(1);
+  if (!rival || isAgainstKept || finding.noLead?.kind !== 'close' || !isHarmed(topic, faults))
+    return undefined;
+  const [result] = listLoneResults(finding, topic, { faults, hasOtherLines: true });
+  const remarks = [say`It is not clearly different ${wordRun(rival, 'for')}.`, say`No design clearly leads.`];
+  return remarks.map((remark) => say`${result} ${remark}`).find(fits) ?? result;
 }
 
 /** The result of one or two lines at the finding's size, where each must have a point, and what more agents do. */
@@ -198,6 +217,8 @@ export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circu
     faults: idle.length > 0 ? undefined : faults,
   });
   if (caveats.length > 0) return appendRemark(results, caveats);
+  const harm = wordSharedHarm(finding, topic, circumstances);
+  if (harm) return harm;
   const effects = idle.length > 0 ? idle : listUnsureFaults(finding, topic, faults);
   const result = chooseFitting(results);
   // Figures at one size would mislead without it, if the other run wins elsewhere.

@@ -21,6 +21,7 @@ interface Gap {
   now: number;
   kept: number;
   unit?: string;
+  scope?: string;
   relation: Relation;
   /** The two curves are apart in the same way at every size. */
   isSteady?: boolean;
@@ -40,15 +41,17 @@ export function findMainChange(now: number, kept: number, trials: readonly Trial
  * reader would put the gap down to whatever the headline mentions first.
  */
 export function listCauses(
-  { now, kept, unit, relation, isSteady }: Gap,
+  { now, kept, unit, scope, relation, isSteady }: Gap,
   trials: readonly Trial[],
 ): Wording[] {
   const names = listOf(trials.map(({ name }) => name));
   const isSingle = trials.length === 1;
   if (relation === 'tied' || formatPlotted(now, unit) === formatPlotted(kept, unit))
     return [
-      isSingle ? wordLittleEffect(names) : wordLittleEffect(`together, ${names}`, true),
-      wordLittleEffect(isSingle ? 'your change' : 'your changes'),
+      isSingle
+        ? wordLittleEffect(names, { scope })
+        : wordLittleEffect(`together, ${names}`, { areSeveral: true, scope }),
+      wordLittleEffect(isSingle ? 'your change' : 'your changes', { scope }),
     ];
   if (relation === 'unknown' && !isSteady)
     return [say`The gap may be due to ${names}, or to chance.`, say`The gap may be chance.`];

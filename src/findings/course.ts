@@ -130,6 +130,13 @@ export function isSteadyGap(a: Pick<ScalingCurve, 'points'>, b: Pick<ScalingCurv
   return sides.length >= MIN_STEADY_POINTS && sides.every((side) => side !== 0 && side === sides[0]);
 }
 
+/** Whether a line ends no further on than it was a few sizes before. */
+export function endsLevel({ points }: DesignResult): boolean {
+  const means = points.map(({ mean }) => mean);
+  const [first, last] = [means[0], means[means.length - 1]];
+  return means.slice(0, 1 - MIN_LEVEL_POINTS).some((mean) => (mean - last) * (last - first) >= 0);
+}
+
 /** Whether a line has done nearly all its moving by the visitor's size, although it goes on for as far again. */
 export function hasLittleAhead(design: DesignResult): boolean {
   const { points, now } = design;

@@ -18,6 +18,8 @@ export interface Topic extends Subject {
   isTime?: boolean;
   /** It counts messages. Fewer need not be a help, since lost ones get no reply. */
   isTraffic?: boolean;
+  /** As in `ScalingMeasure`. */
+  scope?: string;
   /** For a single line that follows a law: "steadily", "ever faster" or "ever more slowly". */
   pace?: string;
 }

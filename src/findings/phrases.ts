@@ -12,6 +12,8 @@ const SLIGHT_GAP = 0.05;
 
 export type NamedRun = Pick<DesignResult, 'label' | 'colourIndex'>;
 
+type Measured = Pick<Subject, 'label' | 'format'>;
+
 export const lookAlike = (a: number, b: number): boolean =>
   Math.abs(a - b) <= WIDE_GAP * Math.max(Math.abs(a), Math.abs(b));
 
@@ -25,8 +27,11 @@ export const wordDoubt = (a: number, b: number): string =>
 export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === 'grow';
 
 /** It speaks of the quoted measure only, since liars can ruin a model and leave its pace alone. */
-export const wordLittleEffect = (cause: string, areSeveral = isPlural(cause)): Wording =>
-  say`${capitalize(cause)} hardly ${areSeveral ? 'affect' : 'affects'} this figure.`;
+export const wordLittleEffect = (
+  cause: string,
+  { areSeveral = isPlural(cause), scope }: { areSeveral?: boolean; scope?: string } = {},
+): Wording =>
+  say`${capitalize(cause)} hardly ${areSeveral ? 'affect' : 'affects'} this${scope ? ` for ${scope}` : ' figure'}.`;
 
 /** Goes from one figure to another, which "in the kept run" follows. */
 export const wordAgainst = (figure: string, other: string): string =>
@@ -61,19 +66,21 @@ export function dropGlosses(runs: readonly NamedRun[]): readonly NamedRun[] {
 }
 
 /** "the throughput", "the share of tasks solved" or "the share failed or late". */
-export function nameMeasure({ label, format }: Subject): string {
+export function nameMeasure({ label, format }: Measured): string {
   const name = inSentence(label);
   const isShare = format(1).endsWith('%');
   if (isShare && isPlural(name)) return `the share of ${name}`;
   if (isShare && name.endsWith(' picked')) return `the share with the ${name}`;
-  const counted = /^(mean )?((?:messages|steps|rounds|updates|tasks|requests) .*)/.exec(name);
-  if (counted) return `the ${counted[1] ?? ''}number of ${counted[2]}`;
+  const counted = /^(mean )?((?:messages|steps|rounds|updates|tasks|requests|agents|jobs|patients) .*)/.exec(
+    name,
+  );
+  if (counted) return `the ${counted[1] ?? ''}${isShare ? 'share' : 'number'} of ${counted[2]}`;
   const isParticiple = /^(\w+ly )?(\w+ed|seen|timely)($| (and|or|in|within) )/.test(name);
   return `the ${isShare && isParticiple ? 'share ' : ''}${name}`;
 }
 
 /** Whether that name takes a plural verb, as "the tonnes caught" does. */
-export const isMeasurePlural = (subject: Subject): boolean =>
+export const isMeasurePlural = (subject: Measured): boolean =>
   isPlural(nameMeasure(subject).replace('the ', ''));
 
 /** "the throughput is" or "the tonnes caught average". */

@@ -10,7 +10,7 @@ import {
   type Wording,
 } from '../content/examples/finding.ts';
 import { gains, lastPoint, pointAt } from '../content/examples/lines.ts';
-import { type Course, findShared, hasLittleAhead, readCourse, spanOf } from './course.ts';
+import { type Course, endsLevel, findShared, hasLittleAhead, readCourse, spanOf } from './course.ts';
 import { NOW } from './document/shortNames.ts';
 import { capitalize } from './format.ts';
 import type { Topic } from './general.ts';
@@ -68,6 +68,7 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   if (kind === 'settles') return say`${more} help up to ${at ? say`about ${marked(at)}` : 'a point'}.`;
   if (kind !== 'moves') return undefined;
   if (designs.every(hasLittleAhead)) return say`${more} than that add little.`;
+  if (designs.every(endsLevel)) return say`${more} help up to a point.`;
   return designs.some(hasLittleAhead) ? undefined : say`${more} help.`;
 }
 

@@ -4,6 +4,7 @@ import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
 import { namedSize, plainText } from '../../src/content/examples/finding.ts';
 import { formatPlotted, formatReading } from '../../src/findings/format.ts';
 import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
+import { endsLevel } from '../../src/findings/course.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
 import type { Rules } from '../../src/findings/judge.ts';
@@ -177,6 +178,37 @@ describe('the headline of any scenario', () => {
     const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
     expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
       /^At 2 agents, .* Crashes hardly affect this figure\.$/,
+    );
+  });
+
+  it('sees that a line which ends below an earlier point has stopped gaining', () => {
+    const ends = (means: number[]) => endsLevel(readFinding([lineOf('A', means)], throughput, 2).current);
+    expect([ends([14, 51, 58, 57, 53]), ends([14, 51, 58, 64, 63]), ends([9, 3, 2, 3])]).toEqual([
+      true,
+      false,
+      true,
+    ]);
+  });
+
+  it('gives a fault’s harm in place of a gap that may be chance', () => {
+    const finding = readFinding([lineOf('A', [[10, 70]]), lineOf('B', [[100, 20]])], throughput, 1);
+    const without = [100, 100].map((mean) => ({ mean, relation: 'behind' as const }));
+    expect(plainText(wordBriefly(finding, throughput, { faults: { name: 'crashes', without } }))).toBe(
+      'Crashes lower the throughput from 100 to 40 for A at 1 agent. It is not clearly different for B.',
+    );
+  });
+
+  it('shortens a doubt that does not fit', () => {
+    const lines = [lineOf('A'.repeat(35), [[10, 70]]), lineOf('B'.repeat(35), [[100, 20]])];
+    expect(plainText(wordBriefly(readFinding(lines, throughput, 1), throughput))).toMatch(
+      /, perhaps by chance\.$/,
+    );
+  });
+
+  it('clears a fault only as far as the measure goes', () => {
+    const faults = { name: 'crashes', without: [{ mean: 8, relation: 'tied' as const }] };
+    expect(briefOf({ ...time, scope: 'the first update' }, { A: [4, 8] }, { faults })).toContain(
+      'Crashes hardly affect this for the first update.',
     );
   });
 

@@ -123,6 +123,8 @@ export interface ScalingMeasure extends Quantity {
   missing?: string;
   /** Its cause, if the present settings imply one: "elections keep timing out". Stated only against the agents. */
   missingCause?: string;
+  /** What it covers, if the run on screen goes on beyond that: "the first update". */
+  scope?: string;
   /** The first that the runs support is named as the cause, in preference to a breakdown. */
   mechanisms?: readonly Mechanism[];
   /** For a percentage that should be high: the metric for what it costs, against which it can then be plotted. */

@@ -87,8 +87,9 @@ export function explainGap(
   const [now, before] = [meanAt(current, at), meanAt(kept, keptAt)];
   if (trials.length === 0 || now === undefined || before === undefined) return [];
   const relation = compareOutcomes(outcomesAt(current, at), outcomesAt(kept, keptAt), rulesOf(setup));
+  const { unit, scope } = setup.measure;
   return listCauses(
-    { now, kept: before, unit: setup.measure.unit, relation, isSteady: isSteadyGap(current, kept) },
+    { now, kept: before, unit, scope, relation, isSteady: isSteadyGap(current, kept) },
     trials,
   );
 }

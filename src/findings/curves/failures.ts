@@ -4,7 +4,7 @@ import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/s
 import { named, say, type Wording } from '../../content/examples/finding.ts';
 import { appendIfShort, appendRemark, wordGroup } from '../brief.ts';
 import { capitalize, formatPlotted, formatReading } from '../format.ts';
-import { dropGlosses, wordMeasure, wordRun } from '../phrases.ts';
+import { dropGlosses, isNamedAsKept, wordMeasure, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import { findTwin, nameSharedFaults } from './faults.ts';
 import { findOtherSize, isKept, runOf } from './quoted.ts';
@@ -24,6 +24,9 @@ function wordAffected(
   if (affected.length === all.length) return [];
   const arePresent = all.every((curve) => affected.includes(curve) !== isKept(setup, curve));
   if (affected.length > 1 && arePresent) return say` with the present settings`;
+  // Each curve stands for many runs, of which only some may be affected.
+  if (affected.length === 1 && isNamedAsKept(affected[0].label))
+    return say` with the ${named(runOf(affected[0]), 'kept')} settings`;
   return dropGlosses(affected.map(runOf)).flatMap((run, i) => say`${i > 0 && ' and'} ${wordRun(run, 'for')}`);
 }
 
@@ -52,7 +55,9 @@ export function wordViolation(
     samples.filter(({ violated }) => violated).map((sample) => Number(sample.at));
   const sizes = curves.flatMap(sizesOf);
   if (sizes.length === 0) return undefined;
-  const isHere = sizes.includes(at);
+  const isHere = curves.some(
+    (curve) => findOtherSize(setup, curve) === undefined && sizesOf(curve).includes(at),
+  );
   const size = isHere ? at : Math.min(...sizes);
   const violates = (curve: SimulatedCurve): boolean => sizesOf(curve).includes(size);
   const affected = curves.filter(violates);
@@ -101,8 +106,8 @@ function wordNearestResult(
   const sizes = curves.flatMap(({ points }) => points.map(({ n }) => n));
   const noun = parameter ? 'value' : 'size';
   if (sizes.length === 0) return say`No other ${noun} gives a result either.`;
-  if (Math.max(...sizes) < at) return say`Results end at ${formatSize(Math.max(...sizes))}.`;
-  if (Math.min(...sizes) > at) return say`Results begin at ${formatSize(Math.min(...sizes))}.`;
+  if (Math.max(...sizes) < at) return say`It still works at ${formatSize(Math.max(...sizes))}.`;
+  if (Math.min(...sizes) > at) return say`The curve begins at ${formatSize(Math.min(...sizes))}.`;
   return say`Some other ${noun}s give a result.`;
 }
 

@@ -89,8 +89,8 @@ function nameKeptRun(
       const isCopy = contrast.length > 0 && !differences.some(({ path }) => contrast.includes(path));
       const name = isCopy && labelAfterChange(catalog, givenNames[i], other, settings);
       if (!name) return [];
-      // "Kept sharing" would read as if the run had gone on doing that, and "Kept 3 opinions" as a count.
-      return `${KEPT}${/^(\w+ing\b|\d)/.test(name) ? ':' : ''} ${inSentence(name)}`;
+      // "Kept sharing" would read as if the run had gone on doing that, and "Kept 3 votes" or "Kept no votes" as a count.
+      return `${KEPT}${/^(\w+ing\b|\d|No )/.test(name) ? ':' : ''} ${inSentence(name)}`;
     });
   return names.find(({ length }) => length <= MAX_NAME_LENGTH) ?? KEPT;
 }

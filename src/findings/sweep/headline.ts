@@ -12,7 +12,7 @@ import { appendRemark } from '../brief.ts';
 import { listCauses } from '../causes.ts';
 import { formatPlotted } from '../format.ts';
 import { compareOutcomes } from '../judge.ts';
-import { differSlightly, wordAgainst, wordLittleEffect } from '../phrases.ts';
+import { differSlightly, lookAlike, wordAgainst, wordLittleEffect } from '../phrases.ts';
 import {
   type Column,
   type Comparison,
@@ -164,6 +164,24 @@ function relateToKept({ metric }: Question, own: Result, { outcomes }: KeptResul
   return compareOutcomes(own.outcomes.slice(0, seeds), outcomes.slice(0, seeds), rulesFor(metric));
 }
 
+/**
+ * Faults that seem to improve a result have a price elsewhere, as false suspicions make a detector look quick. This
+ * names the detail that they raise most, if any.
+ */
+function wordPrice({ question, faults }: Context, own: Result): Wording | undefined {
+  const before = faults?.without && findResult(faults.without, own.design.id, own.at);
+  const { metric, details = [] } = question;
+  if (!before || !hasValue(before) || lookAlike(own.mean, before.mean)) return undefined;
+  if (own.mean > before.mean !== (metric.better === 'more')) return undefined;
+  const raised = details
+    .map((detail) => ({ ...detail, from: before.sample.means[detail.id], to: own.sample.means[detail.id] }))
+    .filter(({ from, to }) => to > from && !lookAlike(from, to));
+  const most = least(raised, ({ from, to }) => from / to);
+  if (!most) return undefined;
+  const [from, to] = [most.from, most.to].map((value) => formatPlotted(value, most.unit));
+  return say`But faults raise ${inSentence(most.label)} from ${from} to ${to}.`;
+}
+
 /** The figures of a design now and as it was kept, and what their gap comes from. */
 function wordWithKept(context: Context): Wording | undefined {
   const { question, comparison, column, faults, kept } = context;
@@ -185,7 +203,8 @@ function wordWithKept(context: Context): Wording | undefined {
   const setting = wordSetting({ ...context, faults: undefined });
   const now = say`${wordClause(context, own)} ${nameDesign(context, own.design, 'now')}`;
   const before = say`${wordAgainst(format(context, own), format(context, kept))} in the ${named({ ...kept, label: 'kept' })} run${size}`;
-  return appendRemark([say`${setting}, ${now}, ${before}.`], causes);
+  const price = wordPrice(context, own);
+  return appendRemark([say`${setting}, ${now}, ${before}.`], price ? [price] : causes);
 }
 
 /** Says why a design that would have been quoted has no figure. The curve marks the others. */
@@ -265,10 +284,13 @@ function wordQuote(context: Context, quote: Quote): Wording {
   if (quote.results.length === 0)
     return say`${wordSetting(context)}, every design has runs in which ${context.question.metric.missing ?? 'there is no result'}.`;
   if (context.isProvisional) return withRemark(context, quote, say`Still measuring…`);
+  const [first] = quote.results;
   const failure = wordFailure(context);
+  const price = wordPrice(context, first);
   return (
     wordWithKept(context) ??
     (failure && withRemark(context, quote, failure)) ??
+    (price && withRemark(context, { ...quote, results: [first] }, price)) ??
     wordIdleFaults(context, quote) ??
     wordAnswer(context, quote)
   );

@@ -40,6 +40,21 @@ describe('the headline of a question', () => {
     expect([colourOf('A'), colourOf('B')]).toEqual([-1, 0]);
   });
 
+  it('gives the price of faults that seem to help, and of no others', () => {
+    function study(score: number, alarms: number) {
+      const details = [{ id: 'alarms', label: 'False alarms', unit: '' }];
+      const { question, samples } = compare({ A: [score] }, { details });
+      const measured = samples.map((sample) => ({ ...sample, means: { alarms } }));
+      return { question, comparison: compareDesigns(question, measured) };
+    }
+    const faults = { name: 'crashes', without: study(50, 2).comparison };
+    const [helped, harmed] = [study(80, 30), study(20, 30)].map(({ question, comparison }) =>
+      plainText(wordQuestion(question, comparison, 2, { faults })!.wording),
+    );
+    expect(helped).toContain('But faults raise false alarms from 2 to 30.');
+    expect(harmed).not.toContain('alarms');
+  });
+
   const duel = { A: [30, noisy(55), 80], Solo: [50] };
 
   it('replies to its title at the visitor’s size, unless the result does not settle it', () => {

@@ -44,7 +44,7 @@ export function explainMissing(
   if (search) return 'even the lightest load misses the target';
   if (typeof until === 'object') return 'the target is not reached in time';
   if (until === 'settled') return 'no steady value is reached in time';
-  return until === 'verdict' ? 'runs do not reach their goal' : 'there is no result';
+  return until === 'verdict' ? 'the work is not finished' : 'there is no result';
 }
 
 const countMissing = ({ outcomes }: MeasuredSample): number =>

@@ -7,7 +7,12 @@ function consensusScaling(
   scenario: Scenario,
   { seeds, ...time }: Pick<ScalingMeasure, 'seeds' | 'laws' | 'mechanisms'>,
 ): Scaling {
-  const experiment = { set: withoutUpdates(scenario), until: 'verdict', seeds } as const;
+  const experiment = {
+    set: withoutUpdates(scenario),
+    until: 'verdict',
+    missing: 'the agents reach no consensus',
+    seeds,
+  } as const;
   return {
     isExclusive: true,
     sizes: [8, 96],

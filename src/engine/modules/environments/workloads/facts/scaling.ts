@@ -4,6 +4,7 @@ const oneUpdate = {
   set: { 'environment.limit': 1 },
   until: 'verdict',
   missing: 'the update does not reach every agent',
+  scope: 'the first update',
 } as const;
 const TRAFFIC_LAWS = ['linear', 'nlogn', 'quadratic', 'cubic', 'power'] as const;
 
@@ -40,6 +41,7 @@ export const spreadingScaling = (): Scaling => ({
       kind: 'score',
       metric: 'environment.spread',
       set: oneUpdate.set,
+      scope: oneUpdate.scope,
       until: 'settled',
       seeds: 24,
     },
