@@ -3,7 +3,7 @@
  * that a protocol has added, cut and slowed links, and crosses for lost messages. A glyph is a mark that a module
  * adds to the picture, and the `projection` gives each agent's place on the screen.
  */
-import { max, range } from 'd3';
+import { extent, max, range, sum } from 'd3';
 import { GREEN, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross } from '../../drawing/draw/shapes.ts';
 import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
@@ -22,6 +22,10 @@ const MAX_SHORTCUTS = 250;
 const MAX_STRONG_LINKS = 20;
 const MAX_ADDED_LINKS = 2000;
 const MAX_MESH_LINKS = 1200;
+/** The share of the nodes' bounding box that a module's own links may cover at full strength. */
+const MAX_LINK_COVER = 0.15;
+/** Larger nodes stand out from any number of links. */
+const MAX_BURIED_RADIUS = 6;
 const MIN_CROSS_GAP = 10;
 /** An island reaches this many node radii beyond its links. */
 const ISLAND_REACH = 1.7;
@@ -64,11 +68,28 @@ export function strokeEdges(
   }
 }
 
+/** The length of some edges in pixels. When zoomed in, most of a long one is out of sight. */
+const totalLength = ({ projection }: NetworkFrame, edges: readonly Edge[]): number =>
+  sum(edges, ([a, b]) => Math.min(projection.width / 2, edgeLength(projection, a, b)));
+
+/** Links that would bury the nodes at this width become thinner and paler. */
+export function thinIfDense(frame: NetworkFrame, links: readonly Edge[], width: number): PathStyle {
+  const { x, y, radius } = frame.projection;
+  if (radius > MAX_BURIED_RADIUS) return { width };
+  const span = (places: Iterable<number>): number => {
+    const [low = 0, high = 0] = extent(places);
+    return high - low + 2 * radius;
+  };
+  const area = span(x) * span(y);
+  const strength = (MAX_LINK_COVER * area) / (width * totalLength(frame, links));
+  if (strength >= 1) return { width };
+  return { width: Math.max(0.75, strength * width), opacity: Math.max(0.3, strength) };
+}
+
 /** Edges fade as their total length approaches the area of the picture, so that dense graphs stay light. */
-function edgeOpacity({ projection }: NetworkFrame, edges: readonly Edge[]): number {
-  const limit = projection.width / 2;
-  const length = edges.reduce((sum, [a, b]) => sum + Math.min(limit, edgeLength(projection, a, b)), 0);
-  return clamp(0.17 * Math.sqrt((projection.width * projection.height) / length), 0.1, 0.85);
+function edgeOpacity(frame: NetworkFrame, edges: readonly Edge[]): number {
+  const { width, height } = frame.projection;
+  return clamp(0.17 * Math.sqrt((width * height) / totalLength(frame, edges)), 0.1, 0.85);
 }
 
 type Traffic = NetworkFrame['traffic'];

@@ -12,7 +12,7 @@ import {
 } from '../../drawing/draw/surface.ts';
 import { type LabelPlacer, textBox } from '../../drawing/draw/labels.ts';
 import { outerRadius } from './drawGlyphs.ts';
-import { cutStyle, drawTileLoss, placeLosses, slowStyle, strokeEdges } from './drawEdges.ts';
+import { cutStyle, drawTileLoss, placeLosses, slowStyle, strokeEdges, thinIfDense } from './drawEdges.ts';
 import { blockedTest, forEachLink, markSegment, type NetworkFrame } from './frame.ts';
 import { textColourOn } from './encoding.ts';
 import type { MessageMark } from './messageMarks.ts';
@@ -229,9 +229,10 @@ function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   const stroke = glyphColour(glyph, palette, palette.soft);
   // A ring's nodes are small, but its middle has room for thick lines.
   const width = clamp(0.24 * projection.radius, projection.curved ? 3 : 2, 4);
-  if (!glyph.isDirected) return strokeEdges(surface, frame, links, { stroke, width });
+  if (!glyph.isDirected)
+    return strokeEdges(surface, frame, links, { stroke, ...thinIfDense(frame, links, width) });
   const shaft = clamp(0.12 * projection.radius, 0.75, 4);
-  strokeEdges(surface, frame, links, { stroke, width: shaft });
+  strokeEdges(surface, frame, links, { stroke, ...thinIfDense(frame, links, shaft) });
   const head = Math.min(18, 6.4 * shaft);
   for (const [from, to] of links) {
     // The share of the link at which it meets the node's rim. A very short arrow there adds just the head.
