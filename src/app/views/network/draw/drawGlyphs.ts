@@ -10,12 +10,16 @@ import { clamp, type Font, type Rect, type Surface, type TextStyle } from '../..
 import { textWidth } from '../../drawing/draw/text.ts';
 import { textColourOn } from './encoding.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
-import { findGlyph, formatGlyphNumber, glyphColour, glyphReading, partColours } from './glyphs.ts';
+import {
+  findGlyph,
+  formatGlyphNumber,
+  glyphColour,
+  glyphReading,
+  partColours,
+  pipSpacing,
+} from './glyphs.ts';
 
 const MIN_FONT_SIZE = 8;
-/** With more pips, or thinner ones, the count is written as a fraction. */
-const MAX_PIPS = 10;
-const MIN_PIP_SPACING = 4;
 /** From this node radius, a number can have its name before it, as in "Term 3". */
 const MIN_NAMED_RADIUS = 26;
 
@@ -188,9 +192,9 @@ export class GlyphPainter {
   private drawPips({ x, y, radius }: Node, filled: number, total: number, ink: TextStyle): void {
     const { surface } = this;
     const row = y + 0.5 * radius;
-    const spacing = Math.min(0.36 * radius, (1.45 * radius) / total);
-    if (total > MAX_PIPS || spacing < MIN_PIP_SPACING) {
-      const size = Math.round(clamp(0.4 * radius, MIN_FONT_SIZE, 13));
+    const spacing = pipSpacing(radius, total);
+    if (spacing === undefined) {
+      const size = Math.round(clamp(0.4 * radius, 9, 13));
       return surface.text(`${filled}/${total}`, x, row, { ...ink, size, anchor: 'middle' });
     }
     for (let pip = 0; pip < total; pip++)

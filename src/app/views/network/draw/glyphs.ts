@@ -2,6 +2,7 @@
  * A glyph is a per-agent value that a module asks to have drawn on the nodes, such as a pie, a number or pips
  * (a row of dots that counts towards a target). This file reads glyphs and puts them in words; `drawGlyphs` draws them.
  */
+import { max } from 'd3';
 import { formatShare } from '../../../../engine/contract/format.ts';
 import type { GlyphKind, GlyphValues } from '../../../../engine/contract/explanation.ts';
 import type { Hue } from '../../../../engine/contract/frame.ts';
@@ -36,14 +37,29 @@ const NUMBERS_PER_AGENT: Partial<Record<GlyphKind, number>> = { pips: 2, pixels:
 const MAX_LISTED_PARTS = 12;
 /** More parts of a pie are named only in tooltips. */
 const MAX_PARTS_IN_LEGEND = 4;
+/** With more pips, or thinner ones, the count is written as a fraction, which needs a node of this radius. */
+const MAX_PIPS = 10;
+const MIN_PIP_SPACING = 4;
+const MIN_FRACTION_RADIUS = 18;
+
+/** The distance between a node's pips, or undefined if they cannot be drawn as dots. */
+export function pipSpacing(radius: number, target: number): number | undefined {
+  const spacing = Math.min(0.36 * radius, (1.45 * radius) / target);
+  return target <= MAX_PIPS && spacing >= MIN_PIP_SPACING ? spacing : undefined;
+}
+
+function isLegible({ kind, colour, values }: GlyphValues, radius: number): boolean {
+  // A number's colour shows on nodes that are too small for its digits.
+  if (radius < MIN_RADIUS[kind === 'number' && colour ? 'fill' : kind]) return false;
+  if (kind !== 'pips' || radius >= MIN_FRACTION_RADIUS) return true;
+  const targets = values.filter((_, index) => index % 2 === 1);
+  // While no agent counts, the target is taken to be the whole group.
+  return pipSpacing(radius, max(targets) ?? targets.length) !== undefined;
+}
 
 export function glyphsThatFit(glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] {
   const pixels = findGlyph(glyphs, 'pixels');
-  if (pixels) return [pixels];
-  // A number's colour shows on nodes that are too small for its digits.
-  return glyphs.filter(
-    ({ kind, colour }) => radius >= MIN_RADIUS[kind === 'number' && colour ? 'fill' : kind],
-  );
+  return pixels ? [pixels] : glyphs.filter((glyph) => isLegible(glyph, radius));
 }
 
 /** Whether each agent is a tile, which a picture fills and which has room for no other glyph. */
