@@ -7,7 +7,7 @@ import { MAX_CAPTIONED_AGENTS } from '../../../../engine/contract/explanation.ts
 import type { RunData } from '../../../session/runData.ts';
 import { withAgentNames } from '../../../session/agentNames.ts';
 import { distinctShortNames, NUMBERED_NAME, shortName, truncateName } from '../../drawing/draw/names.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { findNumberName, layOutBadge, outerRadius } from './drawGlyphs.ts';
@@ -36,6 +36,8 @@ const IMPLIED_STATE = 'follower';
 /** A narrower picture has no room for both the captions and the labels of a partition's sides. */
 const MIN_WIDTH_BESIDE_SIDES = 560;
 const MAX_EQUAL_CAPTIONS = 4;
+/** The area of the picture, in square pixels, that each letter of a detail caption needs. */
+const AREA_PER_DETAIL_LETTER = 1300;
 const MAX_LABELLED_AGENTS = 150;
 /** In larger runs, numbered names such as "Client 7" are only shown abbreviated. */
 const MAX_FULLY_NAMED_AGENTS = 12;
@@ -189,7 +191,8 @@ function writeShortName(frame: NetworkFrame, label: AgentLabeller): void {
   const { agent, name, short } = label;
   const isAmbiguous = alive[agent] && isLikeCount(frame, short);
   if (!isAmbiguous && label.inside(short)) return;
-  const hasOwnName = data.graph.names && !DEFAULT_NAME.test(name);
+  const isLostAmongCounts = data.n > MAX_FULLY_NAMED_AGENTS && isLikeCount(frame, name);
+  const hasOwnName = data.graph.names && !DEFAULT_NAME.test(name) && !isLostAmongCounts;
   const isCrashedInSmallRun =
     !alive[agent] && data.n <= MAX_FULLY_NAMED_AGENTS && projection.radius >= MIN_LABELLED_RADIUS;
   if (hasOwnName || isCrashedInSmallRun) label.beside(label.truncated(FULL_NAME_WIDTH));
@@ -231,6 +234,17 @@ export function withoutRepeats(captions: readonly string[], agent: number): stri
   return captions.indexOf(caption) === agent ? `${caption} (${count} agents)` : '';
 }
 
+/** Many captions that differ only in their numbers are details, which are left to the tooltips unless all have room. */
+export function withoutCrowdedDetails(captions: readonly string[], { width, height }: Size): string[] {
+  // Every number counts as four letters, so that captions do not come and go with their digits.
+  const patterns = captions.map((caption) => caption.replaceAll(/[−-]?\d[\d.,]*(e[−+-]\d+)?/g, '0000'));
+  return patterns.map((pattern, agent) => {
+    const count = patterns.filter((other) => other === pattern).length;
+    const hasRoom = count * pattern.length * AREA_PER_DETAIL_LETTER <= width * height;
+    return count <= MAX_EQUAL_CAPTIONS || hasRoom ? captions[agent] : '';
+  });
+}
+
 /** Chooses how to label one agent. `names` are those of all agents. */
 function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly string[]): void {
   const { data } = frame;
@@ -244,7 +258,8 @@ function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly s
   }
   if (hasCaptions(frame)) {
     const captions = range(data.n).map((one) => findCaption(frame, frame.glyphs, one));
-    const caption = withoutRepeats(captions, agent);
+    const distinct = captions.map((_, one) => withoutRepeats(captions, one));
+    const caption = withoutCrowdedDetails(distinct, frame.projection)[agent];
     writeCaption(frame, label, withAgentNames(caption, data.recording.names));
   } else if (hasFullName) writeFullName(label, names);
   else writeShortName(frame, label);
