@@ -8,7 +8,7 @@ import type { Hue } from '../../../../engine/contract/frame.ts';
 import { degree, edgeCount } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
 import type { LegendItem, PictureSummary } from '../../drawing/draw/legend.ts';
-import { hueColours, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { hueColours, ORANGE, resolveColour } from '../../drawing/draw/palette.ts';
 import { capitalize, formatCount, formatNumber, formatQuantity } from '../../../common/format.ts';
 import {
   cutStyle,
@@ -39,7 +39,9 @@ const MAX_PLAIN_ENTRIES = 5;
 const MAX_LISTED_PARTITIONS = 5;
 /** A narrower picture, on a phone or in a comparison, lists only a few types of message under it. */
 const MIN_WIDTH_FOR_ALL_MESSAGES = 480;
-const MAX_MESSAGES_WHEN_NARROW = 2;
+/** So does one with smaller nodes, between which the types look alike. */
+const MIN_RADIUS_FOR_ALL_MESSAGES = 4;
+const MAX_MESSAGES_WHEN_TIGHT = 2;
 /** With more agents, the picture does not show how many are crashed. */
 const MAX_COUNTABLE_AGENTS = 1000;
 
@@ -72,13 +74,14 @@ function messageLegend(frame: NetworkFrame, listed: readonly LegendItem[]): Lege
   const anyReply: MessageStyle = { ...UNTYPED, label: 'Hollow: reply', hollow: true };
   const replies = used.filter(({ hollow }) => hollow);
   const styles = replies.length > 1 ? [...used.filter(({ hollow }) => !hollow), anyReply] : used;
-  const isNarrow = frame.projection.width < MIN_WIDTH_FOR_ALL_MESSAGES;
-  const hasManyTypes = styles.length > MAX_MESSAGES_WHEN_NARROW;
+  const { width, radius } = frame.projection;
+  const isTight = width < MIN_WIDTH_FOR_ALL_MESSAGES || radius < MIN_RADIUS_FOR_ALL_MESSAGES;
+  const hasManyTypes = styles.length > MAX_MESSAGES_WHEN_TIGHT;
   return styles.map((style) => {
     const isWrongMessage = style.head === 'burst';
     const isReply = style.hollow;
     // A `minor` entry may be put behind a button.
-    return { ...toItem(style), minor: isNarrow && !isWrongMessage && (hasManyTypes || isReply) };
+    return { ...toItem(style), minor: isTight && !isWrongMessage && (hasManyTypes || isReply) };
   });
 }
 
@@ -103,9 +106,11 @@ function nodeLegend(frame: NetworkFrame): LegendItem[] {
   ];
 }
 
-/** A long legend that has a blue state drops the pale blue one, which reads as its weaker form. */
-function dropTints(legend: LegendItem[], palette: Palette): LegendItem[] {
+/** A long legend that has a blue state drops the pale blue one, its weaker form, unless most agents are pale. */
+function dropTints(legend: LegendItem[], { palette, colours, data }: NetworkFrame): LegendItem[] {
   if (legend.length <= MAX_PLAIN_ENTRIES) return legend;
+  const pale = colours.styles.findIndex(({ fill }) => fill === resolveColour(palette, hueColours.paleBlue));
+  if (countEqual(colours.classes, pale) > data.n / 2) return legend;
   const isState = (item: LegendItem, hue: Hue): boolean =>
     item.mark === 'symbol' && item.colour === resolveColour(palette, hueColours[hue]);
   const hasBlue = legend.some((item) => isState(item, 'blue'));
@@ -199,7 +204,7 @@ function listLegend(frame: NetworkFrame, inputs: NetworkInputs, byzantine: numbe
   if ((run.seen.drops && !namesMessages(frame)) || frame.losses.length > 0)
     legend.push({ label: 'Dropped', mark: 'cross', colour: palette.series[ORANGE] });
   legend.push(...linkLegend(frame, inputs));
-  return dropTints(dropEvident(makeRoomForStrips(legend, frame), frame, inputs), palette);
+  return dropTints(dropEvident(makeRoomForStrips(legend, frame), frame, inputs), frame);
 }
 
 /** A sentence for each state that some agents are in, such as "Leader: 1 agent." */
