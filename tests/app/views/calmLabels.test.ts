@@ -48,3 +48,15 @@ it.each([
   expect(words.some((text) => text.endsWith('· leader'))).toBe(true);
   expect(words.some((text) => text.endsWith('· acceptor'))).toBe(isWritten);
 });
+
+it('crosses that would touch are one, which keeps the colour of a single line', () => {
+  const gaps = [
+    [90, 0],
+    [31, 0],
+    [32, 1],
+    [91, 0],
+  ].map(([x, run]) => ({ x, colour: { run } }));
+  const x = { label: 'Agents', domain: [0, 100] } as const;
+  const layout = layOutChart({ x, y: { label: 'Match' }, series: [], gaps }, { width: 300, height: 200 });
+  expect(placeGaps(layout).map(({ colour }) => colour)).toEqual(['soft', { run: 0 }]);
+});

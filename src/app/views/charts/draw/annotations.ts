@@ -1,5 +1,6 @@
 /** What `drawChart` adds to the series: markers, reference lines, labels of points and the playhead. */
-import { cross as cartesianProduct, groups, least } from 'd3';
+import { cross as cartesianProduct, least, sort } from 'd3';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { type Colour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
@@ -188,13 +189,17 @@ export function drawGuides(surface: Surface, palette: Palette, layout: ChartLayo
     );
 }
 
-/** A cross above the x-axis wherever a line has a gap. One that several lines share is grey. */
+/** A cross above the x-axis wherever a line has a gap. Those that would touch are one, which is grey for several lines. */
 export function placeGaps({ spec: { gaps = [] }, x, plot }: ChartLayout): { box: Rect; colour: Colour }[] {
   const [y, side] = [plot.y + plot.height - 3 * CROSS_ARM, 2 * CROSS_ARM];
-  return groups(gaps, (gap) => gap.x).map(([at, here]) => ({
-    box: { x: x.scale(at) - CROSS_ARM, y, width: side, height: side },
-    colour: here.length > 1 ? 'soft' : here[0].colour,
-  }));
+  const crosses: { box: Rect; colour: Colour }[] = [];
+  for (const { x: at, colour } of sort(gaps, (gap) => gap.x)) {
+    const box = { x: x.scale(at) - CROSS_ARM, y, width: side, height: side };
+    const touched = crosses.find((other) => Math.abs(other.box.x - box.x) < side + 2);
+    if (!touched) crosses.push({ box, colour });
+    else if (!shallow(touched.colour, colour)) touched.colour = 'soft';
+  }
+  return crosses;
 }
 
 export function drawGaps(surface: Surface, palette: Palette, layout: ChartLayout): void {
