@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { describeBefore, describePaneFigure } from '../../../src/app/playground/run/paneFigure.ts';
+import {
+  describeBefore,
+  describePaneFigure,
+  formatFigure,
+} from '../../../src/app/playground/run/paneFigure.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { blankDocument } from '../../../src/findings/document/presentation.ts';
 import { takeSnapshot } from '../../../src/findings/runs/snapshot.ts';
@@ -57,4 +61,13 @@ it('a mean since the start is not said to have been rising', () => {
   const settling = { ...share, values: Float64Array.of(NaN, 10, 20, 30, 40) };
   const commands: PlaygroundDocument['commands'] = [{ time: 4, do: 'crash', agent: 0 }];
   expect(read({ ...plain, view: { window: 0 }, commands }, [settling])).toContain('(40% before the crash)');
+});
+
+it.each([
+  [4.62e-9, '', 'nearly 0'],
+  [-3e-7, '%', 'nearly 0%'],
+  [0, '', '0'],
+  [0.0012, '', '0.0012'],
+])('writes the figure %d%s as %s', (value, unit, text) => {
+  expect(formatFigure(value, unit)).toBe(text);
 });

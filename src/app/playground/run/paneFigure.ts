@@ -29,6 +29,12 @@ export interface PaneFigure {
   hasBefore: boolean;
 }
 
+/** A value so small that it would need an exponent reads "nearly 0", as on the curve. */
+export function formatFigure(value: number, unit: string): string {
+  const reading = formatReading(value, unit);
+  return /\de[−-]\d/.test(reading) ? `nearly ${formatReading(0, unit)}` : reading;
+}
+
 /** The period in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
 function describePeriod(snapshot: Snapshot, run: number, { span }: Figure): string | undefined {
   const { time, horizon, document } = snapshot;
@@ -81,7 +87,7 @@ export function describeBefore(
   const isMoving =
     (late - early) * (value - late) > 0 && Math.abs(value - early) > MIN_TREND * Math.abs(value);
   const trend = canTrend && isMoving ? ` and already ${value > early ? 'rising' : 'falling'}` : '';
-  return `${formatReading(value, unit)}${trend} before ${nameAction(action)}`;
+  return `${formatFigure(value, unit)}${trend} before ${nameAction(action)}`;
 }
 
 /** A card's curve measures whole runs, and so does its figure, until an action calls for a recent value. */
@@ -132,7 +138,7 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const reason = isDown ? 'every agent is down' : lack;
   return {
     absence: isMissing ? `${name}: ${reason}${hasBefore ? ` (${before})` : ''}` : undefined,
-    value: formatReading(isDown || isCatchingUp ? NaN : figure.value, unit),
+    value: formatFigure(isDown || isCatchingUp ? NaN : figure.value, unit),
     measure: words.filter(Boolean).join(' '),
     method: method.filter(Boolean).join(', '),
     isStale: figure.isStale || Boolean(snapshot.isProvisional),
