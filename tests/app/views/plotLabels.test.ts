@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
+import { drawMessages } from '../../../src/app/views/environment/draw/live/traffic.ts';
 import type { PanelContext } from '../../../src/app/views/environment/draw/panel.ts';
 import { plotPanel } from '../../../src/app/views/environment/draw/plot.ts';
+import { roundIfTight } from '../../../src/app/views/environment/draw/scenePainter.ts';
+import { NetworkRunState } from '../../../src/app/views/network/draw/runState.ts';
 import type { PlotScene } from '../../../src/engine/contract/scene.ts';
+import { drive, gossip } from '../session/helpers.ts';
 import { capture, palette } from './helpers.ts';
 
 const style = { label: '', colour: 'blue' } as const;
@@ -42,4 +46,29 @@ it('a tick under a mark has no label', () => {
     draw({ x: axis, y: axis, points }).ticks.map(([first]) => first);
   expect(listFirstTicks([])).toEqual(['0', '0']);
   expect(listFirstTicks([{ name: 'Origin', at: [0, 0], size: 'node', style }])).toEqual(['', '']);
+});
+
+it('a number of ten or more loses its decimals in a small disc', () => {
+  const texts = ['55.1', '−47.8', '0.75', 'v10.2'];
+  const fit = (side: number) => texts.map((text) => roundIfTight(text, { width: side, height: side }));
+  expect(fit(20)).toEqual(['55', '−48', '0.75', 'v10.2']);
+  expect(fit(60)).toEqual(texts);
+});
+
+it('messages pass behind a landmark', () => {
+  const { data, seek } = drive(gossip);
+  const time = 5.1;
+  seek(time);
+  const playback = { rate: 1, isPlaying: true, isExact: false, sampler: new NetworkRunState(data) };
+  const context = { data, palette, time, until: time, range: { from: 0, to: time }, agent: -1, playback };
+  const { texts, result } = draw({ landmarks });
+  const [{ x, y }] = texts;
+  const seats = new Map(
+    Array.from({ length: data.n }, (_, i) => [i, { x: x - 20 + i, y: y + (i % 3), radius: 0.1 }]),
+  );
+  const [bare, labelled] = [[], result.labels].map(
+    (labels) => capture((surface) => drawMessages(surface, rect, context, seats, false, labels)).paths,
+  );
+  expect(bare).not.toEqual([]);
+  expect(labelled).toEqual([]);
 });

@@ -267,7 +267,7 @@ const isClear = (box: Rect, taken: readonly Rect[]): boolean =>
 
 /**
  * Landmarks are texts at fixed places in the plot, each with an optional note under it. A text steps aside from the
- * `marks` next to it, and a note that would touch a mark or a text is left out.
+ * `marks` next to it, and a note that would touch a mark or a text is left out. Returns the texts' boxes.
  */
 function drawLandmarks(
   surface: Surface,
@@ -275,7 +275,7 @@ function drawLandmarks(
   { landmarks = [] }: PlotScene,
   { plot, x, y }: PlotLayout,
   marks: readonly Rect[],
-): void {
+): Rect[] {
   const size = clamp(Math.floor(plot.width / 32), 11, 13);
   const largeSize = clamp(Math.floor(plot.width / 25), 12, 18);
   const font = { size, fill: palette.ink, halo: palette.paper } as const;
@@ -302,6 +302,7 @@ function drawLandmarks(
     if (isClear(textBox(note, left, top, style), taken)) surface.text(note, left, top, style);
     else surface.omit?.(note);
   }
+  return taken.slice(marks.length);
 }
 
 function describePlot(scene: PlotScene): string {
@@ -336,8 +337,8 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   const { areas, legend } = drawPoints(surface, palette, scene, layout, shifts);
   const marks = areas.map((area) => area.rect);
   drawTicks(surface, palette, scene, layout, marks);
-  drawLandmarks(surface, palette, scene, layout, marks);
-  return { areas, legend: [...legend, ...lineLegend.values()], description: describePlot(scene) };
+  const labels = drawLandmarks(surface, palette, scene, layout, marks);
+  return { areas, labels, legend: [...legend, ...lineLegend.values()], description: describePlot(scene) };
 }
 
 function tabulate({ data, x, y, points }: PlotScene): DataTable {

@@ -51,6 +51,15 @@ export function findCommonTextSize(texts: readonly (string | undefined)[], box: 
 export const keepNumber = (text: string): string =>
   text.replace(/^\p{L}\p{Ll}+ (?=[\d.]+(?: \p{Ll}+)?$)/u, '');
 
+/** "55" for "55.1", if its decimals would squeeze it. Numbers below ten need theirs. */
+export const roundIfTight = (text: string, box: Size): string =>
+  fitTextSize(text, box) > MIN_TEXT_SIZE + 1
+    ? text
+    : text.replace(
+        /^([−-]?)(\d{2,}\.\d+)$/,
+        (_, sign: string, digits: string) => sign + Number(digits).toFixed(0),
+      );
+
 /** Writes text in the middle of a box, as large as fits, or not at all. */
 export function drawFittedText(
   surface: Surface,
@@ -121,7 +130,7 @@ export class ScenePainter {
     if (!item || text === '') return;
     const half = 0.9 * radius;
     const box = { x: x - half, y: y - half, width: 2 * half, height: 2 * half };
-    drawFittedText(this.surface, text, box, item.secondColour);
+    drawFittedText(this.surface, roundIfTight(text, box), box, item.secondColour);
   }
 
   /** Adds a style to the legend, and returns its colours: `colour` for the shape and `secondColour` for its text. */

@@ -106,7 +106,7 @@ export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene):
     if (scene.kind === 'flow') legend.push(...drawByzantine(surface, context, areas));
     // A grid's agents move, and a flow has words of its own.
     const canName = scene.kind !== 'grid' && scene.kind !== 'flow';
-    if (seats.size > 1) legend.push(...drawMessages(surface, rect, context, seats, canName));
+    if (seats.size > 1) legend.push(...drawMessages(surface, rect, context, seats, canName, drawn.labels));
     if (crashed.size === 0) return { ...drawn, areas, legend };
     return {
       ...drawn,

@@ -5,7 +5,14 @@ import { LabelPlacer } from '../../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../../drawing/draw/legend.ts';
 import { hueColours, ORANGE, resolveColour } from '../../../drawing/draw/palette.ts';
 import { circle, cross, drawComet } from '../../../drawing/draw/shapes.ts';
-import { clamp, type Point, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
+import {
+  clamp,
+  contains,
+  padRect,
+  type Point,
+  type Rect,
+  type Surface,
+} from '../../../drawing/draw/surface.ts';
 import { messageStyles } from '../../../network/draw/messageStyles.ts';
 import type { PanelContext } from '../panel.ts';
 import type { PlotLayout } from '../plotSizes.ts';
@@ -51,6 +58,7 @@ export function drawMessages(
   { data, palette, time, playback }: PanelContext,
   seats: ReadonlyMap<number, Circle>,
   areSeatsFixed: boolean,
+  labels: readonly Rect[] = [],
 ): LegendItem[] {
   const { messages } = data.recording;
   if (!playback || messages.count === 0) return [];
@@ -82,6 +90,7 @@ export function drawMessages(
           path[step === 0 ? 'moveTo' : 'lineTo'](x, y);
         }
       });
+    if (labels.some((box) => contains(padRect(box, radius), tip))) continue;
     const isFaulty = state === 'dropped' || messages.wrong[row];
     const fill = isFaulty ? palette.series[ORANGE] : palette.live;
     const name = messageStyles(data).of(row).label;
