@@ -86,3 +86,18 @@ test('an embed in a column of text has one control at a time, and its legend abo
     await expect(control).toBeInViewport({ ratio: 0.99 });
   expect(await lab.overflow()).toBe(0);
 });
+
+test('a headline of three lines uses the width of its row', async ({ playground, page }) => {
+  await playground.openExample('raft');
+  const headline = page.locator('.playground-result');
+  await expect(headline).toHaveText(/\d/);
+  await expect(headline).toHaveAttribute('data-long', 'false');
+  const filledShare = await headline.evaluate((sentence) => {
+    sentence.textContent = 'A few more words follow. '.repeat(6);
+    sentence.dataset.long = 'true';
+    const range = new Range();
+    range.selectNodeContents(sentence);
+    return range.getBoundingClientRect().width / sentence.clientWidth;
+  });
+  expect(filledShare).toBeGreaterThan(0.85);
+});

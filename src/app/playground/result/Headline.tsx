@@ -8,6 +8,9 @@ import { useController } from '../context.ts';
 import { shownResults } from '../workspace/store/announcements.ts';
 import { Phrase } from './Phrase.tsx';
 
+/** About as many letters as two lines hold on a laptop. */
+const MAX_BALANCED_LETTERS = 135;
+
 interface HeadlineProps {
   headline: AnswerHeadline;
   className?: string;
@@ -41,6 +44,7 @@ export function Headline({ headline, className = '', children }: HeadlineProps):
     <p
       className={`playground-result ${className}`}
       data-stale={isStale}
+      data-long={plainText(wording).length > MAX_BALANCED_LETTERS}
       data-basis={isStale && (text || progress) ? updating : basis}
       title={method}
     >
