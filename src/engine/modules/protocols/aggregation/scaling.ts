@@ -14,7 +14,7 @@ const agreementTarget: ScalingTarget = {
 };
 
 /** The faults that lose or repeat messages. */
-const MASS_FAULTS = ['loss', 'duplication', 'corruption'];
+const MASS_FAULTS = ['loss', 'duplication', 'garbled'];
 
 /** The first measure if messages are lost or repeated, since the estimates then settle away from the true mean. */
 const remainingError: ScalingMeasure = {
