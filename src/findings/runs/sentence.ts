@@ -194,10 +194,10 @@ function evidenceAt(catalog: Catalog, snapshot: Snapshot): Evidence {
   );
   const counter = snapshot.describe(0, document.view.xAxis ?? '');
   const noun = counter && countedNoun(counter);
+  const counts = noun ? results.map((_, run) => Math.floor(snapshot.read(run, counter.id).value)) : [];
+  // Runs share the clock, but one may be many episodes ahead of another.
   const moment = keepTogether(
-    noun
-      ? `${noun} ${formatNumber(Math.floor(snapshot.read(0, counter.id).value))}`
-      : formatTime(time, horizon, 2),
+    new Set(counts).size === 1 ? `${noun} ${formatNumber(counts[0])}` : formatTime(time, horizon, 2),
   );
   const seeds = Math.max(1, snapshot.read(0, SAFETY_VIOLATED).seeds);
   return { catalog, document, runs: runsOf(document), results, seconds: time, seeds, moment };

@@ -84,6 +84,16 @@ describe('the sentence of a paused run', () => {
     expect(stateAt({ ...document, pinned: [] }, 10)).toMatch(/^At round\u00a0\d+, /);
   });
 
+  it('gives the time if the runs are at different episodes', () => {
+    const { example: _example, ...document } = findExample('q-learning').document;
+    const { scenario } = document;
+    const slow = { ...scenario, learner: { ...scenario.learner!, epsilon: 1 } };
+    const beside = (other: typeof scenario) =>
+      stateAt({ ...document, pinned: [{ scenario: other, commands: [] }] }, document.view.duration!);
+    expect(beside(scenario)).toMatch(/^At episode/);
+    expect(beside(slow)).toMatch(/^At \d/);
+  });
+
   it('reads a single run at the playhead, between two samples', () => {
     const document = { ...blankDocument, view: { charts: ['environment.spread'] } };
     const series = simulate(document, 4);
