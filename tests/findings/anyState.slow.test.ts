@@ -7,6 +7,7 @@ import { MAX_HEADLINE_LENGTH } from '../../src/findings/brief.ts';
 import { explainFaults, setUpWithoutFaults } from '../../src/findings/curves/faults.ts';
 import { simulatedCurves } from '../../src/findings/curves/reading.ts';
 import { type ScalingSetup, scalingStudies } from '../../src/findings/points/setup.ts';
+import { withoutIdleDesigns } from '../../src/findings/document/idleDesigns.ts';
 import { lineupOf, runLabels } from '../../src/findings/document/lineup.ts';
 import { followCommands } from '../../src/findings/document/linkedRuns.ts';
 import { reviseDocument } from '../../src/findings/document/revise.ts';
@@ -173,6 +174,16 @@ it('draws a run that was kept before packets were lost', async () => {
 it.each(['loss', 'duplication', 'garbled'])('plots the error that %s leaves in an average', async (id) => {
   const document = addFault(findExample('push-sum').document, id);
   expect((await runnerFor(document).setUp(document)).measure.id).toBe('remaining-error');
+});
+
+it('drops an example’s designs and their names once a team takes over its work', () => {
+  const { document } = findExample('herding');
+  const revised = reviseDocument(catalog, document, {
+    ...document.scenario,
+    architecture: { id: 'independent' },
+  });
+  const { label, pinned } = withoutIdleDesigns(catalog, document, revised);
+  expect([label, pinned]).toEqual([undefined, []]);
 });
 
 it('reads the curve of a page under More once it has a fault, another network or a kept run', () => {

@@ -6,7 +6,8 @@ import { chartsOf, hasChart } from './presentation.ts';
 
 /**
  * Once a change of module has ended the example that was `opened`, drops those of its designs that no longer compare
- * with the current run: they lack its first chart, or have the same settings. The user's own runs stay, even if linked.
+ * with the current run: they lack its first chart, have the same settings, or organize work that a team has taken
+ * over. The user's own runs stay, even if linked.
  */
 export function withoutIdleDesigns(
   catalog: Catalog,
@@ -19,11 +20,15 @@ export function withoutIdleDesigns(
   const others = designsOf(opened).slice(1);
   const isDesign = ({ linked, label, design = label }: PinnedRun, index: number): boolean =>
     Boolean(linked && design) && others.slice(index).some((one) => one.label === design);
+  const isTakenOver = !opened.scenario.architecture && document.scenario.architecture !== undefined;
   const compares = ({ scenario, chartAliases }: PinnedRun): boolean =>
+    !isTakenOver &&
     hasChart(catalog, scenario, chartAliases?.[chart] ?? chart) &&
     scenarioDifferences(catalog, scenario, document.scenario).length > 0;
+  const hasOldName = isTakenOver && others.length > 0 && document.label === opened.label;
   return {
     ...document,
+    ...(hasOldName && { label: undefined }),
     pinned: document.pinned.filter((run, index) => !isDesign(run, index) || compares(run)),
   };
 }
