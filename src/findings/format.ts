@@ -1,9 +1,6 @@
 /** Numbers as a finding's sentences quote them. */
 import { type DisplayUnit, displayUnit, formatNumber, formatQuantity } from '../engine/contract/format.ts';
 
-/** Smaller figures come from the limits of arithmetic, and not from the model. */
-const ROUNDING_ERROR = 1e-12;
-
 /** A model that diverges reaches figures whose digits nobody would count. */
 const inWords = (value: number): string =>
   value.toLocaleString('en', { notation: 'compact', compactDisplay: 'long' });
@@ -17,11 +14,16 @@ export function formatReading(value: number, unit = ''): string {
   return formatQuantity(isBelow100 ? Math.min(99, rounded) : rounded, unit);
 }
 
+/** The same, but a value so small that it would need an exponent reads "nearly 0". */
+export function formatFigure(value: number, unit: string): string {
+  const reading = formatReading(value, unit);
+  return /\de-\d/.test(reading) ? `nearly ${formatReading(0, unit)}` : reading;
+}
+
 /** A point of a curve, in its label and in the headline. Near 100% it keeps a decimal, since 99.9% is not 99%. */
 export function formatPlotted(value: number, unit = ''): string {
-  if (unit === '' && value > 0 && value < ROUNDING_ERROR) return 'nearly 0';
   const isNearlyAll = unit === '%' && value >= 99.5 && value < 100 - 1e-6;
-  return isNearlyAll ? formatQuantity(Math.min(99.9, value), unit) : formatReading(value, unit);
+  return isNearlyAll ? formatQuantity(Math.min(99.9, value), unit) : formatFigure(value, unit);
 }
 
 /** To two digits, as it would be said aloud: "29,000", "4.6 s". A percentage just below 100 is not rounded up to it. */

@@ -1,9 +1,6 @@
 import { expect, it } from 'vitest';
-import {
-  describeBefore,
-  describePaneFigure,
-  formatFigure,
-} from '../../../src/app/playground/run/paneFigure.ts';
+import { formatFigure } from '../../../src/findings/format.ts';
+import { describeBefore, describePaneFigure } from '../../../src/app/playground/run/paneFigure.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { blankDocument } from '../../../src/findings/document/presentation.ts';
 import { takeSnapshot } from '../../../src/findings/runs/snapshot.ts';

@@ -8,7 +8,7 @@ import { findAction, nameAction } from '../../../findings/document/settle.ts';
 import { countedNoun } from '../../../findings/runs/chartMetric.ts';
 import type { Figure } from '../../../findings/runs/figure.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
-import { formatReading, formatTime } from '../../common/format.ts';
+import { formatFigure, formatTime } from '../../../findings/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 
 /** A figure has a trend if it moves one way between these shares of the time, by more than this share of itself. */
@@ -27,12 +27,6 @@ export interface PaneFigure {
   isStale: boolean;
   /** Whether `measure` ends with the value before the user's action. */
   hasBefore: boolean;
-}
-
-/** A value so small that it would need an exponent reads "nearly 0", as on the curve. */
-export function formatFigure(value: number, unit: string): string {
-  const reading = formatReading(value, unit);
-  return /\de[−-]\d/.test(reading) ? `nearly ${formatReading(0, unit)}` : reading;
 }
 
 /** The period in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
