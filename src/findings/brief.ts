@@ -62,6 +62,10 @@ const chooseFitting = (ways: readonly Wording[]): Wording => ways.find(fits) ?? 
 export const appendIfShort = (first: Wording, seconds: readonly (Wording | undefined)[]): Wording =>
   seconds.flatMap((second) => (second ? [say`${first} ${second}`] : [])).find(isShort) ?? first;
 
+/** The same, for second sentences that are worth a third line. */
+export const appendIfFitting = (first: Wording, seconds: readonly Wording[]): Wording =>
+  seconds.map((second) => say`${first} ${second}`).find(fits) ?? first;
+
 /** The size, to follow the name of a fault, which may itself be "Byzantine agents". */
 export const wordGroup = ({ parameter, formatSize }: Subject, at: number): string =>
   parameter ? `at ${formatSize(at)}` : `in a group of ${formatNumber(at)}`;
@@ -116,7 +120,7 @@ function listLoneResults(
     ? say`${format(mean)} ${wordRun(dropGlosses([current])[0], faults && 'for')}`
     : named(current, format(mean));
   if (!faults) return [say`At ${size}, ${wordMeasure(topic)} ${value}.`];
-  const { name } = faults;
+  const { name, list = name } = faults;
   const plain = say`With ${name}, ${wordMeasure(topic)} ${value} at ${size}.`;
   const without = faults.without?.at(0);
   // Crashed agents send fewer messages, which is no gain to credit them with.
@@ -124,7 +128,9 @@ function listLoneResults(
   const verb = conjugate(name, without.relation === 'ahead' ? 'raise' : 'lower');
   // Without the earlier figure, a reader would take it from the pale line, which may show another change.
   const change = say`from ${format(without.mean)} to ${value}`;
-  return [say`${capitalize(name)} ${verb} ${nameMeasure(topic)} ${change} at ${size}.`];
+  // "These faults" would be taken for the one that was added last.
+  const subjects = list === name ? [name] : [`together, ${list}`, name];
+  return subjects.map((one) => say`${capitalize(one)} ${verb} ${nameMeasure(topic)} ${change} at ${size}.`);
 }
 
 function wordValues(
@@ -201,9 +207,9 @@ function wordSharedHarm(finding: Finding, topic: Topic, circumstances: Circumsta
   const rival = dropGlosses(finding.designs).at(1);
   if (!rival || isAgainstKept || finding.noLead?.kind !== 'close' || !isHarmed(topic, faults))
     return undefined;
-  const [result] = listLoneResults(finding, topic, { faults, hasOtherLines: true });
+  const result = chooseFitting(listLoneResults(finding, topic, { faults, hasOtherLines: true }));
   const remarks = [say`It is not clearly different ${wordRun(rival, 'for')}.`, say`No design clearly leads.`];
-  return remarks.map((remark) => say`${result} ${remark}`).find(fits) ?? result;
+  return appendIfFitting(result, remarks);
 }
 
 /** The result of one or two lines at the finding's size, where each must have a point, and what more agents do. */

@@ -15,6 +15,8 @@ const MAIN_LEAD = 0.25;
 export interface Trial {
   name: string;
   mean?: number;
+  /** The result with only that change made, if it is known. The smaller of the two effects counts. */
+  alone?: number;
 }
 
 interface Gap {
@@ -23,14 +25,18 @@ interface Gap {
   unit?: string;
   scope?: string;
   relation: Relation;
-  /** The two curves are apart in the same way at every size. */
+  /** The two curves are apart in the same way at many sizes. */
   isSteady?: boolean;
 }
 
 /** The one change that accounts for most of the gap between two results, if there is such. */
 export function findMainChange(now: number, kept: number, trials: readonly Trial[]): string | undefined {
   const ranked = trials
-    .flatMap(({ name, mean }) => (mean === undefined ? [] : { name, share: (now - mean) / (now - kept) }))
+    .flatMap(({ name, mean, alone }) => {
+      if (mean === undefined) return [];
+      const effects = alone === undefined ? [now - mean] : [now - mean, alone - kept];
+      return { name, share: Math.min(...effects.map((effect) => effect / (now - kept))) };
+    })
     .sort((a, b) => b.share - a.share);
   const [first = 0, second = 0] = ranked.map(({ share }) => share);
   return first >= MAIN_SHARE && first - second >= MAIN_LEAD ? ranked[0].name : undefined;
@@ -54,7 +60,11 @@ export function listCauses(
       wordLittleEffect(isSingle ? 'your change' : 'your changes', { scope }),
     ];
   if (relation === 'unknown' && !isSteady)
-    return [say`The gap may be due to ${names}, or to chance.`, say`The gap may be chance.`];
+    return [
+      say`The gap may be due to ${names}, or to chance.`,
+      say`The gap may be due to your changes, or to chance.`,
+      say`The gap may be chance.`,
+    ];
   if (isSingle) return [say`${capitalize(names)} ${conjugate(names, 'cause')} the gap.`];
   // The shares of so small a gap would be mostly noise.
   const isWide = Math.abs(now - kept) > defaultMargin(now, kept, unit === '%');

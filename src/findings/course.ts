@@ -120,14 +120,14 @@ export function findShared(courses: readonly Course[]): Course | undefined {
   return !verb || hasTurn ? undefined : { kind: 'drifts', verb };
 }
 
-/** Whether one line is plainly on the same side of another at every size, which no reader would put down to chance. */
+/** Whether one line is plainly on the same side of another at many sizes, and never on the other. */
 export function isSteadyGap(a: Pick<ScalingCurve, 'points'>, b: Pick<ScalingCurve, 'points'>): boolean {
   const sides = a.points.flatMap(({ n, mean }) => {
     const other = b.points.find((point) => point.n === n)?.mean;
     if (other === undefined) return [];
-    return differSlightly(mean, other) ? 0 : Math.sign(mean - other);
+    return differSlightly(mean, other) ? [] : Math.sign(mean - other);
   });
-  return sides.length >= MIN_STEADY_POINTS && sides.every((side) => side !== 0 && side === sides[0]);
+  return sides.length >= MIN_STEADY_POINTS && sides.every((side) => side === sides[0]);
 }
 
 /** Whether a line ends no further on than it was a few sizes before. */

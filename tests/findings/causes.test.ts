@@ -35,7 +35,16 @@ it.each([
   },
 );
 
-it('does not put a gap down to chance if the curves are apart at every size', () => {
+it('names no main change that would do little by itself', () => {
+  const mainIf = (alone: number) =>
+    findMainChange(40, 90, [
+      { name: 'A', mean: 88, alone },
+      { name: 'B', mean: 55 },
+    ]);
+  expect([mainIf(45), mainIf(75)]).toEqual(['A', undefined]);
+});
+
+it('does not put a gap down to chance if the curves are apart at five sizes', () => {
   const lineOf = (...means: number[]) =>
     createCurve(
       '',
@@ -43,6 +52,7 @@ it('does not put a gap down to chance if the curves are apart at every size', ()
     );
   const kept = lineOf(90, 90, 90, 90, 90);
   expect(isSteadyGap(lineOf(60, 70, 80, 70, 60), kept)).toBe(true);
+  expect(isSteadyGap(lineOf(9, 60, 70, 80, 70, 60), lineOf(9, 90, 90, 90, 90, 90))).toBe(true);
   for (const line of [lineOf(60, 70, 89, 70, 60), lineOf(60, 70, 120, 70, 60), lineOf(60, 70)])
     expect(isSteadyGap(line, kept)).toBe(false);
   const gap = { now: 70, kept: 90, relation: 'unknown', isSteady: true } as const;

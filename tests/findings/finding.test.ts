@@ -198,6 +198,15 @@ describe('the headline of any scenario', () => {
     );
   });
 
+  it('names the faults that do harm together', () => {
+    const faults = {
+      name: 'these faults',
+      list: 'liars and crashes',
+      without: [{ mean: 20, relation: 'behind' as const }],
+    };
+    expect(briefOf(throughput, { A: [4, 8] }, { faults })).toMatch(/^Together, liars and crashes lower /);
+  });
+
   it('shortens a doubt that does not fit', () => {
     const lines = [lineOf('A'.repeat(35), [[10, 70]]), lineOf('B'.repeat(35), [[100, 20]])];
     expect(plainText(wordBriefly(readFinding(lines, throughput, 1), throughput))).toMatch(

@@ -1,7 +1,7 @@
 /** Which of several changes has opened the gap to a kept run. Each is undone in turn, on the same seeds. */
 import type { Wording } from '../../content/examples/finding.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { listCauses } from '../causes.ts';
+import { listCauses, type Trial } from '../causes.ts';
 import { isSteadyGap } from '../course.ts';
 import { type Change, listChanges } from '../document/changes.ts';
 import type { Difference } from '../document/differences.ts';
@@ -76,14 +76,15 @@ export function explainGap(
   undone: readonly SimulatedCurve[] = [],
 ): Wording[] {
   const keptAt = findOtherSize(setup, kept) ?? at;
-  const trials = changesSince(setup, kept.variant).map(({ name }) => {
+  const trials = changesSince(setup, kept.variant).map(({ name }): Trial => {
     const curve = undone.find(
       ({ label, variant }) => label === name && variant.design === kept.variant.design,
     );
     return { name, mean: curve && meanAt(curve, at) };
   });
   const size = subjectOf(setup).parameter?.name ?? 'group size';
-  if (keptAt !== at) trials.unshift({ name: `the ${size}`, mean: meanAt(current, keptAt) });
+  if (keptAt !== at)
+    trials.unshift({ name: `the ${size}`, mean: meanAt(current, keptAt), alone: meanAt(kept, at) });
   const [now, before] = [meanAt(current, at), meanAt(kept, keptAt)];
   if (trials.length === 0 || now === undefined || before === undefined) return [];
   const relation = compareOutcomes(outcomesAt(current, at), outcomesAt(kept, keptAt), rulesOf(setup));

@@ -2,7 +2,7 @@
 import { sort, sum } from 'd3';
 import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
-import { appendIfShort, appendRemark, wordGroup } from '../brief.ts';
+import { appendIfFitting, appendIfShort, wordGroup } from '../brief.ts';
 import { capitalize, formatPlotted, formatReading } from '../format.ts';
 import { dropGlosses, isNamedAsKept, wordMeasure, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
@@ -106,6 +106,8 @@ function wordNearestResult(
   const sizes = curves.flatMap(({ points }) => points.map(({ n }) => n));
   const noun = parameter ? 'value' : 'size';
   if (sizes.length === 0) return say`No other ${noun} gives a result either.`;
+  // A lone point makes no curve, and may be luck.
+  if (curves.every(({ points }) => points.length < 2)) return undefined;
   if (Math.max(...sizes) < at) return say`It still works at ${formatSize(Math.max(...sizes))}.`;
   if (Math.min(...sizes) > at) return say`The curve begins at ${formatSize(Math.min(...sizes))}.`;
   return say`Some other ${noun}s give a result.`;
@@ -145,7 +147,7 @@ export function wordLack(
   const first = say`${opening}, ${reason}${wordAffected(setup, lacking, curves)}.`;
   const results = listOtherResults(setup, curves, at);
   return results.length > 0
-    ? appendRemark([first], results)
+    ? appendIfFitting(first, results)
     : appendIfShort(first, [wordNearestResult(setup, here, at)]);
 }
 

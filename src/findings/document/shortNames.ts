@@ -64,7 +64,8 @@ export function nameSetting(
     param.kind === 'number' && (param.integer || label.includes(' per '))
       ? nameCount(label, shown)
       : undefined;
-  if (param.kind !== 'choice') return counted ?? `${label} ${shown}`;
+  // Without a colon, a label that ends in a digit would run into its value.
+  if (param.kind !== 'choice') return counted ?? `${label}${/\d$/.test(label) ? ':' : ''} ${shown}`;
   const whole = `${label}: ${shown}`;
   return whole.length <= MAX_NAME_LENGTH ? whole : shown;
 }

@@ -1,6 +1,6 @@
 /** A question's headline in two short sentences: figures that its curve shows at the visitor's size, and one remark. */
 import { least } from 'd3';
-import type { Relation } from '../../analysis/statistics/relation.ts';
+import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
 import { conjugate } from '../../analysis/studies/scaling/findings.ts';
 import { axisPhrase, inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { DesignLabel } from '../../analysis/studies/sweep/sweep.ts';
@@ -203,6 +203,10 @@ function wordWithKept(context: Context): Wording | undefined {
   const setting = wordSetting({ ...context, faults: undefined });
   const now = say`${wordClause(context, own)} ${nameDesign(context, own.design, 'now')}`;
   const before = say`${wordAgainst(format(context, own), format(context, kept))} in the ${named({ ...kept, label: 'kept' })} run${size}`;
+  const there = size && trials.length > 1 ? findResult(comparison, kept.design, kept.at) : undefined;
+  // Another size can hide what the other changes do.
+  if (there && hasValue(there) && !isLead(relation))
+    causes.unshift(say`There, the present settings give ${format(context, there)}.`);
   const price = wordPrice(context, own);
   return appendRemark([say`${setting}, ${now}, ${before}.`], price ? [price] : causes);
 }

@@ -110,6 +110,10 @@ describe('the headline of a question', () => {
       { kept: { ...keptAt(8, 31), outcomes: [11, 51] } },
       'At 2 agents, score is 30% now, against 31% in the kept run at 8 agents. The gap may be due to the group size, or to chance.',
     ],
+    [
+      { kept: keptAt(8, 30, ['crashes']) },
+      'At 2 agents, score is 30% now, as in the kept run at 8 agents. There, the present settings give 80%.',
+    ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
     expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),
   );

@@ -5,7 +5,7 @@ const COMMANDS = 30;
 const experiment = {
   set: { 'environment.limit': COMMANDS },
   until: 'verdict',
-  missing: 'the servers do not agree on all commands',
+  missing: 'the servers fail to agree on their commands',
 } as const;
 
 /** Replication is measured on a fixed number of commands, and a run is done when every replica has applied them. */
