@@ -1,5 +1,6 @@
 import { type ComponentType, createContext, type ReactNode, use } from 'react';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Catalog } from '../../../findings/document/parameters.ts';
 
 export interface CurvesProps {
@@ -39,6 +40,8 @@ export interface AnswerSource {
   Sheet?: ComponentType;
   Control: ComponentType<ControlProps>;
   ControlName: ComponentType<ControlProps>;
+  /** A document's scenario before the visitor's changes, which a link may already hold. */
+  findPreset?: (catalog: Catalog, document: PlaygroundDocument) => Scenario | undefined;
   /** Follows the description. */
   Method?: ComponentType;
   /** The headline does not state the measure of the scenario's general curves. */

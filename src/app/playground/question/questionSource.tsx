@@ -4,7 +4,7 @@ import { usePlayground } from '../context.ts';
 import { QuestionMethod, PresetControl } from './QuestionControls.tsx';
 import { QuestionScaling, SmallQuestionCurve } from './QuestionScaling.tsx';
 import { QuestionHeadline } from './QuestionHeadline.tsx';
-import { type Experiment, readQuestion } from './store/experiment.ts';
+import { type Experiment, findPreset, readQuestion } from './store/experiment.ts';
 import './question.css';
 
 /** Gives a part the document's question. Another question starts it afresh. */
@@ -30,6 +30,7 @@ const runParts: Partial<AnswerSource> = {
   Control: withExperiment<ControlProps>(PresetControl),
   ControlName: withExperiment<ControlProps>(ControlName),
   Method: withExperiment<object>(QuestionMethod),
+  findPreset,
   hasOwnMeasure: true,
   needsHeadline: true,
 };
@@ -39,7 +40,7 @@ const Scaling = withExperiment<ScalingProps>(QuestionScaling);
 /** A question answers for as long as the runs are its designs. */
 export const questionParts: SourceParts = (catalog, document) => {
   const experiment = readQuestion(catalog, document);
-  if (!experiment) return { needsHeadline: true };
+  if (!experiment) return { needsHeadline: true, findPreset };
   return {
     ...runParts,
     // Imported measurements are drawn over the general curves.

@@ -77,6 +77,16 @@ export function designScenario(
   return patchScenario(baseScenario(question, setting), patch, findParams) as unknown as Scenario;
 }
 
+/** The scenario that the question itself gives a document's current run. */
+export function findPreset(catalog: Catalog, { view, label }: PlaygroundDocument): Scenario | undefined {
+  const link = view.question ?? '';
+  const question = findQuestion(link, catalog);
+  const design = question && findDesign(question, label);
+  if (!design) return undefined;
+  const { setting } = parseQuestionLink(link, question);
+  return designScenario(catalog, question, { ...setting, changes: {} }, design);
+}
+
 /** The values of `scenario` that `base` does not have, by path. */
 function listChanges(catalog: Catalog, scenario: Scenario, base: Scenario): [string, Value][] {
   const baseIds = new Map(modulesOf(catalog, base).map(({ path, choice }) => [`${path}.id`, choice.id]));
