@@ -23,6 +23,8 @@ const MIN_RAISED_FLOOR = 50;
 const PERCENTAGE_MARGIN = 1;
 /** Percentages that span fewer points get limits in fives instead of tens. */
 const FINE_SPAN = 15;
+/** Percentages within `span` points of each other get `margin` points on each side, so that they look level. */
+const LEVEL = { span: 5, margin: 8 };
 
 /** Whether a line grows more like x than like log x. Over a logarithmic x-axis alone, it would look exponential. */
 export function growsLinearly({ x, y }: Line): boolean {
@@ -115,13 +117,16 @@ export function ticksAmong(stops: readonly number[], isLog: boolean): number[] {
 export function fitPercentages(values: readonly number[]): { domain: [number, number]; ticks?: number[] } {
   const [lowest = 0, highest = 100] = extent(values);
   const step = highest - lowest < FINE_SPAN ? 5 : 10;
-  const raised = step * Math.floor((lowest - PERCENTAGE_MARGIN) / step);
+  const isLevel = highest - lowest < LEVEL.span;
+  const margin = isLevel ? LEVEL.margin : PERCENTAGE_MARGIN;
+  const raised = step * Math.floor((lowest - margin) / step);
   const floor = raised < MIN_RAISED_FLOOR ? 0 : raised;
   const topStep = floor === 0 ? 2 * step : step;
-  const ceiling = Math.min(100, topStep * Math.ceil((highest + PERCENTAGE_MARGIN) / topStep));
+  const ceiling = Math.min(100, topStep * Math.ceil((highest + margin) / topStep));
   // From zero, the chart's height decides on the ticks. A raised floor must have one.
   if (floor === 0) return { domain: [floor, ceiling] };
   const middle = (floor + ceiling) / 2;
-  const ticks = ceiling - floor <= 4 * step ? range(floor, ceiling + 1, step) : [floor, middle, ceiling];
+  const ticks =
+    ceiling - floor <= 4 * step || isLevel ? range(floor, ceiling + 1, step) : [floor, middle, ceiling];
   return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
 }
