@@ -351,3 +351,39 @@ it('a plot adds a head to an arrow, even one without length, and an icon to a po
   for (const icon of ['cross', 'lock'] as const)
     expect(countAdded({ points: [{ ...plot.points[0], icon }] })).toBeGreaterThan(0);
 });
+
+describe('a schedule’s texts stay readable', () => {
+  it.each([
+    [4, true],
+    [8, false],
+  ])('the band from %i s lies under the total: %s', (rival, isBehind) => {
+    const total = { lane: 0, from: 0, to: 9, style: RIGHT, text: 'works 9 s' };
+    const plan = { label: 'Plan', lanes: [{ name: 'Last job', isSummary: true }], bars: [total], finish: 9 };
+    const { paths } = draw([{ ...schedule(9), schedules: [plan] }], [schedule(rival)]);
+    const filled = paths.filter(({ fill }) => fill);
+    expect(filled.length).toBeGreaterThan(1);
+    expect(filled.at(isBehind ? 0 : -1)?.opacity).toBe(0.45);
+  });
+
+  it.each([
+    [2, ['Job 1', 'Job 2']],
+    [9, ['Job 2']],
+  ])('with %i lanes, a wait for the first job leaves %j', (count, names) => {
+    const plan = {
+      label: 'Plan',
+      lanes: range(count).map((lane) => ({ name: `Lathe ${lane}` })),
+      bars: [0, 1].map((i) => ({ lane: 0, from: 5 * i, to: 5 * i + 5, style: RIGHT, text: `Job ${i + 1}` })),
+      route: [{ lane: 0, from: 1, to: 5, text: 'waits' }],
+    };
+    const { words } = draw([{ ...schedule(10), schedules: [plan] }]);
+    expect(words.filter((text) => text.startsWith('Job'))).toEqual(names);
+  });
+});
+
+it('the columns of a small group are lower than those of a large one', () => {
+  const heightFor = (agents: number): number => {
+    const stacks = [{ label: 'Arm 1', groups: [{ style: RIGHT, count: agents }] }];
+    return draw([{ ...plot, y: { range: [0, agents] }, stacks }]).panels[0].maxHeight;
+  };
+  expect(heightFor(2)).toBeLessThan(heightFor(30) / 2);
+});

@@ -12,6 +12,8 @@ import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
 import { contains, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 
+/** The columns of a small group are lower, or they would be mostly empty. */
+const HEIGHT = { base: 160, perAgent: 50, max: 640 };
 const LINE_HEIGHT = 17;
 const GAP = 3;
 const PADDING = 5;
@@ -194,7 +196,7 @@ export const stacksPanel = (
 ): Panel => ({
   title: scene.label,
   minHeight: MIN_LABELLED_HEIGHT,
-  maxHeight: 640,
+  maxHeight: Math.min(HEIGHT.max, HEIGHT.base + HEIGHT.perAgent * scene.y.range[1]),
   draw: (surface, rect) => drawStacks(surface, rect, context, scene, stacks),
   table: () => ({
     headers: ['Category', 'Agents'],

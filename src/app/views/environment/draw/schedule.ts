@@ -76,6 +76,18 @@ function drawLaneNames(surface: Surface, palette: Palette, lanes: Lanes, schedul
   }
 }
 
+/** Whether a wait of the route lies over a bar, in a lane too low for it to pass under the bar's text. */
+function isUnderWait(
+  { route = [] }: Schedule,
+  { laneHeight }: Lanes,
+  bar: Schedule['bars'][number],
+): boolean {
+  if (BAR_SHARE.plain * laneHeight >= BAR_FONT.size + 2 * MAX_WAIT_HEIGHT) return false;
+  return route.some(
+    ({ lane, from, to }) => lane === bar.lane && Math.max(from, bar.from) < Math.min(to, bar.to),
+  );
+}
+
 function drawBars(
   surface: Surface,
   painter: ScenePainter,
@@ -83,7 +95,8 @@ function drawBars(
   lanes: Lanes,
   schedule: Schedule,
 ): HitArea[] {
-  return schedule.bars.map(({ lane, from, to, style, text }) => {
+  return schedule.bars.map((entry) => {
+    const { lane, from, to, style, text } = entry;
     const { name, agent, isSummary } = schedule.lanes[lane];
     const height = isSummary ? (SUMMARY_LANES - 1) * lanes.laneHeight : measureBarHeight(schedule, lanes);
     const bar = barOf(lanes, { agent: lane, from, to }, height);
@@ -92,7 +105,7 @@ function drawBars(
     painter.drawTile(
       { ...bar, width: bar.width > 3 ? bar.width - 1 : bar.width },
       style,
-      shortenBarText(text, bar.width),
+      isUnderWait(schedule, lanes, entry) ? '' : shortenBarText(text, bar.width),
       isSummary ? MAX_TEXT_SIZE : clamp(0.36 * lanes.laneHeight, BAR_FONT.size, MAX_TEXT_SIZE),
     );
     const describe = (): string[] => [
@@ -189,17 +202,44 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
   for (const [text, x, y] of labels) if (x + textWidth(text, style) <= right) surface.text(text, x, y, style);
 }
 
-/** A line at the finish. A band and its label show the time from there to `rival`, the end of a compared run. */
+interface Finish {
+  finish: number;
+  /** The end of a compared run. */
+  rival?: number;
+  top: number;
+  bottom: number;
+}
+
+/** Whether the text of a summary bar reaches beyond a time. */
+function hasSummaryTextAfter({ lanes, bars }: Schedule, { scale }: Lanes, time: number): boolean {
+  return bars.some(({ lane, from, to, text }) => {
+    if (!text || !lanes[lane].isSummary || to <= time) return false;
+    return scale((from + to) / 2) + textWidth(text, BAR_FONT) / 2 > scale(time);
+  });
+}
+
+/** A band from the finish to the rival's. */
+function drawGap(
+  surface: Surface,
+  palette: Palette,
+  { scale }: Lanes,
+  { finish, rival = finish, top, bottom }: Finish,
+): void {
+  const x = scale(finish);
+  const fill = resolveColour(palette, hueColours[rival > finish ? 'grey' : 'wrong']);
+  surface.path({ fill, opacity: 0.45 }, (path) => path.rect(x, top, scale(rival) - x, bottom - top));
+}
+
+/** A line at the finish, and a label with the time from there to the rival's. */
 function drawFinish(
   surface: Surface,
   palette: Palette,
   { rect, scale }: Lanes,
-  { finish, rival = finish, top, bottom }: { finish: number; rival?: number; top: number; bottom: number },
+  { finish, rival = finish, top, bottom }: Finish,
 ): void {
   const x = scale(finish);
   const gap = scale(rival) - x;
-  const fill = resolveColour(palette, hueColours[gap > 0 ? 'grey' : 'wrong']);
-  surface.path({ fill, opacity: 0.45 }, (path) => path.rect(x, top, gap, bottom - top));
+  const fill = resolveColour(palette, hueColours.wrong);
   surface.path({ stroke: palette.ink, width: 3 }, (path) => segment(path, x, top - 2, x, bottom));
   const difference = `${formatTime(Math.abs(rival - finish), finish, 2)} ${gap > 0 ? 'ahead' : 'behind'}`;
   const [text, style] =
@@ -262,6 +302,12 @@ function drawSchedules(
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
+    const { finish } = schedule;
+    const rival = other && (other.finish ?? max([finish ?? 0, ...other.bars.map(({ to }) => to)]));
+    const end = finish === undefined ? undefined : { finish, rival, top, bottom };
+    // The band tints the late bars, unless it would wash out a total.
+    const isGapBehind = rival !== undefined && hasSummaryTextAfter(schedule, lanes, rival);
+    if (end && isGapBehind) drawGap(surface, palette, lanes, end);
     drawLaneNames(surface, palette, lanes, schedule);
     areas.push(drawBars(surface, painter, palette, lanes, schedule));
     areas.push(drawRoute(surface, palette, lanes, schedule));
@@ -277,11 +323,8 @@ function drawSchedules(
         style,
       );
     }
-    const { finish } = schedule;
-    if (finish !== undefined) {
-      const rival = other && (other.finish ?? max([finish, ...other.bars.map(({ to }) => to)]));
-      drawFinish(surface, palette, lanes, { finish, rival, top, bottom });
-    }
+    if (end && !isGapBehind) drawGap(surface, palette, lanes, end);
+    if (end) drawFinish(surface, palette, lanes, end);
     top = bottom + HEADER_HEIGHT;
   }
   return {
