@@ -5,6 +5,8 @@ import type { LegendItem } from '../../../src/app/views/drawing/draw/legend.ts';
 import { fitLegend } from '../../../src/app/views/drawing/draw/slideLegend.ts';
 import { withoutRepeats } from '../../../src/app/views/network/draw/drawNames.ts';
 import { drawNodes } from '../../../src/app/views/network/draw/drawNodes.ts';
+import { glyphsThatFit } from '../../../src/app/views/network/draw/glyphs.ts';
+import { partial } from '../../helpers/partial.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { capture } from './helpers.ts';
@@ -59,4 +61,35 @@ it('crosses that would touch are one, which keeps the colour of a single line', 
   const x = { label: 'Agents', domain: [0, 100] } as const;
   const layout = layOutChart({ x, y: { label: 'Match' }, series: [], gaps }, { width: 300, height: 200 });
   expect(placeGaps(layout).map(({ colour }) => colour)).toEqual(['soft', { run: 0 }]);
+});
+
+it('a crowded legend keeps its states and folds all messages', () => {
+  const list = (mark: LegendItem['mark']): LegendItem[] =>
+    Array.from({ length: 8 }, (_, i) => ({ label: `Entry ${i}`, mark, colour: 'blue' }));
+  const [states, messages] = [list('symbol'), [...list('comet'), ...list('arrow')]];
+  expect(fitLegend([...states, ...messages])).toEqual({ shown: states, rest: messages });
+});
+
+it.each([
+  [180, true],
+  [600, false],
+])('in a star %i px high, the hub’s caption moves to the corner: %s', (height, isInCorner) => {
+  const fedavg = examples.find(({ id }) => id === 'fedavg')?.document.scenario as Scenario;
+  const scenario = { ...fedavg, agents: 18, faults: [{ id: 'byzantine' }] };
+  const { frame } = show(scenario, 12, [], {}, { width: 630, height });
+  const { texts } = capture((surface) => drawNodes(surface, frame));
+  const captions = texts.filter(({ text }) => text.includes('pulled'));
+  expect(captions.map(({ x }) => x < 10)).toEqual([isInCorner]);
+});
+
+it.each([
+  { radius: 12, kinds: ['pie', 'number'], shown: ['pie'] },
+  { radius: 12, kinds: ['number'], shown: ['number'] },
+  { radius: 20, kinds: ['pie', 'number'], shown: ['pie', 'number'] },
+] as const)('of $kinds, a node of radius $radius shows $shown', ({ radius, kinds, shown }) => {
+  const glyphs = glyphsThatFit(
+    kinds.map((kind) => partial({ kind })),
+    radius,
+  );
+  expect(glyphs.map(({ kind }) => kind)).toEqual(shown);
 });

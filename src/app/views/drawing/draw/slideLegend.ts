@@ -50,7 +50,10 @@ export function splitLegend(items: readonly LegendItem[]): SplitLegend {
 const estimateWidth = (items: readonly LegendItem[]): number =>
   sum(items, (item) => swatchWidth(item) + WIDTH.gaps + WIDTH.letter * item.label.length);
 
-/** As `splitLegend`, but a network's messages and links only fill the rows that its agents' entries begin. */
+/**
+ * As `splitLegend`, but a network's messages and links only fill the rows that its agents' entries begin. Where those
+ * rows would be crowded, as under two protocols, they are all folded.
+ */
 export function fitLegend(items: readonly LegendItem[]): SplitLegend {
   const split = splitLegend(items);
   const states = split.shown.filter((item) => rankEntry(item) === 0);
@@ -59,5 +62,5 @@ export function fitLegend(items: readonly LegendItem[]): SplitLegend {
   if (!isNetwork || items.length <= MAX_UNFOLDED_ENTRIES || estimateWidth(split.shown) <= room) return split;
   let count = split.shown.length;
   while (estimateWidth(keepLeading(items, count).shown) + WIDTH.button > room) count--;
-  return keepLeading(items, count);
+  return keepLeading(items, count > MAX_ENTRIES ? states.length : count);
 }

@@ -14,7 +14,7 @@ import { findNumberName, layOutBadge, outerRadius } from './drawGlyphs.ts';
 import { judgesSides } from './drawSides.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 import { findGlyph, glyphReading } from './glyphs.ts';
-import { placeBeside } from './placeBeside.ts';
+import { placeBeside, placeInCorner, splitInHalf } from './placeBeside.ts';
 
 /** The node radii, in pixels, from which a name fits inside a node, and from which nodes have captions. */
 const MIN_LABELLED_RADIUS = 8.5;
@@ -128,6 +128,7 @@ interface AgentLabeller {
   beside(...lines: string[]): boolean;
   /** As `beside`, in large type. */
   emphasize(...lines: string[]): boolean;
+  inCorner(caption: string): boolean;
   inside(text: string): boolean;
   omit(text: string): void;
 }
@@ -141,9 +142,7 @@ function hasFocalCaption({ glyphs, alive, projection }: NetworkFrame): boolean {
 
 /** Writes a caption's shortest form on two lines. Returns whether there was room. */
 function writeWrapped(label: AgentLabeller, headings: readonly string[], caption: string): boolean {
-  const words = (listShorterForms(caption).at(-1) ?? caption).split(' ');
-  const half = Math.ceil(words.length / 2);
-  const lines = [words.slice(0, half).join(' '), words.slice(half).join(' ')];
+  const lines = splitInHalf(listShorterForms(caption).at(-1) ?? caption);
   return headings.some((heading) => label.beside(heading, ...lines));
 }
 
@@ -253,8 +252,9 @@ function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly s
   // In a larger run, only an agent with a name of its own, such as a server, keeps its caption. It is read from the
   // run's glyphs, because the frame leaves out those that the nodes are too small for.
   if (hasFullName && data.n > MAX_FULLY_NAMED_AGENTS) {
-    const caption = findCaption(frame, data.glyphs, agent);
-    if (caption && label.beside(name, withAgentNames(caption, data.recording.names))) return;
+    const caption = withAgentNames(findCaption(frame, data.glyphs, agent), data.recording.names);
+    if (caption && label.inCorner(caption)) return writeFullName(label, names);
+    if (caption && label.beside(name, caption)) return;
   }
   if (hasCaptions(frame)) {
     const captions = range(data.n).map((one) => findCaption(frame, frame.glyphs, one));
@@ -296,6 +296,7 @@ export function drawNames(
       truncated: (room) => truncateName(name, names, room, style),
       beside: (...lines) => placeBeside(placer, node, lines, style),
       emphasize: (...lines) => placeBeside(placer, node, lines, { ...style, size: FOCAL_SIZE }),
+      inCorner: (caption) => placeInCorner(placer, node, caption, style),
       inside: (text) => writeInside(surface, frame, agent, text),
       omit: (text) => surface.omit?.(text),
     };

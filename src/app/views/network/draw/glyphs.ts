@@ -30,6 +30,8 @@ const MIN_RADIUS: Record<GlyphKind, number> = {
   badge: 14,
   caption: 14,
 };
+/** On a smaller pie, a number and the slices hide each other. */
+const MIN_NUMBERED_PIE_RADIUS = 16;
 /** Neighbouring slices differ in lightness or on the blue-yellow axis. Further parts get tints of these. */
 const PIE_HUES: Hue[] = ['blue', 'ochre', 'cyan', 'green', 'purple', 'ink'];
 /** Pips have a count and a target. A pie has one weight for each part, and other glyphs have one number. */
@@ -59,7 +61,10 @@ function isLegible({ kind, colour, values }: GlyphValues, radius: number): boole
 
 export function glyphsThatFit(glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] {
   const pixels = findGlyph(glyphs, 'pixels');
-  return pixels ? [pixels] : glyphs.filter((glyph) => isLegible(glyph, radius));
+  if (pixels) return [pixels];
+  const hasSmallPie = radius < MIN_NUMBERED_PIE_RADIUS && findGlyph(glyphs, 'pie') !== undefined;
+  const coversPie = ({ kind, colour }: GlyphValues): boolean => hasSmallPie && kind === 'number' && !colour;
+  return glyphs.filter((glyph) => isLegible(glyph, radius) && !coversPie(glyph));
 }
 
 /** Whether each agent is a tile, which a picture fills and which has room for no other glyph. */

@@ -92,6 +92,35 @@ export function placeBeside(
   return true;
 }
 
+/**
+ * Writes a hub's name and caption in the picture's corner, if the caption is longer than a spoke and would cross many.
+ * Returns whether it did.
+ */
+export function placeInCorner(
+  placer: LabelPlacer,
+  { frame, agent }: LabelledNode,
+  caption: string,
+  style: TextStyle,
+): boolean {
+  const bold = { ...style, bold: true };
+  if (!isCentral(frame, agent) || textWidth(caption, bold) <= frame.projection.extent.width / 2) return false;
+  const name = frame.data.agentName(agent);
+  const lineY = (line: number): number => (line + 0.5) * MIN_LINE_HEIGHT + VERTICAL_GAP;
+  const lines = [[name, ...splitInHalf(caption)], [`${name}: ${caption}`]].find((form) =>
+    form.every((text, line) => placer.fits(text, 1, lineY(line), bold)),
+  );
+  for (const [line, text] of lines?.entries() ?? [])
+    placer.write(text, 1, lineY(line), text === name ? style : bold);
+  return lines !== undefined;
+}
+
+/** Two lines with about as many words each. */
+export function splitInHalf(text: string): string[] {
+  const words = text.split(' ');
+  const half = Math.ceil(words.length / 2);
+  return [words.slice(0, half).join(' '), words.slice(half).join(' ')];
+}
+
 /** Points along the links of an agent, on which its messages travel. */
 function sampleLinks({ frame, agent }: LabelledNode): Point[] {
   const { data, projection } = frame;
