@@ -170,7 +170,7 @@ function relateToKept({ metric }: Question, own: Result, { outcomes }: KeptResul
  */
 function wordPrice({ question, faults }: Context, own: Result): Wording | undefined {
   const before = faults?.without && findResult(faults.without, own.design.id, own.at);
-  const { metric, details = [] } = question;
+  const { metric, details } = question;
   if (!before || !hasValue(before) || lookAlike(own.mean, before.mean)) return undefined;
   if (own.mean > before.mean !== (metric.better === 'more')) return undefined;
   const raised = details
