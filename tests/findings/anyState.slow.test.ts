@@ -171,10 +171,13 @@ it('draws a run that was kept before packets were lost', async () => {
   expect((await runnerFor(lossy).setUp(lossy)).variants).toHaveLength(2);
 });
 
-it.each(['loss', 'duplication', 'garbled'])('plots the error that %s leaves in an average', async (id) => {
-  const document = addFault(findExample('push-sum').document, id);
-  expect((await runnerFor(document).setUp(document)).measure.id).toBe('remaining-error');
-});
+it.each(['loss', 'duplication', 'garbled', 'partition'])(
+  'plots the error that %s leaves in an average',
+  async (id) => {
+    const document = addFault(findExample('push-sum').document, id);
+    expect((await runnerFor(document).setUp(document)).measure.id).toBe('remaining-error');
+  },
+);
 
 it('drops an example’s designs and their names once a team takes over its work', () => {
   const { document } = findExample('herding');

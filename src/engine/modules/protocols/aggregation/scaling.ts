@@ -13,10 +13,7 @@ const agreementTarget: ScalingTarget = {
   value: -4,
 };
 
-/** The faults that lose or repeat messages. */
-const MASS_FAULTS = ['loss', 'duplication', 'garbled'];
-
-/** The first measure if messages are lost or repeated, since the estimates then settle away from the true mean. */
+/** The first measure under faults or on an unreliable network, where the estimates may never reach the true mean. */
 const remainingError: ScalingMeasure = {
   id: 'remaining-error',
   label: 'Remaining error',
@@ -49,8 +46,8 @@ export function averagingScaling(
   { periodSeconds }: { periodSeconds: number },
   { topology, network, faults = [], remedies: mitigations = [] }: Scenario,
 ): Scaling {
-  const hasBursts = faults.some(({ id, enabled }) => enabled !== false && MASS_FAULTS.includes(id));
-  const mayMissMean = (Boolean(network.loss || network.duplication) || hasBursts) && mitigations.length === 0;
+  const hasFaults = faults.some(({ enabled }) => enabled !== false);
+  const mayMissMean = (Boolean(network.loss || network.duplication) || hasFaults) && mitigations.length === 0;
   const error = { ...remainingError, until: SETTLING_ROUNDS * periodSeconds };
   return {
     // The default range of agents. On other topologies, large groups need too many rounds or messages.
