@@ -52,19 +52,20 @@ export interface Circumstances extends Chart {
 }
 
 const lengthOf = (wording: Wording): number => plainText(wording).length;
-const isShort = (wording: Wording): boolean => lengthOf(wording) <= SHORT_LENGTH;
 const fits = (wording: Wording): boolean => lengthOf(wording) <= MAX_HEADLINE_LENGTH;
 
 /** The first that fits, or else the shortest. */
 const chooseFitting = (ways: readonly Wording[]): Wording => ways.find(fits) ?? least(ways, lengthOf) ?? [];
 
 /** The first sentence, and the first of some second ones that keeps the headline short. */
-export const appendIfShort = (first: Wording, seconds: readonly (Wording | undefined)[]): Wording =>
-  seconds.flatMap((second) => (second ? [say`${first} ${second}`] : [])).find(isShort) ?? first;
-
-/** The same, for second sentences that are worth a third line. */
-export const appendIfFitting = (first: Wording, seconds: readonly Wording[]): Wording =>
-  seconds.map((second) => say`${first} ${second}`).find(fits) ?? first;
+export const appendIfShort = (
+  first: Wording,
+  seconds: readonly (Wording | undefined)[],
+  limit = SHORT_LENGTH,
+): Wording =>
+  seconds
+    .flatMap((second) => (second ? [say`${first} ${second}`] : []))
+    .find((both) => lengthOf(both) <= limit) ?? first;
 
 /** The size, to follow the name of a fault, which may itself be "Byzantine agents". */
 export const wordGroup = ({ parameter, formatSize }: Subject, at: number): string =>
@@ -209,7 +210,7 @@ function wordSharedHarm(finding: Finding, topic: Topic, circumstances: Circumsta
     return undefined;
   const result = chooseFitting(listLoneResults(finding, topic, { faults, hasOtherLines: true }));
   const remarks = [say`It is not clearly different ${wordRun(rival, 'for')}.`, say`No design clearly leads.`];
-  return appendIfFitting(result, remarks);
+  return appendIfShort(result, remarks, MAX_HEADLINE_LENGTH);
 }
 
 /** The result of one or two lines at the finding's size, where each must have a point, and what more agents do. */

@@ -1,6 +1,8 @@
 /** Numbers as a finding's sentences quote them. */
 import { type DisplayUnit, displayUnit, formatNumber, formatQuantity } from '../engine/contract/format.ts';
 
+export { capitalize } from '../content/examples/resultPhrases.ts';
+
 /** A model that diverges reaches figures whose digits nobody would count. */
 const inWords = (value: number): string =>
   value.toLocaleString('en', { notation: 'compact', compactDisplay: 'long' });
@@ -32,8 +34,6 @@ export function formatRoughly(value: number, unit = ''): string {
   const rounded = Number((value / factor).toPrecision(2)) * factor;
   return formatQuantity(unit === '%' && rounded === 100 ? value : rounded, unit);
 }
-
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** "1 agent", "1,200 agents". */
 export const formatCount = (count: number, noun: string): string =>

@@ -2,7 +2,7 @@
 import { sort, sum } from 'd3';
 import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
-import { appendIfFitting, appendIfShort, wordGroup } from '../brief.ts';
+import { appendIfShort, MAX_HEADLINE_LENGTH, wordGroup } from '../brief.ts';
 import { capitalize, formatPlotted, formatReading } from '../format.ts';
 import { dropGlosses, isNamedAsKept, wordMeasure, wordRun } from '../phrases.ts';
 import type { ScalingSetup } from '../points/setup.ts';
@@ -147,7 +147,7 @@ export function wordLack(
   const first = say`${opening}, ${reason}${wordAffected(setup, lacking, curves)}.`;
   const results = listOtherResults(setup, curves, at);
   return results.length > 0
-    ? appendIfFitting(first, results)
+    ? appendIfShort(first, results, MAX_HEADLINE_LENGTH)
     : appendIfShort(first, [wordNearestResult(setup, here, at)]);
 }
 
