@@ -244,8 +244,20 @@ export function withoutCrowdedDetails(captions: readonly string[], { width, heig
   });
 }
 
-/** Chooses how to label one agent. `names` are those of all agents. */
-function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly string[]): void {
+/** The caption to write for each agent. */
+function listCaptions(frame: NetworkFrame): string[] {
+  const captions = range(frame.data.n).map((agent) => findCaption(frame, frame.glyphs, agent));
+  const distinct = captions.map((_, agent) => withoutRepeats(captions, agent));
+  return withoutCrowdedDetails(distinct, frame.projection);
+}
+
+/** Chooses how to label one agent. `names` and `captions` are those of all agents. */
+function labelAgent(
+  frame: NetworkFrame,
+  label: AgentLabeller,
+  names: readonly string[],
+  captions?: readonly string[],
+): void {
   const { data } = frame;
   const { agent, name } = label;
   const hasFullName = needsFullName(name, data.n);
@@ -256,12 +268,8 @@ function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly s
     if (caption && label.inCorner(caption)) return writeFullName(label, names);
     if (caption && label.beside(name, caption)) return;
   }
-  if (hasCaptions(frame)) {
-    const captions = range(data.n).map((one) => findCaption(frame, frame.glyphs, one));
-    const distinct = captions.map((_, one) => withoutRepeats(captions, one));
-    const caption = withoutCrowdedDetails(distinct, frame.projection)[agent];
-    writeCaption(frame, label, withAgentNames(caption, data.recording.names));
-  } else if (hasFullName) writeFullName(label, names);
+  if (captions) writeCaption(frame, label, withAgentNames(captions[agent], data.recording.names));
+  else if (hasFullName) writeFullName(label, names);
   else writeShortName(frame, label);
 }
 
@@ -284,6 +292,7 @@ export function drawNames(
   const isRoomy = projection.radius >= MIN_CAPTIONED_RADIUS && projection.width >= MIN_STATE_NAMING_WIDTH;
   const style = { fill: palette.ink, halo: palette.paper, size: isRoomy ? 13 : 11 };
   const isCaptioned = hasCaptions(frame);
+  const captions = isCaptioned ? listCaptions(frame) : undefined;
   const priority = (agent: number): number =>
     nodeRadius(frame, agent) + (findCaption(frame, frame.glyphs, agent) ? 100 : 0);
   for (const agent of agents.toSorted((a, b) => priority(b) - priority(a))) {
@@ -300,7 +309,7 @@ export function drawNames(
       inside: (text) => writeInside(surface, frame, agent, text),
       omit: (text) => surface.omit?.(text),
     };
-    labelAgent(frame, label, names);
+    labelAgent(frame, label, names, captions);
   }
   return placer.taken;
 }
