@@ -333,3 +333,10 @@ it.each([
     expect(findLiveMetric(await runnerFor(document).setUp(document))).toBe(metric);
   },
 );
+
+it('says so if few reads are stale only because most time out', async () => {
+  const { document } = findExample('quorums');
+  const lossy = (loss: number) => headlineOf(addFault(tweak(document, 'network.loss', loss), 'slow'));
+  expect(await lossy(0.3)).toMatch(/ But \d+% and \d+% of operations time out\.$/);
+  expect(await lossy(0)).not.toContain('time out');
+});

@@ -119,6 +119,11 @@ export interface ScalingMeasure extends Quantity {
    * "runs". Nothing is concluded from a point at which it exceeds 5%.
    */
   failures?: Omit<Quantity, 'unit'>;
+  /**
+   * A percentage of lost work that flatters the measure, with the clause that follows it as its label: "of operations
+   * time out". Where it is high, the point still stands, and the headline adds that clause.
+   */
+  setback?: Omit<Quantity, 'unit'>;
   /** What has happened in a run without a value, as a clause: "no read finishes". It must hold whatever the cause. */
   missing?: string;
   /** Its cause, if the present settings imply one: "elections keep timing out". Stated only against the agents. */

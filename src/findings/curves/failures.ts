@@ -1,5 +1,6 @@
 /** The failures that enter a headline: runs without a result at the visitor's size, and unsafe runs at any size. */
 import { sort, sum } from 'd3';
+import { meanOfQuantity } from '../../analysis/studies/scaling/quantity.ts';
 import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
 import { named, say, type Wording } from '../../content/examples/finding.ts';
 import { appendIfShort, MAX_HEADLINE_LENGTH, wordGroup } from '../brief.ts';
@@ -14,6 +15,8 @@ import { meanAt, type SimulatedCurve, subjectOf } from './reading.ts';
 const FEW_SOLVED = 25;
 /** Nor are two teams whose percentages differ by more points than this. */
 const UNEQUAL_SUCCESS = 15;
+/** From this percentage on, a measure's setback matters more than its trend. */
+const HIGH_SETBACK = 50;
 
 /** " for Hub and for Ring". Naming only some would clear the others, and what befalls all needs no name. */
 function wordAffected(
@@ -170,4 +173,19 @@ export function wordFailedTasks(curves: readonly SimulatedCurve[], at: number): 
   return curves.length > 1
     ? say`They solve ${first} and ${second} of tasks.`
     : say`But only ${first} of tasks are solved.`;
+}
+
+/** "But 89% of operations time out", if much of the work behind one or two curves is lost at the size `at`. */
+export function wordSetback(curves: readonly SimulatedCurve[], at: number): Wording | undefined {
+  const { setback } = curves[0].variant.measure;
+  if (!setback) return undefined;
+  const shares = curves.map(({ samples }) => {
+    const sample = samples.find((one) => one.at === at);
+    return sample ? meanOfQuantity(setback, sample) : NaN;
+  });
+  if (!shares.some((share) => share >= HIGH_SETBACK)) return undefined;
+  const figures = curves.flatMap((curve, i) =>
+    Number.isNaN(shares[i]) ? [] : [named(runOf(curve), formatReading(shares[i], '%'))],
+  );
+  return say`But ${figures[0]}${figures.length > 1 && say` and ${figures[1]}`} ${setback.label}.`;
 }

@@ -138,7 +138,7 @@ export const causeMetrics = (breakdowns: readonly Breakdown[], measure: ScalingM
   ...new Set([
     ...filterApplicable(breakdowns, measure).flatMap((one) => termsOf(one, measure).flat().map(recordedName)),
     ...(measure.mechanisms ?? []).flatMap((one) => [one, one.when ?? one].map(recordedName)),
-    ...(measure.failures ? [recordedName(measure.failures)] : []),
+    ...[measure.failures, measure.setback].flatMap((one) => (one ? recordedName(one) : [])),
     BUSIEST_SHARE,
   ]),
 ];

@@ -49,6 +49,8 @@ export function agreementScaling(_values: unknown, scenario: Scenario): Scaling 
     until: 'verdict',
     failsIfStalled: true,
     missing: 'the agents do not all decide',
+    // Generals who hear nothing retreat, which is quick and cheap.
+    setback: { label: 'of messages are lost', metric: 'world.dropped', per: 'world.sent', factor: 100 },
   } as const;
   return {
     isExclusive: true,
