@@ -84,10 +84,11 @@ function listIdleFaults({ designs }: Finding, topic: Topic, faults?: Faults): Wo
   });
   if (!faults || !areIdle) return [];
   const { name, list = name } = faults;
-  const { scope } = topic;
+  // Only the visitor's size is run without them, and one liar does more harm among four than among forty.
+  const reach = { scope: topic.scope, object: topic.parameter ? undefined : 'it at this size' };
   return list === name
-    ? [wordLittleEffect(name, { scope }), wordLittleEffect('the fault', { scope })]
-    : [wordLittleEffect(list, { areSeveral: true, scope }), wordLittleEffect('the faults', { scope })];
+    ? [wordLittleEffect(name, reach), wordLittleEffect('the fault', reach)]
+    : [wordLittleEffect(list, { ...reach, areSeveral: true }), wordLittleEffect('the faults', reach)];
 }
 
 /** Ways to give a single line's figure without the faults, if their effect is too uncertain to be put in a word. */

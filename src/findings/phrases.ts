@@ -29,9 +29,13 @@ export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === '
 /** It speaks of the quoted measure only, since liars can ruin a model and leave its pace alone. */
 export const wordLittleEffect = (
   cause: string,
-  { areSeveral = isPlural(cause), scope }: { areSeveral?: boolean; scope?: string } = {},
+  {
+    areSeveral = isPlural(cause),
+    scope,
+    object = 'this figure',
+  }: { areSeveral?: boolean; scope?: string; object?: string } = {},
 ): Wording =>
-  say`${capitalize(cause)} hardly ${areSeveral ? 'affect' : 'affects'} this${scope ? ` for ${scope}` : ' figure'}.`;
+  say`${capitalize(cause)} hardly ${areSeveral ? 'affect' : 'affects'} ${scope ? `this for ${scope}` : object}.`;
 
 /** Goes from one figure to another, which "in the kept run" follows. */
 export const wordAgainst = (figure: string, other: string): string =>

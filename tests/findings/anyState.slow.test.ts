@@ -152,7 +152,7 @@ it('holds an added fault against the same seeds without it', async () => {
     /^Byzantine agents lower the match after 30 s from \d+% to [\d.]+% for Neighbours at 8 agents/,
   );
   expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
-    '. Byzantine agents hardly affect this figure.',
+    '. Byzantine agents hardly affect it at this size.',
   );
 });
 
@@ -206,7 +206,9 @@ it('does not blame one design for a failure that all share', async () => {
 
 it('holds a fault that has no switch against the same seeds without it', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
-  expect(await headlineOf(addFault(start, skew.id))).toMatch(/\. Clock skew hardly affects this figure\.$/);
+  expect(await headlineOf(addFault(start, skew.id))).toMatch(
+    /\. Clock skew hardly affects it at this size\.$/,
+  );
 });
 
 it('answers “Why?” with the headline’s figure for a fault', async () => {

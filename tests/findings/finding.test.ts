@@ -177,7 +177,7 @@ describe('the headline of any scenario', () => {
     );
     const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
     expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
-      /^At 2 agents, .* Crashes hardly affect this figure\.$/,
+      /^At 2 agents, .* Crashes hardly affect it at this size\.$/,
     );
   });
 
@@ -273,7 +273,7 @@ describe('the headline of any scenario', () => {
       10_000,
       'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but the gap may be chance.',
     ],
-    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes hardly affect this figure.'],
+    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes hardly affect it at this size.'],
   ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
     const faults = { name: 'crashes', without: [{ mean, relation }] };
     expect(briefOf({ ...time, format: formatReading }, { A: [29_988, 29_988] }, { faults })).toContain(text);
