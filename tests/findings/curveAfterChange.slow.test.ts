@@ -22,15 +22,16 @@ it.each([
 it.each([
   { fault: 'partition', chosen: undefined, plotted: 'coverage' },
   { fault: 'partition', chosen: 'messages', plotted: 'messages' },
+  { fault: 'partition', chosen: undefined, charts: ['world.redundant'], plotted: 'world.redundant' },
   { fault: 'slow', chosen: undefined, plotted: 'messages' },
 ])(
   'a flood with the fault $fault and the measure $chosen plots $plotted',
-  async ({ fault, chosen, plotted }) => {
+  async ({ fault, chosen, charts, plotted }) => {
     const faults = [{ id: fault, law: 'once', lastsSeconds: 0 }];
     const document: PlaygroundDocument = {
       ...blankDocument,
       scenario: { ...blankDocument.scenario, protocol: { id: 'flooding' }, faults },
-      view: { duration: 10, scaling: { measure: chosen } },
+      view: { duration: 10, charts, scaling: { measure: chosen } },
     };
     const runner = runnerFor(document);
     const setup = await fallBackOnCoverage(

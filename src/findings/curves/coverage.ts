@@ -2,12 +2,15 @@
 import type { Study } from '../../analysis/studies/study.ts';
 import type { PlaygroundDocument } from '../../content/documents/document.ts';
 import { exampleOf } from '../../content/documents/exampleLink.ts';
+import { chartsOf } from '../document/presentation.ts';
 import type { StoredResult } from '../points/measurement.ts';
 import { type ScalingSetup, scalingStudies } from '../points/setup.ts';
 import { isFinished } from '../../analysis/studies/scaling/curve.ts';
 import { deriveSamples } from './reading.ts';
 
 const COVERAGE = 'coverage';
+/** A page that is about duplicates keeps to them, since they have a value too. */
+const DUPLICATES = 'world.redundant';
 /** The run on screen may have later updates, which fare otherwise. */
 const LABEL = 'Coverage of the first update';
 /** A line needs this many points, and the smallest groups are the quickest to try. */
@@ -32,11 +35,13 @@ export async function fallBackOnCoverage(
   setUp: (document: PlaygroundDocument) => Promise<ScalingSetup>,
 ): Promise<ScalingSetup> {
   if (!mayPlotCoverage(setup)) return setup;
-  const { document, settings, axis, variants } = setup;
+  const { catalog, document, settings, axis, variants } = setup;
   const { samples } = await measure(scalingStudies(setup, axis.values.slice(0, TRIAL_SIZES))[0]);
   if (deriveSamples(setup, variants[0], samples).every(isFinished)) return setup;
-  const view = { ...document.view, scaling: { ...document.view.scaling, measure: COVERAGE } };
-  const coverage = await setUp({ ...document, view });
+  const id = chartsOf(catalog, document)[0] === DUPLICATES ? DUPLICATES : COVERAGE;
+  const view = { ...document.view, scaling: { ...document.view.scaling, measure: id } };
+  const other = await setUp({ ...document, view });
+  const label = id === COVERAGE ? LABEL : other.measure.label;
   // The document still names no measure, so the usual one returns when the fault goes.
-  return { ...coverage, measure: { ...coverage.measure, label: LABEL }, document, settings };
+  return { ...other, measure: { ...other.measure, label }, document, settings };
 }
