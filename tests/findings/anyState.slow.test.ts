@@ -342,3 +342,10 @@ it('says so if few reads are stale only because most time out', async () => {
   expect(await lossy(0.3)).toMatch(/ But \d+% and \d+% of operations time out\.$/);
   expect(await lossy(0)).not.toContain('time out');
 });
+
+it('drops a design that is too large for a new protocol', () => {
+  const { document } = findExample('large-gossip');
+  const scenario = { ...document.scenario, agents: 200, protocol: { id: 'heartbeat' } };
+  const { pinned } = withoutIdleDesigns(catalog, document, reviseDocument(catalog, document, scenario));
+  expect(pinned.map((run) => run.scenario.agents)).toEqual([100]);
+});

@@ -1,13 +1,19 @@
 import type { PinnedRun, PlaygroundDocument } from '../../content/documents/document.ts';
+import { finderOf } from '../../engine/contract/description.ts';
+import { profileOf } from '../../engine/contract/profile.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
 import { designsOf } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';
 import type { Catalog } from './parameters.ts';
 import { chartsOf, hasChart } from './presentation.ts';
 
+const isOversized = (catalog: Catalog, scenario: Scenario): boolean =>
+  scenario.agents > (profileOf(finderOf(catalog), scenario, 'protocol').maxAgents ?? Infinity);
+
 /**
  * Once a change of module has ended the example that was `opened`, drops those of its designs that no longer compare
- * with the current run: they lack its first chart, have the same settings, or organize work that a team has taken
- * over. The user's own runs stay, even if linked.
+ * with the current run: they lack its first chart, have the same settings, are too large for the new protocol, or
+ * organize work that a team has taken over. The user's own runs stay, even if linked.
  */
 export function withoutIdleDesigns(
   catalog: Catalog,
@@ -23,6 +29,7 @@ export function withoutIdleDesigns(
   const isTakenOver = !opened.scenario.architecture && document.scenario.architecture !== undefined;
   const compares = ({ scenario, chartAliases }: PinnedRun): boolean =>
     !isTakenOver &&
+    !isOversized(catalog, scenario) &&
     hasChart(catalog, scenario, chartAliases?.[chart] ?? chart) &&
     scenarioDifferences(catalog, scenario, document.scenario).length > 0;
   const hasOldName = isTakenOver && others.length > 0 && document.label === opened.label;
