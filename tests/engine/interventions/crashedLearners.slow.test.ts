@@ -154,7 +154,7 @@ it('keeps the exploitability of the last strategies while the only pair is inter
 });
 
 it('keeps a bandit’s regret while every agent is down', () => {
-  const scenario = { ...demoOf('learner', 'ucb'), agents: 2 };
+  const scenario = { ...demoOf('learner', 'ucb1'), agents: 2 };
   const regretAt = (seconds: number, commands: Command[]) =>
     metricValues(run(scenario, commands, seconds))['environment.regret'];
   expect(regretAt(20.5, [])).toBeGreaterThan(0);
