@@ -1,6 +1,6 @@
 /** What more agents do, in one sentence. */
 import { maxIndex } from 'd3';
-import { conjugate } from '../analysis/studies/scaling/findings.ts';
+import { conjugate, roughen } from '../analysis/studies/scaling/findings.ts';
 import {
   type DesignResult,
   type Finding,
@@ -85,10 +85,19 @@ export function wordReversal({ designs, leads, at }: Finding, topic: Topic): Wor
 }
 
 /** The nearest size at which one of two lines clearly wins, if they are level at the visitor's. */
-export function wordParting({ leads, noLead, at }: Finding, topic: Topic): Wording | undefined {
+export function wordParting({ designs, leads, noLead, at }: Finding, topic: Topic): Wording | undefined {
   const size = leads.find(({ from }) => from > at)?.from ?? leads.at(-1)?.to;
   if (size === undefined || !noLead || noLead.kind === 'close') return undefined;
-  return say`The runs differ at ${marked(size, topic.formatSize(size))}.`;
+  const [here, there] = [at, size].map((one) => spanOf(designs.map((design) => pointAt(design, one).mean)));
+  // A gap can be surer without being visibly wider.
+  return there > 2 * here ? say`The runs differ at ${marked(size, topic.formatSize(size))}.` : undefined;
+}
+
+/** Names the clear winner of two figures that read the same, as "nearly 0" does for many powers of ten. */
+export function wordHiddenLead({ designs, winner }: Finding, topic: Topic): Wording | undefined {
+  const [own, other] = designs.map(({ now }) => roughen(topic).format(now.mean));
+  if (!winner || own !== other) return undefined;
+  return say`It is ${topic.better === 'more' ? 'higher' : 'lower'} ${wordRun(winner)}.`;
 }
 
 /** How the gap between two lines ends, if they meet. */

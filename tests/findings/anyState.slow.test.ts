@@ -349,3 +349,10 @@ it('drops a design that is too large for a new protocol', () => {
   const { pinned } = withoutIdleDesigns(catalog, document, reviseDocument(catalog, document, scenario));
   expect(pinned.map((run) => run.scenario.agents)).toEqual([100]);
 });
+
+it('names the better of two runs whose errors both read as nearly 0', async () => {
+  const kept = keep(addFault(tweak(findExample('push-sum').document, 'agents', 64), 'reorder'));
+  expect(await headlineOf(tweak(kept, 'topology.degree', 12))).toMatch(
+    /nearly 0.* It is lower with Degree 12\.$/,
+  );
+});
