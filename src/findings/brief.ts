@@ -37,6 +37,8 @@ export interface Faults {
   areInFirstOnly?: boolean;
   /** "crashes and stragglers". */
   list?: string;
+  /** The one of several that accounts for most of their effect on the first line. */
+  main?: string;
   /** For each line: the same seeds without them, and how the line compares with those. */
   without?: readonly { mean: number; relation: Relation }[];
 }
@@ -225,6 +227,8 @@ export function wordBriefly(finding: Finding, topic: Topic, circumstances: Circu
     faults: idle.length > 0 ? undefined : faults,
   });
   if (caveats.length > 0) return appendRemark(results, caveats);
+  if (finding.designs.length === 1 && faults?.main && idle.length === 0 && isHarmed(topic, faults))
+    return appendRemark(results.slice(-1), [say`The main cause is ${faults.main}.`]);
   const harm = wordSharedHarm(finding, topic, circumstances);
   if (harm) return harm;
   const effects = idle.length > 0 ? idle : listUnsureFaults(finding, topic, faults);

@@ -356,3 +356,9 @@ it('names the better of two runs whose errors both read as nearly 0', async () =
     /nearly 0.* It is lower with Degree 12\.$/,
   );
 });
+
+it('blames the one of several faults that does the harm', async () => {
+  expect(await headlineOf(addFault(addFault(start, 'byzantine'), 'reorder'))).toMatch(
+    /^These faults lower .* The main cause is Byzantine agents\.$/,
+  );
+});

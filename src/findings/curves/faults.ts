@@ -4,6 +4,7 @@ import { conjugate } from '../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { listOf } from '../../content/examples/resultPhrases.ts';
 import type { Faults } from '../brief.ts';
+import { findMainChange } from '../causes.ts';
 import { type AddedFault, findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
 import { ownerOf, withoutModule } from '../document/parameters.ts';
 import { formatPlotted } from '../format.ts';
@@ -42,6 +43,19 @@ export function setUpWithoutFaults(setup: ScalingSetup): ScalingSetup | undefine
   return { ...setup, variants, axis: { ...setup.axis, values: [findQuotedSize(setup)] } };
 }
 
+/** The current run at the visitor's size, with each added fault turned off in turn. Undefined unless there are several. */
+export function setUpWithoutEachFault(setup: ScalingSetup): ScalingSetup | undefined {
+  const [current] = setup.variants;
+  const variants = faultsOf(setup, current).map(({ name, path }) => ({
+    ...current,
+    label: name,
+    along: { ...current.along, scenario: withoutModule(setup.catalog, current.along.scenario, path) },
+  }));
+  return variants.length > 1
+    ? { ...setup, variants, axis: { ...setup.axis, values: [findQuotedSize(setup)] } }
+    : undefined;
+}
+
 /** A curve's own design among the curves without added faults. */
 export const findTwin = (
   curve: SimulatedCurve,
@@ -51,11 +65,15 @@ export const findTwin = (
 const listNames = (faults: readonly AddedFault[]): string =>
   listOf([...new Set(faults.map(({ name }) => name))]);
 
-/** The faults with which a sentence about one or two curves begins. `faultless` are those of `setUpWithoutFaults`. */
+/**
+ * The faults with which a sentence about one or two curves begins. `faultless` are those of `setUpWithoutFaults`,
+ * and `undone` those of `setUpWithoutEachFault`.
+ */
 export function readFaults(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
   faultless: readonly SimulatedCurve[] = [],
+  undone: readonly SimulatedCurve[] = [],
 ): Faults | undefined {
   const lists = curves.map(({ variant }) => faultsOf(setup, variant));
   const shared = findSharedFaults(lists);
@@ -76,7 +94,15 @@ export function readFaults(
       relation: compareOutcomes(outcomesAt(curve, at), outcomes, rulesOf(setup)),
     };
   });
-  return { name, list: listNames(shared), without: without.length === curves.length ? without : undefined };
+  const list = listNames(shared);
+  if (without.length < curves.length) return { name, list };
+  const trials = undone.map((curve) => ({ name: curve.label, mean: meanAt(curve, at) }));
+  return {
+    name,
+    list,
+    without,
+    main: findMainChange(Number(meanAt(curves[0], at)), without[0].mean, trials),
+  };
 }
 
 /** What the added faults do to a curve at the visitor's size, for “Why?”. Empty if the runs do not tell. */
