@@ -72,6 +72,9 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   return designs.some(hasLittleAhead) ? undefined : say`${more} help.`;
 }
 
+const readTheSame = (designs: readonly DesignResult[], topic: Topic): boolean =>
+  designs.length > 1 && new Set(designs.map(({ now }) => roughen(topic).format(now.mean))).size === 1;
+
 /** Where the line that is behind at the visitor's size clearly wins, if anywhere. */
 export function wordReversal({ designs, leads, at }: Finding, topic: Topic): Wording | undefined {
   const sign = topic.better === 'more' ? 1 : -1;
@@ -79,9 +82,10 @@ export function wordReversal({ designs, leads, at }: Finding, topic: Topic): Wor
     designs.some(({ now }) => sign * (now.mean - design.now.mean) > 0),
   );
   const size = others.find(({ from }) => from > at)?.from ?? others.at(-1)?.to;
-  return size === undefined
-    ? undefined
-    : say`At ${marked(size, topic.formatSize(size))}, the order is reversed.`;
+  if (size === undefined) return undefined;
+  // Equal figures have no order to reverse.
+  const event = readTheSame(designs, topic) ? 'the runs differ' : 'the order is reversed';
+  return say`At ${marked(size, topic.formatSize(size))}, ${event}.`;
 }
 
 /** The nearest size at which one of two lines clearly wins, if they are level at the visitor's. */
@@ -95,8 +99,7 @@ export function wordParting({ designs, leads, noLead, at }: Finding, topic: Topi
 
 /** Names the clear winner of two figures that read the same, as "nearly 0" does for many powers of ten. */
 export function wordHiddenLead({ designs, winner }: Finding, topic: Topic): Wording | undefined {
-  const [own, other] = designs.map(({ now }) => roughen(topic).format(now.mean));
-  if (!winner || own !== other) return undefined;
+  if (!winner || !readTheSame(designs, topic)) return undefined;
   return say`It is ${topic.better === 'more' ? 'higher' : 'lower'} ${wordRun(winner)}.`;
 }
 

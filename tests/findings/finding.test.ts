@@ -125,6 +125,12 @@ describe('the headline of any scenario', () => {
     expect(plainText(wordBriefly(readFinding([line], time, 2), time))).toContain('falls, then levels off');
   });
 
+  it('reverses no order of figures that read the same', () => {
+    expect(briefOf(throughput, { A: [50, 50.001, 50, 50], B: [50, 50, 70, 90] })).toMatch(
+      / in both runs\. At 4 agents, the runs differ\.$/,
+    );
+  });
+
   it('says where two lines part, if they are level at the visitor’s size', () => {
     const partingAt = (at: number, other: number[]) =>
       wordParting(
