@@ -83,3 +83,13 @@ it('follows a live change, and a rewind to before it', () => {
   expect(readNotes(document, 3)[0]).toMatch(/loses no packet/);
   expect(readNotes(document, 1)[0]).toMatch(/up to 3 lost/);
 });
+
+it('blames a shop’s rule only beside another rule in the same shop', () => {
+  const runOf = (rule: string, agents: number, delay: number) => ({
+    setting: (path: string) => ({ agents, 'environment.rule': rule })[path],
+    value: () => delay,
+  });
+  const isBlamed = (rule: string, agents: number) =>
+    Boolean(findExample('manufacturing').cause?.(runOf('local', 12, 90), [runOf(rule, agents, 40)])?.isBad);
+  expect([isBlamed('plan', 12), isBlamed('local', 12), isBlamed('plan', 4)]).toEqual([true, false, false]);
+});

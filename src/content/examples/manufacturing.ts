@@ -59,7 +59,13 @@ function explainPlanning({ designs: [local, plan] }: Finding): Evidence {
 }
 
 function notePlanning({ setting, value }: LiveRun, others: readonly LiveRun[]): CauseNote {
-  const isBehind = others.some((other) => other.value(DELAY) < value(DELAY));
+  // The rule explains a gap only to another rule in the same shop, which a kept run may not be.
+  const rivals = others.filter(
+    (other) =>
+      other.setting(RULE) !== setting(RULE) &&
+      ['agents', 'environment.jobs', BREAKDOWNS].every((path) => other.setting(path) === setting(path)),
+  );
+  const isBehind = rivals.some((other) => other.value(DELAY) < value(DELAY));
   if (setting(RULE) === 'plan')
     return isBehind && value(HELD) > 0
       ? { text: 'The plan keeps machines waiting for late jobs', isBad: true }
