@@ -350,13 +350,6 @@ it('drops a design that is too large for a new protocol', () => {
   expect(pinned.map((run) => run.scenario.agents)).toEqual([100]);
 });
 
-it('names the better of two runs whose errors both read as nearly 0', async () => {
-  const kept = keep(addFault(tweak(findExample('push-sum').document, 'agents', 64), 'reordering'));
-  expect(await headlineOf(tweak(kept, 'topology.degree', 12))).toMatch(
-    /nearly 0.* It is lower with Degree 12\.$/,
-  );
-});
-
 it('blames the one of several faults that does the harm', async () => {
   expect(await headlineOf(addFault(addFault(start, 'byzantine'), 'reordering'))).toMatch(
     /^These faults lower .* The main cause is Byzantine agents\.$/,

@@ -8,7 +8,7 @@ import { endsLevel } from '../../src/findings/course.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
 import type { Rules } from '../../src/findings/judge.ts';
-import { wordLoneTrend, wordParting } from '../../src/findings/trend.ts';
+import { wordHiddenLead, wordLoneTrend, wordParting, wordReversal } from '../../src/findings/trend.ts';
 
 /** Each size's outcomes, at 1, 2, 4, … agents. */
 function lineOf(label: string, sizes: (number | number[])[]): Line {
@@ -126,9 +126,18 @@ describe('the headline of any scenario', () => {
   });
 
   it('reverses no order of figures that read the same', () => {
-    expect(briefOf(throughput, { A: [50, 50.001, 50, 50], B: [50, 50, 70, 90] })).toMatch(
-      / in both runs\. At 4 agents, the runs differ\.$/,
+    const finding = readFinding([lineOf('A', [50, 50.1, 50]), lineOf('B', [50, 50, 70])], throughput, 2);
+    const rounded = { ...throughput, formatRoughly: (value: number) => value.toFixed(0) };
+    expect(plainText(wordReversal(finding, rounded)!)).toBe('At 4 agents, the runs differ.');
+    expect(plainText(wordReversal(finding, throughput)!)).toBe('At 4 agents, the order is reversed.');
+  });
+
+  it('names the clear winner of figures that read the same', () => {
+    const finding = readFinding([lineOf('A', [0.3, 0.3]), lineOf('B', [0.01, 0.01])], time, 2);
+    expect(plainText(wordHiddenLead(finding, { ...time, formatRoughly: () => 'nearly 0' })!)).toBe(
+      'It is lower with B.',
     );
+    expect(wordHiddenLead(finding, time)).toBeUndefined();
   });
 
   it('says where two lines part, if they are level at the visitor’s size', () => {

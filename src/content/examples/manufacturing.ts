@@ -63,7 +63,9 @@ function notePlanning({ setting, value }: LiveRun, others: readonly LiveRun[]): 
   const rivals = others.filter(
     (other) =>
       other.setting(RULE) !== setting(RULE) &&
-      ['agents', 'environment.jobs', BREAKDOWNS].every((path) => other.setting(path) === setting(path)),
+      ['agents', 'environment.jobs', BETWEEN_BREAKDOWNS].every(
+        (path) => other.setting(path) === setting(path),
+      ),
   );
   const isBehind = rivals.some((other) => other.value(DELAY) < value(DELAY));
   if (setting(RULE) === 'plan')

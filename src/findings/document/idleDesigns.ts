@@ -7,8 +7,15 @@ import { scenarioDifferences } from './differences.ts';
 import type { Catalog } from './parameters.ts';
 import { chartsOf, hasChart } from './presentation.ts';
 
-const isOversized = (catalog: Catalog, scenario: Scenario): boolean =>
-  scenario.agents > (profileOf(finderOf(catalog), scenario, 'protocol').maxAgents ?? Infinity);
+/** Whether a run has more agents than the page keeps when its protocol is chosen. */
+function isOversized(catalog: Catalog, scenario: Scenario): boolean {
+  const { maxAgents = Infinity, maxAgentsWhenChosen = maxAgents } = profileOf(
+    finderOf(catalog),
+    scenario,
+    'protocol',
+  );
+  return scenario.agents > maxAgentsWhenChosen;
+}
 
 /**
  * Once a change of module has ended the example that was `opened`, drops those of its designs that no longer compare
@@ -29,7 +36,7 @@ export function withoutIdleDesigns(
   const isTakenOver = !opened.scenario.architecture && document.scenario.architecture !== undefined;
   const compares = ({ scenario, chartAliases }: PinnedRun): boolean =>
     !isTakenOver &&
-    !isOversized(catalog, scenario) &&
+    (scenario.agents <= document.scenario.agents || !isOversized(catalog, scenario)) &&
     hasChart(catalog, scenario, chartAliases?.[chart] ?? chart) &&
     scenarioDifferences(catalog, scenario, document.scenario).length > 0;
   const hasOldName = isTakenOver && others.length > 0 && document.label === opened.label;
