@@ -15,6 +15,7 @@ import { NOW } from './document/shortNames.ts';
 import { capitalize } from './format.ts';
 import type { Topic } from './general.ts';
 import {
+  differSlightly,
   dropGlosses,
   isMeasurePlural,
   isPlural,
@@ -65,6 +66,9 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   if (kind === 'flat') return say`${more} change little.`;
   if (kind === 'drifts' && designs.every(hasLittleAhead)) return say`${more} than that change little.`;
   if (topic.isNeutral || topic.isTraffic || !designs.every(gains)) return undefined;
+  // A bend ahead would promise a gain that is nearly all made.
+  if (kind === 'settles' && at && designs.every((one) => one.now.at < at && hasLittleAhead(one)))
+    return say`${more} than that add little.`;
   if (kind === 'settles') return say`${more} help up to ${at ? say`about ${marked(at)}` : 'a point'}.`;
   if (kind !== 'moves') return undefined;
   if (designs.every(hasLittleAhead)) return say`${more} than that add little.`;
@@ -92,9 +96,10 @@ export function wordReversal({ designs, leads, at }: Finding, topic: Topic): Wor
 export function wordParting({ designs, leads, noLead, at }: Finding, topic: Topic): Wording | undefined {
   const size = leads.find(({ from }) => from > at)?.from ?? leads.at(-1)?.to;
   if (size === undefined || !noLead || noLead.kind === 'close') return undefined;
-  const [here, there] = [at, size].map((one) => spanOf(designs.map((design) => pointAt(design, one).mean)));
+  const [here, there] = [at, size].map((one) => designs.map((design) => pointAt(design, one).mean));
   // A gap can be surer without being visibly wider.
-  return there > 2 * here ? say`The runs differ at ${marked(size, topic.formatSize(size))}.` : undefined;
+  const isPlain = spanOf(there) > 2 * spanOf(here) && !differSlightly(there[0], there[1]);
+  return isPlain ? say`The runs differ at ${marked(size, topic.formatSize(size))}.` : undefined;
 }
 
 /** Names the clear winner of two figures that read the same, as "nearly 0" does for many powers of ten. */

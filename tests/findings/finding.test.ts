@@ -148,6 +148,7 @@ describe('the headline of any scenario', () => {
       );
     expect(plainText(partingAt(2, [50, 50, 30, 20])!)).toBe('The runs differ at 4 agents.');
     expect(partingAt(4, [50, 50, 30, 20])).toBeUndefined();
+    expect(partingAt(2, [50, 50, 48, 48])).toBeUndefined();
     expect(partingAt(2, [50, 50, 50, 50])).toBeUndefined();
   });
 
@@ -172,6 +173,7 @@ describe('the headline of any scenario', () => {
 
   it.each([
     [[10, 20, 40, 80], 'More agents help.'],
+    [[10, 83, 90, 90, 90], 'More agents than that add little.'],
     [[10, 50, 90, 91, 90], 'More agents help up to about 4.'],
     [[70, 88, 86.5, 89], 'More agents than that add little.'],
     [[29, 0, 0, 0, 0], 'The curve falls, then levels off.'],
