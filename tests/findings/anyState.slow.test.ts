@@ -355,3 +355,9 @@ it('blames the one of several faults that does the harm', async () => {
     /^These faults lower .* The main cause is Byzantine agents\.$/,
   );
 });
+
+it('says whose duration the axis is, once there are two faults', async () => {
+  expect(await headlineOf(addFault(findExample('crdts').document, 'crash'))).toContain(
+    'network partition duration',
+  );
+});
