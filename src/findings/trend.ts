@@ -66,9 +66,10 @@ function wordGain(designs: readonly DesignResult[], { kind, at }: Course, topic:
   if (kind === 'flat') return say`${more} change little.`;
   if (kind === 'drifts' && designs.every(hasLittleAhead)) return say`${more} than that change little.`;
   if (topic.isNeutral || topic.isTraffic || !designs.every(gains)) return undefined;
-  // A bend ahead would promise a gain that is nearly all made.
-  if (kind === 'settles' && at && designs.every((one) => one.now.at < at && hasLittleAhead(one)))
-    return say`${more} than that add little.`;
+  // A line that rises little in all has a bend too. For a percentage, a few points can be much.
+  const isSlight = topic.unit !== '%' && designs.every((one) => lookAlike(one.now.mean, lastPoint(one).mean));
+  if (kind === 'settles' && at && at > designs[0].now.at && isSlight)
+    return say`${more} help only a little, up to about ${marked(at)}.`;
   if (kind === 'settles') return say`${more} help up to ${at ? say`about ${marked(at)}` : 'a point'}.`;
   if (kind !== 'moves') return undefined;
   if (designs.every(hasLittleAhead)) return say`${more} than that add little.`;

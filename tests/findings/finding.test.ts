@@ -173,7 +173,7 @@ describe('the headline of any scenario', () => {
 
   it.each([
     [[10, 20, 40, 80], 'More agents help.'],
-    [[10, 83, 90, 90, 90], 'More agents than that add little.'],
+    [[60, 83, 90, 90, 90], 'More agents help only a little, up to about 4.'],
     [[10, 50, 90, 91, 90], 'More agents help up to about 4.'],
     [[70, 88, 86.5, 89], 'More agents than that add little.'],
     [[29, 0, 0, 0, 0], 'The curve falls, then levels off.'],
