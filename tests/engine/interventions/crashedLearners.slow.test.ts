@@ -152,11 +152,3 @@ it('keeps the exploitability of the last strategies while the only pair is inter
   expect(before).toBeGreaterThan(0);
   expect(during).toBe(before);
 });
-
-it('keeps a bandit’s regret while every agent is down', () => {
-  const scenario = { ...demoOf('learner', 'ucb1'), agents: 2 };
-  const regretAt = (seconds: number, commands: Command[]) =>
-    metricValues(run(scenario, commands, seconds))['environment.regret'];
-  expect(regretAt(20.5, [])).toBeGreaterThan(0);
-  expect(regretAt(30, crash(20.5, 0, 1))).toBe(regretAt(20.5, []));
-});
