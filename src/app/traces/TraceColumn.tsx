@@ -7,7 +7,7 @@ import { widestName } from './draw/frame.ts';
 import { Chart } from '../views/charts/Chart.tsx';
 import type { FigureProps } from '../views/drawing/FigureFrame.tsx';
 import { NetworkView } from '../views/network/NetworkView.tsx';
-import { ViewTabs } from '../playground/workspace/ViewTabs.tsx';
+import { ViewTabs } from '../common/controls/ViewTabs.tsx';
 import { SequenceDiagram } from '../views/sequence/SequenceDiagram.tsx';
 import { AgentTable } from './AgentTable.tsx';
 import { CallTable } from './CallTable.tsx';

@@ -9,7 +9,7 @@ import {
   COLUMN_END,
   needsAttention,
   placeWarning,
-} from '../../../src/app/playground/workspace/store/warningPlaces.ts';
+} from '../../../src/app/playground/controls/store/warningPlaces.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
 import { rlParams } from '../../../src/engine/modules/learners/shared/params.ts';

@@ -10,7 +10,7 @@ import { retryImport } from '../../common/store/retry.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { usePlayground } from '../context.ts';
 import { ScenarioHeadline } from '../result/ScenarioHeadline.tsx';
-import { type AnswerSource, SourceContext, type SourceParts } from './source.ts';
+import { type AnswerSource, SourceContext, type SourceParts } from '../source.ts';
 
 /** The code of the curves loads late, so that it does not delay the main picture. */
 const loadCurves = () =>

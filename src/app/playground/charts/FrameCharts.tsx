@@ -5,8 +5,8 @@ import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
 import { ChartOverridesContext, useCharts, usePlayground } from '../context.ts';
 import { fitFrame, type FramePlan, isLiveChartMinor, MAX_CHARTS, planFrame } from './store/frame.ts';
-import type { Views } from '../workspace/useViews.ts';
-import { useSource } from '../answer/source.ts';
+import type { Views } from '../store/views.ts';
+import { useSource } from '../source.ts';
 import { Fold } from './Fold.tsx';
 
 interface FrameChartsProps extends Pick<Views, 'offered'> {

@@ -6,7 +6,7 @@ import { ChartList } from '../charts/ChartList.tsx';
 import { usePlayground } from '../context.ts';
 import { RunView, useHasEnvironment } from '../run/RunView.tsx';
 import type { Picture } from '../store/views.ts';
-import { ViewTabs } from '../workspace/ViewTabs.tsx';
+import { ViewTabs } from '../../common/controls/ViewTabs.tsx';
 import { RunLog } from './RunLog.tsx';
 import { useCode, useCodeEditor } from './useCodeEditor.ts';
 import './code.css';

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Size } from '../../views/drawing/draw/surface.ts';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
 import { choosePanes, listAllPanes, listUnrelatedRuns, MAX_PANES } from './store/panes.ts';
 

@@ -4,7 +4,7 @@ import { useStateWithoutDrag } from '../context.ts';
 import { findParameter } from '../../../findings/document/parameters.ts';
 import { isSwitchedOn, switchPaths } from '../../../findings/document/switches.ts';
 import { currentSettings, type PlaygroundState } from '../store/state.ts';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 import { NamedControls } from './NamedControls.tsx';
 import { ObstacleAmount, ObstacleTable } from './Switches.tsx';
 import { PRESETS, presetPaths } from '../../../content/documents/presets.ts';

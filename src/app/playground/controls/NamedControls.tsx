@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { useController, useOptionalSession, useStateWithoutDrag } from '../context.ts';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 import {
   findParameter,
   isListFamily,

@@ -3,8 +3,8 @@ import { createContext, type ReactNode, use, useLayoutEffect } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { isSameValue } from '../../../findings/document/parameters.ts';
-import { COLUMN_END, type PlacedWarning } from '../workspace/store/warningPlaces.ts';
-import { useWarnings } from '../workspace/useWarnings.ts';
+import { COLUMN_END, type PlacedWarning } from './store/warningPlaces.ts';
+import { useWarnings } from './useWarnings.ts';
 
 interface WarningState {
   warnings: readonly PlacedWarning[];

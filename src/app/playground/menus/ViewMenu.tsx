@@ -15,9 +15,15 @@ import { EditableContext, useController, usePlayground } from '../context.ts';
 import { startEditing } from '../editNetwork/store/editMode.ts';
 import { useHasEnvironment } from '../run/RunView.tsx';
 import { comparedPicture, hasStage } from '../../../findings/document/presentation.ts';
-import { canCompare, type RunChoice, runChoiceLabels, tabOf, viewForChoice } from '../store/views.ts';
-import type { Panels, Switch } from '../workspace/usePanels.ts';
-import type { Views } from '../workspace/useViews.ts';
+import {
+  canCompare,
+  type RunChoice,
+  runChoiceLabels,
+  tabOf,
+  viewForChoice,
+  type Views,
+} from '../store/views.ts';
+import type { Panels, Switch } from '../usePanels.ts';
 import { CompareItems, loadPinnedRuns } from './CompareMenu.tsx';
 
 const loadAgentPicker = async () => (await import('./AgentPicker.tsx')).AgentPicker;

@@ -1,4 +1,4 @@
-import type { AnswerSource, SourceParts } from '../answer/source.ts';
+import type { AnswerSource, SourceParts } from '../source.ts';
 import { ProcessCurve } from './ProcessCurve.tsx';
 import { ProcessDock, ProcessEditor, ProcessSheet } from './ProcessEditor.tsx';
 import { ProcessHeadline } from './ProcessHeadline.tsx';

@@ -1,5 +1,5 @@
 import { type ComponentType, type ReactNode, useMemo } from 'react';
-import type { AnswerSource, ControlProps, CurvesProps, ScalingProps, SourceParts } from '../answer/source.ts';
+import type { AnswerSource, ControlProps, CurvesProps, ScalingProps, SourceParts } from '../source.ts';
 import { usePlayground } from '../context.ts';
 import { QuestionMethod, PresetControl } from './QuestionControls.tsx';
 import { QuestionScaling, SmallQuestionCurve } from './QuestionScaling.tsx';

@@ -4,7 +4,7 @@ import { realTeamOf } from '../../../findings/curves/realTeams.ts';
 import { LIMITS } from '../../evidence/measured/draw/describe.ts';
 import { GainsChart } from '../../evidence/measured/GainsChart.tsx';
 import { usePlayground } from '../context.ts';
-import type { SourceParts } from '../answer/source.ts';
+import type { SourceParts } from '../source.ts';
 import './realTeams.css';
 
 /** What studies of real teams measured, beside a simulated one. */

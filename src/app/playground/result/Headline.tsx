@@ -3,9 +3,9 @@ import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { plainText } from '../../../content/examples/finding.ts';
 import type { AnswerHeadline } from '../../../findings/answer.ts';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 import { useController } from '../context.ts';
-import { shownResults } from '../workspace/store/announcements.ts';
+import { shownResults } from './store/shownResults.ts';
 import { Phrase } from './Phrase.tsx';
 
 /** About as many letters as two lines hold on a laptop. */

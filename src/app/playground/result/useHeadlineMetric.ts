@@ -2,7 +2,7 @@ import { use, useSyncExternalStore } from 'react';
 import { lineupOf } from '../../../findings/document/lineup.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 import { ChartOverridesContext, CurveFirstContext, useController, usePlayground } from '../context.ts';
 import { noFeed } from './useSnapshot.ts';
 

@@ -26,7 +26,7 @@ import {
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import { sceneEditors } from '../editScene/editors.ts';
 import { hasSteps } from '../../../findings/document/presentation.ts';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 import { LoneHeader } from './LoneHeader.tsx';
 
 export const loadEnvironment = async () => (await import('./RunEnvironment.tsx')).RunEnvironment;

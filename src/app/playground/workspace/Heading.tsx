@@ -17,7 +17,7 @@ import { SwitchSuggestion } from '../controls/Switches.tsx';
 import { TargetPicture } from '../drawing/TargetPicture.tsx';
 import { headingOf } from '../../../findings/document/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from '../controls/store/tryAction.ts';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 import { TourLink } from './TourLink.tsx';
 import type { HeadingField } from './HeadingForm.tsx';
 

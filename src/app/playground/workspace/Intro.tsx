@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { useSource } from '../answer/source.ts';
+import { useSource } from '../source.ts';
 
 /** An upright tablet has room for the description and the tabs. */
 const MIN_UNFOLDED_HEIGHT = 900;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useController, usePlayground } from '../context.ts';
 import { listExamplePictures } from './store/examplePictures.ts';
-import type { Views } from './useViews.ts';
+import type { Views } from '../store/views.ts';
 
 /** Switches between an example's running system and the picture that sums it up. */
 export function PictureSwitch({ offered }: Pick<Views, 'offered'>): ReactNode {

@@ -3,7 +3,7 @@ import { type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import { listAssumptions, listCaveats } from './store/caveats.ts';
 import { describeMessagesAt } from './store/events.ts';
-import { useWarnings } from './useWarnings.ts';
+import { useWarnings } from '../controls/useWarnings.ts';
 import { formatCount } from '../../../findings/format.ts';
 import { formatNumber } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';

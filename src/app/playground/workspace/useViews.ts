@@ -6,13 +6,7 @@ import { useShortcuts } from '../../common/controls/useShortcuts.ts';
 import { useController, useOptionalSession, usePlayground } from '../context.ts';
 import { lacksPanel, useHasEnvironment } from '../run/RunView.tsx';
 import { hasStage } from '../../../findings/document/presentation.ts';
-import { mainView } from '../store/views.ts';
-
-export interface Views {
-  /** Those of the allowed views that the scenario has something for. */
-  offered: readonly ViewName[];
-  main: ViewName;
-}
+import { mainView, type Views } from '../store/views.ts';
 
 interface ViewsOptions {
   allowed?: readonly ViewName[];

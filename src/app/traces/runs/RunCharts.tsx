@@ -5,7 +5,7 @@ import type { Run } from '../../../traces/groups/runs.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import type { FigureProps } from '../../views/drawing/FigureFrame.tsx';
-import { ViewTabs } from '../../playground/workspace/ViewTabs.tsx';
+import { ViewTabs } from '../../common/controls/ViewTabs.tsx';
 
 /** More groups than this cannot be distinguished by colour and symbol. */
 const MAX_SERIES = 12;

@@ -10,15 +10,13 @@ import { commandsWithout, scenarioDifferences } from '../../../../findings/docum
 import { describeCommand, timelineNotes } from '../../../../findings/document/markers.ts';
 import { headingOf } from '../../../../findings/document/presentation.ts';
 import { describeSwitching, followsSwitch } from '../../../../findings/document/switches.ts';
+import { shownResults } from '../../result/store/shownResults.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 
 const POLL_MS = 250;
 /** A changed run plays this long before its result is read, since its first figures say little. */
 const RESULT_DELAY_MS = 4000;
 const MAX_LISTED_CHANGES = 3;
-
-/** The result that each Playground shows. There is none while it is stale, or hidden as in a lesson. */
-export const shownResults = new WeakMap<PlaygroundController, string>();
 
 /** The latest action or live change that `previous` does not have, if there is one. */
 function describeNewCommand(

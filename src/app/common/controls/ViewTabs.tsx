@@ -1,5 +1,5 @@
 import type { KeyboardEvent, ReactNode } from 'react';
-import { capitalize } from '../../common/format.ts';
+import { capitalize } from '../format.ts';
 
 interface ViewTabsProps<ViewName> {
   /** Accessible name. */
