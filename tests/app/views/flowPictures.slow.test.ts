@@ -166,6 +166,20 @@ describe('the memory of machines', () => {
     expect(whole.count).toBeLessThan(0.8 * split.count);
   });
 
+  it('counts a request as missed from its deadline on, while it still waits', () => {
+    // One request arrives each second, and none is answered.
+    const environment = {
+      id: 'requests',
+      rate: 1,
+      arrivals: 'regular',
+      distribution: 'deterministic',
+      services: [[60, 60, 60]],
+      deadlineSeconds: 3,
+    };
+    const { sceneAt } = look('machines', 2.5, { run: 1, changes: { environment } });
+    expect([2.5, 4.5, 7.5].map((time) => sceneAt(time).missed.count)).toEqual([0, 1, 4]);
+  });
+
   it('gets new copies after the spike, and then only the monolith spills', () => {
     const split = look('machines', 12.5);
     expect(countIn(split.scene.machines, 'starting')).toBeGreaterThan(0);
