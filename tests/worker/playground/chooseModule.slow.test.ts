@@ -2,11 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { finderOf } from '../../../src/engine/contract/description.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { metricReaders } from '../../../src/engine/kernel/outcome.ts';
 import { channelReaders } from '../../../src/engine/kernel/recording/descriptions.ts';
 import { sampleSeconds } from '../../../src/engine/kernel/recording/pace.ts';
 import { openWorld } from '../../../src/engine/open.ts';
+import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import {
@@ -21,6 +23,7 @@ import type { Family } from '../../../src/findings/document/family.ts';
 import { unavailableReason } from '../../../src/worker/playground/availability.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
+import { computeOnce } from '../../helpers/sharedResults.ts';
 
 const catalog = describeCatalog();
 const choices = catalog.flatMap(({ family, parts }) => parts.map(({ id }) => ({ family, id })));
@@ -35,10 +38,15 @@ const choose = (document: PlaygroundDocument, family: Family, id: string): Playg
     chooseModule(document.scenario, family, id, document.view.duration ?? 30),
   );
 
-/** Whether any of the document's charts changes its value as the run goes on. */
+/** Whether any of the document's charts changes its value as the run goes on. Many choices lead to the same run. */
 function chartsMove(document: PlaygroundDocument): boolean {
-  const world = openWorld(document.scenario);
   const charts = chartsOf(catalog, document).map(metricOfChart);
+  const scenario = { ...completeScenario(document.scenario), title: undefined };
+  return computeOnce(['charts move', scenario, charts], () => anyMoves(scenario, charts));
+}
+
+function anyMoves(scenario: Scenario, charts: readonly string[]): boolean {
+  const world = openWorld(scenario);
   const metrics = metricReaders(world).filter(({ info }) => charts.includes(info.id));
   const channels = channelReaders(world).filter(({ info }) => charts.includes(agentChartId(info)));
   const read = (): string =>
