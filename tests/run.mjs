@@ -2,20 +2,35 @@
  * `npm test`: runs the types, format, lint, build, unit, browser and firefox steps, even if one fails, and prints the totals.
  * `npm test -- unit browser` selects steps. `--all` adds the webkit step, the lint rules that need types, the unit tests
  * named `*.slow.test.ts`, the browser tests that are not tagged `@quick`, and every case of the sampled suites.
+ * `--changed` keeps to the tests that the edits since HEAD, or since `--since COMMIT`, reach. `--failed` repeats what failed.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { chromiumOrInstall } from '../src/node/tools/chromium.mjs';
 import { browsers, withBrowser } from './crossBrowser/browsers.mjs';
 import { runSmokeTest } from './crossBrowser/smoke.mjs';
 import { compareDigests, prepareDigests } from './digest/compare.mjs';
+import { noteOutcome, readRecord, writeRecord } from './selection/record.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = join(root, 'tests', 'output');
-const runsAll = process.argv.includes('--all');
+const recordFile = join(output, 'record.json');
+const record = readRecord(recordFile);
+const { values: flags, positionals: chosen } = parseArgs({
+  allowPositionals: true,
+  options: {
+    all: { type: 'boolean' },
+    changed: { type: 'boolean' },
+    since: { type: 'string' },
+    failed: { type: 'boolean' },
+  },
+});
+const runsAll = flags.all || (flags.failed && Object.values(record.failures).includes('all'));
+const kind = runsAll ? 'all' : 'quick';
 /** By default, other browsers compute one digest in this many. */
 const DIGEST_SAMPLING = 16;
 const SLOWEST_FILES = 20;
@@ -31,9 +46,52 @@ const stages = runsAll
     ];
 /** These run beside all stages. The quick unit tests outlast the first, and would leave a core idle. */
 const spanning = runsAll ? [] : ['unit'];
-const chosen = process.argv.slice(2).filter((argument) => argument !== '--all');
-/** @param {string} name */
-const isSelected = (name) => (chosen.length > 0 ? chosen.includes(name) : runsAll || name !== 'webkit');
+
+/** @param {string} path */
+const exists = (path) => existsSync(join(root, path));
+
+/** Steps to run whole, and test files. @returns {Promise<string[]>} */
+async function select() {
+  if (flags.failed) return Object.keys(record.failures);
+  if (flags.changed || flags.since) return ['types', 'format', 'lint', ...(await listReached())];
+  return [...spanning, ...stages.flat()].filter(
+    (name) => runsAll || name !== 'webkit' || chosen.includes(name),
+  );
+}
+
+async function listReached() {
+  await import('./helpers/registerTypeScript.mjs');
+  const { fitBudget, listChangedFiles, listReachedSpecs, listReachedTests, mapImporters } = await import(
+    './selection/changed.ts'
+  );
+  const [changed, importers] = [listChangedFiles(flags.since ?? 'HEAD'), mapImporters()];
+  const tests = listReachedTests(changed, importers).filter(exists);
+  const specs = listReachedSpecs(changed, importers);
+  const reached = [...tests, ...specs];
+  const kept = runsAll
+    ? reached
+    : [...fitBudget(tests, changed, record.seconds), ...specs.filter(hasQuickTest)];
+  console.log(`Changed files: ${changed.length}. Test files that they reach: ${reached.length}.`);
+  if (kept.length < reached.length)
+    console.log(`Running the nearest ${kept.length}. Add --all for the rest.`);
+  return kept;
+}
+
+/** The step that runs a test file. @param {string} name */
+function stepOf(name) {
+  if (name.endsWith('.test.ts')) return 'unit';
+  return name.endsWith('.spec.ts') ? 'browser' : name;
+}
+
+/** @param {string} step @returns {boolean} */
+function isSelected(step) {
+  if (chosen.length > 0 && !chosen.includes(step)) return false;
+  const isNeeded = step === 'build' && ['browser', 'firefox', 'webkit'].some(isSelected);
+  return isNeeded || selection.some((name) => stepOf(name) === step);
+}
+
+/** Empty if the step runs whole. @param {string} step */
+const filesOf = (step) => (selection.includes(step) ? [] : selection.filter((name) => stepOf(name) === step));
 
 /** The type checker and the linter are Go programs, which this lets collect garbage less often. */
 const rareCollection = { GOGC: '400' };
@@ -61,7 +119,25 @@ const withExitStatus = (tally, succeeded) =>
 /** The seconds that each test file took. @type {Map<string, number>} */
 const secondsByFile = new Map();
 
-/** @typedef {{ file: string, suites?: Suite[], specs: { tests: { results: { duration: number }[] }[] }[] }} Suite */
+/** @param {string} path @param {number} seconds @param {boolean} hasPassed */
+function noteFile(path, seconds, hasPassed) {
+  const name = relative(root, path).replaceAll('\\', '/');
+  secondsByFile.set(name, seconds);
+  record.seconds[name] = Number(seconds.toFixed(1));
+  noteOutcome(record, name, hasPassed, kind);
+}
+
+/** A step counts as failed itself unless one of its files has failed in its place. @param {string} step @param {Tally} tally */
+function noteStep(step, { passed, failed }) {
+  const hasFailedFile = [...secondsByFile.keys()].some(
+    (name) => stepOf(name) === step && name in record.failures,
+  );
+  if (failed > 0 && !hasFailedFile) noteOutcome(record, step, false, kind);
+  else if (passed > 0 && selection.includes(step)) noteOutcome(record, step, true, kind);
+  writeRecord(recordFile, record);
+}
+
+/** @typedef {{ file: string, suites?: Suite[], specs: { tests: { status: string, results: { duration: number }[] }[] }[] }} Suite */
 /** The milliseconds of a suite in Playwright's report. @param {Suite} suite @returns {number} */
 function durationOf({ specs, suites = [] }) {
   const own = specs.flatMap(({ tests }) =>
@@ -69,6 +145,11 @@ function durationOf({ specs, suites = [] }) {
   );
   return [...own, ...suites.map(durationOf)].reduce((sum, duration) => sum + duration, 0);
 }
+
+/** @param {Suite} suite @returns {boolean} */
+const hasSuitePassed = ({ specs, suites = [] }) =>
+  specs.every(({ tests }) => tests.every(({ status }) => status === 'expected' || status === 'skipped')) &&
+  suites.every(hasSuitePassed);
 
 function printSlowestFiles() {
   console.log(`\n── slowest files ${'─'.repeat(47)}`);
@@ -80,18 +161,20 @@ function printSlowestFiles() {
 async function unit(write) {
   const file = join(output, 'vitest.json');
   rmSync(file, { force: true });
+  const files = filesOf('unit');
   const succeeded = await runTool(write, 'vitest/vitest.mjs', [
     'run',
+    ...files,
     '--reporter=default',
     '--reporter=json',
     `--outputFile.json=${file}`,
     // Each worker loads and compiles the engine, and other steps need cores too.
-    ...(runsAll ? [] : ['--exclude=**/*.slow.test.ts', '--maxWorkers=50%']),
+    ...(runsAll || files.length > 0 ? [] : ['--exclude=**/*.slow.test.ts', '--maxWorkers=50%']),
   ]);
   if (!existsSync(file)) return check(false);
   const report = JSON.parse(readFileSync(file, 'utf8'));
-  for (const { name, startTime, endTime } of report.testResults)
-    secondsByFile.set(relative(root, name), (endTime - startTime) / 1000);
+  for (const { name, startTime, endTime, status } of report.testResults)
+    noteFile(name, (endTime - startTime) / 1000, status !== 'failed');
   // A test file that fails to load reports no tests, so count it as one failure.
   const unloaded = report.testResults.filter(
     (/** @type {{ status: string, assertionResults: unknown[] }} */ result) =>
@@ -107,15 +190,14 @@ async function unit(write) {
   );
 }
 
+/** @param {string} path */
+const hasQuickTest = (path) => readFileSync(join(root, path), 'utf8').includes('@quick');
+
 /** The files that have a quick test. Naming them spares loading all the others. */
-function listQuickSpecs() {
-  const folder = join(root, 'tests', 'browser');
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter(
-      (path) => path.endsWith('.spec.ts') && readFileSync(join(folder, path), 'utf8').includes('@quick'),
-    )
-    .map((path) => `browser/${path.replaceAll('\\', '/')}`);
-}
+const listQuickSpecs = () =>
+  readdirSync(join(root, 'tests', 'browser'), { recursive: true, encoding: 'utf8' })
+    .map((path) => `tests/browser/${path.replaceAll('\\', '/')}`)
+    .filter((path) => path.endsWith('.spec.ts') && hasQuickTest(path));
 
 /** @param {Write} write @returns {Promise<Tally>} */
 async function browser(write) {
@@ -132,8 +214,9 @@ async function browser(write) {
   }
   const file = join(output, 'playwright.json');
   rmSync(file, { force: true });
-  const selection = runsAll ? [] : [...listQuickSpecs(), '--grep', '@quick'];
-  const options = ['test', '-c', 'tests/browser/playwright.config.ts', ...selection];
+  const files = filesOf('browser');
+  const filters = runsAll ? files : [...(files.length > 0 ? files : listQuickSpecs()), '--grep', '@quick'];
+  const options = ['test', '-c', 'tests/browser/playwright.config.ts', ...filters];
   const succeeded = await runTool(write, '@playwright/test/cli.js', options, {
     MURMURATION_CHROMIUM: chromium,
     PLAYWRIGHT_JSON_OUTPUT_FILE: file,
@@ -141,7 +224,7 @@ async function browser(write) {
   if (!existsSync(file)) return check(false);
   const { stats, suites } = JSON.parse(readFileSync(file, 'utf8'));
   for (const suite of suites)
-    secondsByFile.set(join('tests', 'browser', suite.file), durationOf(suite) / 1000);
+    noteFile(join(root, 'tests', 'browser', suite.file), durationOf(suite) / 1000, hasSuitePassed(suite));
   return withExitStatus(
     { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped },
     succeeded,
@@ -207,6 +290,7 @@ async function runStep(name, isAlone) {
   const start = Date.now();
   const tally = await steps[name](write);
   process.stdout.write(held);
+  noteStep(name, tally);
   return { name, seconds: (Date.now() - start) / 1000, ...tally };
 }
 
@@ -218,6 +302,10 @@ if (unknown.length > 0) {
 }
 
 mkdirSync(output, { recursive: true });
+for (const name of Object.keys(record.failures))
+  if (!(name in steps || exists(name))) delete record.failures[name];
+const selection = await select();
+if (selection.length === 0) console.log('No failure is on record.');
 const results = [];
 const beside = spanning.filter(isSelected);
 const spanningResults = Promise.all(beside.map((name) => runStep(name, !stages.flat().some(isSelected))));
@@ -240,6 +328,7 @@ for (const { name, seconds, passed, failed, skipped } of results) {
   console.log(`${name.padEnd(8)}${seconds.toFixed(0).padStart(4)} s  ${counts}`);
 }
 console.log(`${'in all'.padEnd(8)}${process.uptime().toFixed(0).padStart(4)} s`);
+if (total.failed > 0) console.log('`npm test -- --failed` repeats what failed.');
 if (total.skipped > 0) console.log(`${total.skipped} skipped; see the output above.`);
 console.log(`${total.passed} passed, ${total.failed} failed`);
 process.exitCode = total.failed > 0 ? 1 : 0;
