@@ -1,19 +1,12 @@
 /** Measures each run as the scaling curve does, with its experiment and seeds, but at the run's own settings. */
-import { findMeasure } from '../../analysis/studies/scaling/experiment.ts';
 import { recordedName } from '../../analysis/studies/scaling/quantity.ts';
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
 import type { Priority, StoredResult } from '../points/measurement.ts';
-import {
-  type PlannedVariant,
-  type ScalingService,
-  type ScalingSetup,
-  scalingStudies,
-} from '../points/setup.ts';
+import { type PlannedPoint, planPoint, pointStudy } from '../points/point.ts';
+import { answersForSettings, type ScalingService, type ScalingSetup } from '../points/setup.ts';
 import { listVariants } from '../points/variants.ts';
-import { scenarioDifferences } from '../document/differences.ts';
-import { findParameter } from '../document/parameters.ts';
 import { combineReadings, missingFigure } from './figure.ts';
 import { type SeedResults, SAFETY_VIOLATED } from './results.ts';
 
@@ -22,39 +15,6 @@ export interface StudyRunner {
   service: ScalingService;
   setUp(document: PlaygroundDocument): Promise<ScalingSetup>;
   measure(studies: readonly Study[], priority: Priority): Promise<StoredResult[]>;
-}
-
-/** `at` is the run's own value on the curve's axis, or null if it does not have that parameter. */
-type PlannedPoint = PlannedVariant & { at: number | null };
-
-async function planPoint(
-  service: ScalingService,
-  setup: ScalingSetup,
-  run: RunSpec,
-  design: string,
-): Promise<PlannedPoint | undefined> {
-  const { catalog, axis, grid } = setup;
-  const plan = await service.scalingPlan(run.scenario, {});
-  const measure = findMeasure(plan, setup.measure.id);
-  if (!measure) return undefined;
-  const value = measure.set?.[axis.path] ?? findParameter(catalog, run.scenario, axis.path)?.value;
-  const at = typeof value === 'number' ? value : null;
-  const isSwept = at !== null;
-  const request = { path: isSwept ? axis.path : null, values: axis.values.concat(at ?? []), grid };
-  const along = await service.axisPlan(run.scenario, {}, measure, request);
-  return {
-    ...run,
-    label: design,
-    design,
-    index: 0,
-    colourIndex: 0,
-    plan,
-    measure,
-    along,
-    at,
-    isSwept,
-    follows: [],
-  };
 }
 
 function resultsOfSample({ measure, plan }: PlannedPoint, sample: Sample): SeedResults {
@@ -73,32 +33,16 @@ async function measurePoint(
   setup: ScalingSetup,
   point: PlannedPoint,
 ): Promise<SeedResults> {
-  const { at } = point;
-  // The first variant supplies the seed.
-  const pair = { ...setup, variants: [setup.variants[0], point] };
-  const [, pointStudy] = scalingStudies(pair, at === null ? undefined : [at]);
+  const usual = pointStudy(setup, point);
   async function measure(study: Study): Promise<readonly Sample[]> {
     const [{ samples, error }] = await runner.measure([study], 'point');
     if (error) throw new Error(error);
     return samples;
   }
-  let [sample] = await measure(pointStudy);
+  let [sample] = await measure(usual);
   // A curve gives up after one unfinished run, which is too few to report a breakdown.
-  if (sample.outcomes.length < setup.seeds)
-    [sample] = await measure({ ...pointStudy, skipsUnfinished: false });
+  if (sample.outcomes.length < setup.seeds) [sample] = await measure({ ...usual, skipsUnfinished: false });
   return { ...resultsOfSample(point, sample), curve: { target: setup.target } };
-}
-
-/** Whether the experiment can be run, and overrides none of the user's settings. */
-export function answersForSettings({
-  catalog,
-  document,
-  original = document,
-  measure,
-  problem,
-}: ScalingSetup): boolean {
-  const changes = scenarioDifferences(catalog, document.scenario, original.scenario);
-  return !problem && !changes.some(({ path }) => path in (measure.set ?? {}));
 }
 
 /** Undefined unless the experiment answers for the user's settings. */
