@@ -23,7 +23,9 @@ import { findQuotedSize, meanAt, outcomesAt, rulesOf, type SimulatedCurve, subje
 const MAX_CHANGES = 6;
 
 const changesSince = ({ catalog, document, variants, axis }: ScalingSetup, kept: PlannedVariant): Change[] =>
-  listChanges(catalog, document, [variants[0].along.scenario, kept.along.scenario], axis.path);
+  listChanges(catalog, document, [variants[0].along.scenario, kept.along.scenario]).filter(
+    ({ differences }) => differences[0].path !== axis.path,
+  );
 
 /** Whether the current run differs from a kept one in more than one thing, of which the size may be one. */
 export const hasSeveralChanges = (setup: ScalingSetup, kept: Pick<SimulatedCurve, 'variant'>): boolean =>

@@ -40,12 +40,7 @@ export function listKeptRuns(
     // Other seeds than those of the curve would open a gap of their own.
     const { seeds } = interactiveStudy(question, setting);
     const study = { ...questionStudy(alone, own, catalog), vary, seeds };
-    const changes = listChanges(
-      catalog,
-      { view, display: { labels } },
-      [present, scenario],
-      question.axis.path,
-    );
+    const changes = listChanges(catalog, { view, display: { labels } }, [present, scenario]);
     return [{ ...kept, study, changes: changes.map(({ name }) => name) }];
   });
 }

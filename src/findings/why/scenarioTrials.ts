@@ -1,0 +1,88 @@
+/** The trials of any scenario, which are measured as the points of its curve are. */
+import { isFailing } from '../../analysis/studies/scaling/shortfalls.ts';
+import type { Study } from '../../analysis/studies/study.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
+import { deriveSamples, findQuotedSize, rulesOf } from '../curves/reading.ts';
+import { listChanges } from '../document/changes.ts';
+import { designOf } from '../document/designs.ts';
+import { findParameter, withLiveValues, withValue } from '../document/parameters.ts';
+import { mainFamilyOf } from '../document/presentation.ts';
+import { startOf } from '../document/start.ts';
+import { resultKey } from '../points/measurement.ts';
+import { planPoint, pointStudy } from '../points/point.ts';
+import { answersForSettings, hasCurve, type ScalingSetup } from '../points/setup.ts';
+import type { Trial, TrialOptions, TrialRunner, TrialSetup } from './trials.ts';
+
+/** A scenario at the place where the curve has its dot, which may be a group smaller than the one on screen. */
+function placeOnAxis(setup: ScalingSetup, scenario: Scenario): Scenario {
+  const { catalog, axis, parameter } = setup;
+  const value = findParameter(catalog, scenario, axis.path)?.value;
+  if (typeof value !== 'number') return scenario;
+  const allowed = Math.min(value, parameter.param.max);
+  return withValue(scenario, axis.path, allowed === parameter.value ? findQuotedSize(setup) : allowed);
+}
+
+async function runTrial(
+  setup: ScalingSetup,
+  runner: TrialRunner,
+  scenario: Scenario,
+  { seeds = setup.seeds, metrics = [] }: TrialOptions = {},
+): Promise<Trial | undefined> {
+  const run = { scenario: placeOnAxis(setup, scenario), commands: [] };
+  // Undoing a change can give settings that the engine refuses.
+  const point = await planPoint(runner.service, setup, run, 'trial').catch(() => undefined);
+  if (!point) return undefined;
+  const usual = pointStudy(setup, point);
+  const study: Study = { ...usual, seeds, measure: [...new Set([...usual.measure, ...metrics])] };
+  let result = await runner.measure(study);
+  // A curve gives up after one unfinished run, but a trial counts those that finish.
+  if (result.samples.some(({ outcomes }) => outcomes.length < seeds))
+    result = await runner.measure({ ...study, skipsUnfinished: false });
+  const sample = deriveSamples(setup, point, result.samples).at(0);
+  if (!sample || result.progress < 1) return undefined;
+  const { outcomes, means } = sample;
+  return { outcomes: isFailing(point.measure, sample) ? outcomes.map(() => null) : outcomes, means };
+}
+
+/** Results of another kind of system do not compare with the present ones, so such a change is part of the start. */
+const isComparable = (start: Scenario, present: Scenario): boolean =>
+  start.environment.id === present.environment.id && mainFamilyOf(start) === mainFamilyOf(present);
+
+/** The example's other designs as it ships them, by their variants' ids. */
+function listRivals({ document, variants }: ScalingSetup): Record<string, Scenario> {
+  const entries = variants.flatMap(({ design, index }) => {
+    const run = document.pinned.at(index - 1);
+    const shipped = index > 0 && run?.linked ? designOf(document, run) : undefined;
+    return shipped ? [[design, withLiveValues(shipped.scenario, shipped.commands)] as const] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Undefined where the curve does not answer for the visitor's settings. */
+export function setUpTrials(setup: ScalingSetup): TrialSetup | undefined {
+  if (!answersForSettings(setup) || !hasCurve(setup) || setup.settings.mapBy) return undefined;
+  const { catalog, document, variants, measure, settings, axis, seeds, seconds, target } = setup;
+  const [current] = variants;
+  const present = withLiveValues(current.scenario, current.commands);
+  const opened = startOf(document);
+  const start = isComparable(opened, present) ? opened : present;
+  const changes = listChanges(catalog, document, [present, start]);
+  const hasKept = document.pinned.some(({ linked }) => !linked);
+  const rivals = hasKept ? {} : listRivals(setup);
+  const design = variants.length > 1 && !hasKept ? current.label : undefined;
+  return {
+    key: resultKey([present, start, changes, rivals, design, measure, settings, seeds, seconds, target]),
+    catalog,
+    controls: document,
+    present,
+    start,
+    changes,
+    axisPath: axis.path,
+    rivals,
+    design,
+    measure,
+    rules: rulesOf(setup),
+    seeds,
+    run: (...args) => runTrial(setup, ...args),
+  };
+}

@@ -1,0 +1,65 @@
+/**
+ * The page finds what a change did, and what would help, by running variations of the current design. Each is a trial.
+ * A scenario and a question each say how a trial is measured, so that it compares with the dot on their curve.
+ */
+import { meanOf } from '../../analysis/statistics/interval.ts';
+import type { Study } from '../../analysis/studies/study.ts';
+import type { MetricLabel } from '../../analysis/studies/sweep/sweep.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
+import type { Change, Controls } from '../document/changes.ts';
+import type { Catalog } from '../document/parameters.ts';
+import type { Rules } from '../judge.ts';
+import type { StoredResult } from '../points/measurement.ts';
+import type { ScalingService } from '../points/setup.ts';
+
+/** The finished runs of one scenario. */
+export interface Trial {
+  /** By seed, in the measure's unit. Null where a run has no result. */
+  outcomes: readonly (number | null)[];
+  /** The means of further metrics, by id. */
+  means: Readonly<Record<string, number>>;
+}
+
+export interface TrialRunner {
+  service: ScalingService;
+  /** A result is not final if the time for trials has run out. */
+  measure(study: Study): Promise<StoredResult>;
+}
+
+export interface TrialOptions {
+  /** Default: those of the curve. */
+  seeds?: number;
+  /** The ids of metrics to record besides the curve's. */
+  metrics?: readonly string[];
+}
+
+export interface TrialSetup {
+  /** Equal for setups that give the same results in the same words. */
+  key: string;
+  catalog: Catalog;
+  controls: Controls;
+  /** The current design, with the values that were set during its run. */
+  present: Scenario;
+  start: Scenario;
+  changes: readonly Change[];
+  /** The path of the curve's axis. */
+  axisPath: string;
+  /** The other designs as they were at the start, by id. */
+  rivals: Readonly<Record<string, Scenario>>;
+  /** The current design's name, if the page compares several. */
+  design?: string;
+  measure: Pick<MetricLabel, 'label' | 'unit'>;
+  rules: Rules;
+  seeds: number;
+  /** Undefined if the scenario lacks the measure, cannot run, or was not finished in time. */
+  run(runner: TrialRunner, scenario: Scenario, options?: TrialOptions): Promise<Trial | undefined>;
+}
+
+export const countFinished = ({ outcomes }: Trial): number =>
+  outcomes.filter((outcome) => outcome !== null).length;
+
+export const isComplete = (trial: Trial): boolean => countFinished(trial) === trial.outcomes.length;
+
+/** Undefined unless every run has a result, because the mean of the others would be too optimistic. */
+export const meanOfTrial = (trial: Trial): number | undefined =>
+  isComplete(trial) ? meanOf(trial.outcomes.map(Number)) : undefined;
