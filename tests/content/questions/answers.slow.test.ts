@@ -28,14 +28,13 @@ import { questionStudy } from '../../../src/content/questions/study.ts';
 import { readAnswers } from '../../../src/node/generate/answerFiles.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 
+const answers = new Map(questions.map((question) => [question.id, readAnswers(question)]));
+
 function shipped(id: string, values: Setting['values'] = {}) {
   const [question] = questions.filter((one) => one.id === id);
   const start = defaultSetting(question);
   const setting = { ...start, values: { ...start.values, ...values } };
-  const comparison = compareDesigns(
-    question,
-    readAnswers(question).curves[answerKey(question, setting)].samples,
-  );
+  const comparison = compareDesigns(question, answers.get(id)!.curves[answerKey(question, setting)].samples);
   const result = (design: string, at: number) =>
     resultsOf(comparison, design).filter((one) => one.at === at)[0];
   const headline = (at = question.guess.at) =>
@@ -49,10 +48,13 @@ describe.each(questions)('shipped answers of $id', (question) => {
   it('give complete sentences for every preset', () => {
     for (const { values } of presetSettings(question)) {
       const { comparison, headline } = shipped(question.id, values);
-      for (const text of question.axis.values.map(headline))
-        expect(text.length, text).toBeLessThanOrEqual(125);
+      const headlines = new Map(question.axis.values.map((at) => [at, headline(at)]));
+      for (const text of headlines.values()) expect(text.length, text).toBeLessThanOrEqual(125);
       for (const column of comparison.columns)
-        for (const text of [headline(column.at), describeColumn(question, column)]) {
+        for (const text of [
+          headlines.get(column.at) ?? headline(column.at),
+          describeColumn(question, column),
+        ]) {
           expect(text).toMatch(/^[A-Z\d“].*\.$/);
           expect(text).not.toMatch(/NaN|undefined|∞|Infinity|#| {2}| \./);
         }
