@@ -93,12 +93,13 @@ function toExportableFigure(
   palette: Palette,
   size: Size,
 ): ExportableFigure {
-  const { smoothing = 1 } = props;
+  const { smoothing = 1, subtitle = '' } = props;
   const layout = layOutChart({ ...props, playhead: undefined, xPrompt: undefined }, size);
   const axesNote = props.caption ? '' : `${props.y.label} against ${props.x.label}.`;
   const smoothingNote = smoothing > 1 ? ` Moving average of ${smoothing} samples.` : '';
+  const separator = /^\p{Lu}/u.test(subtitle) ? '. ' : ', ';
   return {
-    title: props.subtitle ? `${title}, ${props.subtitle}` : title,
+    title: subtitle ? title + separator + subtitle : title,
     caption: axesNote + smoothingNote,
     palette,
     legend: chartLegend(layout, palette, !layout.hasDirectLabels),

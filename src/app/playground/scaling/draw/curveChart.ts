@@ -10,7 +10,10 @@ interface StyledCurve extends Omit<AnswerCurve, 'lines' | 'layers'> {
   layers: readonly Layer[];
 }
 
-const dotSeries = ({ label, colour, x, y, readout }: CurveDot): ChartSeries => ({
+const dotSeries = (
+  { label, colour, x, y, readout }: CurveDot,
+  lines: readonly ChartSeries[],
+): ChartSeries => ({
   label,
   colour,
   x: [x],
@@ -18,6 +21,7 @@ const dotSeries = ({ label, colour, x, y, readout }: CurveDot): ChartSeries => (
   readout,
   decoration: true,
   live: true,
+  isRepeat: lines.some((line) => line.label === label && line.y[Array.from(line.x).indexOf(x)] === y),
 });
 
 /** Black points that are not joined, and the values that are written beside them. */
@@ -34,7 +38,7 @@ function inkSeries(
   };
   const readouts = points
     .filter(({ readout }) => readout)
-    .map(({ x, y, readout }) => ({ ...look, x: [x], y: [y], readout, decoration: true }));
+    .map(({ x, y, readout }) => ({ ...look, x: [x], y: [y], readout, decoration: true, isRepeat: true }));
   return [{ ...look, x: points.map(({ x }) => x), y: points.map(({ y }) => y), ...whiskers }, ...readouts];
 }
 
@@ -44,7 +48,7 @@ function layerSeries(layer: Layer): readonly ChartSeries[] {
       return inkSeries(layer.label, layer.symbol, layer.points);
     case 'forecast': {
       const { from, to } = layer;
-      const way = { x: [from.x, to.x], y: [from.y, to.y], dashed: true, decoration: true };
+      const way = { x: [from.x, to.x], y: [from.y, to.y], dashed: true, decoration: true, isRepeat: true };
       return [...inkSeries('Forecast', 'ring', [to]), { ...way, label: 'Forecast', colour: 'ink' }];
     }
     case 'law':
@@ -69,7 +73,7 @@ function noteOf(layer: Layer): string | undefined {
 /** A line has the same index among the chart's series as among the curve's lines. */
 export function curveChart(curve: StyledCurve): ChartSpec {
   const { x, y, lines, dots, layers, setting, named, better } = curve;
-  const series = [...lines, ...layers.flatMap(layerSeries), ...dots.map(dotSeries)];
+  const series = [...lines, ...layers.flatMap(layerSeries), ...dots.map((dot) => dotSeries(dot, lines))];
   const gaps = layers.flatMap((layer) => (layer.kind === 'unfinished' ? layer.sizes : []));
   return {
     x: { ...x, include: [...(x.include ?? []), ...gaps.map((gap) => gap.x)] },
@@ -85,7 +89,7 @@ export function curveChart(curve: StyledCurve): ChartSpec {
     subtitle: curve.basis,
     note: layers.map(noteOf).filter(Boolean).join(' ') || undefined,
     shadesGap: lines.length === 2,
-    intervalLabel: layers.find((layer) => layer.kind === 'measured')?.intervalLabel,
+    intervalLabel: layers.flatMap((layer) => ('intervalLabel' in layer && layer.intervalLabel) || []).at(0),
     intervalInLegend: false,
     labels: series.filter(({ decoration }) => !decoration).length > 1 ? 'ends' : 'none',
   };

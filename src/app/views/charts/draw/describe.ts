@@ -86,7 +86,7 @@ export function chartTable(spec: ChartSpec): DataTable {
   if (hasNames) headers.push('Point');
   if (spec.x.format) headers.push(`${spec.x.label} as labelled`);
   const rows: Cell[][] = [];
-  for (const series of [...spec.series, ...labelGhosts(spec)]) {
+  for (const series of [...spec.series.filter(({ isRepeat }) => !isRepeat), ...labelGhosts(spec)]) {
     const { label, x, y, low, high, intervalX, pointLabels } = series;
     const addRow = (at: number, value: Cell, interval: Cell[], name = ''): void => {
       const row = [label, at, value];
