@@ -3,6 +3,7 @@ import { sum } from 'd3';
 import {
   agentStepCount,
   freezeConflicts,
+  paidStartSeconds,
   passesPerTask,
   type Process,
   rateCapacityPerHour,
@@ -81,11 +82,14 @@ export const agentSeconds = (process: Process, agents: number): number =>
   sum(workSeconds(atFullLoad(process, agents).steps, agents).slice(0, agentStepCount(process)));
 
 /** The tasks an hour that the process could keep up with if nobody waited before a limit was reached. */
-export const upperBound = (process: Process, agents: number): number =>
-  Math.min(
-    (SECONDS_PER_HOUR * agents) / agentSeconds(process, agents),
+export function upperBound(process: Process, agents: number): number {
+  // A batch's tasks share the time that all its agents spend on starting.
+  const starting = (agents * paidStartSeconds(process)) / (process.tasks || 1);
+  return Math.min(
+    (SECONDS_PER_HOUR * agents) / (agentSeconds(process, agents) + starting),
     ceilingOf(listLimits(process, agents)),
   );
+}
 
 /** The tasks an hour towards which slowdowns and conflicts alone take the output, from some size. Infinity without any. */
 export function crowdingCeiling(process: Process, agents: number): number {

@@ -83,6 +83,7 @@ describe.each([
   ['a hand-off', processOf(coding, { handOffAfter: 1 })],
   ['arrivals', processOf(desk, { arrivalsPerHour: 500 })],
   ['a batch', processOf(desk, { tasks: 5000 })],
+  ['a batch with a start', processOf(desk, { tasks: 5000, startSeconds: 360 })],
   ['six steps with everything', processOf(six, { arrivalsPerHour: 60, handOffAfter: 3 })],
 ])('the glass of %s', (_name, process) => {
   it.each([1, 16, 1000])('shows every step and each of %i agents, in every room', (agents) => {
@@ -170,4 +171,14 @@ it('keeps the whole of a name with a comma, and gives it to the table as text', 
   const { svg, panel } = open(1, processOf([{ name }])).drawAt(0);
   expect(svg).toContain(name);
   expect(panel.table().rows).toEqual([[name, 1, 0, '']]);
+});
+
+it('a batch opens on the end of its agents’ start, and no task is under way until then', () => {
+  const { drawAt, pace, opening } = open(4, processOf([{ seconds: 3 }], { tasks: 600, startSeconds: 360 }));
+  expect((360 - opening) / pace).toBeCloseTo(4);
+  const [before, after] = [359, 360.01].map((time) => drawAt(time));
+  expect(before.svg).toContain('4 agents starting');
+  expect(before.svg).toContain('6 min to start');
+  expect(before.panel.table?.()?.rows[0]).toEqual(['Before an agent', 0, 600, '']);
+  expect(after.svg).not.toContain('starting');
 });

@@ -73,9 +73,10 @@ function listLabels(glass: Glass): Label[] {
     return { name: step.name, notes, y: (floor + bottom) / 2, edge, step: index };
   });
   if (!tray) return labels;
+  const start = picture.start ? [`${formatStepTime(picture.start.seconds)} to start`] : [];
   const source =
     picture.tasks > 0
-      ? { name: 'Batch', notes: [formatCount(picture.tasks, 'task')] }
+      ? { name: 'Batch', notes: [formatCount(picture.tasks, 'task'), ...start] }
       : { name: 'Arrivals', notes: [formatArrivals(picture.arrivalsPerHour)] };
   return [{ ...source, y: (tray.top + tray.floor) / 2, edge: centre - wide }, ...labels];
 }
@@ -204,7 +205,8 @@ function drawBackShares({ surface, palette, picture, layout, routes }: Glass, st
 
 /** What lies in the tray, or else what the way up is for. */
 function describeTop({ picture }: Glass): string {
-  const { fresh, returned, idle, tasks } = picture;
+  const { fresh, returned, idle, tasks, start } = picture;
+  if (start?.agents.length) return `${formatCount(start.agents.length, 'agent')} starting`;
   if (fresh + returned > 0)
     return `${formatCount(fresh + returned, 'task')} ${tasks > 0 ? 'to start' : 'waiting'}`;
   return idle.length > 0 ? `${formatNumber(idle.length)} idle` : 'next task';

@@ -106,13 +106,17 @@ function travel(glass: Glass, clock: Clock, { step, pass, move, isFreed }: Proce
   };
 }
 
-/** The places of the agents that wait or are idle. Those that their pile cannot hold lie at its end. */
-function seatAgents({ picture, layout }: Glass): Map<number, Point> {
+/** Those that are starting lie at the front of the tray. */
+const startingIn = ({ picture }: Glass): readonly number[] => picture.start?.agents ?? [];
+
+/** The places of the agents that wait, start or are idle. Those that their pile cannot hold lie at its end. */
+function seatAgents(glass: Glass): Map<number, Point> {
+  const { picture, layout } = glass;
   const lines = picture.steps.map(({ queue }, index) => ({ agents: queue, bowl: layout.sections[index] }));
   const seats = new Map<number, Point>();
   for (const { agents, bowl } of [
     ...lines,
-    ...(layout.tray ? [{ agents: picture.idle, bowl: layout.tray }] : []),
+    ...(layout.tray ? [{ agents: [...startingIn(glass), ...picture.idle], bowl: layout.tray }] : []),
   ]) {
     const places = pileUp(layout, bowl, agents.length);
     for (const [k, agent] of agents.entries()) seats.set(agent, places[Math.min(k, places.length - 1)]);
@@ -132,6 +136,7 @@ function placeCrashed({ layout }: Glass, count: number): Point {
 export function placeAgents(glass: Glass, clock: Clock): Mark[] {
   const { picture, layout } = glass;
   const seats = seatAgents(glass);
+  const starting = new Set(startingIn(glass));
   let crashed = 0;
   return picture.agents.map((one, agent): Mark => {
     const { step, pass, move } = one;
@@ -147,17 +152,23 @@ export function placeAgents(glass: Glass, clock: Clock): Mark[] {
     }
     const seat = seats.get(agent);
     if (!seat) return { ...placeCrashed(glass, crashed++), look: 'down' };
+    if (starting.has(agent)) return { ...seat, look: 'working' };
     const place = clock.motion?.place(`${agent} ${move.at}`, seat) ?? seat;
     return travel(glass, clock, one, { ...place, look: step === null ? 'idle' : 'waiting' });
   });
 }
 
 /** The tasks that wait for an agent. Without a tray, those that have come back lie on top of the glass. */
-function placeInbox({ picture, layout }: Glass): Mark[] {
+function placeInbox(glass: Glass): Mark[] {
+  const { picture, layout } = glass;
   const { tray, sections, centre, wide, pitch } = layout;
   const { fresh, returned } = picture;
   const lookOf = (k: number): Look => (k < returned ? 'back' : 'waiting');
-  if (tray) return pileUp(layout, tray, fresh + returned).map((place, k) => ({ ...place, look: lookOf(k) }));
+  const taken = startingIn(glass).length;
+  if (tray)
+    return pileUp(layout, tray, taken + fresh + returned)
+      .slice(taken)
+      .map((place, k) => ({ ...place, look: lookOf(k) }));
   return Array.from({ length: Math.min(returned, Math.floor(wide / pitch) - 1) }, (_, k) => ({
     x: centre + 10 + (k + 0.5) * pitch,
     y: sections[0].top - 0.35 * pitch,

@@ -74,8 +74,9 @@ function drawMarks(
   });
 }
 
-function describeAgent({ agents, steps, idle }: ProcessScene, agent: number): string {
+function describeAgent({ agents, steps, idle, start }: ProcessScene, agent: number): string {
   const { step, pass } = agents[agent];
+  if (start?.agents.includes(agent)) return 'Starting';
   if (step === null) return idle.includes(agent) ? 'Waiting for a task' : '';
   return `${pass ? 'At work' : 'Waiting'}: ${steps[step].name}`;
 }
@@ -93,10 +94,11 @@ function listLegend(scene: ProcessScene, { series, muted }: Palette): LegendItem
 }
 
 function describeScene(scene: ProcessScene): string {
-  const { steps, fresh, returned, idle, done } = scene;
+  const { steps, fresh, returned, idle, done, start } = scene;
   const inbox = `Tasks waiting for an agent: ${formatNumber(fresh + returned)}. Idle agents: ${idle.length}.`;
   return [
     ...(hasTray(scene) || returned > 0 ? [inbox] : []),
+    ...(start ? [`Agents starting: ${start.agents.length}.`] : []),
     ...steps.map(
       ({ name, working, waiting }) => `${name}: ${working} at work, ${formatNumber(waiting)} waiting.`,
     ),

@@ -1,7 +1,7 @@
 import { type Channel, perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
-import { AWAITING_TOKENS, IDLE, type ProcessState, tokensAt, WORKING } from './state.ts';
+import { AWAITING_TOKENS, IDLE, type ProcessState, STARTING, tokensAt, WORKING } from './state.ts';
 
 export const RULES = {
   take: { when: 'You are free', action: 'Take the next task. Work that has come back goes before new work.' },
@@ -19,7 +19,8 @@ export const activityChannel: Channel<ProcessState> = {
   label: 'Activity',
   categories: ['idle', 'waiting for tokens', 'waiting for a slot', 'working'],
   colours: ['paleGrey', 'grey', 'grey', 'blue'],
-  read: ({ activity }, host) => perAgent(host, (agent) => activity[agent]),
+  read: ({ activity }, host) =>
+    perAgent(host, (agent) => (activity[agent] === STARTING ? WORKING : activity[agent])),
 };
 
 export function inspect(state: ProcessState, host: Host, _values: unknown, agent: number): Detail[] {
@@ -28,8 +29,8 @@ export function inspect(state: ProcessState, host: Host, _values: unknown, agent
   if (activity === IDLE) return [{ label: 'Waits for', value: 'A task' }];
   const index = state.stepOf[agent];
   const { name, limit, uses } = state.process.steps[index];
-  const step = { label: 'Step', value: name };
-  if (activity === WORKING) {
+  const step = { label: 'Step', value: activity === STARTING ? 'Its start' : name };
+  if (activity === WORKING || activity === STARTING) {
     const pass = state.trail?.agents[agent].pass;
     return pass ? [step, { label: 'Time left', value: pass.endsAt - host.now, unit: 's' }] : [step];
   }

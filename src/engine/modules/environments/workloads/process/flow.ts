@@ -1,6 +1,12 @@
 /** Moves tasks through the steps. A task is known by its agent, which is `NO_AGENT` after the hand-off. */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
-import { backShare, SECONDS_PER_HOUR, type Step, TOKEN_ROUNDING } from '../../../../contract/processSteps.ts';
+import {
+  backShare,
+  paidStartSeconds,
+  SECONDS_PER_HOUR,
+  type Step,
+  TOKEN_ROUNDING,
+} from '../../../../contract/processSteps.ts';
 import { dequeue, earliestTime, enqueue } from '../../../../math/timeQueue.ts';
 import { RULES } from './explanation.ts';
 import {
@@ -24,6 +30,7 @@ import {
   PASS_TIMER,
   type ProcessState,
   START_STREAM,
+  STARTING,
   TAKEN_STREAM,
   tokensAt,
   WORKING,
@@ -155,6 +162,21 @@ export function release(state: ProcessState, host: Host, agent: number): void {
   if (state.trail) traceFreed(state.trail, host, agent);
 }
 
+/** An agent joins the team, at the start of the run or after a crash. */
+export function startAgent(state: ProcessState, host: Host, agent: number): void {
+  const seconds = paidStartSeconds(state.process) / host.traits.speed[agent];
+  if (seconds === 0) return release(state, host, agent);
+  state.activity[agent] = STARTING;
+  host.after(agent, PASS_TIMER, seconds);
+  if (state.trail)
+    state.trail.agents[agent].pass = { slot: 0, startedAt: host.now, endsAt: host.now + seconds };
+}
+
+export function endStart(state: ProcessState, host: Host, agent: number): void {
+  if (state.trail) state.trail.origin = null;
+  release(state, host, agent);
+}
+
 /** Takes a task to the first step from `first` on that it does not skip, or to its end. */
 function moveOn(state: ProcessState, host: Host, agent: number, first: number): void {
   const { steps, tasks } = state.process;
@@ -241,13 +263,13 @@ export function endHandedOffPass(state: ProcessState, host: Host, index: number)
 /** A crashed agent leaves its slot or its line, and its task starts again with the next free agent. */
 export function abandon(state: ProcessState, host: Host, agent: number): void {
   const activity = state.activity[agent];
-  if (activity === IDLE) {
+  state.activity[agent] = IDLE;
+  if (activity === IDLE || activity === STARTING) {
     state.idle = state.idle.filter((other) => other !== agent);
     return;
   }
   const index = state.stepOf[agent];
   const station = state.stations[index];
-  state.activity[agent] = IDLE;
   state.returned.push(0);
   if (activity === AWAITING_SLOT) return withdraw(station.forSlot, host, agent);
   if (activity === AWAITING_TOKENS) {

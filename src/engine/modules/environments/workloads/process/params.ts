@@ -173,6 +173,24 @@ export const params: Params = {
     scale: 'log',
     zeroLabel: 'None',
   }),
+  startSeconds: number({
+    label: 'Start of each agent',
+    help: 'In a batch, the time that each agent needs before its first task, as for loading a model. It pays it again after a crash.',
+    default: 0,
+    min: 0,
+    max: SECONDS_PER_WEEK,
+    step: 0.01,
+    scale: 'log',
+    unit: 's',
+    zeroLabel: 'None',
+    caveat: {
+      text: 'Only a batch pays it.',
+      when: [
+        { key: 'tasks', is: [0] },
+        { key: 'startSeconds', not: 0 },
+      ],
+    },
+  }),
   handOffAfter: integer({
     label: 'Hand off after step',
     help: 'After this step the agent starts its next task, and the task goes on alone.',

@@ -37,7 +37,7 @@ function batchMeasure(process: Process): ScalingMeasure {
     help: 'Time until the last task of the batch is done.',
     kind: 'time',
     until: 'verdict',
-    maxSeconds: BATCH_PATIENCE * (process.tasks * slowest + oneTask),
+    maxSeconds: BATCH_PATIENCE * (process.tasks * slowest + oneTask + process.startSeconds),
     laws: [],
     axes: 'linear',
   };

@@ -4,10 +4,11 @@ import {
   agentCapacityPerHour,
   backShare,
   capacityPerHour,
+  paidStartSeconds,
   withUsualConflicts,
 } from '../../../../contract/processSteps.ts';
 import type { Scene } from '../../../../contract/scene.ts';
-import { countBusyAgents, IDLE, type ProcessState, tokensAt, WORKING } from './state.ts';
+import { countBusyAgents, IDLE, type ProcessState, STARTING, tokensAt, WORKING } from './state.ts';
 
 function pictureSteps(state: ProcessState, { n, now }: Host): ProcessStepPicture[] {
   const { process, stations, trail } = state;
@@ -37,6 +38,8 @@ function pictureSteps(state: ProcessState, { n, now }: Host): ProcessStepPicture
 export function scenes(state: ProcessState, host: Host): Scene[] {
   const { process, trail, activity, stepOf } = state;
   if (!trail) return [];
+  const startSeconds = paidStartSeconds(process);
+  const starting = [...activity.keys()].filter((agent) => activity[agent] === STARTING);
   return [
     {
       kind: 'process',
@@ -46,8 +49,9 @@ export function scenes(state: ProcessState, host: Host): Scene[] {
       agentSteps: state.agentSteps,
       arrivalsPerHour: process.arrivalsPerHour,
       tasks: process.tasks,
+      ...(startSeconds > 0 && { start: { seconds: startSeconds, agents: starting } }),
       agents: trail.agents.map(({ move, isFreed, pass }, agent) => ({
-        step: activity[agent] === IDLE ? null : stepOf[agent],
+        step: activity[agent] === IDLE || activity[agent] === STARTING ? null : stepOf[agent],
         pass: activity[agent] === WORKING ? pass : null,
         move,
         isFreed,

@@ -7,7 +7,7 @@ import {
   withUsualConflicts,
   workSeconds,
 } from '../../../../contract/processSteps.ts';
-import { assignTasks, enter, release, scheduleArrival } from './flow.ts';
+import { assignTasks, enter, scheduleArrival, startAgent } from './flow.ts';
 import { type ProcessState, SETTLE_TIMER } from './state.ts';
 
 /** Steps whose capacities differ by less than this factor share the queue. */
@@ -40,7 +40,7 @@ export function begin(state: ProcessState, host: Host): void {
     while (placed < Math.min(host.n, Math.round(due))) enter(state, host, order[placed++], index);
   }
   state.underWay = placed;
-  for (const agent of order.slice(placed).sort()) release(state, host, agent);
+  for (const agent of order.slice(placed).sort()) startAgent(state, host, agent);
   if (process.arrivalsPerHour > 0) scheduleArrival(state, host);
   host.after(NO_AGENT, SETTLE_TIMER, state.settlesAt);
   assignTasks(state, host);

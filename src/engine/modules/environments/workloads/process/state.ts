@@ -11,7 +11,7 @@ import { nextUniform, seedStreams, WORDS_PER_STREAM } from '../../../../math/sfc
 import { createTimeQueue, type TimeQueue } from '../../../../math/timeQueue.ts';
 import type { Trail } from './trail.ts';
 
-/** An agent has only the first timer. The module has the others, and one of each of the last two for each step. */
+/** An agent has only the first timer, which also ends its start. The module has the others, and one of each of the last two for each step. */
 export const PASS_TIMER = 0;
 export const ARRIVAL_TIMER = 1;
 export const SETTLE_TIMER = 2;
@@ -51,6 +51,7 @@ export const IDLE = 0;
 export const AWAITING_TOKENS = 1;
 export const AWAITING_SLOT = 2;
 export const WORKING = 3;
+export const STARTING = 4;
 
 export interface Totals {
   completed: number;

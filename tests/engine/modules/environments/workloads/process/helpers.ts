@@ -15,6 +15,7 @@ export const scenarioOf = (agents: number, values: object, rest: object = {}) =>
 export const processOf = (steps: Partial<Step>[], work: Partial<Process> = {}): Process => ({
   arrivalsPerHour: 0,
   tasks: 0,
+  startSeconds: 0,
   handOffAfter: 0,
   ...work,
   steps: steps.map((step) => ({ ...stepDefaults, ...step })),

@@ -13,6 +13,7 @@ import {
   exactThroughput,
   isExact,
 } from '../../../../../../src/engine/modules/environments/workloads/process/formula.ts';
+import { upperBound } from '../../../../../../src/findings/process/limits.ts';
 import { processOf, run } from './helpers.ts';
 
 /** A metric of 12 runs, each of which goes on for some seconds after its warm-up. */
@@ -45,7 +46,7 @@ function drawExactProcess(chance: Chance): Process {
   return processOf(steps);
 }
 
-/** Gives the steps without a limit a range, and one step conflicts. Without a rate, `resets` must change nothing. */
+/** Gives the steps without a limit a range, and one step conflicts. Without a rate, `resets` must change nothing, nor must a start without a batch. */
 function addRangesAndConflicts({ steps }: Process, chance: Chance): Process {
   const merge = chance.below(steps.length);
   return processOf(
@@ -55,6 +56,7 @@ function addRangesAndConflicts({ steps }: Process, chance: Chance): Process {
       resets: chance.flip(0.5),
       ...(index === merge && { back: 0.05 + 0.2 * chance.uniform(), conflictAgents: 4 + chance.below(12) }),
     })),
+    { startSeconds: 3600 },
   );
 }
 
@@ -65,6 +67,21 @@ describe('the formula', () => {
     expect(isExact(process)).toBe(true);
     const exact = exactThroughput(process, agents);
     expectMean(sample(process, agents, (1500 * 3600) / exact, 'settledThroughput'), exact, 0.015);
+  });
+
+  it.each(range(20))('adds each agent’s start once to random batch %i, as the engine does', (seed) => {
+    const chance = new Chance(seed, 'start');
+    const agents = 1 + chance.below(20);
+    const work = { tasks: agents * (1 + chance.below(10)), startSeconds: 1 + chance.below(600) };
+    const timeOf = (process: Process): number => run(agents, writeProcess(process), 1e7).batchSeconds;
+    const any = { ...addRangesAndConflicts(drawExactProcess(chance), chance), ...work };
+    expect(timeOf(any) - timeOf({ ...any, startSeconds: 0 })).toBeCloseTo(work.startSeconds, 6);
+    // Where nobody waits and no time varies, a batch reaches its bound.
+    const steady = processOf(
+      any.steps.map(({ seconds, extraSeconds }) => ({ seconds, extraSeconds, steady: true })),
+      work,
+    );
+    expect(timeOf(steady)).toBeCloseTo((3600 * work.tasks) / upperBound(steady, agents), 6);
   });
 
   it.each(range(10))('gives the capacity of random quota %i, which the engine uses up', (seed) => {

@@ -282,3 +282,19 @@ it('writes the flat keys that it reads, and resets those of unused steps', () =>
   expect(writeProcess(process)).toMatchObject({ steps: 2, tasks: 5, limit2: 3, limit3: 0, name6: 'Step 6' });
   expect(readProcess(writeProcess(process))).toEqual(process);
 });
+
+describe('a start that each agent pays', () => {
+  const shards = { steps: 1, seconds1: 3, steady1: true, tasks: 600, startSeconds: 360 };
+
+  it('makes 8 agents only 28% sooner than 4', () => {
+    expect([1, 4, 8].map((agents) => run(agents, shards, 1e4).batchSeconds / 60)).toEqual([36, 13.5, 9.75]);
+  });
+
+  it('is paid again after a crash, which loses no task while it lasts', () => {
+    const commands: Command[] = [
+      { time: 100, do: 'crash', agent: 0 },
+      { time: 120, do: 'restart', agent: 0 },
+    ];
+    expect(run(1, shards, 1e4, commands)).toMatchObject({ batchSeconds: 120 + 36 * 60, completed: 600 });
+  });
+});
