@@ -5,9 +5,9 @@ import { formatLimit } from '../../engine/contract/processText.ts';
 import type { Limit } from './limits.ts';
 
 export interface Change {
-  /** Its row under “What would help?”. */
+  /** Its row under “What would help?”, and the name of its line. */
   label: string;
-  /** Its name within the headline, and on its line. */
+  /** Its name within the headline. */
   short: string;
   process: Process;
   /** Default: the visitor's. */
@@ -28,6 +28,12 @@ export function halveConflicts(process: Process, index: number): Change {
   const { back } = process.steps[index];
   return changeStep(process, index, { back: back / (2 - back) }, 'half as many conflicts');
 }
+
+export const halveStart = (process: Process): Change => ({
+  label: 'Start twice as fast',
+  short: 'a start twice as fast',
+  process: { ...process, startSeconds: process.startSeconds / 2 },
+});
 
 function changeLimits(
   process: Process,

@@ -4,11 +4,12 @@ import type { System } from '../../content/process/starts.ts';
 import {
   hasConflicts,
   MAX_PROCESS_AGENTS,
+  paidStartSeconds,
   SECONDS_PER_HOUR,
   withUsualConflicts,
   workSeconds,
 } from '../../engine/contract/processSteps.ts';
-import { type Change, changeStep, countAgents, doubleLimits, resize } from './changes.ts';
+import { type Change, changeStep, countAgents, doubleLimits, halveStart, resize } from './changes.ts';
 import { readCurvePoint } from './curve.ts';
 import { blameCrowding, NEARLY_AS_MANY } from './diagnosis.ts';
 import { measurePileGrowth, type ProcessFinding } from './finding.ts';
@@ -78,6 +79,7 @@ function listChanges(finding: ProcessFinding): Change[] {
   const shortSize = finding.work === 'arrivals' && finding.keepsUp ? (finding.short?.size ?? 0) : 0;
   const changes = [
     fix,
+    paidStartSeconds(process) > 0 && halveStart(process),
     crowding?.label !== fix?.label && crowding,
     alternatives.find((change) => change && change.label !== fix?.label),
     shortSize > agents + 1 && resize(process, shortSize, `Run ${countAgents(shortSize)}`),

@@ -1,14 +1,13 @@
-/** Holds a process against the output that the visitor measured, and forecasts one more doubling from that output. */
+/** Reads the output that the visitor measured: its own shape, how it fits the steps, and what it says of other sizes. */
+import { least } from 'd3';
+import { RELATIVE_MARGIN } from '../../analysis/statistics/relation.ts';
 import { clamp } from '../../analysis/statistics/scaling/sizes.ts';
-import { say, type Wording } from '../../content/examples/finding.ts';
-import { formatNumber } from '../../engine/contract/format.ts';
 import { type Process, SECONDS_PER_HOUR } from '../../engine/contract/processSteps.ts';
-import { formatStepTime } from '../../engine/contract/processText.ts';
-import { countAgents } from './changes.ts';
-import { upperBound } from './limits.ts';
+import { findShape } from '../shape.ts';
+import type { Help } from './help.ts';
+import { ceilingOf, type Limit, listLimits, upperBound } from './limits.ts';
 import type { Gauge } from './points.ts';
 import { largestSize } from './survey.ts';
-import { bold, formatEstimate, formatOutput, ONE_EACH, type Period } from './wording.ts';
 
 /** Two sizes closer than this factor say too little about a doubling. */
 const MIN_SIZE_RATIO = 1.75;
@@ -16,7 +15,10 @@ const MIN_SIZE_RATIO = 1.75;
 const TOLERANCE = 1.3;
 /** A team that is this many times as fast as the steps could ever be has probably measured something else. */
 const IMPOSSIBLE = 2;
-export const RANGE_NOTE = 'Such ranges held about 2 times in 3.';
+/** Values within this factor tie, here as on every page. */
+const TIE = 1 + RELATIVE_MARGIN;
+/** A team that has grown by less than this factor may tie even if each agent adds its full part. */
+const MIN_PLATEAU = TIE * TIE;
 
 export interface MeasuredPoint {
   agents: number;
@@ -24,17 +26,45 @@ export interface MeasuredPoint {
   value: number;
 }
 
+/** The measured size beyond which more agents did not help. */
+export interface Turn extends MeasuredPoint {
+  kind: 'falls' | 'levels';
+  /** The speed of the largest team over that of this one, as measured and as the steps promise. */
+  gain: number;
+  promised: number;
+}
+
 export interface Comparison {
   process: Process;
+  points: readonly MeasuredPoint[];
   /** The point of the most agents. */
   largest: MeasuredPoint;
   /** Its speed over that of the steps. */
   ratio: number;
+  /** Whether the steps give about that speed, and about the gain that was measured beyond a turn. */
   agrees: boolean;
+  turn?: Turn;
   /** A smaller team that is far too fast, both for the steps and for the largest. It rules out a forecast. */
   suspect?: MeasuredPoint;
+  /** A rate limit that allows clearly less than `by` achieved. */
+  exceeded?: Limit & { by: MeasuredPoint };
   forecast?: MeasuredPoint & { low: number; high: number };
 }
+
+const factorBetween = (a: number, b: number): number => Math.max(a / b, b / a);
+
+export const isTolerable = (ratio: number): boolean => factorBetween(ratio, 1) <= TOLERANCE;
+
+export const isForeseen = ({ gain, promised }: Turn): boolean => factorBetween(gain, promised) <= TIE;
+
+/** Turns a batch's time into its rate, and back. */
+export const convert = ({ tasks }: Process, value: number): number =>
+  tasks > 0 ? (SECONDS_PER_HOUR * tasks) / value : value;
+
+const rateAt = (process: Process, { agents, value }: MeasuredPoint): MeasuredPoint => ({
+  agents,
+  value: convert(process, value),
+});
 
 /**
  * The rate of `agents`, given those of two smaller teams. The time that a task takes goes on growing as it did between
@@ -49,82 +79,101 @@ export function forecastRate(smaller: MeasuredPoint, larger: MeasuredPoint, agen
   return agents / (time + slope * (agents - larger.agents));
 }
 
+/** The value at a size within the measurements. From one to the next, the time that a task takes changes evenly. */
+function interpolate({ process, points }: Comparison, agents: number): number | undefined {
+  const below = points.findLast((point) => point.agents <= agents);
+  const above = points.find((point) => point.agents >= agents);
+  if (!below || !above) return undefined;
+  if (below === above) return below.value;
+  const [from, to] = [below, above].map((point) => point.agents / convert(process, point.value));
+  const share = (agents - below.agents) / (above.agents - below.agents);
+  return convert(process, agents / (from + share * (to - from)));
+}
+
+/** The point of a size that lies between two measurements, unless these are in doubt. */
+export function estimateBetween(comparison: Comparison, agents: number): MeasuredPoint | undefined {
+  const { points, suspect, exceeded } = comparison;
+  if (suspect || exceeded || points.some((point) => point.agents === agents)) return undefined;
+  const value = interpolate(comparison, agents);
+  return value === undefined ? undefined : { agents, value };
+}
+
+async function findTurn(
+  gauge: Pick<Gauge, 'rate'>,
+  process: Process,
+  points: readonly MeasuredPoint[],
+): Promise<Turn | undefined> {
+  const line = points.map(({ agents, value }) => ({ at: agents, mean: convert(process, value), noise: 0 }));
+  const { kind, bend, peak, holdsTo } = findShape(line, { better: 'more' });
+  if (kind === 'improves' || kind === 'unclear') return undefined;
+  const index = Math.max(
+    0,
+    line.findIndex(({ at }) => at === (bend ?? peak ?? holdsTo)),
+  );
+  const [from, last] = [line[index], line[line.length - 1]];
+  const falls = kind === 'peaks' || kind === 'worsens';
+  if (!falls && last.at < MIN_PLATEAU * from.at) return undefined;
+  const promised = (await gauge.rate(process, last.at)) / (await gauge.rate(process, from.at));
+  return { ...points[index], kind: falls ? 'falls' : 'levels', gain: last.mean / from.mean, promised };
+}
+
+/** What a rate limit allows does not depend on the guessed times, so no measurement raises it. */
+const listRateLimits = (process: Process, agents: number): Limit[] =>
+  listLimits(process, agents).filter(({ key }) => key === 'rate');
+
+function findExceeded(process: Process, points: readonly MeasuredPoint[]): Comparison['exceeded'] {
+  const exceeded = points.flatMap((by) =>
+    listRateLimits(process, by.agents)
+      .filter(({ perHour }) => convert(process, by.value) > TIE * perHour)
+      .map((limit) => ({ ...limit, by })),
+  );
+  return least(exceeded.toReversed(), ({ perHour }) => perHour);
+}
+
+async function findForecast(
+  gauge: Pick<Gauge, 'rate'>,
+  { process, points, largest, ratio }: Comparison,
+): Promise<Comparison['forecast']> {
+  const smaller = points.findLast((point) => point.agents <= largest.agents / MIN_SIZE_RATIO);
+  const agents = Math.min(2 * largest.agents, largestSize(process));
+  if (!smaller || agents <= largest.agents) return undefined;
+  const cap = ceilingOf(listRateLimits(process, agents));
+  const rate = Math.min(
+    forecastRate(rateAt(process, smaller), rateAt(process, largest), agents),
+    Math.max(1, ratio) * (await gauge.rate(process, agents)),
+    cap,
+  );
+  const ends = [rate / TOLERANCE, Math.min(cap, rate * TOLERANCE)].map((end) => convert(process, end));
+  return { agents, value: convert(process, rate), low: Math.min(...ends), high: Math.max(...ends) };
+}
+
 /** `points` has at least one size, each once and in ascending order. */
 export async function compareMeasured(
   gauge: Pick<Gauge, 'rate'>,
   process: Process,
   points: readonly MeasuredPoint[],
 ): Promise<Comparison> {
-  /** Turns a batch's time into its rate, and back. */
-  const convert = (value: number): number =>
-    process.tasks > 0 ? (SECONDS_PER_HOUR * process.tasks) / value : value;
-  const rates = points.map(({ agents, value }) => ({ agents, value: convert(value) }));
-  const larger = rates[rates.length - 1];
-  const ratio = larger.value / (await gauge.rate(process, larger.agents));
-  const agrees = Math.max(ratio, 1 / ratio) <= TOLERANCE;
-  const comparison = { process, largest: points[points.length - 1], ratio, agrees };
-  const suspect = points
-    .slice(0, -1)
-    .find(
-      (point) => convert(point.value) > IMPOSSIBLE * Math.max(1, ratio) * upperBound(process, point.agents),
-    );
-  if (suspect) return { ...comparison, suspect };
-  const smaller = rates.findLast(({ agents }) => agents <= larger.agents / MIN_SIZE_RATIO);
-  const agents = Math.min(2 * larger.agents, largestSize(process));
-  if (!smaller || agents <= larger.agents) return comparison;
-  const allowed = Math.max(1, ratio) * (await gauge.rate(process, agents));
-  const value = convert(Math.min(allowed, forecastRate(smaller, larger, agents)));
-  return { ...comparison, forecast: { agents, value, low: value / TOLERANCE, high: value * TOLERANCE } };
+  const largest = points[points.length - 1];
+  const ratio = convert(process, largest.value) / (await gauge.rate(process, largest.agents));
+  const exceeded = findExceeded(process, points);
+  const isTooFast = ({ agents, value }: MeasuredPoint): boolean =>
+    convert(process, value) > IMPOSSIBLE * Math.max(1, ratio) * upperBound(process, agents);
+  const suspect = exceeded ? undefined : points.slice(0, -1).find(isTooFast);
+  // Steps that even the largest team beats are in no position to overrule a fall.
+  const turn = suspect && ratio <= TOLERANCE ? undefined : await findTurn(gauge, process, points);
+  const agrees = isTolerable(ratio) && (!turn || isForeseen(turn));
+  const comparison = { process, points, largest, ratio, agrees, turn, suspect, exceeded };
+  return turn || suspect ? comparison : { ...comparison, forecast: await findForecast(gauge, comparison) };
 }
 
-const percent = (share: number): string => `${formatNumber(Math.round(100 * share))}%`;
-
-function wordAgreement({ process, largest: { agents }, ratio, agrees }: Comparison): Wording {
-  const yours = (plural: string, singular: string): string =>
-    agents === 1 ? `Your agent ${singular}` : `Your ${countAgents(agents)} ${plural}`;
-  if (!agrees && ratio > 1) {
-    const lead = ratio < 2 ? percent(ratio - 1) : `a factor of ${formatNumber(ratio, 2)}`;
-    return say`${yours('beat', 'beats')} these steps by ${bold(lead)}, so check the times.`;
-  }
-  if (process.tasks > 0) {
-    if (ratio < 1 / 2)
-      return say`${yours('take', 'takes')} ${bold(`${formatEstimate(1 / ratio)} times`)} as long as these steps need.`;
-    const excess = agrees ? 'about as long as' : say`${bold(`${percent(1 / ratio - 1)} longer`)} than`;
-    return say`${yours('take', 'takes')} ${excess} these steps need.`;
-  }
-  // Some output is never “100% less”.
-  const lack = ratio < 0.01 ? 'over 99%' : percent(1 - ratio);
-  const shortfall = agrees ? 'about what' : say`${bold(`${lack} less`)} than`;
-  return say`${yours('finish', 'finishes')} ${shortfall} these steps allow.`;
+/** Drops the changes of size that go beyond a turn, or whose gain is not what was measured between those sizes. */
+export function withoutContradicted(help: Help, comparison: Comparison, agents: number): Help {
+  const before = interpolate(comparison, agents);
+  const gains = help.gains.filter(({ change, share = 0 }) => {
+    if (change.agents === undefined) return true;
+    if (change.agents > Math.max(agents, comparison.turn?.agents ?? Infinity)) return false;
+    const after = interpolate(comparison, change.agents);
+    return before === undefined || after === undefined || factorBetween(after / before, 1 + share) <= TIE;
+  });
+  return { ...help, gains };
 }
-
-function wordForecast({ process, largest: { agents }, forecast }: Comparison, period: Period): Wording {
-  const limit = largestSize(process);
-  if (!forecast) {
-    if (agents >= limit) return limit === process.tasks ? say`\n${ONE_EACH}` : [];
-    const sizes = [Math.floor(agents / 2), 2 * agents].filter((size) => size >= 1 && size <= limit);
-    return say`\nMeasure ${sizes.join(' or ')} agents to see whether more help.`;
-  }
-  const opening = `\nFrom your measurements, ${formatNumber(forecast.agents)} would`;
-  const range = (format: (value: number) => string): Wording =>
-    bold(`${format(forecast.low)} to ${format(forecast.high)}`);
-  return process.tasks > 0
-    ? say`${opening} take ${range((seconds) => formatStepTime(seconds, 2))}.`
-    : say`${opening} finish ${range((perHour) => formatEstimate(perHour * period.hours))} ${period.name}.`;
-}
-
-function wordOutlook(comparison: Comparison, period: Period, own?: MeasuredPoint): Wording {
-  const { process, largest, agrees, suspect, forecast } = comparison;
-  const isBatch = process.tasks > 0;
-  const format = ({ value }: MeasuredPoint): Wording =>
-    bold(isBatch ? formatStepTime(value, 2) : formatOutput(value, 'task', period));
-  const finish = isBatch ? 'finish the whole batch in' : 'finish';
-  if (suspect) return say`\nDid ${countAgents(suspect.agents)} really ${finish} ${format(suspect)}?`;
-  if (own && agrees && !forecast && own.agents !== largest.agents)
-    return say`\nBy the steps alone, ${formatNumber(own.agents)} would ${isBatch ? 'take' : 'finish'} about ${format(own)}.`;
-  return wordForecast(comparison, period);
-}
-
-/** `own` is the steps' point at the size that is set. No hidden limit is named, since two sizes seldom reveal one. */
-export const wordComparison = (comparison: Comparison, period: Period, own?: MeasuredPoint): Wording =>
-  say`${wordAgreement(comparison)}${wordOutlook(comparison, period, own)}`;

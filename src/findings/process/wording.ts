@@ -1,11 +1,15 @@
 /** The headline of a process: what more agents do and where they wait, and then what the fix would do. */
+import { least } from 'd3';
 import { say, type Wording } from '../../content/examples/finding.ts';
+import type { System } from '../../content/process/starts.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import {
   hasConflicts,
   MAX_PROCESS_AGENTS,
+  rateCapacityPerHour,
   SECONDS_PER_DAY,
   SECONDS_PER_HOUR,
+  TOKEN_ROUNDING,
 } from '../../engine/contract/processSteps.ts';
 import {
   formatPeriod,
@@ -146,6 +150,9 @@ function wordBatchSize(finding: BatchFinding): Wording {
   if (!cause && size === process.tasks)
     return agents < size ? say`More save time until every task has its own agent.` : say`${ONE_EACH}`;
   const beyond = `Beyond ${size > 1 ? 'about ' : ''}${formatNumber(size)}`;
+  const leastSeconds = (SECONDS_PER_HOUR * process.tasks) / diagnosis.most;
+  if (!cause && process.startSeconds > leastSeconds / 2)
+    return say`${beyond}, more save little: each needs ${formatStepTime(process.startSeconds)} to start.`;
   if (!cause) return say`${beyond}, more save little: the slowest tasks set the time.`;
   const place = nameCause(finding);
   if (shape === 'falls') return say`${beyond}, more take longer: ${wordCause(finding)}.`;
@@ -154,11 +161,24 @@ function wordBatchSize(finding: BatchFinding): Wording {
     : say`${beyond}, more save little: ${wordCause(finding)}.`;
 }
 
+/** A further sentence, if a quota lets a batch through but would stop it from being run again and again at `perHour`. */
+export function wordRepeats({ process: { steps, tasks }, agents }: System, perHour: number): string {
+  const quotas = steps.flatMap(({ resets, rateSeconds }, index) =>
+    resets ? { rateSeconds, allowed: rateCapacityPerHour(steps, index, Math.min(agents, tasks)) } : [],
+  );
+  const quota = least(quotas, ({ allowed }) => allowed);
+  if (tasks === 0 || !quota || quota.allowed >= perHour) return '';
+  const count = Math.floor((quota.allowed * quota.rateSeconds) / SECONDS_PER_HOUR / tasks + TOKEN_ROUNDING);
+  if (count === 0) return '';
+  const batches = count === 1 ? 'one such batch' : `${formatNumber(count)} such batches`;
+  return ` The quota allows ${batches} ${formatPeriod(quota.rateSeconds)}.`;
+}
+
 function wordBatch(finding: BatchFinding): Wording {
   const { agents, process, seconds } = finding;
   const who = agents === 1 ? 'Your agent finishes' : `Your ${countAgents(agents)} finish`;
   const what = process.tasks === 1 ? 'the task' : `the ${formatNumber(process.tasks)} tasks`;
-  return say`${who} ${what} in about ${formatStepTime(seconds, 2)}.\n${wordBatchSize(finding)}`;
+  return say`${who} ${what} in about ${formatStepTime(seconds, 2)}.\n${wordBatchSize(finding)}${wordRepeats(finding, finding.rate)}`;
 }
 
 /** The fix for too many arrivals may also raise limits at steps that the headline has not blamed. */

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { OfferedControlsContext, useController } from '../context.ts';
 import { reviseTable, sheetStore, shownMeasured, shownSystem } from './store/editing.ts';
-import { exampleOf, parseMeasured } from './store/measuredOutput.ts';
+import { exampleOf, parseMeasured } from './store/measuredEntries.ts';
 import { type Work, workOf } from './store/table.ts';
 import './stepTable.css';
 

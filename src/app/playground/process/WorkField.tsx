@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react';
 import { formatNumber } from '../../../engine/contract/format.ts';
 import { SECONDS_PER_HOUR } from '../../../engine/contract/processSteps.ts';
-import { formatRate } from '../../../engine/contract/processText.ts';
+import { formatRate, formatStepTime } from '../../../engine/contract/processText.ts';
 import { periodOfArrivals } from '../../../findings/process/wording.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { Select } from '../../common/controls/Select.tsx';
@@ -10,7 +10,7 @@ import { useController } from '../context.ts';
 import { currentSettings } from '../store/state.ts';
 import { reviseTable } from './store/editing.ts';
 import { type Table, withWork, type Work, workOf } from './store/table.ts';
-import { parseBatch, parseTaskRate } from './store/typing.ts';
+import { parseBatch, parseStart, parseTaskRate } from './store/typing.ts';
 import { useRanges, useTable } from './useProcess.ts';
 
 const options = [
@@ -59,6 +59,22 @@ export function WorkField(): ReactNode {
           text={`${formatNumber(process.tasks)} task${process.tasks === 1 ? '' : 's'}`}
           onCommit={(typed) => setWork({ tasks: parseBatch(typed, rangeOf('tasks')) })}
         />
+      )}
+      {work === 'batch' && (
+        <div className="process-start">
+          <label htmlFor={`${id}-start`} title="Paid once, as for setting up a test shard or loading a model">
+            Start-up time of each agent
+          </label>
+          <DraftInput
+            id={`${id}-start`}
+            name="Start-up time of each agent"
+            className="process-field"
+            text={formatStepTime(process.startSeconds)}
+            onCommit={(typed) =>
+              setWork({ startSeconds: parseStart(typed, process.startSeconds, rangeOf('startSeconds')) })
+            }
+          />
+        </div>
       )}
     </div>
   );

@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
-import {
-  parseMeasured,
-  readMeasuredOutput,
-} from '../../../../src/app/playground/process/store/measuredOutput.ts';
+import { parseMeasured } from '../../../../src/app/playground/process/store/measuredEntries.ts';
+import { readMeasuredOutput } from '../../../../src/app/playground/process/store/measuredOutput.ts';
 import type { Work } from '../../../../src/app/playground/process/store/table.ts';
 import { readMeasurements } from '../../../../src/input/measurements/read.ts';
 
@@ -74,4 +72,57 @@ it('takes a file’s unit from its heading, and says where it assumes one', () =
 
 it('reads a time before its size', () => {
   expect(type('1587s at 8 workers', 'batch')?.points).toEqual([{ agents: 8, value: 1587 }]);
+});
+
+it.each([
+  ...['runners', 'machines', 'shards', 'GPUs', 'nodes', 'processes', 'replicas', 'sessions', 'jobs'],
+  ...['people', 'test shards', 'H100 GPUs', 'Claude Code sessions', 'sub-agents', 'in parallel'],
+])('the agents may be called %s', (noun) => {
+  const forms = [
+    `4 ${noun}: 20 an hour; 8: 30`,
+    `4 ${noun}: 20 an hour 8 ${noun}: 30`,
+    `20 an hour on 4 ${noun} and 30 on 8`,
+    `with four ${noun}: 20/h, with 8: 30`,
+  ];
+  expect(forms.map((form) => type(form)?.text)).toEqual(forms.map(() => '4 agents: 20 an hour; 8: 30'));
+});
+
+it.each([
+  ['200 tasks: 12 min', 'tasks'],
+  ['4 min: 12 min', 'min'],
+  ['2 dozen runners: 12 min', 'dozen'],
+])('"%s" names the word that is no name for agents', (text, word) =>
+  expect(() => type(text, 'batch')).toThrow(`“${word}” was not understood; expected a number of agents`),
+);
+
+it.each([
+  '50 min on 4 workers and 34 on 8',
+  '4 runners took 50 min and 8 took 34',
+  '49 min and 60 s with 4, and 34 min with 8',
+])('the batch "%s" is read', (text) => expect(type(text, 'batch')?.text).toBe('4 agents: 50 min; 8: 34 min'));
+
+it('a time that is refused gets an example of a measurement', () => {
+  expect(() => type('4: ages', 'batch')).toThrow('expected times such as “4 agents: 12 min; 8: 9 min”');
+});
+
+it.each<[string, Work, string[]]>([
+  ['4 workers: 1h40; 8: 55', 'batch', ['4: 1h40; 8: 55 min', '4: 1h40; 8: 55 h']],
+  ['4: 90 s; 8: 1', 'batch', ['4: 90 s; 8: 1 min', '4: 90 s; 8: 1 s']],
+  ['4: 900 a day; 8: 1.500', 'endless', ['4: 900 a day; 8: 1500', '4: 900 a day; 8: 1.5']],
+])('"%s" gets a question, whose answers are accepted', (text, work, readings) => {
+  expect(() => type(text, work)).toThrow(expect.objectContaining({ readings }));
+  for (const reading of readings) expect(type(reading, work)?.points).toHaveLength(2);
+});
+
+it.each([
+  ['4: 25 min; 6: 70', 4200],
+  ['1: 60 min; 64: 1', 60],
+  ['4: 1h40; 8: 1', 3600],
+])('"%s" is likely enough in the unit before it', (text, seconds) =>
+  expect(type(text, 'batch')?.points[1].value).toBe(seconds),
+);
+
+it.each(['a day', 'a week', 'a month'])('a whole count %s is saved as it was typed', (period) => {
+  for (let count = 1; count < 1000; count += 3)
+    expect(parseMeasured(`4: ${count} ${period}`, 'endless', 3600)?.rows).toEqual([[4, count]]);
 });

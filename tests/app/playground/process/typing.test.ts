@@ -6,6 +6,7 @@ import {
   parseName,
   parseShare,
   parseSlowdown,
+  parseStart,
   parseTaskRate,
   parseTime,
   parseUses,
@@ -248,4 +249,33 @@ it('passes over a word only if it leaves the number alone', () => {
     expect(() => parseBatch(typed, rangeOf('tasks'))).toThrow(/^Batch: /);
   for (const typed of ['395 landings / 7 days', '395 landings / last 7 days'])
     expect(arrivalsOf(typed).perHour).toBeCloseTo(395 / 168);
+});
+
+describe('a point before three digits', () => {
+  const none = { limit: 0, rate: 0, rateSeconds: 60 };
+  it('separates the thousands of a batch', () => {
+    const typed = ['10.000', '10.000 tasks', '1.234', '1.250k'];
+    expect(typed.map((one) => parseBatch(one, rangeOf('tasks')))).toEqual([10_000, 10_000, 1234, 1250]);
+  });
+
+  it('gets a question in an amount that may have a fraction', () => {
+    expect(() => parseLimit('10.000 a day', none, rangeOf)).toThrow(asking('10000 a day', '10 a day'));
+    expect(() => parseUses('1.500', 9000, rangeOf('uses'))).toThrow(asking('1500', '1.5'));
+    expect(() => arrivalsOf('2.400/h')).toThrow(asking('2400/h', '2.4/h'));
+    expect(parseLimit('1.500M tokens a min', none, rangeOf).rate).toBe(1_500_000);
+    expect(arrivalsOf('3.125/h').perHour).toBe(3.125);
+  });
+});
+
+it.each(['10 RPM, 250 RPD', '250 RPD / 10 RPM', '250rpd/10rpm', '250 RPD 10 RPM', '10/min | 250 a day'])(
+  '"%s" is told that a step has one rate',
+  (typed) =>
+    expect(() => parseLimit(typed, { limit: 0, rate: 0, rateSeconds: 60 }, rangeOf)).toThrow('has one rate'),
+);
+
+it('a start is a time, or none', () => {
+  const typed = ['6 min', '6 min per worker', '5-7 min', '6', 'none', '', '0'];
+  expect(typed.map((one) => parseStart(one, 120, rangeOf('startSeconds')))).toEqual([
+    360, 360, 360, 360, 0, 0, 0,
+  ]);
 });

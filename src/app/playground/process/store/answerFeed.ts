@@ -20,11 +20,11 @@ import {
   compareMeasured,
   type Comparison,
   type MeasuredPoint,
+  withoutContradicted,
 } from '../../../../findings/process/measured.ts';
 import { createGauge, type Gauge } from '../../../../findings/process/points.ts';
 import { findSureness } from '../../../../findings/process/sureness.ts';
 import { FIX_COLOUR } from '../../../../findings/process/wording.ts';
-import { capitalize } from '../../../common/format.ts';
 import { resultStore } from '../../../results/workers.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { PlaygroundState } from '../../store/state.ts';
@@ -190,7 +190,7 @@ class AnswerFeed {
     const end = isDragging && present >= agents ? present : chooseAxisEnd(finding, marked, present);
     const fixed =
       fix && designs.length === 1 && showsFix(finding) && comparison?.agrees !== false
-        ? [{ process: fix.process, agents, label: capitalize(fix.short), colourIndex: FIX_COLOUR }]
+        ? [{ process: fix.process, agents, label: fix.label, colourIndex: FIX_COLOUR }]
         : [];
     const lines = [...designs, ...fixed].map(async (design) => ({
       ...design,
@@ -225,8 +225,9 @@ class AnswerFeed {
       const curve = await this.measureCurve(gauge, finding, comparison, designs, isDragging);
       record({ curve });
       if (!isDragging) this.released = curve;
-      record({ help: await findHelp(gauge, finding) });
-      if (!isDragging && comparison?.agrees !== false)
+      const help = await findHelp(gauge, finding);
+      record({ help: comparison ? withoutContradicted(help, comparison, agents) : help });
+      if (!isDragging && comparison?.agrees !== false && !comparison?.turn)
         record({ sureness: await findSureness(gauge, finding) });
     } catch (error) {
       if (signal.aborted) return;

@@ -2,7 +2,8 @@
 import { max, nice } from 'd3';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../../engine/contract/processText.ts';
-import { type MeasuredPoint, RANGE_NOTE, wordComparison } from '../../../../findings/process/measured.ts';
+import { estimateBetween, type MeasuredPoint } from '../../../../findings/process/measured.ts';
+import { RANGE_LABEL, RANGE_NOTE, wordComparison } from '../../../../findings/process/measuredWording.ts';
 import {
   bold,
   formatEstimate,
@@ -32,6 +33,8 @@ import { unitOfTime } from './typing.ts';
 const MAX_REACH = 2.5;
 const MIN_END = 8;
 const HEADROOM = 1.1;
+/** Values are kept per hour, and further digits would show the rounding of that: 97 a day must stay 97. */
+const PLOTTED_DIGITS = 10;
 const QUARTERS = [0.25, 0.5, 0.75, 1];
 
 type DesignLine = Curve['lines'][number];
@@ -47,6 +50,11 @@ function listValidLines({ curve, system, stale }: Answer): DesignLine[] {
 /** Like the lines, it outlasts a change of the size alone. */
 const validComparison = ({ comparison, measured, system }: Answer): Answer['comparison'] =>
   measured && comparison && isSameProcess(comparison.process, system.process) ? comparison : undefined;
+
+function estimateOwn(answer: Answer): MeasuredPoint | undefined {
+  const comparison = validComparison(answer);
+  return comparison && estimateBetween(comparison, answer.system.agents);
+}
 
 /** The visitor's own period, or else one that suits the curve. */
 export function periodOfAnswer(answer: Answer): Period {
@@ -101,11 +109,17 @@ function listLayers(
     .with(measured.length - 1, { ...place(largest), readout: format(largest.value) });
   const label = measured.length > 1 ? 'Measured' : `Measured with ${formatNumber(largest.agents)}`;
   const dots: CurveLayer = { kind: 'measured', label, symbol: 'circle', points };
+  const estimate = estimateOwn(answer);
+  const below = estimate && measured.findLast(({ agents }) => agents < estimate.agents);
+  if (below) {
+    const to = { ...place(estimate), readout: `about ${format(estimate.value)}` };
+    return [dots, { kind: 'forecast', from: place(below), to }];
+  }
   const forecast = validComparison(answer)?.forecast;
   if (!forecast) return [dots];
   const { value, low, high } = forecast;
   const to = { ...place(forecast), low: scale(low), high: scale(high), readout: `about ${format(value)}` };
-  return [dots, { kind: 'forecast', from: place(largest), to, note: RANGE_NOTE }];
+  return [dots, { kind: 'forecast', from: place(largest), to, note: RANGE_NOTE, intervalLabel: RANGE_LABEL }];
 }
 
 const findStepLackingTokens = ({ system }: Answer, { view }: PlaygroundDocument): Row | undefined =>
@@ -121,7 +135,8 @@ function curveOf(answer: Answer, document: PlaygroundDocument): AnswerCurve {
   // A batch's axis has the unit of the visitor's own time, and keeps it while the next one is simulated.
   const timeUnit = unitOfTime(own ?? (finding?.work === 'batch' ? finding.seconds : top));
   const unitSeconds = readDuration('1', timeUnit);
-  const scale = (value: number): number => (tasks > 0 ? value / unitSeconds : value * period.hours);
+  const scale = (value: number): number =>
+    Number((tasks > 0 ? value / unitSeconds : value * period.hours).toPrecision(PLOTTED_DIGITS));
   const format = (value: number): string =>
     tasks > 0 ? formatStepTime(value, 2) : formatEstimate(scale(value), scale(value) < 10 ? 2 : 3);
   const end = Math.max(curve?.end ?? 0, system.agents, MIN_END);
@@ -147,12 +162,13 @@ function curveOf(answer: Answer, document: PlaygroundDocument): AnswerCurve {
   );
   const ownLabel = lines.at(0)?.label ?? 'Your system';
   const dots = [
-    ...(own === undefined || isDoubted
+    ...(own === undefined || isDoubted || estimateOwn(answer)
       ? []
       : [toDot({ label: ownLabel, colourIndex: 0, agents: system.agents }, own)]),
     ...(stale.includes('curve') ? [] : lines.slice(1).map((line) => toDot(line, valueAtSize(line)))),
   ];
   const isNamed = finding && !isDoubted && !stale.includes('finding') && finding.size <= end;
+  const named = validComparison(answer)?.turn?.agents ?? (isNamed ? finding.size : undefined);
   return {
     x: {
       label: 'Agents',
@@ -174,7 +190,7 @@ function curveOf(answer: Answer, document: PlaygroundDocument): AnswerCurve {
           }
         : undefined,
     setting: system.agents,
-    named: isNamed && !findStepLackingTokens(answer, document) ? finding.size : undefined,
+    named: findStepLackingTokens(answer, document) ? undefined : named,
     prompt: 'More agents →',
     better: tasks > 0 ? 'less' : 'more',
     basis: describeBasis(answer, describeLeftOut(document)),

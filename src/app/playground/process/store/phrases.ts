@@ -5,7 +5,7 @@ import {
   SECONDS_PER_WEEK,
 } from '../../../../engine/contract/processSteps.ts';
 import { roundNoise } from '../../../../findings/document/quantity.ts';
-import { splitNumber } from '../../../common/store/typedNumber.ts';
+import { type NumberNotation, splitNumber } from '../../../common/store/typedNumber.ts';
 
 const MAX_QUOTED_LENGTH = 30;
 
@@ -138,9 +138,11 @@ export interface Amount {
 }
 
 /** Reads "50", "12k", "$20" or "1.5M input tokens". */
-export function readAmount(text: string): Amount {
+export function readAmount(text: string, notation?: NumberNotation): Amount {
   const currency = /^[$€£]/.exec(text)?.[0] ?? '';
-  const { number, suffix } = splitNumber(text.slice(currency.length));
+  // Before a multiple, as in "1.250M", even a whole number has a fraction.
+  const hasMultiple = MULTIPLES.has(/[a-z]+/.exec(text)?.[0] ?? '');
+  const { number, suffix } = splitNumber(text.slice(currency.length), hasMultiple ? {} : notation);
   const all = suffix.split(' ').filter(Boolean);
   const multiple = MULTIPLES.get(all[0]);
   const words = all.slice(multiple ? 1 : 0);

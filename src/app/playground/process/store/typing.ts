@@ -23,7 +23,9 @@ import {
 
 type Range = Pick<NumberParam, 'min' | 'max'>;
 /** The range of a field of the process or of its steps. That of a name is its length. */
-export type RangeOf = (key: Exclude<keyof Step, 'steady' | 'resets'> | 'arrivalsPerHour' | 'tasks') => Range;
+export type RangeOf = (
+  key: Exclude<keyof Step, 'steady' | 'resets'> | 'arrivalsPerHour' | 'tasks' | 'startSeconds',
+) => Range;
 
 /** Reads the ranges from the module's description, in which every step has those of the first. */
 export function rangesIn(catalog: Catalog): RangeOf {
@@ -45,7 +47,7 @@ export function refuse(label: string, typed: string, expected: string, unknown?:
   throw new RangeError(`${label}: ${cause}; expected ${expected}.`);
 }
 
-function ask(label: string, typed: string, readings: string[]): never {
+export function ask(label: string, typed: string, readings: string[]): never {
   throw new UnclearEntry(`${label}: what does ${quote(typed)} mean?`, readings);
 }
 
@@ -59,6 +61,18 @@ function askAboutClock(label: string, text: string): void {
   ask(label, text, [`${large} min ${small} s`, `${large} h ${small} min`]);
 }
 
+/** Nobody ends a fraction with a zero, as in "10.000", so the point may separate thousands. "1.500M" is a fraction. */
+const POINTED_THOUSANDS = /(?<![\d.,])[1-9]\d{0,2}\.\d\d0(?![\d]|[.,]\d| ?([kmb]|thousand|[mb]illion)\b)/gi;
+
+export function askAboutThousands(label: string, typed: string): void {
+  const number = typed.match(POINTED_THOUSANDS)?.[0];
+  if (!number) return;
+  ask(label, number, [
+    typed.replaceAll(POINTED_THOUSANDS, (digits) => digits.replace('.', '')),
+    typed.replaceAll(POINTED_THOUSANDS, (digits) => String(Number(digits))),
+  ]);
+}
+
 export interface TypedTime {
   seconds: number;
   /** Only for a range, of which `seconds` is the middle. */
@@ -68,7 +82,13 @@ export interface TypedTime {
 }
 
 /** Reads "4 min", "exactly 4 min" or "10-30 min". */
-export function parseTime(typed: string, bareUnit: string, range: Range, label = 'Time'): TypedTime {
+export function parseTime(
+  typed: string,
+  bareUnit: string,
+  range: Range,
+  label = 'Time',
+  examples = 'one such as 30 s, 1h30 or 10-30 min',
+): TypedTime {
   const text = dropPerTask(tidy(typed))
     .replace(/^between (.+) and /, '$1-')
     .replace(/^from (?=.+ to )/, '');
@@ -80,11 +100,19 @@ export function parseTime(typed: string, bareUnit: string, range: Range, label =
   if (others.length > 0 || low > high || !isWithin(seconds, range)) {
     const [min, max] = [range.min, range.max].map((end) => formatStepTime(end));
     const unknown = text.match(/\p{L}+/gu)?.filter((word) => !isTimeUnit(word));
-    const expected = `one such as 30 s, 1h30 or 10-30 min, from ${min} to ${max}`;
+    const expected = `${examples}, from ${min} to ${max}`;
     refuse(label, typed, expected, unknown?.join(' '));
   }
   if (low < high) return { seconds, spread: roundNoise((high - low) / (high + low)), steady: false };
   return /^(exactly|always)/i.test(typed.trim()) ? { seconds, steady: true } : { seconds };
+}
+
+/** The seconds that each agent needs before its first task. Of a range it takes the middle. */
+export function parseStart(typed: string, shownSeconds: number, range: Range): number {
+  const text = tidy(typed)
+    .replace(/^(none)?$/, '0')
+    .replace(/ (per|for each) (agent|worker|thread)$/, '');
+  return parseTime(text, unitOfTime(shownSeconds), range, 'Start-up time').seconds;
 }
 
 /** The seconds that each other agent adds, typed as a time or as a share of the step's own. */
@@ -114,11 +142,15 @@ const PLACES =
   /^(|people|(person|reviewer|engineer|developer|dev|runner|worker|agent|machine|server|slot|seat|lock|connection|session|thread|browser)s?)$/;
 const LIMIT_EXAMPLES = 'one such as 2 at once, 50 a min, 1.5M tokens a min, 200 in 5 h or none';
 
+/** A slash also leads to a period, as in "200 / 5 h", so it parts two limits only after a complete one. */
+const BETWEEN_LIMITS =
+  /(?:(?:[,;]| and| or| \+) |(?<=[rqt]p[smhd]|once) ?[/|&,;]? ?|(?<=(?:\/ ?| an? | per )[a-z]+) ?[/|&,;] ?)(?=[\d$€£])/;
+
 const splitLimits = (typed: string): string[] =>
   tidy(typed)
     .replace(/^(max\.?|up to|at most|only) ?/, '')
     .replace(/^(?:concurrency|parallelism)(?: of| ?[:=])? ?(\d+(?:,\d{3})*)/, '$1 at once')
-    .split(/(?:[,;]| and| \+) (?=[\d$€£])/);
+    .split(BETWEEN_LIMITS);
 
 function parseAtOnce(text: string, isAlone: boolean, current: StepLimits, range: Range): number {
   const read = readAmount(text.replace(AT_ONCE, ''));
@@ -138,6 +170,7 @@ function parseAtOnce(text: string, isAlone: boolean, current: StepLimits, range:
 export function parseLimit(typed: string, current: StepLimits, rangeOf: RangeOf): StepLimits {
   const limits = { limit: 0, rate: 0, rateSeconds: current.rateSeconds };
   if (NO_LIMIT.test(tidy(typed))) return limits;
+  askAboutThousands('Limit', typed);
   const parts = splitLimits(typed);
   for (const part of parts) {
     const rate = AT_ONCE.test(part) ? undefined : readRate(part);
@@ -180,6 +213,7 @@ export function readBudget(typed: string, current?: string): string | undefined 
 
 /** What one pass takes from a limit of `rate`: an amount, or a share of it. */
 export function parseUses(typed: string, rate: number, range: Range): number {
+  askAboutThousands('Each time uses', typed);
   const { amount, noun, unknown } = readAmount(dropPerTask(tidy(typed)));
   const uses = noun === '%' ? roundNoise((rate * amount) / 100) : amount;
   if (!unknown && isWithin(uses, range)) return uses;
@@ -193,10 +227,12 @@ export function parseTaskRate(
   shownSeconds: number,
   range: Range,
 ): { perHour: number; periodSeconds: number } {
+  askAboutThousands(label, typed);
   // Tasks come as transactions a second, not as tokens.
   const text = tidy(typed).replace(/tps$/, '/s');
   const rate = readRate(text) ?? { ...readAmount(text), seconds: shownSeconds };
-  const perHour = roundNoise((SECONDS_PER_HOUR * rate.amount) / rate.seconds);
+  // With fewer digits, 97 a day would not come back as 97.
+  const perHour = Number(((SECONDS_PER_HOUR * rate.amount) / rate.seconds).toPrecision(15));
   if (perHour > 0 && isWithin(perHour, range) && !rate.unknown && !isBudget(rate))
     return { perHour, periodSeconds: rate.seconds };
   return refuse(label, typed, 'a rate of tasks such as 200 an hour, 40 a day or 5/s', rate.unknown);
@@ -207,7 +243,7 @@ function parseCount(label: string, typed: string, things: string, range: Range):
   const text = tidy(typed).replace(/ (\p{L}+)(?= \p{L}+s$)/u, (whole, kind: string) =>
     isPlainWord(kind) ? '' : whole,
   );
-  const read = readAmount(text);
+  const read = readAmount(text, { isWhole: true });
   const { amount, unknown } = read;
   if (Number.isInteger(amount) && isWithin(amount, range) && !unknown && !isBudget(read)) return amount;
   const expected = `a whole number of ${things} from ${range.min} to ${range.max.toLocaleString('en')}`;

@@ -1,0 +1,133 @@
+/** The headline of a process with measurements. What they show comes first, and the steps second. */
+import { say, type Wording } from '../../content/examples/finding.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
+import { passesPerTask, type Process } from '../../engine/contract/processSteps.ts';
+import { formatAmount, formatRate, formatStepTime } from '../../engine/contract/processText.ts';
+import { countAgents } from './changes.ts';
+import type { Limit } from './limits.ts';
+import {
+  type Comparison,
+  convert,
+  estimateBetween,
+  isForeseen,
+  isTolerable,
+  type MeasuredPoint,
+  type Turn,
+} from './measured.ts';
+import { largestSize } from './survey.ts';
+import {
+  bold,
+  formatEstimate,
+  formatOutput,
+  ONE_EACH,
+  type Period,
+  periodOfArrivals,
+  wordRepeats,
+} from './wording.ts';
+
+export const RANGE_NOTE = 'Such ranges held about 2 times in 3.';
+export const RANGE_LABEL = 'Range that held about 2 times in 3';
+
+const percent = (share: number): string => `${formatNumber(Math.round(100 * share))}%`;
+
+const formatValue = ({ tasks }: Process, value: number, period: Period): string =>
+  tasks > 0 ? formatStepTime(value, 2) : formatOutput(value, 'task', period);
+
+/** A factor of speed, as the change of a batch's time or of the output. */
+function formatGain({ tasks }: Process, gain: number): string {
+  const factor = tasks > 0 ? 1 / gain : gain;
+  if (factor >= 2) return `${formatEstimate(factor)} times ${tasks > 0 ? 'the time' : 'as much'}`;
+  const change = factor < 0.01 ? 'over 99%' : percent(Math.abs(factor - 1));
+  if (change === '0%') return tasks > 0 ? 'the same time' : 'the same';
+  return `${change} ${factor > 1 ? 'more' : 'less'}${tasks > 0 ? ' time' : ''}`;
+}
+
+function wordTurn({ process, largest }: Comparison, { kind, agents, gain }: Turn): Wording {
+  const course =
+    process.tasks > 0
+      ? { falls: 'more take longer', levels: 'more save little' }
+      : { falls: 'output falls', levels: 'more add little' };
+  return say`Beyond ${bold(countAgents(agents))}, ${course[kind]}: you measured ${formatGain(process, gain)} with ${formatNumber(largest.agents)}.`;
+}
+
+function wordLimit({ process, largest }: Comparison, { step, perHour }: Limit): Wording {
+  const { name, rate, rateSeconds, uses } = process.steps[step];
+  const limit = formatRate(rate, rateSeconds);
+  if (process.tasks === 0)
+    return say`At ${limit}, ${bold(name)} allows only ${bold(formatOutput(perHour, 'task', periodOfArrivals(perHour, rateSeconds)))}.`;
+  const passes = passesPerTask(process.steps, Math.min(largest.agents, process.tasks))[step];
+  const needed = formatAmount(Number((process.tasks * passes * uses).toPrecision(3)));
+  return say`The batch needs ${needed} at ${bold(name)}, so ${limit} holds it for about ${bold(formatStepTime(convert(process, perHour), 2))}.`;
+}
+
+function wordAgreement({ process, largest: { agents }, ratio }: Comparison): Wording {
+  const agrees = isTolerable(ratio);
+  const yours = (plural: string, singular: string): string =>
+    agents === 1 ? `Your agent ${singular}` : `Your ${countAgents(agents)} ${plural}`;
+  if (!agrees && ratio > 1) {
+    const lead = ratio < 2 ? percent(ratio - 1) : `a factor of ${formatNumber(ratio, 2)}`;
+    return say`${yours('beat', 'beats')} these steps by ${bold(lead)}, so check the times.`;
+  }
+  if (process.tasks > 0) {
+    if (ratio < 1 / 2)
+      return say`${yours('take', 'takes')} ${bold(`${formatEstimate(1 / ratio)} times`)} as long as these steps need.`;
+    const excess = agrees ? 'about as long as' : say`${bold(`${percent(1 / ratio - 1)} longer`)} than`;
+    return say`${yours('take', 'takes')} ${excess} these steps need.`;
+  }
+  // Some output is never “100% less”.
+  const lack = ratio < 0.01 ? 'over 99%' : percent(1 - ratio);
+  const shortfall = agrees ? 'about what' : say`${bold(`${lack} less`)} than`;
+  return say`${yours('finish', 'finishes')} ${shortfall} these steps allow.`;
+}
+
+function wordForecast({ process, largest: { agents }, forecast }: Comparison, period: Period): Wording {
+  const limit = largestSize(process);
+  if (!forecast) {
+    if (agents >= limit) return limit === process.tasks ? say`${ONE_EACH}` : [];
+    const sizes = [Math.floor(agents / 2), 2 * agents].filter((size) => size >= 1 && size <= limit);
+    return say`Measure ${sizes.join(' or ')} agents to see whether more help.`;
+  }
+  const opening = `From your measurements, ${formatNumber(forecast.agents)} would`;
+  const range = (format: (value: number) => string): Wording =>
+    bold(`${format(forecast.low)} to ${format(forecast.high)}`);
+  return process.tasks > 0
+    ? say`${opening} take ${range((seconds) => formatStepTime(seconds, 2))}.`
+    : say`${opening} finish ${range((perHour) => formatEstimate(perHour * period.hours))} ${period.name}.`;
+}
+
+/** What holds for the size that is set, or else what to try next. */
+function wordOutlook(comparison: Comparison, period: Period, own?: MeasuredPoint): Wording {
+  const { process, points, agrees, turn, suspect, forecast } = comparison;
+  const isBatch = process.tasks > 0;
+  const format = ({ value }: MeasuredPoint): Wording => bold(formatValue(process, value, period));
+  const would = (point: MeasuredPoint): Wording =>
+    say`${formatNumber(point.agents)} would ${isBatch ? 'take' : 'finish'} about ${format(point)}`;
+  if (suspect)
+    return say`Did ${countAgents(suspect.agents)} really ${isBatch ? 'finish the whole batch in' : 'finish'} ${format(suspect)}?`;
+  const between = own && estimateBetween(comparison, own.agents);
+  if (turn?.kind === 'falls' && own && own.agents > turn.agents)
+    return say`Go back to ${formatNumber(turn.agents)}${between && say`, since ${would(between)}`}.`;
+  if (between) return say`Between your measurements, ${would(between)}.`;
+  if (turn)
+    return isForeseen(turn)
+      ? wordAgreement(comparison)
+      : say`These steps promise ${formatGain(process, turn.promised)}, so they miss something.`;
+  if (own && agrees && !forecast && !points.some(({ agents }) => agents === own.agents))
+    return say`By the steps alone, ${would(own)}.`;
+  return wordForecast(comparison, period);
+}
+
+/** `own` is the steps' point at the size that is set. No hidden limit is named, since two sizes seldom reveal one. */
+export function wordComparison(comparison: Comparison, period: Period, own?: MeasuredPoint): Wording {
+  const { process, largest, turn, exceeded } = comparison;
+  if (exceeded) {
+    const limit = wordLimit(comparison, exceeded);
+    if (turn) return say`${wordTurn(comparison, turn)}\n${limit}`;
+    const { agents, value } = exceeded.by;
+    return say`${limit}\nYou measured ${formatValue(process, value, period)} with ${formatNumber(agents)}, so check that the limit applies.`;
+  }
+  const lead = turn ? wordTurn(comparison, turn) : wordAgreement(comparison);
+  const outlook = wordOutlook(comparison, period, own);
+  const repeats = wordRepeats({ process, agents: largest.agents }, convert(process, largest.value));
+  return say`${lead}${outlook.length > 0 && '\n'}${outlook}${repeats}`;
+}

@@ -1,0 +1,159 @@
+import { describe, expect, it, vi } from 'vitest';
+import { parseMeasured } from '../../../../src/app/playground/process/store/measuredEntries.ts';
+import { readMeasuredOutput } from '../../../../src/app/playground/process/store/measuredOutput.ts';
+import { pageAnswerOf } from '../../../../src/app/playground/process/store/pageAnswer.ts';
+import { workOf } from '../../../../src/app/playground/process/store/table.ts';
+import { curveChart } from '../../../../src/app/playground/scaling/draw/curveChart.ts';
+import { chartTable } from '../../../../src/app/views/charts/draw/describe.ts';
+import { plainText } from '../../../../src/content/examples/finding.ts';
+import { starts, type System } from '../../../../src/content/process/starts.ts';
+import { yourSystem } from '../../../../src/content/process/yourSystem.ts';
+import { findHelp } from '../../../../src/findings/process/help.ts';
+import { compareMeasured, withoutContradicted } from '../../../../src/findings/process/measured.ts';
+import { answer, system } from '../../../findings/process/answer.ts';
+
+vi.mock('../../../../src/app/results/workers.ts', () => ({}));
+
+/** What the page shows once `typed` is in the Measured field. */
+async function show(given: System, typed: string) {
+  const work = workOf(given.process);
+  const { points = [], periodSeconds } = readMeasuredOutput(parseMeasured(typed, work, 3600), work) ?? {};
+  const { gauge, finding } = await answer(given);
+  const comparison = await compareMeasured(gauge, given.process, points);
+  const { gains } = withoutContradicted(await findHelp(gauge, finding), comparison, given.agents);
+  const { headline, curve } = pageAnswerOf(
+    { system: { ...given, periodSeconds }, finding, measured: points, comparison, stale: [] },
+    yourSystem,
+  );
+  const changes = gains.map(({ change }) => change.label);
+  return { text: plainText(headline.wording), curve, comparison, changes };
+}
+
+const batch = (agents: number) => system(agents, { tasks: 200, steps: [{ seconds: 30, spread: 0.5 }] });
+const endless = (agents: number, seconds: number) => system(agents, { steps: [{ seconds }] });
+const SWEEP = '4: 2 a second; 16: 7; 32: 10; 64: 10.2; 128: 10.1';
+
+describe('measurements that fall or level off', () => {
+  it.each<[string, System, string]>([
+    [
+      '4: 25 min; 6: 70 min',
+      batch(6),
+      'Beyond 4 agents, more take longer: you measured 2.8 times the time with 6.\nGo back to 4.',
+    ],
+    [
+      '4: 25 min; 8: 70 min',
+      batch(8),
+      'Beyond 4 agents, more take longer: you measured 2.8 times the time with 8.\nGo back to 4.',
+    ],
+    [
+      '4: 25 min; 8: 70 min',
+      batch(6),
+      'Beyond 4 agents, more take longer: you measured 2.8 times the time with 8.\nGo back to 4, since 6 would take about 55 min.',
+    ],
+    [
+      '4: 24 an hour; 6: 12',
+      endless(6, 600),
+      'Beyond 4 agents, output falls: you measured 50% less with 6.\nGo back to 4.',
+    ],
+    [
+      '1: 6 an hour; 4: 24; 6: 12',
+      endless(4, 600),
+      'Beyond 4 agents, output falls: you measured 50% less with 6.\nThese steps promise 50% more, so they miss something.',
+    ],
+    [
+      '6: 17 min; 8: 16.5 min',
+      batch(8),
+      'Beyond 6 agents, more save little: you measured 3% less time with 8.\nThese steps promise 24% less time, so they miss something.',
+    ],
+    [
+      SWEEP,
+      endless(24, 2),
+      'Beyond 32 agents, more add little: you measured 1% more with 128.\nBetween your measurements, 24 would finish about 8.8 tasks a second.',
+    ],
+  ])('"%s" leads, and more agents are neither forecast nor offered', async (typed, given, expected) => {
+    const { text, comparison, changes, curve } = await show(given, typed);
+    expect(text).toBe(expected);
+    expect(comparison).toMatchObject({ agrees: false, turn: { agents: curve.named } });
+    expect(comparison.forecast).toBeUndefined();
+    expect(changes).toEqual(['Step 1: twice as fast']);
+  });
+
+  it('still allow a doubling that they bear out', async () => {
+    const { text, changes } = await show(endless(4, 2), SWEEP);
+    expect(text).toContain('Beyond 32 agents, more add little');
+    expect(changes).toContain('Twice the agents');
+  });
+
+  it('are believed before the times of the steps are typed', async () => {
+    const { text } = await show(endless(6, 36_000), '4: 24 an hour; 6: 12');
+    expect(text).toContain('Beyond 4 agents, output falls');
+  });
+
+  it('need sizes that are far enough apart to show a plateau', async () => {
+    const { comparison } = await show(endless(17, 600), '16: 96 an hour; 17: 101');
+    expect(comparison).toMatchObject({ agrees: true, turn: undefined });
+  });
+});
+
+it('measurements that rise rule out the steps’ advice to shrink', async () => {
+  expect((await show(starts[0], '8: 8.7 an hour')).changes).toContain('Only 10 agents');
+  expect((await show(starts[0], '10: 7 an hour; 16: 9')).changes).not.toContain('Only 10 agents');
+});
+
+it('a size between two measurements has their estimate on the curve', async () => {
+  const { curve } = await show(endless(24, 2), SWEEP);
+  expect(curve.layers[1]).toMatchObject({ from: { x: 16 }, to: { x: 24, y: 8.75 } });
+});
+
+describe('a quota of 2,000 a day beside measurements', () => {
+  const step = { seconds: 24, spread: 0.5, rate: 2000, rateSeconds: 86_400, resets: true };
+  const withUses = (uses: number, tasks = 500) => system(16, { tasks, steps: [{ ...step, uses }] });
+
+  it('holds a batch that needs more until the reset', async () => {
+    const { text, comparison } = await show(withUses(5), '4: 50 min; 8: 34 min');
+    expect(text).toBe(
+      'The batch needs 2,500 at Step 1, so 2,000 a day holds it for about 1 day.\nYou measured 34 min with 8, so check that the limit applies.',
+    );
+    expect(comparison.forecast).toMatchObject({ agents: 16, value: 86_400, low: 86_400 });
+  });
+
+  it('allows one batch a day that needs less', async () => {
+    const { text, comparison } = await show(withUses(3), '4: 50 min; 8: 34 min');
+    expect((comparison.forecast?.value ?? NaN) / 60).toBeCloseTo(26, 0);
+    expect(text).toContain('16 would take 20 min to 34 min. The quota allows one such batch a day.');
+    expect((await answer(withUses(1))).headline).toContain('The quota allows 4 such batches a day.');
+  });
+
+  it('caps endless work that was measured before it ran out', async () => {
+    const { text } = await show(withUses(5, 0), '4: 600 an hour; 8: 880');
+    expect(text).toContain('At 2,000 a day, Step 1 allows only 400 tasks a day.');
+  });
+});
+
+describe('a start of 6 min for each agent', () => {
+  const shards = (agents: number) =>
+    system(agents, { tasks: 600, startSeconds: 360, steps: [{ seconds: 3, spread: 0.5 }] });
+
+  it('explains one agent’s time, and shrinks the gain of more', async () => {
+    const { text } = await show(shards(4), '1: 36 min');
+    expect(text).toBe(
+      'Your agent takes about as long as these steps need.\nBy the steps alone, 4 would take about 14 min.',
+    );
+    const { headline, listGains } = await answer(shards(4));
+    expect(headline).toMatch(/Beyond about 4\d, more save little: each needs 6 min to start\./);
+    expect(await listGains()).toMatchObject({ 'Twice the agents': -28, 'Start twice as fast': -22 });
+  });
+});
+
+describe('the exported table', () => {
+  it('lists each point once, and names the forecast’s range', async () => {
+    const { headers, rows } = chartTable(curveChart((await show(starts[0], '4: 4.2 an hour; 8: 5.5')).curve));
+    expect(headers[3]).toBe('Range that held about 2 times in 3: lower');
+    expect(rows.map((row) => row.slice(0, 2).join())).toEqual(['Measured,4', 'Measured,8', 'Forecast,16']);
+  });
+
+  it('has a count a day as it was typed', async () => {
+    const { rows } = chartTable(curveChart((await show(endless(4, 3600), '4: 97 a day')).curve));
+    expect(rows).toEqual([['Measured with 4', 4, 97]]);
+  });
+});
