@@ -10,11 +10,12 @@ import { examples } from '../../content/examples/index.ts';
 import { type Scenario, single } from '../../engine/contract/scenario.ts';
 import { designOf, designsOf, isNamedByExample } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';
-import { type Catalog, findParameter, withLiveValues } from './parameters.ts';
+import { type Catalog, findParameter, ownerOf, withLiveValues } from './parameters.ts';
 import { nameOnlyDifference } from './shortNames.ts';
 
 /** The numbers in a text, and its words of at least three letters. */
-const wordsOf = (text: string): string[] => text.toLowerCase().match(/\d+(?:[.,]\d+)*|\p{L}{3,}/gu) ?? [];
+export const wordsOf = (text: string): string[] =>
+  text.toLowerCase().match(/\d+(?:[.,]\d+)*|\p{L}{3,}/gu) ?? [];
 
 /** The words that describe the modules and values which `own` has and `other` does not. The seed is left out. */
 function distinctiveWords(catalog: Catalog, own: Scenario, other: Scenario): string[] {
@@ -93,8 +94,10 @@ function nameAfterChanges(
     example.document.view.controls?.includes(path) === true &&
     findParameter(catalog, settings, path)?.param.kind === 'number';
   const definingChanges = changes.filter(({ path }) => comparedPaths.includes(path) && !isSlider(path));
-  if (definingChanges.length > 0)
-    return nameOnlyDifference(catalog, document.display, settings, definingChanges);
+  // A new topology is one change, whichever values it has.
+  const topology = definingChanges.find(({ path }) => path === 'topology');
+  const named = definingChanges.filter(({ path }) => !topology || ownerOf(path) !== 'topology');
+  if (named.length > 0) return nameOnlyDifference(catalog, document.display, settings, named);
 
   // Other changes leave the words of the label valid, so only its numbers are checked.
   const withoutLetters = original.label.replace(/\p{L}/gu, '');

@@ -10,7 +10,7 @@ import {
   type SingleFamily,
 } from '../../engine/contract/scenario.ts';
 import { checkValue } from '../../engine/contract/values.ts';
-import { relabel } from './designs.ts';
+import { designOf, relabel } from './designs.ts';
 import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
 import { contrastOf, labelAfterChange, reviseLabel } from './givenLabels.ts';
 import {
@@ -84,6 +84,25 @@ function followScenario(
   return { ...run, scenario, label: labelAfterChange(catalog, label, run.scenario, scenario) };
 }
 
+/**
+ * Where two designs differ only in topology and the current run takes its rival's, the rival takes the one that has
+ * become free. A rival that has done so before gives it back.
+ */
+function yieldTopology(
+  catalog: Catalog,
+  { scenario: before }: PlaygroundDocument,
+  design: PinnedRun | undefined,
+  rival: Scenario,
+  after: Scenario,
+): Scenario {
+  const { id } = after.topology;
+  if (!design || before.topology.id === id || rival.topology.id !== id) return rival;
+  if (design.scenario.topology.id !== id) return { ...rival, topology: design.scenario.topology };
+  return scenarioDifferences(catalog, rival, after).length === 0
+    ? { ...rival, topology: before.topology }
+    : rival;
+}
+
 /** The revised pinned runs. Those of an example keep their labels only while these describe their settings. */
 function withUpdatedLabels(
   catalog: Catalog,
@@ -136,6 +155,14 @@ export function followRestart(
     if (contrast.length === 0 && runDifferences(catalog, run, document).length === 0)
       return [{ scenario: run.scenario, commands: run.commands }];
     const followed = followScenario(catalog, run, document, scenario, contrast);
+    if (contrast.includes('topology'))
+      followed.scenario = yieldTopology(
+        catalog,
+        document,
+        designOf(document, run),
+        followed.scenario,
+        scenario,
+      );
     // The run's own actions may name agents that it no longer has.
     const commands = commandsWithout(run.commands, removed).filter(
       ({ agent = 0, from = 0, to = 0 }) =>

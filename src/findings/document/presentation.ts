@@ -13,6 +13,7 @@ import { finderOf } from '../../engine/contract/description.ts';
 import { exercisesProtocol, profileOf } from '../../engine/contract/profile.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Example, TryAction } from '../../content/examples/example.ts';
+import { locateDesigns } from './designs.ts';
 import { runDifferences } from './differences.ts';
 import { lineupOf } from './lineup.ts';
 import {
@@ -27,6 +28,7 @@ import {
   type ScenarioModule,
   withValue,
 } from './parameters.ts';
+import { isRewired, withoutFormerTopology } from './rewiring.ts';
 
 /** Marks a chart of a running total's increase per second: "rate:world.sent". */
 export const RATE_PREFIX = 'rate:';
@@ -174,6 +176,14 @@ function keepsContrast(
   );
 }
 
+/** Whether the example's designs all have their names, except that the current one may be named after a new topology. */
+function keepsDesigns(catalog: Catalog, document: PlaygroundDocument): boolean {
+  const positions = locateDesigns(document);
+  return lineupOf(catalog, document).intact.every(
+    (run, design) => run >= 0 || (positions[design] === 0 && isRewired(document)),
+  );
+}
+
 const hasEqualRuns = (catalog: Catalog, runs: readonly RunSpec[]): boolean =>
   runs.some((run, i) => runs.slice(0, i).some((other) => runDifferences(catalog, run, other).length === 0));
 
@@ -221,8 +231,9 @@ export function automaticHeading(catalog: Catalog, document: PlaygroundDocument)
   const former = document.display?.formerExample;
   if (former) return { title: former.question, ...former };
   const example = exampleOf(document);
-  const heading = example && withUsableAction(catalog, scenario, example);
-  if (heading && !lineupOf(catalog, document).intact.includes(-1)) return heading;
+  const heading =
+    example && withoutFormerTopology(catalog, document, withUsableAction(catalog, scenario, example));
+  if (heading && keepsDesigns(catalog, document)) return heading;
   if (heading && keepsContrast(catalog, document, example.document)) return heading;
   if (heading && hasEqualRuns(catalog, [document, ...document.pinned]))
     return { ...heading, description: 'Two of the compared runs now have the same settings.' };

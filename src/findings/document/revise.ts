@@ -8,6 +8,7 @@ import {
   type ScalingSettings,
   type ViewSettings,
 } from '../../content/documents/document.ts';
+import { exampleOf, originalOf } from '../../content/documents/exampleLink.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { finderOf } from '../../engine/contract/description.ts';
 import { profileOf } from '../../engine/contract/profile.ts';
@@ -35,6 +36,7 @@ import {
   offersDesign,
   mainFamilyOf,
 } from './presentation.ts';
+import { reviseDisplay } from './rewiring.ts';
 
 /** A new module fills the column up to this many controls. */
 const FULL_COLUMN = 4;
@@ -69,6 +71,10 @@ export function reviseControls(catalog: Catalog, document: PlaygroundDocument, s
     // A new module takes over the sliders that it shares with the one it replaces, and fills up with its own.
     const applies = (path: string): boolean => parametersOf(module).some((one) => one.path === path);
     const count = Math.max(kept.length, countOwnSliders(document, module, controls.length - kept.length));
+    // An example's own topology gets its sliders back.
+    const original = originalOf(document);
+    if (module.family === 'topology' && module.choice.id === original?.scenario.topology.id)
+      return controlsOf(catalog, original).filter(applies);
     const ofDemo = module.description.demo?.view.controls.filter(applies) ?? [];
     return [...new Set([...kept.filter(applies), ...ofDemo, ...leadingControls(module, count)])].slice(
       0,
@@ -189,11 +195,16 @@ export function swapDesign(catalog: Catalog, settings: Scenario, id: string): Sc
   return { ...swapped, architecture: { ...Object.fromEntries(shared), id } };
 }
 
-/** An example's text and the display settings still hold after parameters change or faults are added, but not once one of its modules is gone. */
+/**
+ * An example and the display settings still hold after parameters change, faults are added or the agents are linked in
+ * another way, but not once one of its other modules is gone.
+ */
 function keepsModules(document: PlaygroundDocument, after: Scenario): boolean {
   const before = document.scenario;
   const mayChange = (family: string): boolean =>
-    family === 'network' || (family === 'architecture' && offersDesign(document, after.architecture?.id));
+    family === 'network' ||
+    (family === 'topology' && exampleOf(document) !== undefined) ||
+    (family === 'architecture' && offersDesign(document, after.architecture?.id));
   return (
     single.every((family) => mayChange(family) || before[family]?.id === after[family]?.id) &&
     several.every((family) =>
@@ -242,7 +253,8 @@ export function reviseDocument(
   const label = hasSameContrast
     ? labelAfterChange(catalog, document.label, document.scenario, scenario)
     : keepDesignLabel(catalog, document, scenario, pinned);
-  const { example, display } = document;
+  const { example } = document;
+  const display = reviseDisplay(catalog, document, scenario);
   const identity = relabel(document, document, document.label);
   const revised = { example, display, ...identity, scenario, commands, pinned, view };
   // The revised document is also the run to be labelled. An example's own label comes before `label`.

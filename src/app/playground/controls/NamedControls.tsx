@@ -67,7 +67,7 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   if (!section) {
     const parameter = findParameter(state.catalog, scenario, path);
     const { alternatives, labels } = (state.draft ?? state.document).display ?? {};
-    if (parameter && alternatives?.path === path)
+    if (parameter?.param.kind === 'choice' && alternatives?.path === path)
       return <AlternativePicker {...alternatives} value={parameter.value} />;
     if (!parameter) return null;
     const param = labels?.[path] ? { ...parameter.param, label: labels[path] } : parameter.param;

@@ -9,6 +9,7 @@ import { commandsWithout } from '../../../../findings/document/differences.ts';
 import { appliesTo } from '../../../../findings/document/linkedRuns.ts';
 import type { Catalog } from '../../../../findings/document/parameters.ts';
 import { reviseDocument } from '../../../../findings/document/revise.ts';
+import { reviseDisplay } from '../../../../findings/document/rewiring.ts';
 
 export function updatePin(controller: PlaygroundController, index: number, patch: Partial<PinnedRun>): void {
   void controller.edit((turn) => {
@@ -94,7 +95,11 @@ export function swapRuns(catalog: Catalog, document: PlaygroundDocument, index: 
   });
   const revised = reviseDocument(catalog, document, scenario);
   // An example's text covers all of its own variants.
-  if (linked) Object.assign(revised, { example: document.example, display: document.display });
+  if (linked)
+    Object.assign(revised, {
+      example: document.example,
+      display: reviseDisplay(catalog, document, scenario),
+    });
   return { ...revised, ...relabel(document, run, run.label), commands, pinned };
 }
 
