@@ -18,7 +18,7 @@ import { Chance } from './math/chance.ts';
 import { metrics } from './modules/metrics/index.ts';
 import { resolveModule } from './programs.ts';
 import { completeScenario } from './scenario/parse.ts';
-import { metNeeds, noEffectWarning } from './scenario/prerequisites.ts';
+import { metNeeds, noEffectWarning } from './contract/prerequisites.ts';
 
 /** The single-choice families that have hooks, in layer order. */
 const LAYERS = ['protocol', 'environment', 'architecture', 'learner', 'population'] as const;

@@ -19,7 +19,7 @@ import { examples } from '../../src/content/examples/index.ts';
 import { findLiveMetric, planFinding, stateSettings } from '../../src/findings/headline.ts';
 import { readsCurves } from '../../src/findings/runs/sentence.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
-import { unavailableReason } from '../../src/worker/playground/availability.ts';
+import { unavailableReason } from '../../src/findings/document/availability.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
 import { afterChoosing, stateOf } from '../helpers/demos.ts';
 

@@ -6,7 +6,7 @@ import { reviseDocument } from '../../src/findings/document/revise.ts';
 import { hasCurve } from '../../src/findings/points/setup.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { finderOf } from '../../src/engine/contract/description.ts';
-import { unavailableReason } from '../../src/worker/playground/availability.ts';
+import { unavailableReason } from '../../src/findings/document/availability.ts';
 import { swapModule } from '../../src/worker/playground/chooseModule.ts';
 import { catalog, findExample } from '../app/playground/tweaks.ts';
 

@@ -6,7 +6,7 @@ import type { Param } from '../../engine/contract/params.ts';
 import { exercisesProtocol, type FindModule, profileOf } from '../../engine/contract/profile.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
-import { holds, unmetNeed } from '../../engine/scenario/prerequisites.ts';
+import { holds, unmetNeed } from '../../engine/contract/prerequisites.ts';
 import type { Family } from '../../findings/document/family.ts';
 import { disseminates } from './fit.ts';
 

@@ -4,7 +4,7 @@ import { demoFamilies, demoScenario, plainScenario } from '../../../src/engine/c
 import { type Scenario, several } from '../../../src/engine/contract/scenario.ts';
 import type { AnyModule } from '../../../src/engine/kernel/parts.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { unmetPrerequisite } from '../../../src/engine/scenario/prerequisites.ts';
+import { unmetPrerequisite } from '../../../src/engine/contract/prerequisites.ts';
 
 export interface Subject {
   name: string;

@@ -8,7 +8,7 @@ import type { World } from '../../../src/engine/kernel/world.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
-import { noEffectWarning } from '../../../src/engine/scenario/prerequisites.ts';
+import { noEffectWarning } from '../../../src/engine/contract/prerequisites.ts';
 import { sampled } from '../../helpers/sample.ts';
 
 export interface Subject {

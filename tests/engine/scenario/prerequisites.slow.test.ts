@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { catalog, findInCatalog } from '../../../src/engine/catalog.ts';
 import type { Choice, Scenario, SeveralFamily } from '../../../src/engine/contract/scenario.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
-import { effectiveBehaviours, unmetPrerequisite } from '../../../src/engine/scenario/prerequisites.ts';
+import { effectiveBehaviours, unmetPrerequisite } from '../../../src/engine/contract/prerequisites.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { sampled } from '../../helpers/sample.ts';

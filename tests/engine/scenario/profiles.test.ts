@@ -8,7 +8,7 @@ import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { flooding } from '../../../src/engine/modules/protocols/dissemination/flooding.ts';
 import { openWorld, record } from '../../../src/engine/open.ts';
-import { metNeeds, unmetPrerequisite } from '../../../src/engine/scenario/prerequisites.ts';
+import { metNeeds, unmetPrerequisite } from '../../../src/engine/contract/prerequisites.ts';
 
 const scenarioWith = (protocol: string): Scenario => ({
   version: 1,

@@ -10,7 +10,7 @@ import { type Scenario, single } from '../../../src/engine/contract/scenario.ts'
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { unavailableReason } from '../../../src/worker/playground/availability.ts';
+import { unavailableReason } from '../../../src/findings/document/availability.ts';
 import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
 import { fitsSystem } from '../../../src/worker/playground/fit.ts';
 import { describeIdleModule, describeIdleParameter } from '../../../src/worker/playground/noEffect.ts';

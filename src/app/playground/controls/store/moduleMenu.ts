@@ -13,7 +13,7 @@ import type { Scenario, SeveralFamily } from '../../../../engine/contract/scenar
 import type { DisplaySettings } from '../../../../content/documents/display.ts';
 import { switchesOf } from '../../../../findings/document/switches.ts';
 import { fitsSystem } from '../../../../worker/playground/fit.ts';
-import { unavailableReason } from '../../../../worker/playground/availability.ts';
+import { unavailableReason } from '../../../../findings/document/availability.ts';
 import {
   type Catalog,
   type Family,

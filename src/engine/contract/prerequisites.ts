@@ -1,6 +1,6 @@
-import { type FindModule, type Need, type Profile, profileOf } from '../contract/profile.ts';
-import type { Condition, Value } from '../contract/params.ts';
-import type { Choice, Scenario, SeveralFamily, SingleFamily } from '../contract/scenario.ts';
+import { type FindModule, type Need, type Profile, profileOf } from './profile.ts';
+import type { Condition, Value } from './params.ts';
+import type { Choice, Scenario, SeveralFamily, SingleFamily } from './scenario.ts';
 
 /*
  * Compares what faults and mitigations need with what the other modules provide, as their profiles declare.

@@ -4,8 +4,8 @@
  */
 import { exercisesProtocol, type FindModule, profileOf } from '../../engine/contract/profile.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { unmetPrerequisite } from '../../engine/scenario/prerequisites.ts';
-import { type Family, isListFamily } from '../../findings/document/family.ts';
+import { unmetPrerequisite } from '../../engine/contract/prerequisites.ts';
+import { type Family, isListFamily } from './family.ts';
 
 const MAX_FAULTS_AND_MITIGATIONS = 10;
 
