@@ -34,6 +34,7 @@ const params = {
   ...teamParams,
   dispatch: choice<'free' | 'able' | 'learned' | 'lines'>({
     label: 'Dispatch policy',
+    isDesign: true,
     words: 'routing, scheduling',
     help: 'How an agent is chosen for a task.',
     default: 'free',

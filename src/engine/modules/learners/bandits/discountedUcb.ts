@@ -13,6 +13,7 @@ import { showBandit } from './demos.ts';
 const params = {
   memory: choice({
     label: 'Forgetting',
+    isDesign: true,
     help: 'How old rewards lose weight.',
     default: 'discount',
     options: [

@@ -11,6 +11,7 @@ import { showBandit } from './demos.ts';
 const params = {
   rule: choice({
     label: 'Exploration strategy',
+    isDesign: true,
     help: 'How uncertainty drives exploration.',
     default: 'ucb',
     options: [

@@ -24,6 +24,7 @@ const params = {
   }),
   pace: choice({
     label: 'Variant',
+    isDesign: true,
     help: 'Whether the learning rate depends on current performance.',
     default: 'even',
     options: [

@@ -32,6 +32,7 @@ const params = {
   }),
   baseline: choice({
     label: 'Baseline',
+    isDesign: true,
     help: 'Subtracted from returns to reduce variance without adding bias.',
     default: 'state',
     options: [

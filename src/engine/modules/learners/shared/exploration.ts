@@ -9,6 +9,7 @@ export const explorationParams = {
   // Typed as string so that a learner can add its own strategies.
   exploration: choice<string>({
     label: 'Exploration strategy',
+    isDesign: true,
     help: 'How actions are selected from Q-values.',
     default: 'epsilon',
     options: [

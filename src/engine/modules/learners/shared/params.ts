@@ -32,6 +32,7 @@ export const rlParams = {
   }),
   shares: choice<string>({
     label: 'Sharing',
+    isDesign: true,
     help: 'What agents send each other through the protocol.',
     words: 'communication, experience sharing, knowledge transfer, cooperative learning',
     default: 'nothing',

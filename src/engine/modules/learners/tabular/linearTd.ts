@@ -31,6 +31,7 @@ const { alpha, gamma, firstValue: _firstValue, stepSize: _stepSize, ...otherPara
 const params = {
   target: choice({
     label: 'TD target',
+    isDesign: true,
     help: 'The next-state value used for bootstrapping.',
     default: 'sarsa',
     options: [

@@ -38,6 +38,7 @@ const RULES = listRoundRules('Take the weighted mean of your value and those tha
 const params = {
   weights: choice({
     label: 'Mixing weights',
+    isDesign: true,
     help: 'How neighbours’ values are weighted. Every option preserves the sum.',
     default: 'metropolis',
     options: [

@@ -37,6 +37,7 @@ export const contactLoss = number({
 
 export const mode = choice({
   label: 'Mode',
+  isDesign: true,
   help: 'Push sends updates to a peer, pull requests them, and push-pull does both in one contact.',
   default: 'push-pull',
   options: [

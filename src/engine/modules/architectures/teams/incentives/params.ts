@@ -6,6 +6,7 @@ export type Incentive = 'wage' | 'team' | 'difference' | 'shapley';
 export const incentiveParams = {
   incentive: choice<Incentive>({
     label: 'Reward scheme',
+    isDesign: true,
     words: 'incentives, credit assignment, free riding, moral hazard',
     help: 'How agents are paid for a task. Selfish agents choose the effort that pays them best.',
     default: 'wage',

@@ -6,6 +6,7 @@ const forChecker = { when: { key: 'strategy', is: ['checker'] } };
 export const params = {
   strategy: choice<'vote' | 'lead' | 'checker' | 'cascade' | 'debate'>({
     label: 'Strategy',
+    isDesign: true,
     words: 'majority vote, early stopping, best of n, verifier, cascade, routing',
     help: 'Who makes an attempt, and how one answer is chosen.',
     default: 'vote',

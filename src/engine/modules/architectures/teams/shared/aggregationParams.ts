@@ -13,6 +13,7 @@ const voteOptions = [
 
 const aggregation = {
   label: 'Aggregation',
+  isDesign: true,
   words: 'voting, majority vote, weighted voting, self-consistency',
   help: 'How the agents’ results are combined into one answer.',
   live: true,

@@ -16,6 +16,7 @@ export type Allocation = 'turn' | 'skill' | 'learned' | 'bids';
 export const allocationParams = {
   giving: choice<Allocation>({
     label: 'Task allocation',
+    isDesign: true,
     words: 'assignment, routing, contract net, auction',
     help: 'How the orchestrator chooses a worker for a step.',
     default: 'turn',

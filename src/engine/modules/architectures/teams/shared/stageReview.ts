@@ -23,6 +23,7 @@ type Reviewer = 'author' | 'colleague' | 'tests';
 export const pipelineParams = {
   checks: choice<ReviewPoint>({
     label: 'Review point',
+    isDesign: true,
     words: 'verification, quality gate, inspection',
     help: 'Where work is reviewed as a whole. Rejected work is redone once and then accepted.',
     default: 'never',

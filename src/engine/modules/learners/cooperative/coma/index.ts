@@ -14,6 +14,7 @@ import { creditScene } from './scene.ts';
 const params = {
   credit: choice({
     label: 'Credit assignment',
+    isDesign: true,
     help: 'The signal that scales each agent’s policy gradient.',
     default: 'counterfactual',
     options: [

@@ -8,6 +8,7 @@ const { periodSeconds: _unused, ...localTrainingParams } = trainingParams;
 export const params = {
   pace: choice({
     label: 'Synchronization',
+    isDesign: true,
     help: 'Whether workers wait for each other.',
     default: 'asynchronous',
     options: [
@@ -51,6 +52,7 @@ export const params = {
   }),
   byStaleness: choice({
     label: 'Staleness weighting',
+    isDesign: true,
     help: 'Weight of an update computed from an older model.',
     default: 'whole',
     options: [

@@ -35,6 +35,7 @@ export const trainingParams = {
   }),
   merging: choice({
     label: 'Aggregation rule',
+    isDesign: true,
     help: 'How models are combined.',
     words: 'robust aggregation, Byzantine-robust, Krum, median, trimmed mean',
     default: 'mean',
@@ -99,6 +100,7 @@ export const stragglerParams = {
 export const compressionParams = {
   compression: choice({
     label: 'Compression',
+    isDesign: true,
     help: 'How updates are compressed before sending.',
     words: 'gradient compression, quantization, sparsification, QSGD, top-k',
     default: 'none',

@@ -18,6 +18,7 @@ export const binaryAgreementParams = {
   }),
   coin: choice({
     label: 'Coin',
+    isDesign: true,
     help: 'The source of randomness after an inconclusive round.',
     default: 'local',
     options: [

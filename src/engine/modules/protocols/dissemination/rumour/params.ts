@@ -6,6 +6,7 @@ export const params = {
   mode: { ...mode, default: 'push' as const },
   response: choice({
     label: 'Loss of interest',
+    isDesign: true,
     help: 'With feedback, only contacts that already knew the rumour count towards stopping. Blind counts every contact.',
     default: 'feedback',
     options: [
@@ -16,6 +17,7 @@ export const params = {
   }),
   tiring: choice({
     label: 'Stopping rule',
+    isDesign: true,
     help: 'Counter stops after k counted contacts. Coin stops with probability 1/k after each.',
     default: 'counter',
     options: [

@@ -24,6 +24,7 @@ export const params = {
   }),
   selection: choice({
     label: 'Probe order',
+    isDesign: true,
     help: 'How the next target is chosen. Round-robin bounds the worst-case detection time.',
     default: 'round-robin',
     options: [

@@ -23,6 +23,7 @@ export const params = {
   }),
   ask: choice({
     label: 'Ask',
+    isDesign: true,
     help: 'Which replicas get each write and read. The coordinator waits for W or R replies either way.',
     default: 'quorum',
     options: [
