@@ -36,6 +36,7 @@ export const architectureExamples: Example[] = defineExamples([
     action: { set: { 'architecture.catches': 0.1 } },
     sliderRanges: { agents: [2, 48] },
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords: 'telephone game, document edits, DELEGATE-52, compounding errors, rewrite',
     scenario: {
       ...relayScenario,
@@ -89,6 +90,7 @@ export const architectureExamples: Example[] = defineExamples([
       'architecture.failing': [0, 0.3],
       'network.meanSeconds': [0.001, 0.2],
     },
+    hasRealAlternatives: true,
     keywords: 'p99, tail latency, service-oriented architecture, load, queueing',
     scenario: {
       agents: 6,

@@ -53,6 +53,7 @@ export const attemptExamples: Example[] = defineExamples([
       'Strong model': 'one attempt',
       Cascade: 'strong only if two cheap answers differ',
     },
+    hasRealAlternatives: true,
     keywords:
       'cheap vs strong model, small model, large model, weak, expensive, cost, price, budget, cascade, routing, CRUXEval',
     ...customModelOptions,
@@ -97,6 +98,7 @@ export const attemptExamples: Example[] = defineExamples([
     },
     suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },
+    hasRealAlternatives: true,
     keywords:
       'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN, argue discuss convince persuade agree disagree criticize rounds opinion change mind',
     ...customModelOptions,

@@ -116,6 +116,7 @@ export const commonsExamples = defineExamples([
     },
     curveRanges: { [CATCH]: [0, 7] },
     stillAt: 10,
+    hasRealAlternatives: true,
     keywords:
       'competition, shared resource, congestion, overfishing, externality, Pigouvian tax, price of anarchy, tragedy of the commons selfish greedy overuse shared resource grab hog fight compete jam',
     scenario: {

@@ -146,6 +146,7 @@ export const consensusExamples: Example[] = defineExamples([
       return `Timeout of ${[...new Set([shortest, longest])].join('–')} s`;
     },
     stillAt: 3.7,
+    hasRealAlternatives: true,
     keywords: 'livelock, dueling proposers, FLP, liveness, randomized backoff, ballot, pre-emption',
     scenario: {
       agents: 3,
@@ -302,6 +303,7 @@ export const consensusExamples: Example[] = defineExamples([
     },
     stillAt: 3,
     slidersReplayFrom: 5,
+    hasRealAlternatives: true,
     keywords: 'network partition, CAP theorem, 2PC, availability, consensus, split brain',
     scenario: {
       agents: 5,

@@ -34,7 +34,7 @@ const liveAndSummary = ({ compared, main, panel }: ViewSettings, summaryPanel = 
 
 function defineExample(spec: ExampleSpec): Example {
   const { id, listing, title, question, description, summary, keywords, ...behaviour } = spec;
-  const { answer, suggestion, action, nameRun, cause, ...content } = behaviour;
+  const { answer, suggestion, action, nameRun, cause, hasRealAlternatives, ...content } = behaviour;
   const { scenario: overrides, commands = [], label, pinned = {}, view, summaryView, ...display } = content;
   const scenario: Scenario = { ...plainScenario, ...overrides };
   const pinnedRuns = Object.entries(pinned).map(([runLabel, { commands: runCommands, ...changes }]) => ({
@@ -47,7 +47,7 @@ function defineExample(spec: ExampleSpec): Example {
   const viewWithCurve = { ...view, scaling: { tile: true, ...view.scaling } };
   return {
     ...{ id, listing, title, question, description, summary, keywords },
-    ...{ answer, suggestion, action, nameRun, cause },
+    ...{ answer, suggestion, action, nameRun, cause, hasRealAlternatives },
     document: {
       example: id,
       scenario,

@@ -80,6 +80,8 @@ export interface Example {
    * setting of the example's controls, and is not shown after any other change.
    */
   cause?: (run: LiveRun, others: readonly LiveRun[]) => CauseNote | undefined;
+  /** The compared runs are real alternatives, so one may be offered as a remedy. None of them removes the problem. */
+  hasRealAlternatives?: boolean;
   /** Extra search terms, separated by commas. */
   keywords: string;
   document: PlaygroundDocument;

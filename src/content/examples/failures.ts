@@ -69,6 +69,7 @@ export const failureExamples: Example[] = defineExamples([
       [MISSED]: 'Requests missed',
       [DEGRADED]: 'Reviews left out',
     },
+    hasRealAlternatives: true,
     keywords: 'monolith, microservices, fault isolation, blast radius, graceful degradation, bulkhead, bug',
     scenario: {
       agents: 6,
@@ -125,6 +126,7 @@ export const failureExamples: Example[] = defineExamples([
     sliderRanges: { agents: [5, 15], 'faults.0.turning': [0, 0.1], 'faults.0.liars': [1, 4] },
     stillAt: 45,
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords: 'jailbreak, worm, infection, security, Byzantine, trust, attack',
     scenario: {
       agents: 7,
@@ -172,6 +174,7 @@ export const failureExamples: Example[] = defineExamples([
     action: { set: { 'faults.0.betweenSeconds': 200 } },
     sliderRanges: { agents: [2, 12], 'faults.0.betweenSeconds': [5, 200], 'faults.0.lastsSeconds': [1, 16] },
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords: 'crash, churn, MTBF, MTTR, fault tolerance, resilience, robustness',
     scenario: {
       agents: 4,

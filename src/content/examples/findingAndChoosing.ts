@@ -64,6 +64,7 @@ export const findingAndChoosingExamples = defineExamples([
     runNotes: { Checker: 'rejects 20% of right answers too; the rest vote', Vote: VOTE_NOTE },
     sliderStops: { agents: ATTEMPT_STOPS, [CATCHES]: [0, 0.2, 0.4, 0.6, 0.8, 1] },
     curveRanges: { success: [50, 100] },
+    hasRealAlternatives: true,
     keywords:
       'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap, tests accept wrong patches',
     ...customModelOptions,

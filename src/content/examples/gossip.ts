@@ -218,6 +218,7 @@ export const gossipExamples: Example[] = defineExamples([
       'network.loss': [0, 0.6],
     },
     stillAt: 2.2,
+    hasRealAlternatives: true,
     keywords:
       'epidemic broadcast tree, spanning tree, eager push, lazy push, graft, prune, gossipsub, flooding',
     scenario: {

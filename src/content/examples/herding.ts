@@ -90,6 +90,7 @@ export const herdingExamples = defineExamples([
     curveRanges: { [RIGHT]: [50, 100] },
     stillAt: 182 * PROBLEM_SECONDS + 8,
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords: 'information cascade, wisdom of crowds, markets, groupthink, sycophancy, yes men',
     scenario: {
       agents: 15,

@@ -75,6 +75,7 @@ export const [hiddenPicture] = defineExamples([
     cause: (run) => noteSharing(run, obstacles),
     suggestion: 'switch on Liars.',
     action: { set: { 'faults.1.enabled': true } },
+    hasRealAlternatives: true,
     keywords:
       'start page, decentralized SGD, distributed learning, Byzantine, stragglers, draw, whole system',
     sliderStops: { agents: [1, 2, 4, 8, 16, 32, 48, 64, 128] },

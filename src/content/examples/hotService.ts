@@ -98,6 +98,7 @@ export const hotServiceExamples = defineExamples([
     curveRanges: { [MISSED]: [0, 100] },
     slidersReplayFrom: 0,
     stillAt: 60,
+    hasRealAlternatives: true,
     keywords:
       'microservices scale better than a monolith, independent scaling, autoscaling, hot spot, memory',
     scenario: {

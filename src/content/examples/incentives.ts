@@ -30,6 +30,7 @@ export const incentiveExamples: Example[] = defineExamples([
     stillAt: 200,
     slidersReplayFrom: 0,
     replayAt: 240,
+    hasRealAlternatives: true,
     keywords: 'objective heterogeneity, incentives, mechanism design, social loafing, alignment',
     scenario: {
       agents: 7,

@@ -104,6 +104,7 @@ export const learningExamples: Example[] = defineExamples([
     stillAt: 270,
     slidersReplayFrom: 0,
     replayAt: 340,
+    hasRealAlternatives: true,
     keywords:
       'MARL, multi-agent reinforcement learning, independent Q-learning, value decomposition, credit assignment, CTDE, one shared score, team reward, practice',
     scenario: {
@@ -234,6 +235,7 @@ export const learningExamples: Example[] = defineExamples([
     stillAt: 12,
     slidersReplayFrom: 9,
     replayAt: 21,
+    hasRealAlternatives: true,
     keywords: 'Byzantine-robust federated learning, Krum, trimmed mean, adversarial',
     scenario: {
       agents: 13,

@@ -63,6 +63,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     stillAt: 432,
     slidersReplayFrom: 0,
     replayAt: 445,
+    hasRealAlternatives: true,
     keywords:
       'cliff, on-policy, off-policy, temporal difference, TD control, grid world, reinforcement learning',
     scenario: {
@@ -128,6 +129,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     stillAt: 48,
     slidersReplayFrom: 0,
     replayAt: 56,
+    hasRealAlternatives: true,
     keywords:
       'multi-armed bandit, epsilon-greedy, UCB1, Thompson sampling, exploration, exploitation, regret',
     scenario: {

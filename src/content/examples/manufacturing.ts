@@ -113,6 +113,7 @@ export const manufacturingExamples = defineExamples([
     stillAt: 2.2 * HOUR,
     replayAt: 3.1 * HOUR,
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords: 'factory, production, makespan, Gantt chart, breakdown, ft06',
     scenario: {
       agents: 12,

@@ -49,6 +49,7 @@ export const replicationExamples: Example[] = defineExamples([
     },
     nameRun: (setting) =>
       `Write to ${Number(setting('protocol.write'))}, read from ${Number(setting('protocol.read'))}`,
+    hasRealAlternatives: true,
     keywords:
       'Dynamo, Cassandra, tunable consistency, stale reads, R + W > N, quorum intersection, replication, database outdated old data copies replicas value saved',
     scenario: {

@@ -108,6 +108,7 @@ export const retryStormExamples: Example[] = defineExamples([
     stillAt: 30,
     slidersReplayFrom: 12,
     replayAt: 51,
+    hasRealAlternatives: true,
     keywords: 'metastable failure, cascading failure, retry budget, backoff, overload',
     scenario: {
       agents: 12,

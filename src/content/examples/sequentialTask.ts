@@ -71,6 +71,7 @@ export const sequentialTaskExamples = defineExamples([
     },
     curveRanges: { success: [0, 100] },
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords:
       'handoff, error propagation, context loss, planning, Gantt chart, LLM, compounding errors, step accuracy, forgotten instructions, long chain',
     scenario: {

@@ -81,6 +81,7 @@ export const specialistExamples = defineExamples([
       [OWN_SKILL]: [0.8, 0.85, 0.9, 0.95, 1],
     },
     curveRanges: { success: [0, 100] },
+    hasRealAlternatives: true,
     keywords: 'capability heterogeneity, task allocation, routing, division of labour',
     scenario: {
       agents: 9,

@@ -83,6 +83,7 @@ export const talkExamples = defineExamples([
         : undefined,
     stillAt: 5,
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords:
       'message complexity, communication overhead, quadratic, exponential growth, Brooks, star, leader, broadcast, everyone talking meetings chatter too many messages n squared team chat drowning coordinate',
     scenario: {

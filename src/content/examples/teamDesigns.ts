@@ -98,6 +98,7 @@ export const teamDesignExamples = defineExamples([
     sliderStops: teamDesignStops,
     curveRanges: { success: [0, 100] },
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords:
       'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
     scenario: {

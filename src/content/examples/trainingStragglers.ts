@@ -77,6 +77,7 @@ export const stragglerExamples = defineExamples([
     curveRanges: { [ERROR]: [0, 0.25] },
     stillAt: 8.2,
     slidersReplayFrom: 0,
+    hasRealAlternatives: true,
     keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
     scenario: {
       agents: 16,
