@@ -5,7 +5,7 @@ import { type ChangeTrials, finishUnequally, type Ranking, rankChanges } from '.
 import { isComplete, type Trial, type TrialRunner, type TrialSetup } from './trials.ts';
 
 /** Whether a run finishes is a yes or a no, which needs this many seeds to show a difference of a third. */
-const SEEDS_FOR_FINISHING = 24;
+export const SEEDS_FOR_FINISHING = 24;
 
 export interface Causes extends Ranking {
   /** The other designs at the start, by id. */

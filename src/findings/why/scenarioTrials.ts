@@ -1,17 +1,18 @@
 /** The trials of any scenario, which are measured as the points of its curve are. */
 import { isFailing } from '../../analysis/studies/scaling/shortfalls.ts';
 import type { Study } from '../../analysis/studies/study.ts';
+import { exampleOf } from '../../content/documents/exampleLink.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { deriveSamples, findQuotedSize, rulesOf } from '../curves/reading.ts';
 import { listChanges } from '../document/changes.ts';
-import { designOf } from '../document/designs.ts';
+import { designOf, isKeptRun } from '../document/designs.ts';
 import { findParameter, withLiveValues, withValue } from '../document/parameters.ts';
 import { mainFamilyOf } from '../document/presentation.ts';
 import { startOf } from '../document/start.ts';
 import { resultKey } from '../points/measurement.ts';
 import { planPoint, pointStudy } from '../points/point.ts';
-import { answersForSettings, hasCurve, type ScalingSetup } from '../points/setup.ts';
-import type { Trial, TrialOptions, TrialRunner, TrialSetup } from './trials.ts';
+import { answersForSettings, costAxisOf, hasCurve, type ScalingSetup } from '../points/setup.ts';
+import type { Candidate, Trial, TrialOptions, TrialRunner, TrialSetup } from './trials.ts';
 
 /** A scenario at the place where the curve has its dot, which may be a group smaller than the one on screen. */
 function placeOnAxis(setup: ScalingSetup, scenario: Scenario): Scenario {
@@ -58,6 +59,13 @@ function listRivals({ document, variants }: ScalingSetup): Record<string, Scenar
   return Object.fromEntries(entries);
 }
 
+function listAlternatives({ document, variants }: ScalingSetup): Candidate[] {
+  if (!exampleOf(document)?.hasRealAlternatives) return [];
+  return variants
+    .filter(({ index }) => index > 0 && !isKeptRun(document, index))
+    .map(({ label, scenario, commands }) => ({ label, scenario: withLiveValues(scenario, commands) }));
+}
+
 /** Undefined where the curve does not answer for the visitor's settings. */
 export function setUpTrials(setup: ScalingSetup): TrialSetup | undefined {
   if (!answersForSettings(setup) || !hasCurve(setup) || setup.settings.mapBy) return undefined;
@@ -70,8 +78,10 @@ export function setUpTrials(setup: ScalingSetup): TrialSetup | undefined {
   const hasKept = document.pinned.some(({ linked }) => !linked);
   const rivals = hasKept ? {} : listRivals(setup);
   const design = variants.length > 1 && !hasKept ? current.label : undefined;
+  const alternatives = listAlternatives(setup);
+  const designs = [design, rivals, alternatives];
   return {
-    key: resultKey([present, start, changes, rivals, design, measure, settings, seeds, seconds, target]),
+    key: resultKey([present, start, changes, designs, measure, settings, seeds, seconds, target]),
     catalog,
     controls: document,
     present,
@@ -79,6 +89,9 @@ export function setUpTrials(setup: ScalingSetup): TrialSetup | undefined {
     changes,
     axisPath: axis.path,
     rivals,
+    alternatives,
+    isSizeless: setup.sizeless !== undefined,
+    cost: costAxisOf(current),
     design,
     measure,
     rules: rulesOf(setup),

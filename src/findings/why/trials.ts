@@ -33,6 +33,12 @@ export interface TrialOptions {
   metrics?: readonly string[];
 }
 
+/** A scenario with the name under which it is offered. */
+export interface Candidate {
+  label: string;
+  scenario: Scenario;
+}
+
 export interface TrialSetup {
   /** Equal for setups that give the same results in the same words. */
   key: string;
@@ -46,6 +52,12 @@ export interface TrialSetup {
   axisPath: string;
   /** The other designs as they were at the start, by id. */
   rivals: Readonly<Record<string, Scenario>>;
+  /** The other designs at the present settings, if they are real alternatives to the current one. */
+  alternatives?: readonly Candidate[];
+  /** The number of agents is fixed, or means nothing here. */
+  isSizeless?: boolean;
+  /** The metric for what the measure costs, if it declares one. */
+  cost?: Pick<MetricLabel, 'id' | 'label'>;
   /** The current design's name, if the page compares several. */
   design?: string;
   measure: Pick<MetricLabel, 'label' | 'unit'>;

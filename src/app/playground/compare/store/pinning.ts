@@ -103,7 +103,7 @@ export function swapRuns(catalog: Catalog, document: PlaygroundDocument, index: 
   return { ...revised, ...relabel(document, run, run.label), commands, pinned };
 }
 
-function swapWithPin(controller: PlaygroundController, turn: Turn, index: number): Promise<void> {
+export function swapWithPin(controller: PlaygroundController, turn: Turn, index: number): Promise<void> {
   const { catalog, document } = controller.state;
   const swapped = swapRuns(catalog, document, index);
   const { playing, time } = controller.clock.status.getState();

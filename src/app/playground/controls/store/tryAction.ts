@@ -2,6 +2,7 @@
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import type { TryAction } from '../../../../content/examples/example.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { computeSeries } from '../../../session/client.ts';
 import { showError } from '../../../common/store/errors.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
@@ -23,14 +24,19 @@ export async function completePreviousRun(
   if (store.getState().session === session) store.setState({ previousRun: { ...earlier, seeds } });
 }
 
-async function restartWith(controller: PlaygroundController, turn: Turn, action: TryAction): Promise<void> {
+/** Plays other settings, with the present run drawn behind them. */
+export async function restartWith(
+  controller: PlaygroundController,
+  turn: Turn,
+  changed: Scenario,
+  action: TryAction = {},
+): Promise<void> {
   const { clock, background, keyEvents } = controller;
   const { document, horizon } = controller.state;
   const { scenario, commands } = document;
   const until = clock.time;
   // The seeds of the current run that the background has simulated. They become the "before" curve.
   const seeds = background.store.getState().runs.at(0)?.seeds ?? [];
-  const changed = applySettings(acceptedSettings(controller.state), action);
   await turn.restart(changed, { play: !prefersReducedMotion(), time: action.from });
   if (action.pauseAt) keyEvents.pauseAtNext(action.pauseAt);
   // Later edits do not wait for this.
@@ -120,5 +126,7 @@ export function tryAction(controller: PlaygroundController, action: TryAction): 
     );
   return action.crash
     ? crashAgents(controller, action)
-    : controller.edit((turn) => restartWith(controller, turn, action));
+    : controller.edit((turn) =>
+        restartWith(controller, turn, applySettings(acceptedSettings(controller.state), action), action),
+      );
 }

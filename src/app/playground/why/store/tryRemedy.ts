@@ -1,0 +1,34 @@
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { scenarioDifferences } from '../../../../findings/document/differences.ts';
+import { isSameValue, withLiveValues } from '../../../../findings/document/parameters.ts';
+import type { Remedy } from '../../../../findings/why/remedies.ts';
+import type { TrialSetup } from '../../../../findings/why/trials.ts';
+import { swapWithPin } from '../../compare/store/pinning.ts';
+import { restartWith } from '../../controls/store/tryAction.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import { acceptedSettings } from '../../store/state.ts';
+
+/** Takes over only the parts that the remedy changes, so that an edit which was still under way is not lost. */
+function applyRemedy(settings: Scenario, present: Scenario, remedy: Scenario): Scenario {
+  const before = new Map(Object.entries(present));
+  const changed = Object.entries(remedy).filter(([field, value]) => !isSameValue(value, before.get(field)));
+  return { ...settings, ...Object.fromEntries(changed) };
+}
+
+/** Starts again with a remedy, as one undo step. A design that is already compared becomes the current run. */
+export function tryRemedy(
+  controller: PlaygroundController,
+  { present }: TrialSetup,
+  { scenario }: Remedy,
+): Promise<void> {
+  return controller.edit((turn) => {
+    const { catalog, document } = controller.state;
+    const index = document.pinned.findIndex(
+      (run) =>
+        run.linked &&
+        scenarioDifferences(catalog, withLiveValues(run.scenario, run.commands), scenario).length === 0,
+    );
+    if (index >= 0) return swapWithPin(controller, turn, index);
+    return restartWith(controller, turn, applyRemedy(acceptedSettings(controller.state), present, scenario));
+  });
+}

@@ -1,0 +1,59 @@
+/** What a remedy costs, from the runs that show its result. */
+import { inSentence } from '../../analysis/studies/sweep/format.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
+import { modulesOf } from '../document/parameters.ts';
+import { hasChart } from '../document/presentation.ts';
+import { formatRoughly } from '../format.ts';
+import { isPlural } from '../phrases.ts';
+import { isComplete, type Trial, type TrialSetup } from './trials.ts';
+
+/** A smaller share may be noise. */
+const MIN_CHANGE = 0.05;
+
+interface Currency {
+  metric: string;
+  noun: string;
+  /** A run of more rounds would otherwise seem dearer. */
+  isPerRound?: boolean;
+}
+
+const CURRENCIES: readonly Currency[] = [
+  { metric: 'environment.tokens', noun: 'tokens' },
+  { metric: 'architecture.cost', noun: 'machine time' },
+  { metric: 'world.sent', noun: 'messages', isPerRound: true },
+];
+
+/** In the order of preference. */
+const listCurrencies = ({ cost }: TrialSetup): readonly Currency[] =>
+  cost ? [{ metric: cost.id, noun: inSentence(cost.label) }, ...CURRENCIES] : CURRENCIES;
+
+const listRoundCounters = ({ catalog }: TrialSetup, scenario: Scenario): string[] =>
+  modulesOf(catalog, scenario).flatMap(({ path, description }) =>
+    description.metrics.filter(({ axis }) => axis === 'round').map(({ id }) => `${path}.${id}`),
+  );
+
+/** The metrics that a scenario's trial must record to get a price. */
+export const listPriceMetrics = (setup: TrialSetup, scenario: Scenario): string[] =>
+  [...listCurrencies(setup).map(({ metric }) => metric), ...listRoundCounters(setup, scenario)].filter(
+    (metric) => hasChart(setup.catalog, scenario, metric),
+  );
+
+function wordRatio(ratio: number, noun: string, suffix: string): string {
+  const [less, much] = isPlural(noun) ? ['fewer', 'many'] : ['less', 'much'];
+  const change = Math.abs(ratio - 1);
+  if (change < MIN_CHANGE) return `No extra ${noun}`;
+  if (ratio >= 2) return `${formatRoughly(ratio)} times as ${much} ${noun}${suffix}`;
+  return `${Math.round(100 * change)}% ${ratio > 1 ? 'more' : less} ${noun}${suffix}`;
+}
+
+/** Undefined unless every run has finished, since the others are stopped at an arbitrary time. */
+export function wordPrice(setup: TrialSetup, now: Trial, remedy: Trial): string | undefined {
+  const trials = [now, remedy];
+  const isSpentByBoth = (metric: string): boolean => trials.every(({ means }) => means[metric] > 0);
+  const currency = listCurrencies(setup).find(({ metric }) => isSpentByBoth(metric));
+  if (!currency || !trials.every(isComplete)) return undefined;
+  const { metric, noun, isPerRound } = currency;
+  const rounds = isPerRound ? listRoundCounters(setup, setup.present).find(isSpentByBoth) : undefined;
+  const [before, after] = trials.map(({ means }) => means[metric] / (rounds ? means[rounds] : 1));
+  return wordRatio(after / before, noun, rounds ? ' per round' : '');
+}

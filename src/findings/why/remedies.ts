@@ -1,0 +1,102 @@
+/** Runs the trials that show what would improve the present result. */
+import { greatest, sort } from 'd3';
+import { meanOf } from '../../analysis/statistics/interval.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
+import { isBetter, type Rules } from '../judge.ts';
+import { listCandidates } from './candidates.ts';
+import { SEEDS_FOR_FINISHING } from './causes.ts';
+import { listPriceMetrics, wordPrice } from './price.ts';
+import type { Ranking } from './ranking.ts';
+import {
+  type Candidate,
+  countFinished,
+  isComplete,
+  type Trial,
+  type TrialRunner,
+  type TrialSetup,
+} from './trials.ts';
+
+const MAX_OFFERED = 2;
+/** A percentage must gain this many points. */
+const MIN_POINTS = 5;
+/** Any other measure must gain this share of its value. After harm, a remedy must also win back this share of it. */
+const MIN_SHARE = 0.1;
+
+export interface Remedy extends Candidate {
+  trial: Trial;
+  /** "43% more machine time" or "No extra messages". */
+  price?: string;
+}
+
+export interface Remedies {
+  now: Trial;
+  /** How many candidates were run to the end. */
+  tried: number;
+  /** The best first. */
+  offered: readonly Remedy[];
+}
+
+const listResults = ({ outcomes }: Trial): number[] => outcomes.filter((outcome) => outcome !== null);
+
+const finishedShare = (trial: Trial): number => countFinished(trial) / trial.outcomes.length;
+
+/** The mean of the finished runs, signed so that more is better. */
+const scoreOf = (trial: Trial, { better }: Rules): number =>
+  (better === 'more' ? 1 : -1) * meanOf(listResults(trial));
+
+/** Whether the visitor's changes have clearly made the result worse. */
+export function hasDoneHarm({ before, now, basis, isGapClear }: Ranking, rules: Rules): boolean {
+  if (!isGapClear || rules.isNeutral) return false;
+  if (basis === 'finished') return finishedShare(now) < finishedShare(before);
+  return scoreOf(now, rules) < scoreOf(before, rules);
+}
+
+function finishesMoreOften(trial: Trial, now: Trial): boolean {
+  const [a, b] = [trial, now].map(({ outcomes }) => outcomes.map((value) => (value === null ? 0 : 100)));
+  return isBetter(a, b, { better: 'more', isPercent: true });
+}
+
+/** A remedy with unfinished runs has no mean that could lead. */
+function improvesMean(trial: Trial, now: Trial, before: Trial | undefined, rules: Rules): boolean {
+  if (!isComplete(trial)) return false;
+  const paired = listResults(trial).filter((_, seed) => now.outcomes[seed] !== null);
+  if (!isBetter(paired, listResults(now), rules)) return false;
+  const score = scoreOf(now, rules);
+  const harm = before && isComplete(before) ? scoreOf(before, rules) - score : 0;
+  const needed = Math.max(rules.isPercent ? MIN_POINTS : MIN_SHARE * Math.abs(score), MIN_SHARE * harm);
+  return scoreOf(trial, rules) - score >= needed;
+}
+
+/** Undefined if the present has no trial, or if nothing says which results are better. */
+export async function findRemedies(runner: TrialRunner, setup: TrialSetup): Promise<Remedies | undefined> {
+  const { present, start, rules } = setup;
+  if (rules.isNeutral) return undefined;
+  const run = (scenario: Scenario, seeds: number): Promise<Trial | undefined> =>
+    setup.run(runner, scenario, { seeds, metrics: listPriceMetrics(setup, scenario) });
+  const [before, usual] = await Promise.all([setup.run(runner, start), run(present, setup.seeds)]);
+  if (!usual) return undefined;
+  const seeds = isComplete(usual) ? setup.seeds : Math.max(setup.seeds, SEEDS_FOR_FINISHING);
+  const now = seeds === setup.seeds ? usual : await run(present, seeds);
+  if (!now) return undefined;
+
+  const tryCandidate = async (candidate: Candidate): Promise<Remedy[]> => {
+    const trial = await run(candidate.scenario, seeds);
+    return trial ? [{ ...candidate, trial, price: wordPrice(setup, now, trial) }] : [];
+  };
+  const groups = await Promise.all(
+    listCandidates(setup).map(async (group) => (await Promise.all(group.map(tryCandidate))).flat()),
+  );
+  const helps = ({ trial }: Remedy): boolean =>
+    finishesMoreOften(trial, now) || improvesMean(trial, now, before, rules);
+  const compare = (a: Remedy, b: Remedy): number =>
+    finishedShare(a.trial) - finishedShare(b.trial) || scoreOf(a.trial, rules) - scoreOf(b.trial, rules);
+  const best = groups.flatMap((group) => greatest(group.filter(helps), compare) ?? []);
+  const offered = sort(best, (a, b) => compare(b, a))
+    .slice(0, MAX_OFFERED)
+    .map((remedy) => ({ ...remedy, trial: onSeedsOfCurve(remedy.trial, setup) }));
+  return { now, tried: groups.flat().length, offered };
+}
+
+/** A mean is promised as the curve will show it after Try. A share of finished runs keeps its further seeds. */
+const onSeedsOfCurve = (trial: Trial, { seeds }: TrialSetup): Trial =>
+  isComplete(trial) ? { ...trial, outcomes: trial.outcomes.slice(0, seeds) } : trial;
