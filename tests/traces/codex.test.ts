@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { replayTrace } from '../../src/node/package/replay.ts';
 import { iso, lines, read } from './fixtures.ts';
 
@@ -56,4 +56,41 @@ it('is not misled by a parent’s token counts at the start of a subagent’s lo
     count(12, 6400, 2400),
   ];
   expect(read(lines(...copied, ...turn, ...own)).totals).toMatchObject({ llmCalls: 2, inputTokens: 4400 });
+});
+
+describe('a thread that continues in a new file after a revert', () => {
+  const turn = (time: number, total: number, last: number): object[] => [
+    says('user', time),
+    says('assistant', time + 10),
+    count(time + 10, total, last),
+  ];
+  /** `kept` is the number of earlier lines that the revert kept. */
+  function file(time: number, kept: number, ...rest: object[]): string {
+    const history_base = kept > 0 ? { thread_id: 'top', end_ordinal_exclusive: kept } : undefined;
+    const meta = line(time, 'session_meta', { id: 'top', history_mode: 'paginated', history_base });
+    return lines(...[meta, ...rest].map((one, index) => ({ ...one, ordinal: kept + index })));
+  }
+  const first = file(0, 0, ...turn(1, 100, 100), ...turn(20, 300, 200));
+  // It begins by repeating the totals of the history that was kept.
+  const second = file(40, 4, count(41, 100, 100), ...turn(41, 500, 400));
+
+  it('counts the calls of both files, in any order and beside a shorter copy', () => {
+    const copy = file(0, 0, ...turn(1, 100, 100));
+    for (const result of [read(first, second), read(second, copy, first)])
+      expect(result).toMatchObject({ traces: [{ id: 'top' }], counts: [3, 0, 700, 30, 50], warnings: '' });
+  });
+
+  it('counts a turn that was redone with the same usage', () => {
+    expect(read(first, file(40, 4, ...turn(41, 300, 200))).totals.inputTokens).toBe(500);
+  });
+
+  it('joins a file that keeps no history', () => {
+    expect(read(first, file(40, 0, ...turn(41, 400, 400))).totals.inputTokens).toBe(700);
+  });
+
+  it('says that the earlier file is missing', () => {
+    const { totals, warnings } = read(file(40, 4, ...turn(41, 500, 400)));
+    expect(totals.inputTokens).toBe(400);
+    expect(warnings).toContain('earlier history is in a file that is missing');
+  });
 });

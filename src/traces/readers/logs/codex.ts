@@ -1,12 +1,13 @@
 /**
- * Reads the session logs ("rollouts") of the Codex CLI: one file per thread, with lines of `{timestamp, type,
- * payload}`. A thread that was forked or spawned from another may start with a copy of its history, which is left out.
+ * Reads the session logs ("rollouts") of the Codex CLI, whose lines are `{timestamp, type, payload}`. A thread has one
+ * file, and another after each revert. A thread that was forked or spawned from another may start with a copy of its
+ * history, which is left out.
  */
-import { group } from 'd3';
+import { group, rollup } from 'd3';
 import { MAIN_AGENT as AGENT, type SpanRecord } from '../../model.ts';
 import { asObject, asString, asTime, isObject, type JsonObject, parseEmbedded } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
-import { matchingObjects, type Reader } from '../reader.ts';
+import { type JsonFile, matchingObjects, type Reader } from '../reader.ts';
 import { hasUsage, isModelItem, type Log, Rollout, usageSignature } from './codexRollout.ts';
 import { waitForReviews } from './codexTools.ts';
 import { agentIdOf, joinThreads, MISSING_SUBAGENTS, type Thread } from './threads.ts';
@@ -66,6 +67,8 @@ function countInherited(
   const copied = forkedFrom || parentThreadId(meta) ? countCopiedLines(lines) : 0;
   if (!origin && copied > 0)
     warnings.count('Forks whose copied history is left out (add the original session to count it)');
+  if (meta.history_base && !logs.has(forkedFrom))
+    warnings.count('Threads whose earlier history is in a file that is missing (add that file to count it)');
   return Math.max(shared, copied);
 }
 
@@ -73,17 +76,27 @@ function countInherited(
 const startsAgent = ({ name, output }: SpanRecord): boolean =>
   name === 'spawn_agent' && (output === undefined || isObject(parseEmbedded(output)));
 
-/** The log of each thread, by its id. */
-function collectLogs(files: Parameters<Reader['read']>[0]): Map<unknown, Log> {
-  const logs = new Map<unknown, Log>();
-  for (const file of files) {
-    const lines = Array.from(matchingObjects([file], codex), ([line]) => line);
-    const meta = asObject(lines.find(({ type }) => type === 'session_meta')?.payload);
-    const id = asString(meta.id) ?? file.path;
+function readLog(file: JsonFile): Log {
+  const lines = Array.from(matchingObjects([file], codex), ([line]) => line);
+  const meta = asObject(lines.find(({ type }) => type === 'session_meta')?.payload);
+  return { id: asString(meta.id) ?? file.path, file: file.path, meta, lines };
+}
+
+const startOf = ({ lines }: Log): number => asTime(lines.at(0)?.timestamp);
+
+/**
+ * Joins the files of one thread. With a paginated history, a later file refers to the turns that a revert kept, and
+ * copies nothing. The reverted turns were paid for, so they stay.
+ */
+function joinFiles(files: readonly Log[]): Log {
+  const parts: Log[] = [];
+  for (const log of files.toSorted((a, b) => startOf(a) - startOf(b))) {
+    const last = parts.at(-1);
+    if (!last || (log.meta.history_mode === 'paginated' && startOf(log) > startOf(last))) parts.push(log);
     // Of two copies of a resumed thread, the longer holds the other.
-    if (lines.length > (logs.get(id)?.lines.length ?? 0)) logs.set(id, { id, file: file.path, meta, lines });
+    else if (log.lines.length > last.lines.length) parts[parts.length - 1] = log;
   }
-  return logs;
+  return { ...parts[0], lines: parts.flatMap(({ lines }) => lines) };
 }
 
 /** The task name by which other agents of the session address a subagent, such as "/root/tests". */
@@ -115,7 +128,7 @@ export const codex: Reader = {
   format: 'codex',
   matches: (line) => LINE_TYPES.has(line.type) && isObject(line.payload),
   read(files, warnings) {
-    const logs = collectLogs(files);
+    const logs: ReadonlyMap<unknown, Log> = rollup(files.map(readLog), joinFiles, ({ id }) => id);
     const threads = new Map<unknown, Thread>();
     const waitsByThread: SpanRecord[][] = [];
     for (const log of logs.values()) {

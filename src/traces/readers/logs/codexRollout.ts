@@ -76,7 +76,8 @@ export class Rollout {
   private model?: string;
   /** The model call whose items are being written. */
   private call?: SpanRecord;
-  private previousTotal: JsonObject = {};
+  /** The lines with the thread's total usage so far, without those of reverted turns. */
+  private totals: JsonObject[] = [];
   private tier: unknown;
   private approvalPolicy: unknown;
   /** A turn that has begun without a user's message so far, and the agents whose messages it answers. */
@@ -105,13 +106,20 @@ export class Rollout {
       } else if (payload.type === 'thread_settings_applied')
         this.tier = asObject(payload.thread_settings).service_tier;
       else if (index < inherited) {
-        if (hasUsage(line)) this.previousTotal = totalUsage(line);
-      } else if (hasUsage(line)) this.addTotal(line, asObject(payload.info));
+        if (hasUsage(line)) this.totals.push(line);
+      } else if (line.type === 'session_meta' && payload.history_mode === 'paginated') this.revert(payload);
+      else if (hasUsage(line)) this.addTotal(line, asObject(payload.info));
       else if (uncounted.has(line)) this.addUsage(payload.usage, time);
       else if (line.type === 'event_msg') this.addEvent(payload, time);
       else if (typeof payload.author === 'string') this.addAgentMessage(payload.author, time);
       else if (line.type === 'response_item') this.addItem(payload, time);
     }
+  }
+
+  /** In a thread's next file, the totals go on from the history that was kept, if any. */
+  private revert({ history_base }: JsonObject): void {
+    const end = asNumber(asObject(history_base).end_ordinal_exclusive) ?? 0;
+    this.totals = this.totals.filter(({ ordinal }) => Number(ordinal) < end);
   }
 
   private addEvent(event: JsonObject, time: number): void {
@@ -168,12 +176,13 @@ export class Rollout {
   /** The totals are cumulative, so a call's usage is their increase, unless the line also states it. */
   private addTotal(line: JsonObject, info: JsonObject): void {
     const total = totalUsage(line);
-    if (usageSignature(line) === joinCounts(this.previousTotal)) return;
+    const previousTotal = totalUsage(this.totals.at(-1) ?? {});
+    if (usageSignature(line) === joinCounts(previousTotal)) return;
     const increase = Object.entries(total).map(([key, count]) => [
       key,
-      (asNumber(count) ?? 0) - (asNumber(this.previousTotal[key]) ?? 0),
+      (asNumber(count) ?? 0) - (asNumber(previousTotal[key]) ?? 0),
     ]);
-    this.previousTotal = total;
+    this.totals.push(line);
     this.addUsage(info.last_token_usage ?? Object.fromEntries(increase), asTime(line.timestamp));
   }
 
