@@ -3,13 +3,14 @@
  * - A resumed session repeats lines with the same `uuid`.
  * - A side question or a compaction (an aside) copies the conversation under an `agentId` of its own.
  * - A continued or forked session copies it under a new `sessionId`.
- * A line with `isSidechain` belongs to a subagent.
+ * A line with `isSidechain` belongs to a subagent. `claudeTeams.ts` moves teammates' sessions into their lead's.
  */
 
 import { asObject, asString, asTime, getOrCreate, type JsonObject } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
 import { matchingObjects, type Reader } from '../reader.ts';
 import { Session } from './claudeSession.ts';
+import { joinTeams } from './claudeTeams.ts';
 
 /** Matches the `agentId` of an aside. */
 const ASIDE_ID = /^(?:aside_question|acompact)-/;
@@ -55,14 +56,18 @@ function dropCopiesInAsides(lines: readonly JsonObject[]): JsonObject[] {
   return lines.filter(({ agentId }, index) => index > (lastCopyIndex.get(agentId) ?? -1));
 }
 
-/** A line without a timestamp takes that of the line before it. */
+/**
+ * A line without a timestamp takes that of the line before it. At equal times, subagents and teammates come first, so
+ * that a report is sent before it is received.
+ */
 function sortByTime(lines: Iterable<JsonObject>): JsonObject[] {
   let previous = 0;
   const timed = Array.from(lines, (line) => {
     previous = asTime(line.timestamp) || previous;
-    return { line, time: previous };
+    const isMain = !line.isSidechain && !line.agentId && !line.agentName;
+    return { line, time: previous, rank: Number(isMain) };
   });
-  return timed.toSorted((a, b) => a.time - b.time).map(({ line }) => line);
+  return timed.toSorted((a, b) => a.time - b.time || a.rank - b.rank).map(({ line }) => line);
 }
 
 export const claudeCode: Reader = {
@@ -79,7 +84,8 @@ export const claudeCode: Reader = {
 
     const sessions = new Map<string, Session>();
     const ordered = sortByTime(linesByUuid.values());
-    for (const line of dropCopiesAcrossSessions(dropCopiesInAsides(ordered), warnings))
+    const originals = dropCopiesAcrossSessions(dropCopiesInAsides(ordered), warnings);
+    for (const line of joinTeams(originals, warnings))
       getOrCreate(sessions, String(line.sessionId), () => new Session()).add(line);
     for (const [id, session] of sessions) yield { ...session.finish(id, warnings), file: paths.get(id) };
   },

@@ -11,7 +11,7 @@ const BUILT_IN_AGENTS = new Map([
   [PROMPT_SUGGESTION, 'Prompt suggestion'],
   ['aside_question', 'Side question'],
 ]);
-const TEAM_LEAD = 'team-lead';
+export const TEAM_LEAD = 'team-lead';
 const LAUNCH_TOOL = /^(?:Task|Agent)$/;
 const OUTPUT_TOOL = /^(?:TaskOutput|AgentOutputTool|BashOutput)$/;
 const CONCURRENT_TOOL = /^(?:Task|Agent|TaskOutput|WebFetch|WebSearch|mcp__.*)$/;
@@ -22,9 +22,11 @@ const TEAMMATE_TAGS = /^<teammate-message[^>]*>|<\/teammate-message>/g;
 
 export const nameBuiltInAgent = (id: string): string | undefined => BUILT_IN_AGENTS.get(id.split('-')[0]);
 
-/** The background tasks or teammates from which a prompt comes, if any. */
-export function findSenders(text: string): string[] | undefined {
+/** The background tasks, subagents, teammates or other sessions from which a prompt comes, if any. */
+export function findSenders(text: string, { kind, senderTaskId, from }: JsonObject): string[] | undefined {
   const senders = Array.from(text.matchAll(SENDER), ([, task, teammate]) => task ?? teammate);
+  const peer = asString(senderTaskId ?? (kind === 'peer' && from));
+  if (peer) senders.push(peer);
   return senders.length > 0 ? senders : undefined;
 }
 

@@ -26,6 +26,8 @@ import { IDLE_SPAN_NAME, MISSING_SUBAGENTS, WAIT_SPAN_NAME } from './threads.ts'
 
 /** A notification that arrives this many seconds late was held up at the prompt. */
 const MAX_NOTIFICATION_DELAY = 30;
+/** A subagent gives its report to this tool, instead of ending with it. */
+const HAND_BACK_TOOL = 'SubagentHandback';
 const SIDE_CALLS = new Map<unknown, string>([
   ['advisor_message', 'Advisor'],
   ['compaction', 'Compaction'],
@@ -80,7 +82,8 @@ export class Session {
     else this.addApiError(thread, line, time);
     if (!isMessage) return;
     thread.retriedAt = undefined;
-    thread.idleUntil = asObject(line.message).stop_reason === 'end_turn' ? time : undefined;
+    const endsTurn = asObject(line.message).stop_reason === 'end_turn' || line.toolEndsTurn;
+    thread.idleUntil = endsTurn ? time : undefined;
     if (time > thread.span.end) thread.span.end = time;
   }
 
@@ -174,6 +177,7 @@ export class Session {
       });
       this.tools.set(toolId, { tool, call });
       this.links.addRequest(tool);
+      if (name === HAND_BACK_TOOL) thread.span.output = asObject(input).message ?? thread.span.output;
     }
   }
 
@@ -213,7 +217,7 @@ export class Session {
     thread.input = text;
     thread.span.input ??= text;
     const idleSince = Math.min(time, thread.span.end);
-    const senders = findSenders(text);
+    const senders = findSenders(text, asObject(line.origin));
     if (line.isCompactSummary) {
       if (thread.id === MAIN && thread.idleUntil) return this.addWaitForUser(thread, line, idleSince, time);
       return this.addWait(thread, line, idleSince, time, [COMPACTION]);
