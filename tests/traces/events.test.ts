@@ -52,3 +52,21 @@ it.each([
     traces: [{ score: 1 }],
   });
 });
+
+it('tells Claude Code’s subagents apart by their type, where its events have no agent id', () => {
+  const event = (request_id: string, agent = {}): object =>
+    logRecord('claude_code.api_request', {
+      'session.id': 's',
+      request_id,
+      input_tokens: 5,
+      output_tokens: 2,
+      ...agent,
+    });
+  const typed = [event('b', { 'agent.name': 'Explore' }), event('c', { 'agent.name': 'Plan' })];
+  expect(read(logsRequest(event('a'), ...typed))).toMatchObject({
+    names: ['main', 'Explore', 'Plan'],
+    warnings: expect.stringContaining('subagents of one type count as one agent'),
+  });
+  const copies = ['x', 'y'].map((id) => event(id, { 'agent.name': 'Explore', agent_id: id }));
+  expect(read(logsRequest(...copies))).toMatchObject({ names: ['Explore', 'Explore (2)'], warnings: '' });
+});

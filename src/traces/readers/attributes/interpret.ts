@@ -22,6 +22,7 @@ import {
   CLAUDE_CODE_KINDS,
   CLAUDE_CODE_PREFIX,
   CREWAI_TASK,
+  SUBAGENT_TYPE_SOURCE,
   TOOL_BOOKKEEPING,
   TRANSFER_TOOL,
   WORK_KIND,
@@ -120,13 +121,14 @@ function crewAiRole(name: string, input: unknown): string | undefined {
   return /\brole=(['"])(.+?)(?:\\n)?\1/.exec(agent)?.[2].trim();
 }
 
-/** Only the spans of a subagent have an agent id. All others belong to the main agent. */
+/** Only a subagent's spans have an agent id or, for a model call, at least its type. Others are the main agent's. */
 function readClaudeCodeAgent(span: SpanRecord, attributes: SpanAttributes): void {
   const id = attributes.text('agentId');
-  span.agent = id ?? (span.kind === 'agent' ? 'main' : undefined);
+  const type = !id && span.kind === 'llm' ? attributes.text('agent') : undefined;
+  span.agent = id ?? type ?? (span.kind === 'agent' ? 'main' : undefined);
   span.agentName = id && (attributes.text('agent') ?? `Subagent ${shorten(id, 20)}`);
   span.fallbackAgent = 'main';
-  span.agentSource = 'agent_id';
+  span.agentSource = type ? SUBAGENT_TYPE_SOURCE : 'agent_id';
 }
 
 /** An agent's own span always gives a name, if only by the span's name. */

@@ -33,6 +33,9 @@ export const CLAUDE_CODE_KINDS = new Map<string, SpanKind>([
   ['claude_code.tool_result', 'tool'],
 ]);
 
+/** As an `agentSource`: Claude Code names the kind of a subagent, such as "Explore", but not which one it is. */
+export const SUBAGENT_TYPE_SOURCE = 'subagent types';
+
 /** Spans typed as tools although none ran: ADK's summary of parallel calls, and MCP tool listings. */
 export const TOOL_BOOKKEEPING = /^(?:\(merged tools\)|mcp_tools|tools\/list|mcp[._ ]list[._ ]tools)$/i;
 

@@ -9,7 +9,7 @@ import type { Label, SpanRecord } from '../../model.ts';
 import { asNumber, asObject, asObjects, asString, getOrCreate, type JsonObject } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
 import { interpretSpan } from '../attributes/interpret.ts';
-import { CLAUDE_CODE_KINDS, CLAUDE_CODE_PREFIX } from '../attributes/names.ts';
+import { CLAUDE_CODE_KINDS, CLAUDE_CODE_PREFIX, SUBAGENT_TYPE_SOURCE } from '../attributes/names.ts';
 import { EVALUATION_EVENT, normalizeId, readScore } from '../attributes/otel.ts';
 import type { TraceCollector } from '../reader.ts';
 import { fromNanoseconds, readAttributes, readKeyValues, readResource, readValue } from './otlpValues.ts';
@@ -171,9 +171,13 @@ export function attachEvents(
       continue;
     }
     const isKindRecorded = [id, session].some((key) => index.recordedKinds.has(`${span.kind} ${key}`));
-    if (span.kind === 'other' || isKindRecorded)
+    if (span.kind === 'other' || isKindRecorded) {
       warnings.count('GenAI events that match no span and are left out');
-    else traces.add(id, span, file);
+      continue;
+    }
+    traces.add(id, span, file);
+    if (span.agentSource === SUBAGENT_TYPE_SOURCE)
+      warnings.count('Calls that name only a subagent’s type (subagents of one type count as one agent)');
   }
   for (const trace of traces.all())
     trace.spans = trace.spans.map((span) =>
