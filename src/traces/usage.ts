@@ -117,6 +117,10 @@ export function readProviderUsage(value: unknown): Usage | undefined {
   return isAnthropic || reportsCacheBeside(usage, total) ? includeCache(usage) : usage;
 }
 
+/** A count that Langfuse passes on under its attribute's name, such as "image.input_tokens", without subtracting it. */
+const PASSED_ON = /\.|^(?:input|output)_tokens$/;
+const MODALITY = /^(?:text|image|audio|video)\./;
+
 /**
  * Langfuse keeps cache and reasoning tokens in separate buckets, which add up to input and output. So
  * {"input": 10, "input_cached_tokens": 90, "output": 5, "total": 105} has 100 input tokens, of which 90 were cached.
@@ -124,21 +128,27 @@ export function readProviderUsage(value: unknown): Usage | undefined {
 export function readUsageBuckets(value: unknown): Usage | undefined {
   const counts = asObject(parseEmbedded(value));
   if ('prompt_tokens' in counts) return readProviderUsage(counts);
-  const sum = (bucketName: RegExp): number | null => {
-    let total: number | null = null;
-    for (const [key, count] of Object.entries(counts))
-      if (bucketName.test(key)) total = addKnown(total, asNumber(count));
-    return total;
-  };
+  const keys = Object.keys(counts);
+  const sum = (among: readonly string[], bucketName: RegExp): number | null =>
+    among.reduce<number | null>(
+      (total, key) => (bucketName.test(key) ? addKnown(total, asNumber(counts[key])) : total),
+      null,
+    );
+  // Beside "input" and "output", the counts that were passed on are parts of those.
+  const buckets = 'input' in counts || 'output' in counts ? keys.filter((key) => !PASSED_ON.test(key)) : keys;
+  const ofAllModalities = keys.filter((key) => !MODALITY.test(key));
+  const cached = (name: RegExp): number | null =>
+    sum(buckets, name) ?? sum(ofAllModalities, name) ?? sum(keys, name);
   // Totals and details repeat tokens that other buckets hold.
   const usage = createUsage(
-    sum(/^(?!total|prompt_details|completion_details).*input/),
-    sum(/^(?!total|prompt_details|completion_details).*output/),
-    sum(/cache_read|cached/),
-    sum(/cache_(?:creation|write)/),
+    sum(buckets, /^(?!total|prompt_details|completion_details).*input/),
+    sum(buckets, /^(?!total|prompt_details|completion_details).*output/),
+    cached(/cache_read|cached/),
+    cached(/cache_(?:creation|write)/),
   );
-  // Langfuse adds up all buckets, so its total says nothing if one has another name.
-  if (Object.keys(counts).every((key) => /^(?:input|output|total$)/.test(key)))
+  // Langfuse adds up all counts, so its total says nothing if one is a part or has another name.
+  if (buckets.length === keys.length && keys.every((key) => /^(?:input|output|total$)/.test(key)))
     withTotal(usage, counts.total);
-  return usage && withAudio(usage, sum(/^input_audio/), sum(/^output_audio/));
+  const audioInput = sum(keys, /^(?:details\.)?input_audio|^audio\.input/);
+  return usage && withAudio(usage, audioInput, sum(keys, /^(?:details\.)?output_audio|^audio\.output/));
 }

@@ -20,6 +20,9 @@ import { attributesOf, kindNamed } from '../attributes/collect.ts';
 import { interpretSpan } from '../attributes/interpret.ts';
 import { matchingObjects, type Reader, TraceCollector, toLabels } from '../reader.ts';
 
+const OTEL_PARTS = ['attributes', 'resourceAttributes', 'scope'] as const;
+type OtelPart = (typeof OTEL_PARTS)[number];
+
 const isObservation = (value: JsonObject): boolean =>
   typeof value.type === 'string' &&
   ('startTime' in value || ('start_time' in value && 'parent_observation_id' in value));
@@ -38,14 +41,48 @@ function observationsOf(value: JsonObject): JsonObject[] {
   return lists.map(asObjects).find((list) => list.some(isObservation)) ?? [];
 }
 
-function readUsage(observation: JsonObject): Usage | undefined {
+/**
+ * Langfuse keeps a span's OpenTelemetry data in three objects of the metadata. Newer exports flatten them into keys
+ * such as "attributes.gen_ai.agent.name".
+ */
+function splitMetadata(metadata: unknown): Record<OtelPart | 'custom', JsonObject> {
+  const entries = Object.entries(asObject(parseEmbedded(metadata)));
+  const isIn = (key: string, part: string): boolean => key === part || key.startsWith(`${part}.`);
+  const [attributes, resourceAttributes, scope] = OTEL_PARTS.map((part) =>
+    Object.fromEntries(
+      entries
+        .filter(([key]) => isIn(key, part))
+        .flatMap(([key, value]) =>
+          key === part
+            ? Object.entries(asObject(parseEmbedded(value)))
+            : [[key.slice(part.length + 1), value]],
+        ),
+    ),
+  );
+  const custom = Object.fromEntries(entries.filter(([key]) => !OTEL_PARTS.some((part) => isIn(key, part))));
+  return { attributes, resourceAttributes, scope, custom };
+}
+
+/** Langfuse drops "details." from the names of counts that it passes on, so that they look like buckets of its own. */
+function restoreDetailNames(buckets: unknown, attributes: JsonObject): JsonObject {
+  return Object.fromEntries(
+    Object.entries(asObject(parseEmbedded(buckets))).map(([key, count]) => [
+      `gen_ai.usage.details.${key}` in attributes ? `details.${key}` : key,
+      count,
+    ]),
+  );
+}
+
+function readUsage(observation: JsonObject, attributes: JsonObject): Usage | undefined {
   const legacy = asObject(observation.usage);
   const usage = createUsage(
     legacy.input ?? observation.inputUsage ?? observation.promptTokens,
     legacy.output ?? observation.outputUsage ?? observation.completionTokens,
   );
   const total = legacy.total ?? observation.totalUsage ?? observation.totalTokens;
-  return readUsageBuckets(observation.usageDetails) ?? withTotal(usage, total);
+  return (
+    readUsageBuckets(restoreDetailNames(observation.usageDetails, attributes)) ?? withTotal(usage, total)
+  );
 }
 
 /** Undefined for a plain span, whose kind is then guessed from its attributes. */
@@ -56,7 +93,7 @@ function observationKind({ type, output }: JsonObject): SpanKind | undefined {
 }
 
 function readObservation(observation: JsonObject): SpanRecord {
-  const metadata = asObject(parseEmbedded(observation.metadata));
+  const { attributes, resourceAttributes, scope, custom } = splitMetadata(observation.metadata);
   const start = asTime(observation.startTime);
   const header = {
     id: asString(observation.id) ?? '',
@@ -65,16 +102,15 @@ function readObservation(observation: JsonObject): SpanRecord {
     start,
     end: observation.type === 'EVENT' ? start : asTime(observation.endTime),
     error: observation.level === 'ERROR' ? (asString(observation.statusMessage) ?? 'Error') : undefined,
-    scope: asString(asObject(metadata.scope).name),
+    scope: asString(scope.name),
   };
-  const { attributes, resourceAttributes, scope: _, ...custom } = metadata;
   const span = interpretSpan(
     header,
-    attributesOf(parseEmbedded(attributes)).addAll(custom, 'metadata.'),
+    attributesOf(attributes).addAll(custom, 'metadata.'),
     observationKind(observation),
   );
   // Langfuse's own fields take precedence over the OpenTelemetry attributes that it keeps in the metadata.
-  const usage = readUsage(observation);
+  const usage = readUsage(observation, attributes);
   // The attributes may have left the cached tokens out of the input, but this usage does not.
   if (usage) Object.assign(span, { usage, cacheBeside: false });
   const cost =
@@ -83,7 +119,7 @@ function readObservation(observation: JsonObject): SpanRecord {
   span.model = asString(observation.model ?? observation.providedModelName) ?? span.model;
   span.input = observation.input ?? span.input;
   span.output = observation.output ?? span.output;
-  span.resource = toLabels(parseEmbedded(resourceAttributes));
+  span.resource = toLabels(resourceAttributes);
   span.isEmbedding ||= observation.type === 'EMBEDDING';
   return span;
 }
