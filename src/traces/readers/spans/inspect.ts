@@ -6,6 +6,8 @@
  *     {"event": "span_begin", "id": "s1", "type": "agent", "name": "writer"},
  *     {"event": "model", "span_id": "s1", "output": {…}}, {"event": "span_end", "id": "s1"}]}]}
  */
+import { group } from 'd3';
+import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../../engine/math/timeQueue.ts';
 import { checkSpanCount } from '../../limits.ts';
 import { type Label, SPAN_NAME_SOURCE, type SpanRecord, type TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
@@ -14,6 +16,7 @@ import type { Warnings } from '../../warnings.ts';
 import { transferRecipient } from '../attributes/interpret.ts';
 import { readMessages } from '../logs/chat.ts';
 import { matchingObjects, type Reader, toLabels } from '../reader.ts';
+import { BridgedTools } from './inspectBridge.ts';
 
 /** Inspect's values for correct, partly correct, incorrect and unanswered. */
 const GRADES = new Map<unknown, number>([
@@ -23,9 +26,31 @@ const GRADES = new Map<unknown, number>([
   ['N', 0],
 ]);
 const ATTACHMENT = 'attachment://';
+/** Less time than this before a model call's request is Inspect's own overhead, and no wait. */
+const MIN_WAIT_SECONDS = 0.1;
 
 const errorText = (error: unknown): string | undefined =>
   error ? (asString(error) ?? asString(asObject(error).message) ?? 'Error') : undefined;
+
+/** Copies of an agent share its name. Runs that overlap in time get different ids, and a later run reuses a free one. */
+function separateCopies(spans: readonly SpanRecord[]): void {
+  const agents = spans.filter(({ kind }) => kind === 'agent');
+  for (const [name, runs] of group(agents, (span) => span.name)) {
+    const ids = new Set<string | undefined>(runs.map(({ id }) => id));
+    // A span directly inside one of the same name is the same run.
+    const outermost = runs.filter(({ parentId }) => !ids.has(parentId));
+    /** The copies so far, by the end of their latest run. */
+    const copies = createTimeQueue();
+    for (const run of outermost.toSorted((a, b) => a.start - b.start)) {
+      const count = copies.times.length;
+      // In a log without times, no runs overlap.
+      const areAllBusy = count === 0 || earliestTime(copies) > run.start;
+      const copy = areAllBusy ? count : dequeue(copies);
+      enqueue(copies, run.end || Infinity, copy);
+      run.agentId = copy === 0 ? name : `${name} (${copy + 1})`;
+    }
+  }
+}
 
 /**
  * Turns the events of one sample into spans. Those of scorers, which grade the sample afterwards, are left out.
@@ -34,6 +59,7 @@ class Transcript {
   readonly spans: SpanRecord[] = [];
   scorerCalls = 0;
   cachedReplies = 0;
+  delayedCalls = 0;
   /** Older logs mark a scorer with step events instead of a span. */
   private isScoring = false;
   /** The spans that have begun, by their id in the log. */
@@ -41,11 +67,17 @@ class Transcript {
   /** Spans of the type "tool". Each becomes a tool call when the `tool` event within it is read. */
   private readonly unfilledToolSpans = new Set<SpanRecord>();
   private readonly scorerSpans = new Set<unknown>();
+  private readonly bridged = new BridgedTools();
   private readonly attachments: JsonObject;
+  /** Newer logs store each message once, and a model call's `input_refs` are ranges of this list. */
+  private readonly messagePool: JsonObject[];
 
   constructor(sample: JsonObject) {
     this.attachments = asObject(sample.attachments);
+    this.messagePool = asObjects(asObject(sample.events_data).messages);
     for (const event of asObjects(sample.events)) this.add(event, asString(event.span_id));
+    this.addBridgedCalls(asObjects(sample.messages));
+    separateCopies(this.spans);
   }
 
   /** Long texts are stored once per sample and referred to by their hash. */
@@ -111,29 +143,68 @@ class Transcript {
     if (type === 'tool') this.unfilledToolSpans.add(span);
   }
 
+  private inputOf({ input, input_refs: ranges }: JsonObject): JsonObject[] {
+    if (!Array.isArray(ranges) || ranges.length === 0) return asObjects(input);
+    return ranges.filter(Array.isArray).flatMap(([start, end]) => this.messagePool.slice(start, end));
+  }
+
+  /**
+   * An event is dated from before the wait for a free connection and any retries, and `working_time` is the request
+   * that succeeded. Gives the wait a span of its own, and returns the start of that request.
+   */
+  private separateWait(event: JsonObject, parentId?: string): number {
+    const askedAt = asTime(event.timestamp);
+    const sentAt = asTime(event.completed) - (asNumber(event.working_time) ?? Number.NaN);
+    const hasWaited = sentAt - askedAt >= MIN_WAIT_SECONDS;
+    if (!hasWaited) return askedAt;
+    this.delayedCalls += 1;
+    const name = 'Waiting for a connection or a retry';
+    this.push(event, { parentId, name, kind: 'other', end: sentAt, error: undefined });
+    return sentAt;
+  }
+
   private addModelCall(event: JsonObject, parentId?: string): void {
+    const input = this.inputOf(event);
+    this.bridged.endAt(asTime(event.timestamp), parentId);
+    this.addBridgedCalls(input);
     const output = asObject(event.output);
+    const replies = asObjects(output.choices).map(({ message }) => message);
     // A reply from Inspect's own cache repeats the usage of the call that was made earlier.
     const isCached = event.cache === 'read';
     this.cachedReplies += Number(isCached);
     const usage = isCached ? undefined : output.usage;
     const seconds = isCached ? 0 : (asNumber(output.time) ?? Number.NaN);
-    this.push(event, {
+    const start = isCached ? asTime(event.timestamp) : this.separateWait(event, parentId);
+    const call = this.push(event, {
       parentId,
       name: isCached ? 'Cached reply' : (asString(event.model) ?? 'Model call'),
       kind: isCached ? 'message' : 'llm',
-      end: asTime(event.completed) || asTime(event.timestamp) + seconds,
+      start,
+      end: asTime(event.completed) || start + seconds,
       fallbackAgent: 'solver',
       model: asString(event.model),
       responseModel: asString(output.model),
       usage: readProviderUsage(usage),
       cost: asNumber(asObject(usage).total_cost) || undefined,
-      input: this.resolve(asObjects(event.input).slice(-1)),
-      output: this.resolve(asObjects(output.choices).map(({ message }) => message)),
+      input: this.resolve(input.slice(-1)),
+      output: this.resolve(replies),
     });
+    this.bridged.addReply(call, asObject(replies.at(0)));
+  }
+
+  private addBridgedCalls(messages: readonly JsonObject[]): void {
+    for (const { request, result, ...place } of this.bridged.takeAnswered(messages))
+      this.push(result, {
+        ...place,
+        name: asString(request.function) ?? 'tool',
+        kind: 'tool',
+        input: this.resolve(request.arguments),
+        output: this.resolve(result.content),
+      });
   }
 
   private addToolCall(event: JsonObject, parentId?: string): void {
+    this.bridged.forget(event.id);
     const name = asString(event.function) ?? 'tool';
     const call = {
       name,
@@ -188,6 +259,10 @@ function readSample(spec: JsonObject, sample: JsonObject, file: string, warnings
   warnings.count(
     'Replies from Inspect’s cache, which count as no call, tokens or cost',
     transcript.cachedReplies,
+  );
+  warnings.count(
+    'Model calls that waited for a connection or a retry (a replay keeps the wait, so savings may be larger)',
+    transcript.delayedCalls,
   );
   const hasEvents = transcript.spans.length > 0;
   return {
