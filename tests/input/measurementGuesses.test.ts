@@ -18,6 +18,91 @@ function csv(columns: Record<string, string>): string {
 
 const [threads, rising, falling, other] = ['1 2 4', '10.5 19.5 31.5', '9.5 5.5 3.5', '7.1 7.7 7.3'];
 
+describe('a size inside a label', () => {
+  const time = '200 110 65 42.5';
+  const curve = ': 1,200 2,110 4,65 8,42.5';
+  const withLabels = (name: string, labels: string[]): string =>
+    [`${name},time`, ...time.split(' ').map((value, row) => `${labels[row]},${value}`)].join('\n');
+
+  it.each<Record<string, string>>([
+    { label: 'workers1 workers2 workers4 workers8', concurrency: '64 64 64 64' },
+    { model: 'llama-8b llama-8b llama-8b llama-8b', label: 'workers1 workers2 workers4 workers8' },
+    { label: 'pack/1 pack/2 pack/4 pack/8', concurrency: '64 64 64 64' },
+    { run: '-j1 -j2 -j4 -j8' },
+    { run: '-t1 -t2 -t4 -t8' },
+    { run: 'c1 c2 c4 c8' },
+    { id: 'n=1 n=2 n=4 n=8' },
+    { trial: 'bert-1gpu bert-2gpu bert-4gpu bert-8gpu' },
+  ])('is read from %j', (columns) => {
+    expect(read(csv({ ...columns, time })).curves).toEqual([curve]);
+  });
+
+  it.each(['job-1 job-2 job-5 job-9', 'C1 C2 C3 C4', 'run-1 run-2 run-3 run-5', 'a3c41 7c9ab 5c2d0 e8c77'])(
+    'is not read from the ids %s',
+    (id) => {
+      expect(read(csv({ id, batch: '1 2 4 8', time }))).toMatchObject({ x: 'batch', curves: [curve] });
+    },
+  );
+
+  it.each([
+    ['serial (1)', '2', '4 (default)', 'auto (8)'],
+    ['off: 1', '2', 'half [4 cores]', 'all (n=8)'],
+  ])('is read from %s among plain sizes', (...labels) => {
+    expect(read(withLabels('workers', labels))).toMatchObject({
+      x: 'workers',
+      curves: [curve],
+      warnings: [],
+    });
+  });
+
+  it('is not read from a date beside a fixed size and another setting', () => {
+    const day = 'May-3 May-4 May-6 May-9';
+    expect(read(csv({ day, threads: '4 4 4 4', batch: '1 2 4 8', time })).x).toBe('batch');
+  });
+
+  it('gives a curve for each of two values in a column that is named like a size', () => {
+    const label = 'workers1 workers2 workers4 workers1 workers2 workers4';
+    expect(read(csv({ label, concurrency: '32 32 32 64 64 64', time: '9 5 3 8 6 4' })).curves).toEqual([
+      'concurrency = 32: 1,9 2,5 4,3',
+      'concurrency = 64: 1,8 2,6 4,4',
+    ]);
+  });
+
+  it('leaves the words as the names of curves if every size has one', () => {
+    const workers = ['fork', 'spawn'].flatMap((design) => [1, 2, 4].map((size) => `${design}(${size})`));
+    const { curves } = read(csv({ workers: workers.join(' '), time: '9 5 3 8 6 4' }));
+    expect(curves).toEqual(['fork(N): 1,9 2,5 4,3', 'spawn(N): 1,8 2,6 4,4']);
+  });
+});
+
+describe('a time against concurrency', () => {
+  const [slower, flat] = ['10 11 13', '5.00 5.03 5.10'];
+
+  it.each<[Record<string, string>, string, string]>([
+    [{ Requests: '1 2 4', wall_s: slower }, 'latency', 'grows in proportion'],
+    [{ num_prompts: '10 20 40', wall_s: flat }, 'latency', 'grows in proportion'],
+    [{ Requests: '10 10 20', wall_s: slower }, 'time', 'shows that larger sizes did more work'],
+    [{ Requests: '50 50 50', wall_s: slower }, 'time', 'it rises'],
+    [{ wall_s: flat }, 'time', 'If larger sizes did more work'],
+  ])('with %j is a %s, and says why', (columns, kind, reason) => {
+    const result = read(csv({ concurrency: threads, ...columns }));
+    expect(result).toMatchObject({ x: 'concurrency', y: 'wall_s', kind });
+    expect(result.reasons).toContain(reason);
+  });
+
+  it.each<Record<string, string>>([
+    { Requests: '50 50 50', wall_s: flat },
+    { wall_s: '10 6 10' },
+    { wall_s: falling },
+  ])('with %j is one job’s, without a doubt', (columns) => {
+    expect(read(csv({ concurrency: threads, ...columns }))).toMatchObject({ kind: 'time', doubts: [] });
+  });
+
+  it('is doubted if the size itself counts simultaneous requests', () => {
+    expect(read(csv({ parallel_requests: threads, wall_s: slower })).doubts).toEqual(['kind: latency']);
+  });
+});
+
 describe('the size', () => {
   it.each<[Record<string, string>, string, string[]]>([
     [{ n: '3 5 9', threads }, 'threads', ['x: n']],

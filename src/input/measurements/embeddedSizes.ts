@@ -1,9 +1,11 @@
 /** Takes sizes out of names such as "BM_Queue/threads:4" or "./pack -j 4", so that the rest names a curve. */
-import { type CellTable, checkWidth } from '../tables/cells.ts';
-import { isLabelName, sizeNameScore } from './names.ts';
+import { type CellTable, cellsOf, checkWidth } from '../tables/cells.ts';
+import { isLabelName, isOneAgentName, kindFromName, sizeNameScore } from './names.ts';
 import { parseQuantity } from '../tables/quantity.ts';
 
 const MAX_NAME_LENGTH = 500;
+/** A column with fewer values gives no curve. */
+const MIN_SIZES = 3;
 /** Including its separator. */
 const MAX_WORD_LENGTH = 32;
 /** A whole or decimal number that is not part of a longer one. */
@@ -11,6 +13,10 @@ const NUMBER = /(?<![\d.])\d{1,15}(?:\.\d{1,15})?(?![\d])/g;
 /** Captures a word, and the separator after it. */
 const WORD_AT_END = /([A-Za-z][A-Za-z_]{0,30}?)([ :=_-]?)$/;
 const WORD_AT_START = /^[ _-]?([A-Za-z]+)/;
+/** Captures the number of "serial (1)", "all [16 cores]" or "auto = 16". */
+const SIZE_AFTER_WORDS =
+  /^\p{L}[\p{L} -]{0,30}(?:[([](?:\p{L}{1,12} ?= ?)?|[=:] ?)(\d+)(?: \p{L}{1,12})?[)\]]?$/u;
+const UNNAMED = 'argument';
 
 /** A number inside a name. For "threads:4", `name` is "threads", and `at` is the position of the "4". */
 interface EmbeddedNumber {
@@ -18,6 +24,10 @@ interface EmbeddedNumber {
   digits: string;
   at: number;
 }
+
+/** Whether the number at this position follows a flag, as in "-T4" or "-T 4". */
+const followsFlag = (text: string, at: number): boolean =>
+  /(?:^|\s)-[A-Za-z] ?$/.test(text.slice(Math.max(0, at - 4), at));
 
 /** What a number is called after the words beside it. Null if its digits belong to a word, as in "Sha256". */
 function nameNumber(text: string, digits: string, at: number): string | null {
@@ -27,11 +37,9 @@ function nameNumber(text: string, digits: string, at: number): string | null {
   const lastPart = wordBefore.split('_').at(-1) ?? '';
   const sizeWord = [wordBefore, lastPart, wordAfter].find((word) => sizeNameScore(word) > 0);
   if (sizeWord !== undefined) return sizeWord;
-  // As in "-T4".
-  const followsFlag = /\s-[A-Za-z]$/.test(text.slice(Math.max(0, at - 3), at));
-  if (wordBefore && !separator && !followsFlag) return null;
+  if (wordBefore && !separator && !followsFlag(text, at)) return null;
   // "depth=4" is named "depth". A number without a name of its own, as in "BM_Sort/1024", is an "argument".
-  return /[:= ]/.test(separator) ? wordBefore : 'argument';
+  return /[:= ]/.test(separator) ? wordBefore : UNNAMED;
 }
 
 /** The numbers in a text. If several get the same name, the later ones are "argument 2", "argument 3" and so on. */
@@ -93,25 +101,72 @@ function maskSize(table: CellTable, column: number, sizeColumn: number): CellTab
   return { ...table, rows };
 }
 
+/** In a column of sizes that has plain numbers too, reads "serial (1)" or "auto = 16" as its number. */
+function dropWordsBeforeSizes(table: CellTable): CellTable {
+  const holdsSizes = table.names.map(
+    (name, column) => sizeNameScore(name) > 0 && cellsOf(table, column).some((cell) => parseQuantity(cell)),
+  );
+  const rows = table.rows.map(({ line, cells }) => ({
+    line,
+    cells: cells.map((cell, column) => (holdsSizes[column] && SIZE_AFTER_WORDS.exec(cell)?.[1]) || cell),
+  }));
+  return { ...table, rows };
+}
+
+/**
+ * Whether the text calls the number a size, as "-t 4", "n=4" and "4-node" do, but not "trial-4" or "node-4". "C4" is
+ * one unless it merely counts the rows.
+ */
+function isStatedSize(text: string, { name, at }: EmbeddedNumber, countsRows: boolean): boolean {
+  if (followsFlag(text, at)) return true;
+  const followsName = text
+    .slice(0, at)
+    .replace(/[ _-]$/, '')
+    .endsWith(name);
+  const isSerialNumber = followsName && (isOneAgentName(name) || (name.length === 1 && countsRows));
+  return name !== UNNAMED && sizeNameScore(name) > 0 && !isSerialNumber;
+}
+
+/** The number of different sizes, if most texts state one and are otherwise alike, which random ids are not. Else 0. */
+function countStatedSizes(texts: readonly string[]): number {
+  const numbers = texts.map(findNumbers);
+  const countsRows = numbers.every((own, row) => own.some(({ digits }) => Number(digits) === row + 1));
+  const sizes = texts.flatMap(
+    (text, row) => numbers[row].find((number) => isStatedSize(text, number, countsRows)) ?? [],
+  );
+  const patterns = new Set(texts.map((text, row) => mask(text, numbers[row])));
+  const holdsSizes = 2 * sizes.length > texts.length && 2 * patterns.size <= new Set(texts).size;
+  return holdsSizes ? new Set(sizes.map(({ digits }) => digits)).size : 0;
+}
+
 /** Moves sizes from the rows' names into columns, or only masks them if a column already holds the size. */
-export function separateEmbeddedSizes(table: CellTable): CellTable {
-  const { names, rows, sizesIn } = table;
+export function separateEmbeddedSizes(written: CellTable): CellTable {
   // A tool's format may say which column has sizes in its text.
-  if (sizesIn !== undefined) return extractSizes(table, names.indexOf(sizesIn));
+  if (written.sizesIn !== undefined) return extractSizes(written, written.names.indexOf(written.sizesIn));
+  const table = dropWordsBeforeSizes(written);
+  const { names, rows } = table;
   const columns = [...names.keys()];
   const isMostly = (column: number, test: (cell: string) => boolean): boolean =>
-    2 * rows.filter(({ cells }) => test(cells[column] ?? '')).length > rows.length;
+    2 * cellsOf(table, column).filter(test).length > rows.length;
   // The columns of names with numbers in them. A cell such as "850 ms" is a measurement, not a name.
-  const nameColumns = columns.filter(
-    (column) =>
-      !isLabelName(names[column]) &&
-      isMostly(column, (cell) => /\p{L}/u.test(cell) && /\d/.test(cell) && !parseQuantity(cell)),
+  const withNumbers = columns.filter((column) =>
+    isMostly(column, (cell) => /\p{L}/u.test(cell) && /\d/.test(cell) && !parseQuantity(cell)),
   );
-  if (nameColumns.length === 0) return table;
-  const sizes = columns.filter(
-    (column) => sizeNameScore(names[column]) > 0 && isMostly(column, (cell) => /^\d+$/.test(cell)),
-  );
-  if (sizes.length === 0) return extractSizes(table, nameColumns[0]);
+  const nameColumns = withNumbers.filter((column) => !isLabelName(names[column]));
+  const holdsWholeNumbers = (column: number): boolean => isMostly(column, (cell) => /^\d+$/.test(cell));
+  const sizes = columns.filter((column) => sizeNameScore(names[column]) > 0 && holdsWholeNumbers(column));
+  const countValues = (column: number): number => new Set(cellsOf(table, column).filter(Boolean)).size;
+  const sizeCount = Math.max(1, ...sizes.map(countValues));
+  if (sizeCount < MIN_SIZES) {
+    const mayBeSize = (column: number): boolean =>
+      countValues(column) > 1 && !kindFromName(names[column]) && holdsWholeNumbers(column);
+    // Beside a fixed size, another setting is likelier to be the swept one than a name's number, which may be a date.
+    const guess = sizes.length > 0 && columns.some(mayBeSize) ? undefined : nameColumns.at(0);
+    // A column such as "run" or "id" counts only if its texts say that they hold a size.
+    const source =
+      withNumbers.find((column) => countStatedSizes(cellsOf(table, column)) > sizeCount) ?? guess;
+    if (source !== undefined) return extractSizes(table, source);
+  }
   let masked = table;
   for (const column of nameColumns) for (const size of sizes) masked = maskSize(masked, column, size);
   return masked;
