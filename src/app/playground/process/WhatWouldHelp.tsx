@@ -7,6 +7,7 @@ import { listLimits } from '../../../findings/process/limits.ts';
 import { formatOutput, periodOfArrivals } from '../../../findings/process/wording.ts';
 import { showError } from '../../common/store/errors.ts';
 import { OfferedControlsContext, useController } from '../context.ts';
+import { type ResultRow, ResultRows } from '../why/ResultRows.tsx';
 import { MeasuredLink, useMeasuredOffer } from './MeasuredField.tsx';
 import { applyChange } from './store/editing.ts';
 import { useAnswer } from './useProcess.ts';
@@ -57,6 +58,15 @@ export function WhatWouldHelp(): ReactNode {
   const caption = help && finding ? describePresent(help, finding) : !error && 'Measuring…';
   const benefitOf = ({ share = 0 }: Gain): number => Math.max(0, isTime ? -share : share);
   const longest = Math.max(1, ...gains.map(benefitOf));
+  const rows = gains.map(
+    (gain): ResultRow => ({
+      label: gain.change.label,
+      bar: gain.share === undefined ? undefined : [0, benefitOf(gain) / longest],
+      value: formatGain(gain, help?.measure),
+      tone: gain.change.label === fixLabel ? 'line' : undefined,
+    }),
+  );
+  const apply = (index: number): void => void applyChange(controller, gains[index].change).catch(showError);
   const lacksLimit =
     finding &&
     !comparison &&
@@ -73,23 +83,7 @@ export function WhatWouldHelp(): ReactNode {
     >
       <h2>What would help?</h2>
       <p className="muted">{isDoubted ? 'By the steps alone, which miss something.' : caption}</p>
-      {gains.map((gain, index) => (
-        // The rows are places, so that the one that was pressed keeps the focus.
-        <button
-          key={index}
-          type="button"
-          data-fix={gain.change.label === fixLabel}
-          aria-disabled={isStale || !canApply}
-          onClick={() => {
-            if (!isStale && canApply) applyChange(controller, gain.change).catch(showError);
-          }}
-        >
-          <span title={gain.change.label}>{gain.change.label}</span>{' '}
-          {gain.share !== undefined && <i style={{ width: `${(100 * benefitOf(gain)) / longest}%` }} />}
-          <b data-same={gain.share === undefined}>{formatGain(gain, help?.measure)}</b>{' '}
-          {canApply && <u>Try</u>}
-        </button>
-      ))}
+      <ResultRows rows={rows} isStale={isStale} onTry={canApply ? apply : undefined} />
       {lacksLimit && (
         <p>
           This assumes that agents never get in each other’s way, as they do with merge conflicts.
