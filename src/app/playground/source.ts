@@ -30,6 +30,8 @@ export interface AnswerSource {
   Headline: ComponentType;
   /** Beside the picture. */
   Curves: ComponentType<CurvesProps>;
+  /** The panel that “Why?” opens under the curve. */
+  Why?: ComponentType;
   /** The Scaling tab. */
   Scaling: ComponentType<ScalingProps>;
   /** Takes the time chart's place under the curve. A phone offers it only if it has a `tab`. */

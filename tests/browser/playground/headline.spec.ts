@@ -33,8 +33,10 @@ test('after a crash the headline stays, and a lone run gives its figure before a
   await expect(headline).toHaveText(/^An election takes about as long/);
   const shipped = await headline.innerText();
   await page.getByRole('button', { name: /crash the leader/i }).click();
-  await expect(headline).toHaveText(`${shipped} (without your actions)`);
   await expect(page.getByText(/ now \(.+ before the crash\)/)).toBeVisible();
+  await expect(headline).toHaveText(shipped);
+  await playground.click('Why?');
+  await expect(page.getByRole('group', { name: 'Why?' })).toContainText('are not in these means');
 });
 
 test('a run that a crash has stalled says so in place of the headline', async ({ playground, page }) => {

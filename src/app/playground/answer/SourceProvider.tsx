@@ -16,11 +16,14 @@ import { type AnswerSource, SourceContext, type SourceParts } from '../source.ts
 const loadCurves = () =>
   afterFirstPicture().then(async () => (await import('../scaling/SmallCurves.tsx')).SmallCurves);
 
+const loadWhy = async () => (await import('../why/ScenarioWhy.tsx')).ScenarioWhy;
+
 export const loadScaling = async () => (await import('../scaling/ScalingView.tsx')).ScalingView;
 
 const scenarioSource: AnswerSource = {
   Headline: ScenarioHeadline,
   Curves: (props) => <Lazy load={loadCurves} props={props} placeholder={props.placeholder} />,
+  Why: () => <Lazy load={loadWhy} props={{}} />,
   Scaling: (props) => <Lazy load={loadScaling} props={props} />,
   Control: ({ children }) => children,
   ControlName: ({ children }) => children,
@@ -36,6 +39,7 @@ const Nothing = (): ReactNode => null;
 const noAnswer: Partial<AnswerSource> = {
   Headline: Nothing,
   Curves: ({ placeholder }) => placeholder,
+  Why: Nothing,
   Scaling: Nothing,
   hasOwnMeasure: true,
 };
@@ -47,7 +51,14 @@ const questionSource: LazySource = {
 
 const processSource: LazySource = {
   load: async () => (await import('../process/processSource.ts')).processParts,
-  waiting: { ...noAnswer, Editor: Nothing, Dock: Nothing, companion: { Panel: Nothing }, needsCurve: true },
+  waiting: {
+    ...noAnswer,
+    Why: undefined,
+    Editor: Nothing,
+    Dock: Nothing,
+    companion: { Panel: Nothing },
+    needsCurve: true,
+  },
 };
 
 const realTeamsSource: LazySource = {

@@ -1,12 +1,14 @@
 import { type ReactNode, use, useState } from 'react';
 import { asksForCurve } from '../../../findings/document/presentation.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
+import { focusMainView } from '../../common/focus.ts';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
-import { ChartOverridesContext, useCharts, usePlayground } from '../context.ts';
+import { ChartOverridesContext, useCharts, useController, usePlayground } from '../context.ts';
 import { fitFrame, type FramePlan, isLiveChartMinor, MAX_CHARTS, planFrame } from './store/frame.ts';
 import type { Views } from '../store/views.ts';
 import { useSource } from '../source.ts';
+import { useOffersWhy, WhyPlace } from '../why/WhyPlace.tsx';
 import { Fold } from './Fold.tsx';
 
 interface FrameChartsProps extends Pick<Views, 'offered'> {
@@ -41,7 +43,14 @@ export function useFramePlan(offered: Views['offered']): FramePlan {
 export function useHasLoneCurve(offered: Views['offered']): boolean {
   const { live, curves } = useFramePlan(offered);
   const { companion } = useSource();
-  return Math.min(curves, useCharts().length) === 1 && live === 0 && !companion && offered.includes('charts');
+  const showsWhy = usePlayground('showsWhy');
+  return (
+    Math.min(curves, useCharts().length) === 1 &&
+    live === 0 &&
+    !companion &&
+    !showsWhy &&
+    offered.includes('charts')
+  );
 }
 
 /** Small versions of the Scaling tab's curves, beside `live` charts of the playing run. */
@@ -58,30 +67,52 @@ export function FrameCurves({ live, curves }: FramePlan): ReactNode {
   );
 }
 
-/** The charts of the playing run, and the scaling curves. Under a curve, a flat time chart is folded. */
+/**
+ * The charts of the playing run, and the scaling curves. Under a curve, a time chart is folded if it is flat, or if the
+ * panel of “Why?” needs its room.
+ */
 export function FrameCharts({ offered, limit = Infinity }: FrameChartsProps): ReactNode {
+  const { store } = useController();
   const document = usePlayground('document');
   const catalog = usePlayground('catalog');
   const planned = useFramePlan(offered);
   const { revealsCurve } = use(ChartOverridesContext);
   const [isUnfolded, setUnfolded] = useState(false);
-  const isFlat = planned.live === 0 || isLiveChartMinor(catalog, document);
+  const [hasRoom, setHasRoom] = useState(false);
   const { companion } = useSource();
-  if (companion && planned.curves > 0)
-    return (
-      <>
-        <FrameCurves live={0} curves={1} />
-        {limit > 1 && <companion.Panel />}
-      </>
-    );
+  const isAsked = usePlayground('showsWhy');
+  const showsWhy = useOffersWhy() && isAsked && planned.curves > 0;
+  const isFlat = planned.live === 0 || isLiveChartMinor(catalog, document);
   const folds = isFlat && planned.curves > 0 && limit >= MAX_CHARTS && !revealsCurve;
   const folded = isUnfolded ? { live: 1, curves: 1 } : { live: 0, curves: planned.curves };
   const plan = folds ? folded : fitFrame(planned, limit);
+  const hasCompanion = companion !== undefined && planned.curves > 0;
+  const isCrowded = showsWhy && !hasRoom;
+
+  function swapForChart(): void {
+    // The pressed row goes.
+    focusMainView();
+    store.setState({ showsWhy: false });
+    setUnfolded(true);
+  }
+  function renderUnderCurve(): ReactNode {
+    if (isCrowded)
+      return (
+        limit > 1 && <Fold label={companion?.tab ?? 'Time chart'} isOpen={false} onChange={swapForChart} />
+      );
+    if (hasCompanion) return limit > 1 && <companion.Panel />;
+    return (
+      <>
+        {folds && <Fold label="Time chart" isOpen={isUnfolded} onChange={setUnfolded} />}
+        <ChartList limit={plan.live} isUnderCurve={plan.curves > 0} />
+      </>
+    );
+  }
   return (
     <>
-      {plan.curves > 0 && <FrameCurves {...plan} />}
-      {folds && <Fold label="Time chart" isOpen={isUnfolded} onChange={setUnfolded} />}
-      <ChartList limit={plan.live} isUnderCurve={plan.curves > 0} />
+      {plan.curves > 0 && <FrameCurves {...(hasCompanion || isCrowded ? { live: 0, curves: 1 } : plan)} />}
+      {showsWhy && <WhyPlace onRoom={setHasRoom} />}
+      {renderUnderCurve()}
     </>
   );
 }

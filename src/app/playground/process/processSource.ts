@@ -9,6 +9,7 @@ import './process.css';
 const runParts: Partial<AnswerSource> = {
   Headline: ProcessHeadline,
   Curves: ProcessCurve,
+  Why: undefined,
   companion: { Panel: WhatWouldHelp },
   Editor: ProcessEditor,
   Dock: ProcessDock,

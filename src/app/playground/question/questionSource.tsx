@@ -27,6 +27,7 @@ function ControlName({ experiment, path, children }: ControlProps & { experiment
 const runParts: Partial<AnswerSource> = {
   Headline: withExperiment<object>(QuestionHeadline),
   Curves: withExperiment<CurvesProps>(SmallQuestionCurve),
+  Why: undefined,
   Control: withExperiment<ControlProps>(PresetControl),
   ControlName: withExperiment<ControlProps>(ControlName),
   Method: withExperiment<object>(QuestionMethod),

@@ -19,7 +19,6 @@ function usePlayheadSentence(wording: 'statePlayhead' | 'stateStop' | undefined)
   return snapshot && code && wording ? code[wording](catalog, snapshot) : '';
 }
 
-const WITHOUT_ACTIONS = '(without your actions)';
 const NOT_COMPUTED = 'This run could not be computed ahead. Pause to read its result so far.';
 
 /** The result of finished runs at the user's settings. */
@@ -44,12 +43,13 @@ export function ScenarioHeadline(): ReactNode {
   const { seeds = 1, isStop, phrase } = (atPlayhead ? undefined : headline) ?? {};
   const text =
     isMissing && isPlaying && exampleOf(document) ? NOT_COMPUTED : atPlayhead || (headline?.text ?? '');
-  const remark = hasActed && !atPlayhead ? WITHOUT_ACTIONS : '';
+  // A sentence about “this run” no longer describes the one on screen.
+  const isOtherRun = hasActed && !atPlayhead && seeds === 1 && !phrase;
   // A finding's curve names its runs, and a stop is no mean.
-  const runCount = seeds > 1 && !isStop && !phrase && !remark ? `From ${seeds} full runs` : undefined;
+  const runCount = seeds > 1 && !isStop && !phrase ? `From ${seeds} full runs` : undefined;
   // The run on screen began with other settings, so its figures can be far from the headline's.
   const wasChanged = document.commands.slice(0, applied).some((one) => one.do === 'set' && one.time > 0);
-  const basis = wasChanged && seeds > 1 && !remark ? 'If set from the start' : runCount;
+  const basis = wasChanged && seeds > 1 ? 'If set from the start' : runCount;
   const method =
     seeds > 1
       ? `From finished runs with these settings, over ${seeds} seeds`
@@ -57,8 +57,8 @@ export function ScenarioHeadline(): ReactNode {
   return (
     <Headline
       headline={{
-        wording: phrase ?? (hasActed ? undefined : withTrend) ?? say`${text}`,
-        remark,
+        wording: phrase ?? (atPlayhead ? undefined : withTrend) ?? say`${text}`,
+        remark: isOtherRun ? '(had you not acted)' : undefined,
         basis,
         method: headline?.text && !atPlayhead ? method : undefined,
         isStale,

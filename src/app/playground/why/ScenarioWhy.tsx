@@ -1,0 +1,60 @@
+import { type ReactNode, useMemo, useState } from 'react';
+import type { Difference } from '../../../findings/document/differences.ts';
+import { explainFinding } from '../../../findings/curves/finding.ts';
+import { withLaw } from '../../../findings/curves/reading.ts';
+import { hasCurve } from '../../../findings/points/setup.ts';
+import type { Causes } from '../../../findings/why/causes.ts';
+import { setUpTrials } from '../../../findings/why/scenarioTrials.ts';
+import { useController, usePlayground } from '../context.ts';
+import { type Scaling, useScaling } from '../scaling/useScaling.ts';
+import { useSmallCurves } from '../scaling/useSmallCurves.ts';
+import { Why } from '../scaling/Why.tsx';
+import { WhyPanel } from './WhyPanel.tsx';
+
+/** Whether a fault or an obstacle has clearly changed the result. The explanation of the curve knows nothing of it. */
+function isDisturbed({ document }: Scaling, causes?: Causes): boolean {
+  const disturbs = ({ path }: Difference): boolean =>
+    /^faults\.\d+$/.test(path) || (document.display?.obstacles ?? []).some((one) => one.path === path);
+  return causes?.changes.some(({ change, isClear }) => isClear && change.differences.some(disturbs)) ?? false;
+}
+
+function CurveWhy({ scaling }: { scaling: Scaling }): ReactNode {
+  const controller = useController();
+  const { setup, curves } = useSmallCurves(scaling);
+  const isDragging = usePlayground('dragged') !== null;
+  const isReady = scaling.isCurrent && !isDragging && curves.every(({ isFinal }) => isFinal);
+  const trials = useMemo(() => setUpTrials(setup), [setup]);
+  const mechanism = useMemo(() => {
+    if (!isReady) return undefined;
+    const current = curves.find(({ variant }) => variant.index === 0) ?? curves[0];
+    const chosen = withLaw(setup, current, { predicts: false });
+    return { scaling: setup, curves, chosen, evidence: explainFinding(setup, curves) };
+  }, [setup, curves, isReady]);
+  // The words stay, dimmed, until the next curve is final.
+  const [final, setFinal] = useState(mechanism);
+  if (mechanism && mechanism !== final) setFinal(mechanism);
+  function explain(causes?: Causes): ReactNode {
+    if (!final) return <p className="muted">Measuring…</p>;
+    return !isDisturbed(scaling, causes) && <Why {...final} isAsked={!causes} />;
+  }
+  function showEvidence(): void {
+    controller.store.setState({ asksWhy: true });
+    controller.setView({ main: 'scaling' });
+  }
+  return (
+    <WhyPanel setup={trials} {...{ isReady, explain }}>
+      <button type="button" className="link" onClick={showEvidence}>
+        More in Scaling
+      </button>
+    </WhyPanel>
+  );
+}
+
+/** The panel of “Why?” for any scenario that has a curve. */
+export function ScenarioWhy(): ReactNode {
+  const { scaling, error } = useScaling();
+  if (!scaling && !error) return null;
+  if (!scaling || error || !hasCurve(scaling) || scaling.settings.mapBy)
+    return <p className="why-panel muted">There is no curve to explain.</p>;
+  return <CurveWhy scaling={scaling} />;
+}

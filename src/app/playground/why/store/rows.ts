@@ -1,0 +1,156 @@
+/** Turns the trials of “Why?” into the rows of its panel, their description and their CSV. */
+import { extent, mean, scaleLinear } from 'd3';
+import { finishUnequally, type Ranking } from '../../../../findings/why/ranking.ts';
+import type { Remedies } from '../../../../findings/why/remedies.ts';
+import { countFinished, isComplete, type Trial, type TrialSetup } from '../../../../findings/why/trials.ts';
+import type { CsvCell } from '../../../../input/csv.ts';
+import { formatMean } from '../../scaling/draw/curveMarks.ts';
+
+type Basis = Ranking['basis'];
+type Measured = Pick<TrialSetup, 'measure' | 'rules'>;
+
+/** One setting that was run. */
+export interface TrialRow {
+  role: 'start' | 'change' | 'together' | 'remedy';
+  label: string;
+  /** Absent if it could not be run, or not in time. */
+  trial?: Trial;
+  /** What it is held against. */
+  reference: Trial;
+  basis: Basis;
+  /** A change: whether its effect is clear. Undefined if a trial that would tell is missing. */
+  isClear?: boolean;
+  /** A change: the present settings without it. */
+  undone?: Trial;
+  isPresent?: boolean;
+  price?: string;
+}
+
+export interface RowReading {
+  /** The bar's length: a mean, or a percentage of runs. Absent where the value is in words. */
+  amount?: number;
+  value: string;
+  detail?: string;
+  tone?: 'reference' | 'worse' | 'better';
+}
+
+/** The start, each change alone, and all together. A single change is the present setting itself. */
+export function listCauseRows({ before, now, basis, changes }: Ranking, startLabel: string): TrialRow[] {
+  const shared = { reference: before, basis };
+  const isSingle = changes.length === 1;
+  const rows = changes.map(
+    ({ change, alone, undone, isClear }): TrialRow => ({
+      ...shared,
+      role: 'change',
+      label: change.label,
+      trial: alone,
+      undone,
+      isClear: isClear || (alone && undone ? false : undefined),
+      isPresent: isSingle,
+    }),
+  );
+  const together: TrialRow = { ...shared, role: 'together', label: 'Together', trial: now, isPresent: true };
+  return [
+    { ...shared, role: 'start', label: startLabel, trial: before },
+    ...rows,
+    ...(isSingle ? [] : [together]),
+  ];
+}
+
+export function listRemedyRows({ now, offered }: Remedies): TrialRow[] {
+  const basis = offered.every(({ trial }) => isComplete(trial)) ? 'mean' : 'finished';
+  return offered.map(({ label, trial, price }) => ({
+    role: 'remedy',
+    label,
+    trial,
+    reference: now,
+    basis,
+    price,
+  }));
+}
+
+/** Undefined if no run has a result, or if there is no trial. */
+function amountOf(trial: Trial | undefined, basis: Basis): number | undefined {
+  if (!trial) return undefined;
+  return basis === 'mean' ? mean(trial.outcomes) : (100 * countFinished(trial)) / trial.outcomes.length;
+}
+
+const formatFinished = (trial: Trial): string => `${countFinished(trial)} of ${trial.outcomes.length}`;
+
+function formatTrial(trial: Trial, basis: Basis, { measure }: Measured): string {
+  if (basis === 'finished') return formatFinished(trial);
+  const amount = amountOf(trial, basis);
+  return amount === undefined ? 'no result' : formatMean(amount, measure.unit);
+}
+
+function chooseTone({ role, trial, reference, basis }: TrialRow, { rules }: Measured): RowReading['tone'] {
+  if (role === 'start') return 'reference';
+  const [own, other] = [trial, reference].map((one) => amountOf(one, basis));
+  if (own === undefined || other === undefined || own === other) return undefined;
+  if (basis === 'mean' && rules.isNeutral) return undefined;
+  const isMoreBetter = basis === 'finished' || rules.better === 'more';
+  return own > other === isMoreBetter ? 'better' : 'worse';
+}
+
+export function readRow(row: TrialRow, setup: Measured): RowReading {
+  const { trial, reference, basis, isClear, price } = row;
+  if (!trial) return { value: 'not measured' };
+  if (isClear === false) return { value: 'no clear effect' };
+  const isPartial = basis === 'mean' && !isComplete(trial);
+  const finished = isPartial ? `${formatFinished(trial)} runs have a result` : undefined;
+  const detail = [price, finished].filter(Boolean).join('; ');
+  // The mean of the few runs that finish would flatter the setting.
+  if (isPartial && finishUnequally(trial, reference)) return { value: 'no mean', detail };
+  const value = formatTrial(trial, basis, setup);
+  return { amount: amountOf(trial, basis), value, detail, tone: chooseTone(row, setup) };
+}
+
+/** Gives the ends of a bar, which runs from zero to its amount, on a scale that holds all of `amounts`. */
+export function scaleBars(amounts: readonly number[]): (amount: number) => [number, number] {
+  const [low = 0, high = 0] = extent([0, ...amounts]);
+  const scale = scaleLinear([low, high === low ? 1 : high], [0, 1]);
+  return (amount) => [scale(Math.min(0, amount)), scale(Math.max(0, amount))];
+}
+
+/** What the figures are of. A unit that they do not carry themselves follows the name. */
+export function nameBasis(basis: Basis, { measure: { label, unit } }: Measured): string {
+  if (basis === 'finished') return 'Runs that have a result';
+  return unit && formatMean(1, unit) === formatMean(1) ? `${label} (${unit})` : label;
+}
+
+/** The measure of the remedies, with the present result that they improve on. */
+export function nameRemedyBasis({ basis, reference }: TrialRow, setup: Measured): string {
+  const lacksMean = basis === 'mean' && !isComplete(reference);
+  const present = lacksMean
+    ? `${formatFinished(reference)} runs have a result`
+    : formatTrial(reference, basis, setup);
+  return `${nameBasis(basis, setup)}; now ${present}`;
+}
+
+/** The rows as sentences, for screen readers. */
+export function describeRows(rows: readonly TrialRow[], setup: Measured): string {
+  const sentences = rows.map((row) => {
+    const { value, detail } = readRow(row, setup);
+    const name = row.role === 'change' && !row.isPresent ? `${row.label} alone` : row.label;
+    return `${name}: ${value}${row.isPresent ? ', as now' : ''}${detail ? ` (${detail})` : ''}.`;
+  });
+  return rows.length > 0 ? [`${nameBasis(rows[0].basis, setup)}.`, ...sentences].join(' ') : '';
+}
+
+/** The rows with their unrounded figures. A mean is over the runs that have a result. */
+export function tabulateRows(rows: readonly TrialRow[], { measure: { label, unit } }: Measured): CsvCell[][] {
+  const measure = `Simulated mean: ${label}${unit ? ` (${unit})` : ''}`;
+  return [
+    ['Row', 'Setting', measure, 'Runs', 'Runs with a result', 'Mean if undone', 'Clear effect', 'Price'],
+    ...rows.map(({ role, label: setting, trial, undone, isClear, price }) => [
+      role,
+      setting,
+      amountOf(trial, 'mean'),
+      trial?.outcomes.length,
+      trial && countFinished(trial),
+      amountOf(undone, 'mean'),
+      isClear,
+      price,
+    ]),
+  ];
+}

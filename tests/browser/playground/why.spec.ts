@@ -1,0 +1,85 @@
+import type { Page } from '@playwright/test';
+import { expect, type PlaygroundDriver, test } from './fixture.ts';
+
+const PATIENCE = { timeout: 45_000 };
+
+const causesOf = (page: Page) => page.getByRole('region', { name: 'What made the difference?' });
+const remediesOf = (page: Page) => page.getByRole('region', { name: 'What would help?' });
+const switchOf = (page: Page, name: string) => page.getByRole('switch', { name, exact: true });
+
+async function expectRows(page: Page, rows: RegExp[]): Promise<void> {
+  await expect(causesOf(page).getByRole('listitem')).toHaveText(rows, PATIENCE);
+  await expect(causesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
+}
+
+async function askAboutLiars(playground: PlaygroundDriver, page: Page): Promise<void> {
+  await playground.openExample('hidden-picture');
+  await playground.click('Why?');
+  await expect(page.locator('.scaling-why')).toBeVisible();
+  await expect(causesOf(page)).toHaveCount(0);
+  await switchOf(page, 'Liars').click();
+  await expectRows(page, [/^Before your changes \d+%/, /^Liars \d+% now$/]);
+}
+
+test('Why? ranks the changes, and Try applies a remedy as one undo step', async ({ playground, page }) => {
+  await askAboutLiars(playground, page);
+  // The sending limit does not explain what liars do.
+  await expect(page.locator('.scaling-why')).toHaveCount(0);
+  await switchOf(page, 'Crashes').click();
+  await expectRows(page, [/^Before/, /^Liars alone \d+%/, /^Crashes alone \d+%/, /^Together \d+% now$/]);
+  await expect(causesOf(page).getByRole('heading')).toContainText('Neighbours');
+  await expect(causesOf(page)).toHaveAccessibleDescription(/Liars alone: \d+%\. Crashes alone: \d+%\./);
+
+  await expect(remediesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
+  const csv = await playground.download('Rows as CSV');
+  expect(csv).toMatch(/^change,Liars,[\d.]+,(\d+),\1,[\d.]+,true,$/m);
+  expect(csv).toMatch(/^remedy,Drop outliers \+ Reconnect,/m);
+
+  await remediesOf(page)
+    .getByRole('button', { name: /^Drop outliers \+ Reconnect/ })
+    .click();
+  await expect(switchOf(page, 'Reconnect')).toBeChecked();
+  await playground.click('Undo');
+  await expect(switchOf(page, 'Reconnect')).not.toBeChecked();
+  await expect(switchOf(page, 'Drop outliers')).not.toBeChecked();
+  await expect(switchOf(page, 'Crashes')).toBeChecked();
+});
+
+test('the panel keeps its rows during a drag, and shares the column with the time chart', async ({
+  playground,
+  page,
+}) => {
+  await askAboutLiars(playground, page);
+  const rows = await causesOf(page).getByRole('listitem').allTextContents();
+  await page.getByRole('slider', { name: 'Agents', exact: true }).hover({ position: { x: 90, y: 10 } });
+  await page.mouse.down();
+  await expect(causesOf(page)).toHaveAttribute('aria-busy', 'true');
+  await expect(causesOf(page).getByRole('listitem')).toHaveText(rows);
+  await page.mouse.up();
+
+  const charts = page.locator('.viz-chart');
+  await expect(charts).toHaveCount(1);
+  await page.setViewportSize({ width: 1280, height: 1200 });
+  await expect(charts).toHaveCount(2);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await playground.click('Time chart');
+  await expect(charts).toHaveCount(2);
+  await expect(causesOf(page)).toHaveCount(0);
+});
+
+test('the panel is on a slide, and is a tab on a phone', async ({ playground, lab, page }) => {
+  await askAboutLiars(playground, page);
+  await playground.click('Present');
+  await expect(page.locator('.present-frame').getByText('Before your changes').first()).toBeInViewport();
+  await playground.click('Why?');
+  await expect(causesOf(page)).toHaveCount(0);
+  await page.keyboard.press('Escape');
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  const tabs = page.getByRole('group', { name: 'Chart' });
+  await tabs.getByRole('button', { name: 'Why?' }).click();
+  await expect(causesOf(page).getByRole('listitem').last()).toBeInViewport({ ratio: 0.99 });
+  expect(await lab.overflow()).toBe(0);
+  await tabs.getByRole('button', { name: 'Scale' }).click();
+  await expect(causesOf(page)).toHaveCount(0);
+});
