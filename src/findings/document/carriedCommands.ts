@@ -3,8 +3,8 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import { listOf } from '../../content/examples/resultPhrases.ts';
 import { type Command, namesMessage } from '../../engine/contract/command.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
-import { commandsWithout } from './differences.ts';
 import { isListFamily, ownerOf } from './parameters.ts';
+import { commandsWithoutResized, resizePartitions } from './resizing.ts';
 
 /** The id of the module that owns the parameter at a path. */
 function moduleAt(scenario: Scenario, path: string): string | undefined {
@@ -21,7 +21,7 @@ function moduleAt(scenario: Scenario, path: string): string | undefined {
  */
 export function carryCommands({ scenario, commands }: RunSpec, next: Scenario, applied: number): Command[] {
   if (next.environment.id !== scenario.environment.id) return [];
-  return commands.filter(({ do: name, path }, index) => {
+  return resizePartitions(commands, scenario.agents, next.agents).filter(({ do: name, path }, index) => {
     if (path === undefined) return !namesMessage({ do: name });
     return index >= applied && moduleAt(scenario, path) === moduleAt(next, path);
   });
@@ -36,7 +36,7 @@ export function describeLostActions(
   after: readonly Command[],
   describe: (command: Command) => string,
 ): string[] {
-  const lost = commandsWithout(before, after).filter((command) => command.do !== 'set');
+  const lost = commandsWithoutResized(before, after).filter((command) => command.do !== 'set');
   if (lost.length === 0) return [];
   const names = lost.slice(0, MAX_NAMED).map((command) => `“${describe(command)}”`);
   if (lost.length > MAX_NAMED) names.push(`${lost.length - MAX_NAMED} more`);

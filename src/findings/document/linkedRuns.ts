@@ -1,5 +1,5 @@
 /** A linked pinned run follows changes to the settings it shares with the current run, so the comparison stays fair. */
-import type { PinnedRun, PlaygroundDocument } from '../../content/documents/document.ts';
+import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
 import { type Command, namesMessage } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import {
@@ -22,6 +22,7 @@ import {
   withLiveValues,
   withValue,
 } from './parameters.ts';
+import { commandsWithoutResized, followsSize, resizeCommands } from './resizing.ts';
 import { switchCommands } from './switches.ts';
 
 /** Whether the pinned run has this parameter at the current run's value, and accepts the new `value`. */
@@ -138,6 +139,20 @@ function withSwitchesFromStart(
   };
 }
 
+/** A module that brings its own size is no change of size. Live values that the new run starts with are no change. */
+function changesOnlySize(catalog: Catalog, { scenario, commands }: RunSpec, next: Scenario): boolean {
+  if (next.agents === scenario.agents) return false;
+  return scenarioDifferences(catalog, next, scenario).every(
+    ({ path }) => path === 'agents' || commands.some((command) => command.path === path),
+  );
+}
+
+function withSize(catalog: Catalog, run: PinnedRun, agents: number): PinnedRun {
+  const scenario = { ...run.scenario, agents };
+  const label = labelAfterChange(catalog, run.label, run.scenario, scenario);
+  return { ...run, scenario, label, commands: resizeCommands(run, agents) };
+}
+
 /** The pinned runs after the current run restarts with another scenario, and of its commands only those `kept`. */
 export function followRestart(
   catalog: Catalog,
@@ -145,9 +160,13 @@ export function followRestart(
   scenario: Scenario,
   kept: readonly Command[] = [],
 ): PinnedRun[] {
-  const removed = commandsWithout(document.commands, kept);
+  const removed = commandsWithoutResized(document.commands, kept);
   const pinned = document.pinned.flatMap((run): PinnedRun[] => {
-    if (!run.linked) return [withSwitchesFromStart(document, run, removed)];
+    if (!run.linked) {
+      const isResized = changesOnlySize(catalog, document, scenario) && followsSize(catalog, document, run);
+      const settled = withSwitchesFromStart(document, run, removed);
+      return [isResized ? withSize(catalog, settled, scenario.agents) : settled];
+    }
     // It is dropped, because runs in different environments cannot be compared.
     if (scenario.environment.id !== document.scenario.environment.id) return [];
     const contrast = contrastOf(catalog, document, run);
@@ -163,12 +182,8 @@ export function followRestart(
         followed.scenario,
         scenario,
       );
-    // The run's own actions may name agents that it no longer has.
-    const commands = commandsWithout(run.commands, removed).filter(
-      ({ agent = 0, from = 0, to = 0 }) =>
-        followed.scenario.agents >= run.scenario.agents ||
-        Math.max(agent, from, to) < followed.scenario.agents,
-    );
+    const own = { ...run, commands: commandsWithout(run.commands, removed) };
+    const commands = resizeCommands(own, followed.scenario.agents);
     return [{ ...followed, commands }];
   });
   return withUpdatedLabels(catalog, document, { ...document, scenario, commands: kept, pinned });
