@@ -1,9 +1,13 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { explainMissing } from '../../src/analysis/studies/scaling/shortfalls.ts';
+import { demoScenario } from '../../src/engine/contract/demo.ts';
+import type { Scenario } from '../../src/engine/contract/scenario.ts';
+import { raftDemo } from '../../src/engine/modules/protocols/consensus/demos.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
 import { fallBackOnCoverage } from '../../src/findings/curves/coverage.ts';
 import { blankDocument } from '../../src/findings/document/presentation.ts';
 import { reviseDocument } from '../../src/findings/document/revise.ts';
-import { hasCurve } from '../../src/findings/points/setup.ts';
+import { hasCurve, presentStudies } from '../../src/findings/points/setup.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { finderOf } from '../../src/engine/contract/description.ts';
 import { unavailableReason } from '../../src/findings/document/availability.ts';
@@ -61,4 +65,47 @@ it.each([
 it('a workflow is offered no fault, since none would change its curve', () => {
   const { scenario } = findExample('workflow-patterns').document;
   expect(unavailableReason(finderOf(catalog), scenario, 'faults', 'crash')).toMatch(/no effect/);
+});
+
+describe('beside a kept run of Raft', () => {
+  const raft = demoScenario('protocol', 'raft', raftDemo);
+  const compare = (current: Scenario, kept: Scenario): PlaygroundDocument => ({
+    scenario: current,
+    commands: [],
+    pinned: [{ scenario: kept, commands: [] }],
+    view: { duration: 3, scaling: { from: 3, to: 5 } },
+  });
+
+  it('a CRDT is measured by what both do, and not by commits', async () => {
+    const document = compare(swapModule(raft, 'protocol', 'crdt'), raft);
+    const runner = runnerFor(document);
+    const setup = await runner.setUp(document);
+    expect([setup.measure.id, setup.variants.length]).toEqual(['environment.answered', 2]);
+    const results = await runner.measure(presentStudies(setup), 'point');
+    const outcomes = results.flatMap(({ samples }) => samples[0].outcomes);
+    expect(outcomes).toHaveLength(2 * setup.seeds);
+    expect(outcomes).not.toContain(null);
+  });
+
+  it('a kept CRDT has no line on a curve of commits', async () => {
+    const document = compare(raft, swapModule(raft, 'protocol', 'crdt'));
+    const { measure, omitted } = await runnerFor(document).setUp(document);
+    expect([measure.id, omitted]).toEqual(['messages-per-commit', 1]);
+  });
+
+  it.each([
+    { faults: raft.faults, reason: 'crashed agents cannot vote, so some transactions never commit' },
+    { faults: [{ id: 'partition' }], reason: 'some transactions never commit' },
+  ])('two-phase commit does not disagree, but $reason', async ({ faults, reason }) => {
+    const document = compare({ ...swapModule(raft, 'protocol', 'two-phase-commit'), faults }, raft);
+    const { measure } = await runnerFor(document).setUp(document);
+    expect(
+      explainMissing(
+        measure,
+        [{ design: '0', agents: 5, at: 5, outcomes: [null], means: {} }],
+        'agents',
+        false,
+      ),
+    ).toBe(reason);
+  });
 });

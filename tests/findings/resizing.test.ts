@@ -15,7 +15,7 @@ const split = (agents: number, first = 0): Command => ({ ...partitionFrom(agents
 const partitionOf = (sides: string): Command => ({
   do: 'partition',
   time: 1,
-  groups: [...sides].map(Number),
+  groups: Array.from(sides, Number),
 });
 const sizesOf = (document: PlaygroundDocument): number[] =>
   runsOf(document).map(({ scenario }) => scenario.agents);

@@ -114,7 +114,7 @@ function blockedTime(path: string, timeoutSeconds: number): ScalingMeasure {
 
 export function twoPhaseScaling(
   { timeoutSeconds }: { timeoutSeconds: number },
-  { faults = [] }: Scenario,
+  { network, faults = [] }: Scenario,
 ): Scaling {
   // `law` is a fault's schedule.
   const crashIndex = faults.findIndex(({ id, law }) => id === 'crash' && law === 'once');
@@ -131,11 +131,20 @@ export function twoPhaseScaling(
     unit: '',
     metric: 'protocol.aborted',
   };
+  // The participants never disagree: a transaction without all votes is aborted everywhere.
+  const active = faults.filter(({ enabled }) => enabled !== false);
+  const hasOnlyCrashes = active.length > 0 && active.every(({ id }) => id === 'crash') && !network.loss;
+  const stall = {
+    missing: 'some transactions never commit',
+    ...(hasOnlyCrashes && { missingCause: 'crashed agents cannot vote' }),
+  };
   return {
     ...phases,
     measures: crashIndex < 0 ? [] : [blockedTime(`faults.${crashIndex}`, timeoutSeconds)],
     refine: {
       ...phases.refine,
+      'messages-per-commit': { ...phases.refine?.['messages-per-commit'], ...stall },
+      'commit-latency': { ...phases.refine?.['commit-latency'], ...stall },
       'partition-commits': { mechanisms: [unanimity] },
     },
     textbook: { 'messages-per-commit': { label: '4(n − 1)', at: (n) => 4 * (n - 1) } },

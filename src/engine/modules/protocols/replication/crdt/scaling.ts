@@ -28,6 +28,8 @@ const entryPerWriter: Mechanism = {
 };
 
 export function crdtScaling({ kind }: Values, { environment }: Scenario): Scaling {
+  // That workload's own measures wait for one order of commands, which a CRDT never seeks. Its plain metrics apply.
+  if (environment.id === 'records') return { sizes: [4, 40], isExclusive: true };
   // 'facts' is the workload that creates updates.
   if (environment.id !== 'facts' || !environment.updates) return {};
   // A G-Set keeps only its elements, whoever has added them.
