@@ -33,7 +33,7 @@ function Title(): ReactNode {
 }
 
 function EmbeddedPlayground({ link, views, ...options }: EmbedOptions & { link: string }): ReactNode {
-  const [controller] = useState(() => new PlaygroundController());
+  const [controller] = useState(() => new PlaygroundController({ hasGivenStart: true }));
   const { error } = useAsync(link, () => openLink(controller, link));
   useEffect(() => () => controller.close(), [controller]);
   useReplay(controller);
@@ -55,7 +55,7 @@ function EmbeddedPlayground({ link, views, ...options }: EmbedOptions & { link: 
 }
 
 function EmbeddedQuestion({ stage }: { stage: Stage }): ReactNode {
-  const [controller] = useState(() => new PlaygroundController());
+  const [controller] = useState(() => new PlaygroundController({ hasGivenStart: true }));
   return <Lazy load={loadQuestion} props={{ controller, stage, heading: <Title /> }} />;
 }
 

@@ -20,9 +20,14 @@ export interface PinnedRun extends RunSpec {
   design?: string;
   /** In the page, it follows changes to the settings that it shares with the current run. */
   linked?: boolean;
+  /** It came with a lesson's step or an embed, and was not kept by the reader. This is never stored. */
+  isGiven?: boolean;
   /** By chart, the metric that measures the same in this run under another id. */
   chartAliases?: Readonly<Record<string, string>>;
 }
+
+/** The current run before the visitor's changes. Its commands only set parameters. */
+export type Start = RunSpec & Pick<PinnedRun, 'isGiven'>;
 
 export const viewNames = [
   'network',
@@ -194,6 +199,8 @@ export interface PlaygroundDocument extends RunSpec {
   label?: string;
   /** Which of the example's compared runs the current one is, as for a pinned run. */
   design?: string;
+  /** Absent if the example gives it, or if nothing has been changed. */
+  start?: Start;
 }
 
 /** The result of opening a link or file. It is plain data, so a worker can return it. */

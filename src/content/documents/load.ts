@@ -2,6 +2,7 @@
  * The loader shared by the page, the CLI and the library. Every function throws a RangeError that names the
  * field, its value and what was expected. It imports the whole catalog, so the page calls it in a worker.
  */
+import { patched } from '../../analysis/studies/patched.ts';
 import { isObject } from '../../engine/contract/values.ts';
 import { parseScenario } from '../../engine/scenario/parse.ts';
 import { upgradeCommands, upgradeScenario } from '../../engine/scenario/upgrade.ts';
@@ -11,14 +12,14 @@ import { examples } from '../examples/index.ts';
 import { questionIds } from '../questions/ids.ts';
 import { readArchitectureLink } from './architectureLink.ts';
 import { describeChangedDefaults } from './changedDefaults.ts';
-import type { LoadedDocument, RunSpec } from './document.ts';
+import type { LoadedDocument, RunSpec, Start } from './document.ts';
 import { exampleLink, findExample, findShipped, resolveDisplay } from './exampleLink.ts';
 import { checkNesting, invalidField, requireObject, wholeNumber } from './fields.ts';
 import { withFormerExample } from './formerExample.ts';
 import { fragmentOf, splitFragment } from './fragment.ts';
 import { findNearest } from './nearestId.ts';
 import { unpackJson } from './packedJson.ts';
-import { readDocument } from './readDocument.ts';
+import { readDocument, readStartOrIgnore } from './readDocument.ts';
 import { readQuestionFile, readQuestionLink } from './readQuestion.ts';
 import { readVersion1 } from './readVersion1.ts';
 import { FORMAT_NAME, FORMAT_VERSION, MAX_FILE_BYTES } from './savedFile.ts';
@@ -120,6 +121,19 @@ function validateScenario(json: unknown, prefix: string): string[] {
   throw new RangeError(parsed.problems.map(({ message }) => prefix + message).join('\n'));
 }
 
+/** The notices about its scenario are left out, since it is not on screen. */
+function prepareStart(start: Start): Start {
+  try {
+    const scenario = upgradeScenario(start.scenario, []);
+    const commands = upgradeCommands(scenario, start.commands, []);
+    const values = commands.flatMap(({ path, value }) => (path === undefined ? [] : [[path, value]]));
+    validateScenario(patched(scenario, Object.fromEntries(values)), '');
+    return { scenario, commands };
+  } catch (error) {
+    throw error instanceof RangeError ? new RangeError(`start: ${error.message}`, { cause: error }) : error;
+  }
+}
+
 /** Brings every run up to date and validates it. Scenarios stay as written, without defaults filled in. */
 function prepare({ revision, ...loaded }: ReadDocument, options: LoadOptions): LoadedDocument {
   const notices = [...loaded.notices];
@@ -130,9 +144,10 @@ function prepare({ revision, ...loaded }: ReadDocument, options: LoadOptions): L
       notices.push(...describeChangedDefaults(scenario, options.revision ?? revision));
     return { ...run, scenario, commands: upgradeCommands(scenario, run.commands, notices) };
   };
-  const main = prepareRun(resolveDisplay(withFormerExample(loaded.document)), '');
+  const { start: written, ...main } = prepareRun(resolveDisplay(withFormerExample(loaded.document)), '');
   const pinned = main.pinned.map((run, i) => prepareRun(run, `Pinned run ${i + 1}: `));
-  return { ...loaded, document: { ...main, pinned }, notices: [...new Set(notices)] };
+  const start = written && readStartOrIgnore(() => prepareStart(written), notices);
+  return { ...loaded, document: { ...main, pinned, ...start }, notices: [...new Set(notices)] };
 }
 
 /** Opens a URL, its fragment, an example id or a question id. */

@@ -11,6 +11,7 @@ import {
   MAX_PINNED_RUNS,
   type PinnedRun,
   type ScalingSettings,
+  type Start,
   viewNames,
   type ViewSettings,
 } from './document.ts';
@@ -39,7 +40,17 @@ export const MAX_STORED_RUNS = Math.max(MAX_PINNED_RUNS, 7);
 const MAX_SEEDS = 1000;
 
 const runKeys = ['label', 'design', 'scenario', 'commands'];
-const documentKeys = ['format', 'version', 'models', 'example', ...runKeys, 'pinned', 'view', 'display'];
+const documentKeys = [
+  'format',
+  'version',
+  'models',
+  'example',
+  ...runKeys,
+  'pinned',
+  'start',
+  'view',
+  'display',
+];
 
 const scalingRules: Record<keyof ScalingSettings, FieldRule> = {
   measure: shortText,
@@ -177,6 +188,24 @@ function readRun(json: JsonObject, prefix: string): PinnedRun {
   };
 }
 
+/** The start only serves to explain a result, so a document opens without one for which `read` throws. */
+export function readStartOrIgnore(read: () => Start, notices: string[]): { start?: Start } {
+  try {
+    return { start: read() };
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    notices.push(`Ignored ${error.message}`);
+    return {};
+  }
+}
+
+function readStart(json: unknown, notices: string[]): Start {
+  const fields = requireObject(json, 'start');
+  reportUnknownKeys(fields, ['scenario', 'commands'], 'start.', notices);
+  const { scenario, commands } = readRun(fields, 'start.');
+  return { scenario, commands };
+}
+
 export function readDocument(json: JsonObject): LoadedDocument {
   const notices: string[] = [];
   reportUnknownKeys(json, documentKeys, '', notices);
@@ -192,6 +221,7 @@ export function readDocument(json: JsonObject): LoadedDocument {
       }),
     };
   });
+  const start = json.start !== undefined && readStartOrIgnore(() => readStart(json.start, notices), notices);
   const view = readView(requireObject(json.view ?? {}, 'view'), notices);
   const example = optionalText(json.example, 'example');
   const display = json.display !== undefined && {
@@ -203,7 +233,7 @@ export function readDocument(json: JsonObject): LoadedDocument {
     ),
   };
   return {
-    document: { ...run, pinned, view, ...display, ...(example !== undefined && { example }) },
+    document: { ...run, pinned, ...start, view, ...display, ...(example !== undefined && { example }) },
     notices,
   };
 }

@@ -10,7 +10,7 @@ export const MAX_FILE_BYTES = 100e6;
 
 /** The stored fields of a document. Empty ones are undefined, so that JSON omits them. */
 export function documentToJson(document: PlaygroundDocument): Record<string, unknown> {
-  const { example, label, design, scenario, commands, pinned, view, display } = document;
+  const { example, label, design, scenario, commands, pinned, view, display, start } = document;
   const runs = pinned.map((run) => ({
     label: run.label,
     design: run.design,
@@ -27,6 +27,10 @@ export function documentToJson(document: PlaygroundDocument): Record<string, unk
     scenario,
     commands: commands.length > 0 ? commands : undefined,
     pinned: runs.length > 0 ? runs : undefined,
+    start: start && {
+      scenario: start.scenario,
+      commands: start.commands.length > 0 ? start.commands : undefined,
+    },
     view: Object.keys(view).length > 0 ? view : undefined,
     display,
   };

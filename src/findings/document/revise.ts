@@ -37,6 +37,7 @@ import {
   mainFamilyOf,
 } from './presentation.ts';
 import { reviseDisplay } from './rewiring.ts';
+import { keepStart } from './start.ts';
 
 /** A new module fills the column up to this many controls. */
 const FULL_COLUMN = 4;
@@ -244,7 +245,13 @@ export function reviseDocument(
   if (!keepsModules(document, scenario)) {
     const { title: _title, ...untitled } = scenario;
     const label = keepDesignLabel(catalog, document, scenario, pinned);
-    return { scenario: untitled, commands, pinned, view, ...(label && { label }) };
+    return keepStart(catalog, document, {
+      scenario: untitled,
+      commands,
+      pinned,
+      view,
+      ...(label && { label }),
+    });
   }
   // A given label says how the run differs from the pinned ones, so it can stay only while those differences do.
   const contrast = (own: Scenario, runs: PlaygroundDocument['pinned']): string =>
@@ -258,7 +265,8 @@ export function reviseDocument(
   const identity = relabel(document, document, document.label);
   const revised = { example, display, ...identity, scenario, commands, pinned, view };
   // The revised document is also the run to be labelled. An example's own label comes before `label`.
-  return { ...revised, ...relabel(document, document, reviseLabel(catalog, revised, revised, label)) };
+  const names = relabel(document, document, reviseLabel(catalog, revised, revised, label));
+  return keepStart(catalog, document, { ...revised, ...names });
 }
 
 /** What changed besides the chosen family, as a sentence; empty if nothing did. */

@@ -50,7 +50,8 @@ export function withStartingValues(document: PlaygroundDocument, until = Infinit
       commands: commandsWithout(run.commands, settings),
     };
   }
-  return { ...settleRun(document), pinned: document.pinned.map(settleRun) };
+  const start = document.start && { start: settleRun(document.start) };
+  return { ...settleRun(document), pinned: document.pinned.map(settleRun), ...start };
 }
 
 /** The same, without the user's actions. One live run is never judged, so a headline is always about this. */

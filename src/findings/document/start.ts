@@ -1,16 +1,78 @@
-/** The settings against which the page holds what a visitor has changed. */
-import type { PlaygroundDocument } from '../../content/documents/document.ts';
+/**
+ * The settings against which the page holds what a visitor has changed. An example gives them, and a document that has
+ * not been changed is its own start. Any other holds them in `start`, from its first change on.
+ */
+import type { PinnedRun, PlaygroundDocument, RunSpec, Start } from '../../content/documents/document.ts';
 import { originalOf } from '../../content/documents/exampleLink.ts';
-import type { Scenario } from '../../engine/contract/scenario.ts';
+import { demoFamilies } from '../../engine/contract/demo.ts';
+import { programsOf } from '../../engine/contract/program.ts';
+import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
 import { designOf } from './designs.ts';
-import { withLiveValues } from './parameters.ts';
+import { scenarioDifferences } from './differences.ts';
+import { type Catalog, isSameValue, withLiveValues } from './parameters.ts';
+import { defaultCharts, hasSteps, mainFamilyOf } from './presentation.ts';
+
+const settingsOf = ({ scenario, commands }: RunSpec): Scenario => withLiveValues(scenario, commands);
+
+/** Other commands are not in the trials. */
+const withoutActions = ({ scenario, commands }: RunSpec): RunSpec => ({
+  scenario,
+  commands: commands.filter((command) => command.do === 'set'),
+});
+
+const openingOf = (document: PlaygroundDocument): Start =>
+  document.start ?? withoutActions(designOf(document, document) ?? originalOf(document) ?? document);
+
+/** The run that the visitor kept last. */
+export const findKeptStart = ({ pinned }: PlaygroundDocument): PinnedRun | undefined =>
+  pinned.findLast(({ linked, isGiven }) => !linked && !isGiven);
 
 /** The run that was kept last, or else the current run as its document opened. */
-export function startOf(document: PlaygroundDocument): Scenario {
-  const { scenario, commands } =
-    document.pinned.findLast(({ linked }) => !linked) ??
-    designOf(document, document) ??
-    originalOf(document) ??
-    document;
-  return withLiveValues(scenario, commands);
+export const startOf = (document: PlaygroundDocument): Scenario =>
+  settingsOf(findKeptStart(document) ?? openingOf(document));
+
+/** The document of a lesson's step or an embed. What its author has changed or kept is no change of the reader's. */
+export function asGivenStart(document: PlaygroundDocument): PlaygroundDocument {
+  const pinned = findKeptStart(document)
+    ? document.pinned.map((run) => (run.linked ? run : { ...run, isGiven: true }))
+    : document.pinned;
+  return { ...document, pinned, start: { ...withoutActions(document), isGiven: true } };
+}
+
+/** Whether the results before and after a change compare. The page forgets a program once it has been edited. */
+function keepsMeasure(catalog: Catalog, before: Scenario, after: Scenario): boolean {
+  const [old, current] = [before, after].map((scenario) => [
+    scenario.environment.id,
+    mainFamilyOf(scenario),
+    defaultCharts(catalog, scenario)[0],
+    programsOf(scenario),
+  ]);
+  return isSameValue(old, current);
+}
+
+/** The start of the system that takes the place of a document's. What it has taken over is as it was at the old start. */
+export function moveStart(document: PlaygroundDocument, successor: RunSpec): Start {
+  const opening = openingOf(document);
+  const [start, before, after] = [opening, document, successor].map(settingsOf);
+  // The old start's protocol, say, need not run in the new environment.
+  const replaced = new Set<string>(demoFamilies.filter((family) => start[family]?.id !== after[family]?.id));
+  const scenario = (['agents', ...single, ...several] as const)
+    .filter((field) => !replaced.has(field) && isSameValue(before[field], after[field]))
+    .reduce((moved, field) => ({ ...moved, [field]: start[field] }), after);
+  return { ...opening, scenario, commands: [] };
+}
+
+/** The changed document, with the start of the one before it unless it gives that by itself. */
+export function keepStart(
+  catalog: Catalog,
+  before: PlaygroundDocument,
+  { start: _start, ...changed }: PlaygroundDocument,
+): PlaygroundDocument {
+  // Your system has a search of its own.
+  if (hasSteps(catalog, changed.scenario)) return changed;
+  const start = keepsMeasure(catalog, before.scenario, changed.scenario)
+    ? openingOf(before)
+    : moveStart(before, changed);
+  const differences = scenarioDifferences(catalog, settingsOf(start), settingsOf(openingOf(changed)));
+  return start.isGiven || differences.some(({ path }) => path !== 'seed') ? { ...changed, start } : changed;
 }

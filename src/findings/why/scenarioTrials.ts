@@ -8,7 +8,7 @@ import { listChanges } from '../document/changes.ts';
 import { designOf, isKeptRun } from '../document/designs.ts';
 import { findParameter, withLiveValues, withValue } from '../document/parameters.ts';
 import { mainFamilyOf } from '../document/presentation.ts';
-import { startOf } from '../document/start.ts';
+import { findKeptStart, startOf } from '../document/start.ts';
 import { resultKey } from '../points/measurement.ts';
 import { planPoint, pointStudy } from '../points/point.ts';
 import { answersForSettings, costAxisOf, hasCurve, type ScalingSetup } from '../points/setup.ts';
@@ -75,7 +75,7 @@ export function setUpTrials(setup: ScalingSetup): TrialSetup | undefined {
   const opened = startOf(document);
   const start = isComparable(opened, present) ? opened : present;
   const changes = listChanges(catalog, document, [present, start]);
-  const hasKept = document.pinned.some(({ linked }) => !linked);
+  const hasKept = findKeptStart(document) !== undefined;
   const rivals = hasKept ? {} : listRivals(setup);
   const design = variants.length > 1 && !hasKept ? current.label : undefined;
   const alternatives = listAlternatives(setup);

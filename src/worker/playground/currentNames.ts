@@ -25,5 +25,9 @@ function renameRun<Run extends RunSpec>(run: Run): Run {
 /** The engine accepts former module and parameter ids, but the controls look values up by the current ones. */
 export function withCurrentNames(loaded: LoadedDocument): LoadedDocument {
   const { document } = loaded;
-  return { ...loaded, document: { ...renameRun(document), pinned: document.pinned.map(renameRun) } };
+  const start = document.start && { start: renameRun(document.start) };
+  return {
+    ...loaded,
+    document: { ...renameRun(document), pinned: document.pinned.map(renameRun), ...start },
+  };
 }

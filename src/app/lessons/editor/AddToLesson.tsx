@@ -24,6 +24,8 @@ import { LineField, SelectField, TextField } from './fields.tsx';
 function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson, replaced?: Step): Step {
   const choices = stageChoices(stage, catalog);
   const fresh = newStep(title, stage, catalog, tour);
+  // A step is its own start.
+  fresh.playground &&= { ...fresh.playground, start: undefined };
   if (!replaced) return fresh;
   const { playground, question: _question, design: _design, overview: _overview, ...rest } = replaced;
   const { views, controls, challenge, action, ...texts } = rest;

@@ -34,7 +34,7 @@ function completePart(challenge: Challenge | undefined): Challenge | undefined {
 /** A draft's step as a student will see it. Nothing is stored, except a solution that the author chooses to keep. */
 export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
   const { playground, prediction, challenge } = step;
-  const [controller] = useState(() => new PlaygroundController());
+  const [controller] = useState(() => new PlaygroundController({ hasGivenStart: true }));
   const [answer, setAnswer] = useState<number>();
   const [attempts, setAttempts] = useState<readonly CheckedAttempt[]>([]);
   const [solution, setSolution] = useState<Solution>();

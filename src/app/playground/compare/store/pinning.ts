@@ -10,6 +10,7 @@ import { appliesTo } from '../../../../findings/document/linkedRuns.ts';
 import type { Catalog } from '../../../../findings/document/parameters.ts';
 import { reviseDocument } from '../../../../findings/document/revise.ts';
 import { reviseDisplay } from '../../../../findings/document/rewiring.ts';
+import { moveStart } from '../../../../findings/document/start.ts';
 
 export function updatePin(controller: PlaygroundController, index: number, patch: Partial<PinnedRun>): void {
   void controller.edit((turn) => {
@@ -98,6 +99,7 @@ export function swapRuns(catalog: Catalog, document: PlaygroundDocument, index: 
   if (linked)
     Object.assign(revised, {
       example: document.example,
+      start: document.start && moveStart(document, run),
       display: reviseDisplay(catalog, document, scenario),
     });
   return { ...revised, ...relabel(document, run, run.label), commands, pinned };

@@ -15,6 +15,7 @@ import type { Catalog } from '../../../../findings/document/parameters.ts';
 import { reviseDocument } from '../../../../findings/document/revise.ts';
 import { type GraphChange, indexAfter, toGraphText } from './drawnGraph.ts';
 import { renumberRun } from './renumber.ts';
+import { keepStart } from '../../../../findings/document/start.ts';
 
 function hasSameGraph(catalog: Catalog, own: Scenario, other: Scenario): boolean {
   const { topology, agents, seed } = other;
@@ -127,5 +128,5 @@ export function editDocument(
   const edited = { scenario, commands, pinned, view };
   // The rest of the document, such as an example's text, says nothing about a new network.
   if (edit.kind === 'clear') return { document: edited, notices };
-  return { document: { ...document, ...edited }, notices };
+  return { document: keepStart(catalog, document, { ...document, ...edited }), notices };
 }

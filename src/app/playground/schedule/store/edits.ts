@@ -19,6 +19,7 @@ import {
 } from '../../../../findings/document/parameters.ts';
 import { reviseDocument } from '../../../../findings/document/revise.ts';
 import { closingCommand, isMovable, type ScheduledItem } from './items.ts';
+import { keepStart } from '../../../../findings/document/start.ts';
 
 export type ScheduleEdit = (catalog: Catalog, document: PlaygroundDocument) => PlaygroundDocument;
 
@@ -150,7 +151,7 @@ export function applyEdit(
     edit(catalog, earlier?.(catalog, document) ?? document);
   async function apply(turn: Turn): Promise<void> {
     const { catalog, document, horizon: previousHorizon } = controller.state;
-    const edited = reschedule(catalog, document);
+    const edited = keepStart(catalog, document, reschedule(catalog, document));
     const { playing } = clock.status.getState();
     await turn.open(edited, { isRevision: true, time: clock.time, play: playing, undo: undoKey });
     // The timeline doubles until it includes the last command.
