@@ -2,6 +2,7 @@ import { max } from 'd3';
 import { type CSSProperties, type ReactNode, use, useId, useRef, useState } from 'react';
 import { modulesOf } from '../../../findings/document/parameters.ts';
 import { findAction } from '../../../findings/document/settle.ts';
+import { findKeptStart } from '../../../findings/document/start.ts';
 import type { Causes } from '../../../findings/why/causes.ts';
 import type { Remedies } from '../../../findings/why/remedies.ts';
 import type { TrialSetup } from '../../../findings/why/trials.ts';
@@ -159,7 +160,7 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
   const causes = useLatestFound(current, causeOutcome, awaitsCauses);
   const remedies = useLatestFound(current, remedyOutcome, awaitsRemedies);
 
-  const startLabel = document.pinned.some(({ linked }) => !linked) ? 'Kept run' : 'Before your changes';
+  const startLabel = findKeptStart(document) ? 'Kept run' : 'Before your changes';
   const causeRows = causes?.value ? listCauseRows(causes.value, startLabel) : [];
   const remedyRows = remedies?.value ? listRemedyRows(remedies.value) : [];
   const rows = [...causeRows, ...remedyRows];
