@@ -1,6 +1,5 @@
 /** How much of a line's shape its drawn means plainly show. Any size that it names is that of `findShape`. */
 import { maxIndex } from 'd3';
-import type { ScalingCurve } from '../analysis/studies/scaling/curve.ts';
 import type { DesignResult } from '../content/examples/finding.ts';
 import { firstPoint, lastPoint } from '../content/examples/lines.ts';
 import { differSlightly, lookAlike } from './phrases.ts';
@@ -121,9 +120,9 @@ export function findShared(courses: readonly Course[]): Course | undefined {
 }
 
 /** Whether one line is plainly on the same side of another at many sizes, and never on the other. */
-export function isSteadyGap(a: Pick<ScalingCurve, 'points'>, b: Pick<ScalingCurve, 'points'>): boolean {
-  const sides = a.points.flatMap(({ n, mean }) => {
-    const other = b.points.find((point) => point.n === n)?.mean;
+export function isSteadyGap([a, b]: readonly DesignResult[]): boolean {
+  const sides = a.points.flatMap(({ at, mean }) => {
+    const other = b.points.find((point) => point.at === at)?.mean;
     if (other === undefined) return [];
     return differSlightly(mean, other) ? [] : Math.sign(mean - other);
   });

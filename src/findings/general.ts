@@ -16,8 +16,8 @@ import { formatNumber } from '../engine/contract/format.ts';
 export interface Topic extends Subject {
   /** The measure is a time, so its winner is faster. */
   isTime?: boolean;
-  /** It counts messages. Fewer need not be a help, since lost ones get no reply. */
-  isTraffic?: boolean;
+  /** Names higher values of the axis, if not "more" and its label: "Larger spikes". */
+  growth?: string;
   /** As in `ScalingMeasure`. */
   scope?: string;
   /** For a single line that follows a law: "steadily", "ever faster" or "ever more slowly". */

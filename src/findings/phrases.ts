@@ -2,15 +2,19 @@
 import { conjugate, type Subject } from '../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../analysis/studies/sweep/format.ts';
 import { type DesignResult, named, say, type Wording } from '../content/examples/finding.ts';
-import { KEPT, NOW } from './document/shortNames.ts';
-import { capitalize } from './format.ts';
+import type { Role } from './document/lineup.ts';
+import { NOW } from './document/shortNames.ts';
 
 /** Two values look far apart if they differ by more than this share of the larger. */
 const WIDE_GAP = 0.15;
 /** Up to this share, their difference may be called little. */
 const SLIGHT_GAP = 0.05;
 
-export type NamedRun = Pick<DesignResult, 'label' | 'colourIndex'>;
+export interface NamedRun extends Pick<DesignResult, 'label' | 'colourIndex'> {
+  role: Role;
+  /** Somebody chose its label. A kept run without such a name is called the kept run. */
+  hasOwnName?: boolean;
+}
 
 type Measured = Pick<Subject, 'label' | 'format'>;
 
@@ -20,40 +24,20 @@ export const lookAlike = (a: number, b: number): boolean =>
 export const differSlightly = (a: number, b: number): boolean =>
   Math.abs(a - b) <= SLIGHT_GAP * Math.max(Math.abs(a), Math.abs(b));
 
-/** Ends a comparison of two means whose difference may be chance. */
-export const wordDoubt = (a: number, b: number): string =>
-  differSlightly(a, b) ? ': too close to call' : ', but the gap may be chance';
-
 export const isPlural = (noun: string): boolean => conjugate(noun, 'grow') === 'grow';
 
-/** It speaks of the quoted measure only, since liars can ruin a model and leave its pace alone. */
-export const wordLittleEffect = (
-  cause: string,
-  {
-    areSeveral = isPlural(cause),
-    scope,
-    object = 'this figure',
-  }: { areSeveral?: boolean; scope?: string; object?: string } = {},
-): Wording =>
-  say`${capitalize(cause)} hardly ${areSeveral ? 'affect' : 'affects'} ${scope ? `this for ${scope}` : object}.`;
+const isJustKept = ({ role, hasOwnName }: NamedRun): boolean => role === 'kept' && !hasOwnName;
 
-/** Goes from one figure to another, which "in the kept run" follows. */
-export const wordAgainst = (figure: string, other: string): string =>
-  figure === other ? 'as' : `against ${other}`;
-
-export const wordWithout = (noun: string): string => `without ${isPlural(noun) ? 'them' : 'it'}`;
-
-/** As "Crashes" and "No crashes" are after crashes. */
-export const isNamedAfter = (label: string, fault: string): boolean =>
-  label.toLowerCase().endsWith(fault.toLowerCase());
-
-/** Whether a run's name says only that it was kept, and not how it differs. */
-export const isNamedAsKept = (label: string): boolean => label.split(/[: ]/)[0] === KEPT;
+/** A run as a noun: "The kept run" or “Gossip”. */
+export function nameRun(run: NamedRun): Wording {
+  if (run.role === 'present' || run.label === NOW) return say`The ${named(run, 'present')} run`;
+  return isJustKept(run) ? say`The ${named(run, 'kept')} run` : say`“${named(run)}”`;
+}
 
 /** "now", "in the kept run" or "with Gossip". */
 export function wordRun(run: NamedRun, preposition = 'with'): Wording {
-  if (run.label === NOW) return named(run, 'now');
-  if (isNamedAsKept(run.label)) return say`in the ${named(run, 'kept')} run`;
+  if (run.role === 'present' || run.label === NOW) return named(run, 'now');
+  if (isJustKept(run)) return say`in the ${named(run, 'kept')} run`;
   if (/^(With |Without |Alone$)/.test(run.label)) return named(run, inSentence(run.label));
   // Such a name may be a whole clause, as "The coordinator crashes" is.
   if (/^(The|An?) /.test(run.label)) return say`for “${named(run)}”`;
@@ -63,7 +47,7 @@ export function wordRun(run: NamedRun, preposition = 'with'): Wording {
 }
 
 /** "SARSA" for "SARSA: allows for exploring", if such beginnings tell the runs apart. */
-export function dropGlosses(runs: readonly NamedRun[]): readonly NamedRun[] {
+export function dropGlosses<Run extends NamedRun>(runs: readonly Run[]): readonly Run[] {
   const short = runs.map((run) => ({ ...run, label: run.label.split(/: (?=[a-z])/)[0] }));
   const areDistinct = new Set(short.map(({ label }) => label)).size === runs.length;
   return areDistinct ? short : runs;

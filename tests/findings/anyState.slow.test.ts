@@ -1,82 +1,29 @@
 /** Names and headlines after random edits. The walks start where runs are quick. */
-import { randomLcg, range } from 'd3';
+import { range } from 'd3';
 import { expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
-import { finderOf } from '../../src/engine/contract/description.ts';
-import { MAX_HEADLINE_LENGTH } from '../../src/findings/brief.ts';
-import { explainFaults, setUpWithoutFaults } from '../../src/findings/curves/faults.ts';
-import { simulatedCurves } from '../../src/findings/curves/reading.ts';
-import { type ScalingSetup, scalingStudies } from '../../src/findings/points/setup.ts';
+import { MAX_HEADLINE_LENGTH } from '../../src/findings/claims/words.ts';
 import { withoutIdleDesigns } from '../../src/findings/document/idleDesigns.ts';
 import { lineupOf, runLabels } from '../../src/findings/document/lineup.ts';
-import { followCommands } from '../../src/findings/document/linkedRuns.ts';
 import { reviseDocument } from '../../src/findings/document/revise.ts';
 import { settle } from '../../src/findings/document/settle.ts';
 import { MAX_NAME_LENGTH } from '../../src/findings/document/shortNames.ts';
-import { switchPaths } from '../../src/findings/document/switches.ts';
-import { settingsOf } from '../../src/findings/document/givenLabels.ts';
 import { examples } from '../../src/content/examples/index.ts';
-import { findLiveMetric, planFinding, stateSettings } from '../../src/findings/headline.ts';
+import { findLiveMetric, stateCurve, stateSettings } from '../../src/findings/headline.ts';
 import { readsCurves } from '../../src/findings/runs/sentence.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
-import { unavailableReason } from '../../src/findings/document/availability.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
 import { afterChoosing, stateOf } from '../helpers/demos.ts';
+import { addFault, faults, flip, keep, walk } from './walks.ts';
 
 const RAW = /[\p{L})]{3} [=→] |Enabled|, without \p{Lu}|and \d+ more|undefined|NaN|\bfalse\b|\.\./u;
-const faults = catalog.flatMap(({ family, parts }) => (family === 'faults' ? parts : []));
 
-function keep(document: PlaygroundDocument): PlaygroundDocument {
-  const { scenario, commands, pinned } = document;
-  return { ...document, pinned: [...pinned, { scenario, commands }] };
-}
-
-function flip(document: PlaygroundDocument, path: string): PlaygroundDocument {
-  const value = !settingsOf(catalog, document)(path);
-  const commands = [
-    ...document.commands,
-    { time: 1 + document.commands.length, do: 'set', path, value } as const,
-  ];
-  return { ...document, commands, pinned: followCommands(catalog, document, commands) };
-}
-
-function addFault(document: PlaygroundDocument, id: string, values = {}): PlaygroundDocument {
-  const { scenario, commands } = document;
-  const changed = { ...scenario, faults: [...(scenario.faults ?? []), { id, ...values }] };
-  return reviseDocument(catalog, document, changed, commands);
-}
-
-/** Four edits by the page's controls. In most walks, the run is kept before one of them. */
-function walk(id: string, seed: number): PlaygroundDocument {
-  const random = randomLcg(seed / 97 + id.length / 101);
-  const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)];
-  const keptAt = pick(range(6));
-  return range(4).reduce((before, step) => {
-    const document = step === keptAt ? keep(before) : before;
-    const { display, scenario } = document;
-    const offered = faults.filter((one) => !unavailableReason(finderOf(catalog), scenario, 'faults', one.id));
-    return pick([
-      ...Object.entries(display?.sliderStops ?? {}).map(
-        ([path, stops]) =>
-          () =>
-            tweak(document, path, pick(stops.slice(0, 4))),
-      ),
-      ...switchPaths(display).map((path) => () => flip(document, path)),
-      () => (offered.length > 0 ? addFault(document, pick(offered).id) : document),
-    ])();
-  }, findExample(id).document);
-}
-
-/** The headline over the first four sizes and with three seeds, which is quick. */
-async function headlineOf(document: PlaygroundDocument): Promise<string> {
+/** The headline over the first few sizes and with three seeds, which is quick. */
+async function headlineOf(document: PlaygroundDocument, sizes = 4): Promise<string> {
   const runner = runnerFor(document);
   const setup = await runner.setUp(settle(document));
-  const plan = planFinding({
-    ...setup,
-    seeds: 3,
-    axis: { ...setup.axis, values: setup.axis.values.slice(0, 4) },
-  });
-  return plan.state(await runner.measure(plan.studies, 'curve'))?.text ?? '';
+  const axis = { ...setup.axis, values: setup.axis.values.slice(0, sizes) };
+  return (await stateCurve(runner, { ...setup, seeds: 3, axis }))?.text ?? '';
 }
 
 const cards = examples.filter(({ document }) => document.display?.sliderStops);
@@ -114,10 +61,10 @@ it.each(['hidden-picture', 'talk', 'small-world-gossip', 'erasure-coding', 'shar
 const start = tweak(findExample('hidden-picture').document, 'agents', 8);
 const [LIARS, CRASHES, RECONNECT] = ['faults.1.enabled', 'faults.3.enabled', 'remedies.0.enabled'];
 
-it('names runs after their one differing control, unless their sizes differ too', () => {
+it('names runs after their one differing control, also once the size has moved both', () => {
   const liars = flip(keep(start), LIARS);
   expect(runLabels(catalog, liars)).toEqual(['Liars', 'No liars']);
-  expect(runLabels(catalog, tweak(liars, 'agents', 4))).toEqual(['Now', 'Kept']);
+  expect(runLabels(catalog, tweak(liars, 'agents', 4))).toEqual(['Liars', 'No liars']);
   const fewer = tweak(keep(tweak(start, LIARS, true)), 'faults.1.liars', 1);
   expect(runLabels(catalog, fewer)).toEqual(['1 liar', '2 liars']);
   expect(runLabels(catalog, flip(liars, CRASHES))).toEqual(['Now', 'Kept']);
@@ -142,17 +89,17 @@ it('gives a kept run its switches from the start when the present run restarts w
 
 it('leaves a failure at another size out of the headline', async () => {
   expect(await headlineOf(flip(keep(flip(start, CRASHES)), RECONNECT))).toMatch(
-    /^With crashes.*, the match .* with Reconnect on.* with Reconnect off/,
+    /^The match .* rose from \d+% in the kept run to \d+%, because of “Reconnect”\.$/,
   );
 });
 
 it('holds an added fault against the same seeds without it', async () => {
-  const harmful = await headlineOf(addFault(start, 'byzantine'));
+  const harmful = await headlineOf(addFault(keep(start), 'byzantine'));
   expect(harmful).toMatch(
-    /^Byzantine agents lower the match after 30 s from \d+% to [\d.]+% for Neighbours at 8 agents/,
+    /^The match after 30 s fell from \d+% in the kept run to [\d.]+%, because of Byzantine agents\.$/,
   );
   expect(await headlineOf(addFault(start, 'byzantine', { liars: 0 }))).toContain(
-    '. Byzantine agents hardly affect it at this size.',
+    '. Your changes have no clear effect on this figure.',
   );
 });
 
@@ -160,9 +107,7 @@ it('quotes a kept run at its own size, whether it is a line or only a dot', asyn
   const [figure] = /\d+%/.exec(await headlineOf(keep(start))) ?? [];
   const smaller = tweak(keep(start), 'agents', 2);
   expect(await headlineOf(smaller)).toContain(`. The kept run has ${figure} at 8 agents.`);
-  expect(await headlineOf(flip(smaller, LIARS))).toContain(
-    `. The match after 30 s is ${figure} in the kept run at 8 agents.`,
-  );
+  expect(await headlineOf(flip(smaller, RECONNECT))).toContain(` from ${figure} in the kept run to `);
 });
 
 it('draws a run that was kept before packets were lost', async () => {
@@ -199,29 +144,15 @@ it('reads the curve of a page under More once it has a fault, another network or
 
 it('does not blame one design for a failure that all share', async () => {
   const small = tweak(findExample('manufacturing').document, 'agents', 4);
-  expect(await headlineOf(tweak(keep(small), 'faults.0.betweenSeconds', 0.14))).toMatch(
-    / with the present settings\. .* [\d.]+\smin /,
+  expect(await headlineOf(tweak(keep(small), 'faults.0.betweenSeconds', 0.14), 1)).toMatch(
+    / with the present settings\. That is because of lower “Time to a breakdown”\.$/,
   );
 });
 
 it('holds a fault that has no switch against the same seeds without it', async () => {
   const skew = faults.find(({ label }) => label === 'Clock skew')!;
   expect(await headlineOf(addFault(start, skew.id))).toMatch(
-    /\. Clock skew hardly affects it at this size\.$/,
-  );
-});
-
-it('answers “Why?” with the headline’s figure for a fault', async () => {
-  const document = addFault(start, 'byzantine');
-  const runner = runnerFor(document);
-  const whole = await runner.setUp(document);
-  const setup = { ...whole, seeds: 3, axis: { ...whole.axis, values: [8] } };
-  const curvesOf = async (one: ScalingSetup) =>
-    simulatedCurves(one, await runner.measure(scalingStudies(one), 'curve'));
-  const [curve] = await curvesOf(setup);
-  const [without, withIt] = (await headlineOf(document)).match(/[\d.]+%/g) ?? [];
-  expect(explainFaults(setup, curve, await curvesOf(setUpWithoutFaults(setup)!))).toMatch(
-    new RegExp(`Byzantine agents lower match after 30 s from ${without} to ${withIt}`),
+    /\. Your changes have no clear effect on this figure\.$/,
   );
 });
 
@@ -259,27 +190,27 @@ it('reads a run without a step limit at the most steps', async () => {
 
 it('puts the gap to a kept run down to the change that has opened it', async () => {
   const liars = flip(keep(start), LIARS);
-  expect(await headlineOf(liars)).toMatch(/^At 8 agents, liars lower the match/);
-  expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/^At 8 agents, .* The main cause is “Liars”\.$/);
+  expect(await headlineOf(liars)).toMatch(/^The match .* fell .*, because of liars\.$/);
+  expect(await headlineOf(flip(liars, RECONNECT))).toMatch(/, mainly because of liars\.$/);
   const harmless = addFault(keep(start), 'duplication');
-  expect(await headlineOf(tweak(harmless, 'agents', 2))).toMatch(
-    / run at 8 agents\. The main cause is the group size\.$/,
+  expect(await headlineOf(addFault(tweak(keep(start), 'agents', 2), 'duplication'))).toMatch(
+    /, mainly because of fewer agents\.$/,
   );
-  expect(await headlineOf(flip(harmless, LIARS))).toContain('The main cause is “Liars”.');
+  expect(await headlineOf(flip(harmless, LIARS))).toContain('mainly because of liars.');
   expect(await headlineOf(flip(harmless, RECONNECT))).toMatch(
-    /Together, .*“Reconnect”.* hardly affect this figure\.$/,
+    / Your changes have no clear effect on this figure\.$/,
   );
 });
 
-it('names a single change that the runs’ names do not, or that has no effect', async () => {
+it('names a single change, or says that it has no effect', async () => {
   const { document } = await afterChoosing(stateOf(), 'learner', 'epsilon-greedy');
   const scenario = { ...document.scenario, topology: { id: 'watts-strogatz' } };
   const rewired = reviseDocument(catalog, keep(document), scenario);
   expect(runLabels(catalog, rewired)).toEqual(['Small world', 'Complete graph']);
-  expect(await headlineOf(rewired)).toMatch(/ The topology “Small world” hardly affects this figure\.$/);
+  expect(await headlineOf(rewired)).toMatch(/ Your change has no clear effect on this figure\.$/);
   const { document: gossip } = await afterChoosing(stateOf(), 'protocol', 'gossip');
   const kept = { ...gossip, pinned: [{ scenario: gossip.scenario, commands: [], label: 'Kept' }] };
-  expect(await headlineOf(tweak(kept, 'protocol.fanout', 5))).toMatch(/ Higher “Fanout” causes the gap\.$/);
+  expect(await headlineOf(tweak(kept, 'protocol.fanout', 5))).toMatch(/, because of higher “Fanout”\.$/);
 });
 
 it('gives the costs of runs whose results alone would mislead', async () => {
@@ -305,8 +236,8 @@ it('gives the figures of a general headline before the whole curve is known', as
     settle(document),
     10,
   );
-  const [figure] = / is \d+ /.exec(headline?.text ?? '') ?? ['no figure'];
-  expect(steps).toEqual(['point', expect.stringContaining(figure), 'curve']);
+  const [figure] = / \d+ (?=for|with)/.exec(headline?.text ?? '') ?? ['no figure'];
+  expect([...new Set(steps)]).toEqual(['point', expect.stringContaining(figure), 'curve', 'trial']);
 });
 
 it('gives a point to a kept run that is smaller than the axis begins', async () => {
@@ -351,8 +282,8 @@ it('drops a design that is too large for a new protocol', () => {
 });
 
 it('blames the one of several faults that does the harm', async () => {
-  expect(await headlineOf(addFault(addFault(start, 'byzantine'), 'reordering'))).toMatch(
-    /^These faults lower .* The main cause is Byzantine agents\.$/,
+  expect(await headlineOf(addFault(addFault(keep(start), 'byzantine'), 'reordering'))).toMatch(
+    /, mainly because of Byzantine agents\.$/,
   );
 });
 

@@ -1,60 +1,106 @@
-import { expect, it } from 'vitest';
-import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
-import { isSteadyGap } from '../../src/findings/course.ts';
-import { plainText } from '../../src/content/examples/finding.ts';
-import { findMainChange, listCauses } from '../../src/findings/causes.ts';
+import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../src/engine/contract/scenario.ts';
+import { findBlame } from '../../src/findings/claims/claims.ts';
+import { listChanges, undoChanges } from '../../src/findings/document/changes.ts';
+import { scenarioDifferences } from '../../src/findings/document/differences.ts';
+import { applySettings, blankDocument } from '../../src/findings/document/presentation.ts';
+import { catalog, findExample } from '../app/playground/tweaks.ts';
+import { type Cell, causesOf } from './trials.ts';
 
-const trialsOf = (means: Record<string, number | undefined>) =>
-  Object.entries(means).map(([name, mean]) => ({ name, mean }));
+describe('the ranking of changes', () => {
+  const blamedFor = (...args: Parameters<typeof causesOf>) =>
+    findBlame(causesOf(...args))?.changes.map(({ name }) => name);
 
-it.each([
-  [{ A: 85, B: 45 }, 'A'],
-  [{ A: 45, B: 120 }, 'B'],
-  [{ A: 55, B: 42 }, undefined],
-  [{ A: 88, B: 85 }, undefined],
-  [{ A: 0, B: undefined }, undefined],
-])('finds the main change from 90 to 40, if undoing each gives %j', (means, main) => {
-  expect(findMainChange(40, 90, trialsOf(means))).toBe(main);
-});
+  it.each<[string, Record<string, [Cell, Cell]>, string[]]>([
+    ['one stands out', { A: [88, 42], B: [42, 88] }, ['B']],
+    ['both add as much', { A: [65, 65], B: [65, 65] }, ['A', 'B']],
+    ['either is enough', { A: [40, 40], B: [40, 40] }, ['A', 'B']],
+    ['both are needed', { A: [90, 90], B: [90, 90] }, ['A', 'B']],
+    ['one opposes the other', { A: [100, 10], B: [10, 100] }, ['B']],
+    ['the third does nothing', { A: [65, 65], B: [65, 65], C: [90, 40] }, ['A', 'B']],
+  ])('from 90 to 40, where %s', (_, changes, blamed) => {
+    expect(blamedFor(90, 40, changes)).toEqual(blamed);
+  });
 
-it.each([
-  ['behind', 40, { crashes: undefined }, 'Crashes cause the gap.'],
-  ['behind', 40, { '“Liars”': undefined }, '“Liars” causes the gap.'],
-  ['behind', 40, { A: 85, B: 45 }, 'The main cause is A.'],
-  ['behind', 40, { A: 65, B: 60 }, 'Both A and B matter.'],
-  ['behind', 40, { A: 45, B: undefined }, 'The changes are A and B.'],
-  ['behind', 40, { A: 55, B: 55, C: 55 }, 'The changes are A, B and C.'],
-  ['behind', 88, { A: 90, B: 88 }, 'The changes are A and B.'],
-  ['unknown', 40, { A: 85, B: 45 }, 'The gap may be due to A and B, or to chance.'],
-  ['unknown', 90.1, { crashes: undefined }, 'Crashes hardly affect this figure.'],
-  ['tied', 89, { A: 90, B: 89 }, 'Together, A and B hardly affect this figure.'],
-] as const)(
-  'words a result that is %s at %d against 90, with the trials %j',
-  (relation, now, means, text) => {
-    expect(plainText(listCauses({ now, kept: 90, unit: '%', relation }, trialsOf(means))[0])).toBe(text);
-  },
-);
-
-it('names no main change that would do little by itself', () => {
-  const mainIf = (alone: number) =>
-    findMainChange(40, 90, [
-      { name: 'A', mean: 88, alone },
-      { name: 'B', mean: 55 },
+  it('puts a change that opposes the gap last, and calls a small one unclear', () => {
+    const { changes } = causesOf(90, 40, { Helps: [100, 10], Tiny: [89, 41], Harms: [10, 100] });
+    expect(changes.map(({ change, isClear }) => [change.name, isClear])).toEqual([
+      ['Harms', true],
+      ['Tiny', false],
+      ['Helps', true],
     ]);
-  expect([mainIf(45), mainIf(75)]).toEqual(['A', undefined]);
+  });
+
+  it('blames nothing for a gap that is slight or may be chance', () => {
+    expect(blamedFor(90, 89)).toBeUndefined();
+    expect(blamedFor(50, [10, 80])).toBeUndefined();
+    expect(blamedFor(99, 95)).toEqual(['crashes']);
+  });
+
+  it('ranks by the runs that finish, since the mean of those would call a partition a help', () => {
+    const changes: Record<string, [Cell, Cell]> = { latency: [60, [20, null]], partition: [[20, null], 60] };
+    const causes = causesOf(30, [40, null], changes, { better: 'less' });
+    expect(causes.basis).toBe('finished');
+    expect(findBlame(causes)?.changes.map(({ name }) => name)).toEqual(['partition']);
+  });
 });
 
-it('does not put a gap down to chance if the curves are apart at five sizes', () => {
-  const lineOf = (...means: number[]) =>
-    createCurve(
-      '',
-      means.map((mean, i) => [2 ** i, mean] as const),
+describe('the changes', () => {
+  const start = blankDocument.scenario;
+  const changesOf = (present: Scenario, from = start) => listChanges(catalog, blankDocument, [present, from]);
+
+  it('count a module with its settings as one, and a mitigation with the fault that it brings', () => {
+    const changed: Scenario = {
+      ...start,
+      seed: 5,
+      agents: 8,
+      network: { id: 'exponential', loss: 0.1 },
+      faults: [{ id: 'crash', lastsSeconds: 1 }, { id: 'garbled' }],
+      remedies: [{ id: 'checksum' }],
+    };
+    expect(changesOf(changed).map(({ name }) => name)).toEqual([
+      'the network “Exponential latency”',
+      'crashes',
+      'message corruption with checksums',
+      'fewer agents',
+    ]);
+  });
+
+  it('say whether a switch was turned on or off', () => {
+    const { document } = findExample('hidden-picture');
+    const liars = applySettings(document.scenario, { set: { 'faults.1.enabled': true } });
+    expect(listChanges(catalog, document, [liars, document.scenario])[0].name).toBe('liars');
+    expect(listChanges(catalog, document, [document.scenario, liars])[0].name).toBe('turning off liars');
+  });
+
+  it('count a second fault of a kind as one new module', () => {
+    const { document } = findExample('hidden-picture');
+    const { scenario } = document;
+    const changed = { ...scenario, faults: [...scenario.faults!, { id: 'byzantine' }] };
+    expect(listChanges(catalog, document, [changed, scenario]).map(({ name }) => name)).toEqual([
+      'Byzantine agents',
+    ]);
+  });
+
+  it('treat those after the sixth as one', () => {
+    const ids = ['crash', 'slow', 'loss', 'duplication', 'reordering', 'partition', 'byzantine', 'garbled'];
+    const changes = changesOf({ ...start, faults: ids.map((id) => ({ id })) });
+    expect(changes.map(({ differences }) => differences.length)).toEqual([1, 1, 1, 1, 1, 1, 2]);
+  });
+
+  it('are each undone without touching another, also where a fault has moved in its list', () => {
+    const before: Scenario = { ...start, faults: [{ id: 'slow' }, { id: 'crash', lastsSeconds: 1 }] };
+    const present = { ...start, agents: 8, faults: [{ id: 'crash', lastsSeconds: 3 }] };
+    const changes = changesOf(present, before);
+    expect(changes).toHaveLength(3);
+    for (const change of changes) {
+      const left = changesOf(undoChanges(catalog, [present, before], [change]), before);
+      expect(left.map(({ name }) => name)).toEqual(
+        changes.filter((one) => one !== change).map(({ name }) => name),
+      );
+    }
+    expect(scenarioDifferences(catalog, undoChanges(catalog, [present, before], changes), before)).toEqual(
+      [],
     );
-  const kept = lineOf(90, 90, 90, 90, 90);
-  expect(isSteadyGap(lineOf(60, 70, 80, 70, 60), kept)).toBe(true);
-  expect(isSteadyGap(lineOf(9, 60, 70, 80, 70, 60), lineOf(9, 90, 90, 90, 90, 90))).toBe(true);
-  for (const line of [lineOf(60, 70, 89, 70, 60), lineOf(60, 70, 120, 70, 60), lineOf(60, 70)])
-    expect(isSteadyGap(line, kept)).toBe(false);
-  const gap = { now: 70, kept: 90, relation: 'unknown', isSteady: true } as const;
-  expect(plainText(listCauses(gap, [{ name: 'crashes' }])[0])).toBe('Crashes cause the gap.');
+  });
 });

@@ -3,12 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { createCurve } from '../../src/analysis/studies/scaling/curve.ts';
 import { namedSize, plainText } from '../../src/content/examples/finding.ts';
 import { formatPlotted, formatReading } from '../../src/findings/format.ts';
-import { type Circumstances, wordBriefly } from '../../src/findings/brief.ts';
+import type { Facts, Run } from '../../src/findings/claims/facts.ts';
+import { MAX_HEADLINE_LENGTH, wordFacts } from '../../src/findings/claims/words.ts';
+import { wordFigures } from '../../src/findings/curves/facts.ts';
+import { outcomesAt } from '../../src/findings/curves/reading.ts';
 import { endsLevel } from '../../src/findings/course.ts';
 import { type Line, readFinding } from '../../src/findings/finding.ts';
 import { type Topic, wordContest, wordLine } from '../../src/findings/general.ts';
 import type { Rules } from '../../src/findings/judge.ts';
-import { wordHiddenLead, wordLoneTrend, wordParting, wordReversal } from '../../src/findings/trend.ts';
+import { causesOf, trialOf } from './trials.ts';
 
 /** Each size's outcomes, at 1, 2, 4, … agents. */
 function lineOf(label: string, sizes: (number | number[])[]): Line {
@@ -69,10 +72,121 @@ describe('a finding', () => {
 });
 
 describe('the headline of any scenario', () => {
-  function briefOf(topic: Topic & Rules, lines: Record<string, number[]>, circumstances?: Circumstances) {
-    const drawn = Object.entries(lines).map(([label, sizes]) => lineOf(label, sizes));
-    return plainText(wordBriefly(readFinding(drawn, topic, 2), topic, circumstances));
+  /** A line called "Kept" is that of a kept run. */
+  function wordLines(lines: Line[], topic: Topic & Rules, at = 2, further: Partial<Facts> = {}): string {
+    const finding = readFinding(lines, topic, at);
+    const first = lines.some(({ label }) => label === 'Kept') ? 'present' : 'design';
+    const runs = lines.map((line, i): Run => {
+      const { label, now } = finding.designs[i];
+      const role = label === 'Kept' ? 'kept' : i === 0 ? first : 'design';
+      return { id: label, label, colourIndex: i, role, at, outcomes: outcomesAt(line, at), mean: now.mean };
+    });
+    const format = (value: number) => (topic.formatRoughly ?? topic.format)(value);
+    const facts: Facts = {
+      ...{ at, runs, finding, rules: topic, quoted: runs, addsAlongAxis: true },
+      readAlike: (a, b) => format(a) === format(b),
+      end: lines[0].points.at(-1)!.n,
+      ...further,
+    };
+    const listFigures = () => [wordFigures(facts, topic)];
+    return plainText(wordFacts(facts, { topic, listFigures, limit: MAX_HEADLINE_LENGTH }));
   }
+
+  function briefOf(topic: Topic & Rules, lines: Record<string, number[]>, further?: Partial<Facts>) {
+    const drawn = Object.entries(lines).map(([label, sizes]) => lineOf(label, sizes));
+    return wordLines(drawn, topic, 2, further);
+  }
+
+  it('says what a change did, and which one it was', () => {
+    const causes = causesOf(90, 40, { liars: [42, 88], crashes: [88, 42] });
+    expect(briefOf(success, { A: [40, 40] }, { causes })).toMatch(
+      /^The success fell from 90 to 40, mainly because of liars\./,
+    );
+    expect(briefOf(success, { Now: [40, 40], Kept: [90, 90] }, { causes: causesOf(90, 40) })).toMatch(
+      /^The success fell from 90 in the kept run to 40, because of crashes\./,
+    );
+  });
+
+  it('gives the rival’s figure after a change, and says so only if the winner is new', () => {
+    const afterRival = (before: number) =>
+      briefOf(
+        success,
+        { A: [40, 40], B: [60, 60] },
+        { causes: { ...causesOf(90, 40), rivalsBefore: { B: trialOf(before) } } },
+      );
+    expect(afterRival(60)).toBe(
+      'The success fell from 90 to 40 for A, because of crashes. “B” now wins, with 60.',
+    );
+    expect(afterRival(99)).toMatch(/ “B” has 60\.$/);
+  });
+
+  it('credits a change only with a clear effect, and clears it only as far as the measure goes', () => {
+    const topic = { ...success, scope: 'the first update' };
+    expect(briefOf(topic, { A: [40, 40] }, { causes: causesOf(41, 40) })).toBe(
+      'At 2 agents, the success is 40. Your change has no clear effect for the first update.',
+    );
+    expect(briefOf(success, { A: [40, 40] }, { causes: causesOf([10, 100], 40) })).toBe(
+      'At 2 agents, the success is 40. It was 55, but runs vary.',
+    );
+  });
+
+  it('does not call changes idle that cancel each other', () => {
+    const causes = causesOf(90, 90, { liars: [40, 90], trust: [90, 40] });
+    expect(briefOf(success, { A: [90, 90] }, { causes })).not.toContain('no clear effect');
+  });
+
+  it('reverses no order of figures that read the same', () => {
+    const lines = { A: [50, 50.1, 50], B: [50, 50, 70] };
+    const rounded = {
+      ...throughput,
+      formatRoughly: (value: number) => value.toFixed(0),
+      format: (value: number) => value.toFixed(0),
+    };
+    expect(briefOf(rounded, lines)).toContain('The runs differ at 4 agents.');
+    expect(briefOf(throughput, lines)).toContain('At 4 agents, the order is reversed.');
+  });
+
+  it('names the clear winner of figures that read the same', () => {
+    const lines = { A: [0.3, 0.3], B: [0.01, 0.01] };
+    expect(briefOf({ ...time, format: () => 'nearly 0' }, lines)).toContain('It is lower with B.');
+    expect(briefOf(time, lines)).not.toContain('It is lower');
+  });
+
+  it('says where a kept run parts from the present one, if they are level at the visitor’s size', () => {
+    const partingAt = (at: number, kept: number[]) =>
+      wordLines([lineOf('Now', [50, 50, 50, 50]), lineOf('Kept', kept)], throughput, at);
+    expect(partingAt(2, [50, 50, 30, 20])).toContain('The runs differ at 4 agents.');
+    for (const text of [
+      partingAt(4, [50, 50, 30, 20]),
+      partingAt(2, [50, 50, 48, 48]),
+      partingAt(2, [50, 50, 50, 50]),
+    ])
+      expect(text).not.toContain('differ');
+  });
+
+  it('does not put a gap down to chance if the curves are apart at five sizes', () => {
+    const doubts = (means: number[]) => {
+      const noisy = means.map((mean) => [mean - 30, mean + 30]);
+      return wordLines(
+        [
+          lineOf('A', noisy),
+          lineOf(
+            'B',
+            means.map(() => 90),
+          ),
+        ],
+        throughput,
+      ).includes('chance');
+    };
+    expect(doubts([60, 70, 80, 70, 60])).toBe(false);
+    expect(
+      [
+        [60, 70, 89, 70, 60],
+        [60, 70, 120, 70, 60],
+        [60, 70],
+      ].map(doubts),
+    ).toEqual([true, true, true]);
+  });
 
   it('gives the result at the visitor’s size, and then what more agents do', () => {
     expect(briefOf(throughput, { A: [50, 50] })).toBe(
@@ -100,7 +214,7 @@ describe('the headline of any scenario', () => {
   it('does not put a gap down to chance if it is clear at other sizes', () => {
     const verdictOf = (other: number) => {
       const lines = [lineOf('A', [50, [10, 70, 10, 70], 50]), lineOf('B', [other, 60, other])];
-      return plainText(wordBriefly(readFinding(lines, throughput, 2), throughput));
+      return wordLines(lines, throughput);
     };
     expect(verdictOf(50)).toContain('may be chance');
     expect(verdictOf(90)).not.toContain('may be chance');
@@ -114,7 +228,7 @@ describe('the headline of any scenario', () => {
         [60, 120],
         [last + 30, last - 30],
       ]);
-      return plainText(wordBriefly(readFinding([line], throughput, 2), throughput));
+      return wordLines([line], throughput);
     };
     expect(trendOf(89)).toContain('More agents than that change little.');
     expect(trendOf(120)).toContain('The curve tends to rise');
@@ -122,34 +236,7 @@ describe('the headline of any scenario', () => {
 
   it('does not say that a line goes on falling if it rises beyond the visitor’s size', () => {
     const line = lineOf('A', [2400, [300, 700], [200, 1000], [250, 1150]]);
-    expect(plainText(wordBriefly(readFinding([line], time, 2), time))).toContain('falls, then levels off');
-  });
-
-  it('reverses no order of figures that read the same', () => {
-    const finding = readFinding([lineOf('A', [50, 50.1, 50]), lineOf('B', [50, 50, 70])], throughput, 2);
-    const rounded = { ...throughput, formatRoughly: (value: number) => value.toFixed(0) };
-    expect(plainText(wordReversal(finding, rounded)!)).toBe('At 4 agents, the runs differ.');
-    expect(plainText(wordReversal(finding, throughput)!)).toBe('At 4 agents, the order is reversed.');
-  });
-
-  it('names the clear winner of figures that read the same', () => {
-    const finding = readFinding([lineOf('A', [0.3, 0.3]), lineOf('B', [0.01, 0.01])], time, 2);
-    expect(plainText(wordHiddenLead(finding, { ...time, formatRoughly: () => 'nearly 0' })!)).toBe(
-      'It is lower with B.',
-    );
-    expect(wordHiddenLead(finding, time)).toBeUndefined();
-  });
-
-  it('says where two lines part, if they are level at the visitor’s size', () => {
-    const partingAt = (at: number, other: number[]) =>
-      wordParting(
-        readFinding([lineOf('A', [50, 50, 50, 50]), lineOf('B', other)], throughput, at),
-        throughput,
-      );
-    expect(plainText(partingAt(2, [50, 50, 30, 20])!)).toBe('The runs differ at 4 agents.');
-    expect(partingAt(4, [50, 50, 30, 20])).toBeUndefined();
-    expect(partingAt(2, [50, 50, 48, 48])).toBeUndefined();
-    expect(partingAt(2, [50, 50, 50, 50])).toBeUndefined();
+    expect(wordLines([line], time)).toContain('falls, then levels off');
   });
 
   it('calls a rounding error nearly 0', () => {
@@ -159,16 +246,6 @@ describe('the headline of any scenario', () => {
   it('says only where a line peaks if it also turns elsewhere', () => {
     expect(briefOf(throughput, { A: [10, 50, 40, 30, 20] })).toContain('peaks at 2 agents, then falls.');
     expect(briefOf(throughput, { A: [10, 50, 30, 48, 20] })).toContain('The curve is highest at 2 agents.');
-  });
-
-  it('leads with a fault that only the present run has', () => {
-    const faults = { name: 'crashes', areInFirstOnly: true };
-    expect(briefOf(time, { Now: [4, 8], Kept: [2, 4] }, { faults })).toMatch(
-      /^With crashes in a group of 2, the time is 8 now, against 4 without them\./,
-    );
-    expect(briefOf(time, { A: [4, 8], 'No crashes': [2, 4] }, { faults })).toContain(
-      'At 2 agents, crashes raise the time to 8, from 4.',
-    );
   });
 
   it.each([
@@ -187,17 +264,6 @@ describe('the headline of any scenario', () => {
     expect(briefOf(throughput, { A: means })).toBe(`At 2 agents, the throughput is ${means[1]}. ${trend}`);
   });
 
-  it('does not put the gap to a kept run down to a fault that both have', () => {
-    const lines = { Now: [4, 8], Kept: [2, 4] };
-    expect(briefOf(time, lines, { faults: { name: 'crashes' }, isAgainstKept: true })).toMatch(
-      /^With crashes in both runs at 2 agents/,
-    );
-    const without = [8, 4].map((mean) => ({ mean, relation: 'tied' as const }));
-    expect(briefOf(time, lines, { faults: { name: 'crashes', without } })).toMatch(
-      /^At 2 agents, .* Crashes hardly affect it at this size\.$/,
-    );
-  });
-
   it('sees that a line which ends below an earlier point has stopped gaining', () => {
     const ends = (means: number[]) => endsLevel(readFinding([lineOf('A', means)], throughput, 2).current);
     expect([ends([14, 51, 58, 57, 53]), ends([14, 51, 58, 64, 63]), ends([9, 3, 2, 3])]).toEqual([
@@ -207,47 +273,13 @@ describe('the headline of any scenario', () => {
     ]);
   });
 
-  it('gives a fault’s harm in place of a gap that may be chance', () => {
-    const finding = readFinding([lineOf('A', [[10, 70]]), lineOf('B', [[100, 20]])], throughput, 1);
-    const without = [100, 100].map((mean) => ({ mean, relation: 'behind' as const }));
-    expect(plainText(wordBriefly(finding, throughput, { faults: { name: 'crashes', without } }))).toBe(
-      'Crashes lower the throughput from 100 to 40 for A at 1 agent. It is not clearly different for B.',
-    );
-  });
-
-  it('names the faults that do harm together', () => {
-    const faults = {
-      name: 'these faults',
-      list: 'liars and crashes',
-      without: [{ mean: 20, relation: 'behind' as const }],
-    };
-    expect(briefOf(throughput, { A: [4, 8] }, { faults })).toMatch(/^Together, liars and crashes lower /);
-  });
-
   it('shortens a doubt that does not fit', () => {
     const lines = [lineOf('A'.repeat(35), [[10, 70]]), lineOf('B'.repeat(35), [[100, 20]])];
-    expect(plainText(wordBriefly(readFinding(lines, throughput, 1), throughput))).toMatch(
-      /, perhaps by chance\.$/,
-    );
-  });
-
-  it('clears a fault only as far as the measure goes', () => {
-    const faults = { name: 'crashes', without: [{ mean: 8, relation: 'tied' as const }] };
-    expect(briefOf({ ...time, scope: 'the first update' }, { A: [4, 8] }, { faults })).toContain(
-      'Crashes hardly affect this for the first update.',
-    );
+    expect(wordLines(lines, throughput, 1)).toMatch(/, perhaps by chance\.$/);
   });
 
   it('does not call fewer messages a help', () => {
-    expect(briefOf({ ...time, isTraffic: true }, { A: [8, 4, 2] })).toContain('The curve falls');
-  });
-
-  it('credits a fault with no gain', () => {
-    const faults = { name: 'crashes', without: [{ mean: 20, relation: 'behind' as const }] };
-    expect(briefOf(throughput, { A: [4, 8] }, { faults })).toMatch(
-      /^Crashes lower the throughput from 20 to 8/,
-    );
-    expect(briefOf(time, { A: [4, 8] }, { faults })).toMatch(/^With crashes, the time is 8/);
+    expect(briefOf(time, { A: [8, 4, 2] }, { addsAlongAxis: false })).toContain('The curve falls');
   });
 
   it('does not call a collapse of both lines a closing gap', () => {
@@ -255,13 +287,13 @@ describe('the headline of any scenario', () => {
   });
 
   it('says whose trend it gives, if two lines differ', () => {
-    expect(briefOf(throughput, { Vote: [50, 70, 90], Kept: [40, 30, 20] })).toContain(
+    expect(briefOf(throughput, { Vote: [50, 70, 90], Debate: [5, 30, 20] })).toContain(
       'The curve for Vote rises with more agents.',
     );
   });
 
   it('does not put the gap to a design’s kept run down to that design', () => {
-    expect(briefOf(time, { Hub: [2, 4], Kept: [3, 6] }, { isRevised: true })).toContain('4 now, against 6');
+    expect(briefOf(time, { Hub: [2, 4], Kept: [3, 6] })).toContain('4 now, against 6');
   });
 
   it.each([
@@ -284,34 +316,11 @@ describe('the headline of any scenario', () => {
   });
 
   it.each([
-    ['ahead', 10_000, 'Crashes raise the time from 10,000 to 29,988 at 2 agents.'],
-    [
-      'unknown',
-      10_000,
-      'With crashes, the time is 29,988 at 2 agents. It is 10,000 without them, but the gap may be chance.',
-    ],
-    ['tied', 29_000, 'At 2 agents, the time is 29,988. Crashes hardly affect it at this size.'],
-  ] as const)('credits a fault only with a clear effect: %s', (relation, mean, text) => {
-    const faults = { name: 'crashes', without: [{ mean, relation }] };
-    expect(briefOf({ ...time, format: formatReading }, { A: [29_988, 29_988] }, { faults })).toContain(text);
-  });
-
-  it.each([
     [[86, 10], 'too close to call'],
     [[80, 10], 'but the gap may be chance.'],
     [[40, 10], 'but the gap may be chance.'],
   ])('does not call a wide gap close: %j', (other, verdict) => {
-    const finding = readFinding([lineOf('A', [[20, 80]]), lineOf('B', [other])], time, 1);
-    expect(plainText(wordBriefly(finding, time))).toContain(verdict);
-  });
-
-  it('names the measure in a trend that stands alone, and the design unless all agree', () => {
-    const trendOf = (other: number[]) =>
-      plainText(
-        wordLoneTrend(readFinding([lineOf('A', [8, 4, 2]), lineOf('B', other)], time, 2), time, 4) ?? [],
-      );
-    expect(trendOf([16, 8, 4])).toBe('The time falls with more agents.');
-    expect(trendOf([4, 8, 16])).toBe('The time for B rises with more agents.');
+    expect(wordLines([lineOf('A', [[20, 80]]), lineOf('B', [other])], time, 1)).toContain(verdict);
   });
 
   it('claims nothing beyond the end of a line', () => {

@@ -1,21 +1,10 @@
 /** Which runs a general headline quotes. Each is quoted where its dot is, which may be at another size than the visitor's. */
 import { least } from 'd3';
-import { withCosts } from '../../analysis/studies/scaling/costCurves.ts';
-import { inSentence } from '../../analysis/studies/sweep/format.ts';
-import { named, say, type Wording } from '../../content/examples/finding.ts';
 import { MAX_STUDY_AGENTS } from '../../engine/contract/session.ts';
 import { isKeptRun } from '../document/designs.ts';
-import { scenarioDifferences } from '../document/differences.ts';
 import { settingsOf } from '../document/givenLabels.ts';
-import { capitalize, formatPlotted } from '../format.ts';
-import { lookAlike, type NamedRun, wordAgainst, wordMeasure } from '../phrases.ts';
-import { costAxisOf, type ScalingSetup } from '../points/setup.ts';
-import { findQuotedSize, meanAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
-
-export const runOf = ({ label, variant }: SimulatedCurve): NamedRun => ({
-  label,
-  colourIndex: variant.colourIndex,
-});
+import type { ScalingSetup } from '../points/setup.ts';
+import { findQuotedSize, meanAt, rulesOf, type SimulatedCurve } from './reading.ts';
 
 /** Whether a curve is that of a run which the visitor has kept. */
 export const isKept = ({ document }: ScalingSetup, { variant }: Pick<SimulatedCurve, 'variant'>): boolean =>
@@ -59,58 +48,4 @@ export function chooseRival(
     others.findLast((curve) => isKept(setup, curve)) ??
     least(others, (curve) => sign * (meanAt(curve, findOtherSize(setup, curve) ?? at) ?? sign * Infinity))
   );
-}
-
-/** Begins a run's result. Where more than its size differs, it says so. */
-function wordSubject(setup: ScalingSetup, curve: SimulatedCurve): Wording {
-  const { catalog, axis, variants } = setup;
-  const run = runOf(curve);
-  if (!isKept(setup, curve)) return say`“${named(run)}” has`;
-  const differences = scenarioDifferences(catalog, curve.variant.scenario, variants[0].scenario);
-  const hasOthers = differences.some(({ path }) => path !== axis.path);
-  return say`The ${named(run, 'kept')} ${hasOthers ? 'settings give' : 'run has'}`;
-}
-
-/** "The kept run has 25 s at 100 agents." Undefined if it is at the visitor's size, or at one that was not run. */
-export function wordElsewhere(setup: ScalingSetup, curve: SimulatedCurve): Wording | undefined {
-  const at = findOtherSize(setup, curve);
-  if (at === undefined || !curve.samples.some((sample) => sample.at === at)) return undefined;
-  const mean = meanAt(curve, at);
-  const result = mean === undefined ? 'no result' : formatPlotted(mean, setup.measure.unit);
-  return say`${wordSubject(setup, curve)} ${result} at ${subjectOf(setup).formatSize(at)}.`;
-}
-
-/** Ways to give the results of the current and a kept run at their different sizes, the fullest first. */
-export function listResultsApart(
-  setup: ScalingSetup,
-  curves: readonly SimulatedCurve[],
-  sizes: readonly number[],
-): Wording[] {
-  const subject = subjectOf(setup);
-  const { formatSize, parameter } = subject;
-  const [now, before] = curves.map((curve, i) =>
-    formatPlotted(Number(meanAt(curve, sizes[i])), subject.unit),
-  );
-  const [own, kept] = [named(runOf(curves[0]), 'now'), named(runOf(curves[1]), 'kept')];
-  // In "4 s at 1 s", a parameter's value would pass for another result.
-  const [here, there] = sizes.map((size) => (parameter ? `(${formatSize(size)})` : `at ${formatSize(size)}`));
-  const places = parameter ? [there, `(${parameter.format(sizes[1])})`] : [there];
-  return places.map(
-    (place) =>
-      say`${capitalize(wordMeasure(subject))} ${now} ${own} ${here}, ${wordAgainst(now, before)} in the ${kept} run ${place}.`,
-  );
-}
-
-/** What two runs cost at their sizes, if the measure has a cost and theirs are far apart. */
-export function wordCosts(curves: readonly SimulatedCurve[], sizes: readonly number[]): Wording | undefined {
-  const metric = costAxisOf(curves[0].variant);
-  if (!metric) return undefined;
-  const [own, other] = curves.map(
-    (curve, i) => withCosts(curve, metric.id).find(({ n }) => n === sizes[i])?.cost,
-  );
-  if (!own || !other || lookAlike(own, other)) return undefined;
-  const [first, second] = [own, other].map((cost, i) =>
-    named(runOf(curves[i]), formatPlotted(cost, metric.unit)),
-  );
-  return say`The ${inSentence(metric.label)} is ${first}, against ${second}.`;
 }

@@ -1,4 +1,4 @@
-/** The faults that a visitor has brought into a run, with which its headline then begins. */
+/** The faults that a visitor has brought into a run. */
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
 import { originalOf } from '../../content/documents/exampleLink.ts';
@@ -37,10 +37,11 @@ export function listAddedFaults(catalog: Catalog, document: PlaygroundDocument, 
   });
 }
 
-/** "crashes" or "these faults". Undefined if there is none. */
-export const nameFaults = (faults: readonly AddedFault[]): string | undefined =>
-  new Set(faults.map(({ name }) => name)).size > 1 ? 'these faults' : faults.at(0)?.name;
-
-/** The faults of the first list that all the others have too. */
-export const findSharedFaults = ([first, ...others]: readonly AddedFault[][]): AddedFault[] =>
-  first.filter(({ name }) => others.every((faults) => faults.some((one) => one.name === name)));
+/** "crashes" or "these faults", for those that all of a document's runs have. */
+export function nameSharedFaults(catalog: Catalog, document: PlaygroundDocument): string | undefined {
+  const [first, ...others] = runsOf(document).map((run) =>
+    listAddedFaults(catalog, document, run).map(({ name }) => name),
+  );
+  const shared = first.filter((name) => others.every((names) => names.includes(name)));
+  return new Set(shared).size > 1 ? 'these faults' : shared.at(0);
+}

@@ -42,10 +42,24 @@ function describeParameter(scenario: Scenario, { path, param, value }: Parameter
 const describeRunCommand = (catalog: Catalog, { scenario }: RunSpec, command: Command): string =>
   describeCommand(catalog, scenario, command, (agent) => nameInScenario(scenario, agent));
 
+const countLike = ({ description }: ScenarioModule, modules: ScenarioModule[]): number =>
+  modules.filter((one) => one.description === description).length;
+
 /** The same module among `others`. Of several, such as two faults of one kind, the one at the same path. */
 export function counterpart(module: ScenarioModule, others: ScenarioModule[]): ScenarioModule | undefined {
   const matches = others.filter(({ description }) => description === module.description);
   return matches.find(({ path }) => path === module.path) ?? matches[0];
+}
+
+/** The same, unless it is that of another of the module's `siblings`. A second fault of a kind is then a new one. */
+function ownCounterpart(
+  module: ScenarioModule,
+  siblings: ScenarioModule[],
+  others: ScenarioModule[],
+): ScenarioModule | undefined {
+  const same = counterpart(module, others);
+  const isSurplus = same && counterpart(same, siblings) !== module;
+  return isSurplus && countLike(module, siblings) > countLike(module, others) ? undefined : same;
 }
 
 /** The parameters of `module` that `base` has too, with another value. */
@@ -69,7 +83,7 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
   const values: Difference[] = [];
   if (scenario.agents !== base.agents) values.push({ path: 'agents', text: countAgents(scenario.agents) });
   for (const module of own) {
-    const same = counterpart(module, others);
+    const same = ownCounterpart(module, own, others);
     if (!same) modules.push({ path: module.path, text: module.description.label });
     // A module that replaces another is compared on the parameters that both have.
     const other = same ?? others.find(({ path }) => path === module.family);
@@ -78,7 +92,9 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
       values.push(describeParameter(scenario, parameter));
   }
   for (const other of others) {
-    const isMissing = isListFamily(other.family) ? !counterpart(other, own) : !scenario[other.family];
+    const isMissing = isListFamily(other.family)
+      ? !ownCounterpart(other, others, own)
+      : !scenario[other.family];
     const { label } = other.description;
     if (isMissing) modules.push({ path: other.path, text: `without ${label}`, missing: label });
   }

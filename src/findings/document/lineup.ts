@@ -7,10 +7,17 @@ import { settingsOf } from './givenLabels.ts';
 import type { Catalog } from './parameters.ts';
 import { nameRuns } from './runLabels.ts';
 
+/**
+ * What a run stands for. Beside a run that the visitor has kept, the current one is the present. Otherwise it is one of
+ * the page's designs. Only a question has baselines, which do not change along its axis.
+ */
+export type Role = 'present' | 'kept' | 'design' | 'baseline';
+
 /** A position is 0 for the current run, and then counts the pinned runs. Editing a pinned run makes it the first. */
 export interface Lineup {
   /** Distinct names, by position. */
   labels: readonly string[];
+  roles: readonly Role[];
   /** The position of each of the example's runs, or -1 where it is gone or renamed. */
   intact: readonly number[];
   /** The same, except that a run which the example itself has renamed is still one of its own. */
@@ -34,6 +41,11 @@ function fitAnswer(
   };
 }
 
+function listRoles({ pinned }: PlaygroundDocument): Role[] {
+  const others = pinned.map(({ linked }): Role => (linked ? 'design' : 'kept'));
+  return [others.includes('kept') ? 'present' : 'design', ...others];
+}
+
 function readLineup(catalog: Catalog, document: PlaygroundDocument): Lineup {
   const example = exampleOf(document);
   const runs = runsOf(document);
@@ -44,8 +56,15 @@ function readLineup(catalog: Catalog, document: PlaygroundDocument): Lineup {
     document,
     runs.map((_, run) => designs.find((_, design) => positions[design] === run)),
   );
+  const roles = listRoles(document);
   if (!example || designs.length === 0)
-    return { labels, intact: [0], order: [0], answer: example && fitAnswer(document, example.answer, [0]) };
+    return {
+      labels,
+      roles,
+      intact: [0],
+      order: [0],
+      answer: example && fitAnswer(document, example.answer, [0]),
+    };
 
   const shipped = document === example.document ? labels : lineupOf(catalog, example.document).labels;
   const intact = positions.map((run, design) => (labels[run] === shipped[design] ? run : -1));
@@ -53,7 +72,7 @@ function readLineup(catalog: Catalog, document: PlaygroundDocument): Lineup {
   const isRenamedByExample = (run: number): boolean =>
     run >= 0 && Boolean(example.nameRun?.(settings[run], settings.toSpliced(run, 1)));
   const order = positions.map((run, design) => (intact[design] >= 0 || isRenamedByExample(run) ? run : -1));
-  return { labels, intact, order, answer: fitAnswer(document, example.answer, order) };
+  return { labels, roles, intact, order, answer: fitAnswer(document, example.answer, order) };
 }
 
 /** Naming compares every parameter of every run, and the page asks several times a second. */

@@ -3,9 +3,10 @@ import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
 import type { Reading } from '../../content/examples/answer.ts';
 import { relationOf } from '../../content/examples/resultPhrases.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
+import type { Role } from '../document/lineup.ts';
 import { NOW } from '../document/shortNames.ts';
 import { capitalize, formatReading } from '../format.ts';
-import { isMeasurePlural, isNamedAsKept, lookAlike, nameMeasure } from '../phrases.ts';
+import { isMeasurePlural, lookAlike, nameMeasure } from '../phrases.ts';
 
 type Metric = Pick<MetricInfo, 'id' | 'label' | 'unit' | 'better'>;
 
@@ -14,6 +15,7 @@ interface Basis {
   moment?: string;
   /** There are enough finished seeds to say who leads. */
   isJudged: boolean;
+  roles: readonly Role[];
   /** The number of running agents in each run, or NaN. */
   sizes: readonly number[];
 }
@@ -25,15 +27,17 @@ const endings: Record<Relation, string> = {
   unknown: ': too close to call',
 };
 
-function placeRun(label: string): string {
-  if (label === NOW) return 'now';
-  return isNamedAsKept(label) ? 'in the kept run' : `for “${label}”`;
+type PlacedRun = Reading & { role?: Role };
+
+function placeRun({ label, role }: PlacedRun): string {
+  if (role === 'present' || label === NOW) return 'now';
+  return role === 'kept' ? 'in the kept run' : `for “${label}”`;
 }
 
 /** "the coverage is 80% now, against 60% in the kept run". */
 function wordFigures(
   { id, label, unit, better }: Metric,
-  runs: readonly Reading[],
+  runs: readonly PlacedRun[],
   isJudged: boolean,
 ): string {
   const measured = { label, format: (value: number): string => formatReading(value, unit) };
@@ -41,12 +45,11 @@ function wordFigures(
   const subject = `${name} ${isMeasurePlural(measured) ? 'come to' : 'is'}`;
   const [first, second] = runs;
   const short = runs.find((run) => run.shortage(id));
-  if (short) return `too little has completed${second ? ` ${placeRun(short.label)}` : ''} to measure ${name}`;
+  if (short) return `too little has completed${second ? ` ${placeRun(short)}` : ''} to measure ${name}`;
   if (runs.length === 1) return `${subject} ${first.text(id)}`;
   if (runs.every((run) => run.text(id) === first.text(id)))
     return `${subject} ${first.text(id)} in ${runs.length === 2 ? 'both' : 'all'} runs`;
-  const quote = (run: Reading): string =>
-    `${run.text(id)} ${placeRun(run === first && isNamedAsKept(second.label) ? NOW : run.label)}`;
+  const quote = (run: PlacedRun): string => `${run.text(id)} ${placeRun(run)}`;
   if (runs.length === 2)
     return `${subject} ${quote(first)}, against ${quote(second)}${isJudged ? endings[relationOf(id, first, second)] : ''}`;
   const ranked = runs.toSorted((a, b) => a.value(id) - b.value(id));
@@ -67,11 +70,12 @@ function wordSizes(now: number, kept: number): string {
 export function stateMetric(
   metric: Metric,
   runs: readonly Reading[],
-  { moment, isJudged, sizes }: Basis,
+  { moment, isJudged, sizes, roles }: Basis,
 ): string {
   // The panes show the present run beside the kept one.
-  const kept = runs.findLastIndex((run) => isNamedAsKept(run.label));
-  const figures = wordFigures(metric, kept > 0 ? [runs[0], runs[kept]] : runs, isJudged);
+  const kept = roles.lastIndexOf('kept');
+  const pair = [0, kept].map((run) => ({ ...runs[run], role: roles[run] }));
+  const figures = wordFigures(metric, kept > 0 ? pair : runs, isJudged);
   const result = moment ? `At ${moment}, ${figures}.` : `${capitalize(figures)}.`;
   return kept > 0 ? result + wordSizes(sizes[0], sizes[kept]) : result;
 }

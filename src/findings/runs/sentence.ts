@@ -11,7 +11,7 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import { formatReading, formatTime } from '../format.ts';
 import { countedNoun } from './chartMetric.ts';
 import { changeTimes } from './lines.ts';
-import { findSharedFaults, listAddedFaults, nameFaults } from '../document/addedFaults.ts';
+import { listAddedFaults, nameSharedFaults } from '../document/addedFaults.ts';
 import { hasAssumedKinds } from '../document/customWorkflow.ts';
 import { runsOf } from '../document/designs.ts';
 import { changesBeyondControls } from '../document/differences.ts';
@@ -77,11 +77,15 @@ export function readsCurves(catalog: Catalog, document: PlaygroundDocument): boo
 }
 
 /** States one metric of any runs. */
-function stateAnyMetric({ results, moment, seeds }: Evidence, id: string): ResultStatement {
+function stateAnyMetric(
+  { catalog, document, results, moment, seeds }: Evidence,
+  id: string,
+): ResultStatement {
   const metric = results[0].describe(id);
   const sizes = results.map((run) => run.read('world.alive').value);
+  const { roles } = lineupOf(catalog, document);
   return (...runs) =>
-    metric && stateMetric({ ...metric, id }, runs, { moment, isJudged: seeds > 1 && !moment, sizes });
+    metric && stateMetric({ ...metric, id }, runs, { moment, isJudged: seeds > 1 && !moment, sizes, roles });
 }
 
 /** Says that a run has stopped, since its figures then no longer compare with those of the others. */
@@ -154,9 +158,7 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
   const general = [document.pinned.length > 0 ? mainFigureOf(document) : undefined, leading]
     .filter((id) => id !== undefined)
     .map((id) => stateAnyMetric(evidence, id));
-  const faults = nameFaults(
-    findSharedFaults(runsOf(document).map((run) => listAddedFaults(catalog, document, run))),
-  );
+  const faults = nameSharedFaults(catalog, document);
   const wasChanged = changeTimes(document).some((time) => time < seconds);
   // The curve's experiment has its own workload and end, which only the example's wording accounts for.
   const others = results[0].curve ? [] : [findEnvironmentStatement(document), ...general];

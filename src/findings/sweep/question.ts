@@ -6,7 +6,7 @@ import type { Question } from '../../content/questions/question.ts';
 import { type Line, readFinding } from '../finding.ts';
 import { type Comparison, findResult, rankResults, type Result, resultsOf, rulesFor } from './comparison.ts';
 
-export const curveOf = (label: string, results: readonly Result[]): ScalingCurve =>
+export const curveOf = (label: string, results: readonly Pick<Result, 'at' | 'outcomes'>[]): ScalingCurve =>
   createCurve(
     label,
     results.flatMap(({ at, outcomes }) => outcomes.map((value) => [at, value] as const)),

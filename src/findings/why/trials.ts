@@ -67,6 +67,10 @@ export interface TrialSetup {
   run(runner: TrialRunner, scenario: Scenario, options?: TrialOptions): Promise<Trial | undefined>;
 }
 
+/** Whether anything has changed that the curve does not show by itself. */
+export const changesMoreThanAxis = ({ changes, axisPath }: TrialSetup): boolean =>
+  changes.some(({ differences }) => differences[0].path !== axisPath);
+
 export const countFinished = ({ outcomes }: Trial): number =>
   outcomes.filter((outcome) => outcome !== null).length;
 

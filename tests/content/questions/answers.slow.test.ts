@@ -95,8 +95,8 @@ it.each([
   ['hubs', {}, /^No\. .* with Scale-free, and .* with Random regular/],
   ['more-failures', {}, /^Yes\. .* with Two-phase commit, and/],
   ['how-many', {}, /one agent short of time\. Decentralized peaks at 6/],
-  ['how-many', { bell: 0 }, /with one agent\./],
-  ['gossip', { lost: 0.05 }, /Broadcast gives no result in 20 of 20 runs/],
+  ['how-many', { bell: 0 }, /with one agent: a tie\./],
+  ['gossip', { lost: 0.05 }, /“Broadcast” gives no result in 20 of 20 runs/],
 ])('%s at %j has the textbook result', (id, values, text) =>
   expect(shipped(id, values).headline()).toMatch(text),
 );

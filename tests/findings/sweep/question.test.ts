@@ -4,6 +4,7 @@ import type { Question } from '../../../src/content/questions/question.ts';
 import { compareDesigns } from '../../../src/findings/sweep/comparison.ts';
 import { findTurn, gradeGuess } from '../../../src/findings/sweep/guess.ts';
 import { type Circumstances, wordQuestion } from '../../../src/findings/sweep/headline.ts';
+import { causesOf, trialOf } from '../trials.ts';
 import { compare, noisy, type Table } from './tables.ts';
 
 function headlineOf(table: Table, present = 2, circumstances?: Circumstances, id = 'made-up') {
@@ -16,20 +17,23 @@ describe('the headline of a question', () => {
   it.each<[Table, string]>([
     [
       { A: [40, 60, 80], B: [50, 50, 50] },
-      'score is 50% with B, and 40% with A. The order is reversed at 4 agents.',
+      'score is 50% with B, and 40% with A. At 4 agents, the order is reversed.',
     ],
     [
       { A: [50, 50], B: [40, 60], C: [30, 10] },
       'score ranges from 30% with C to 50% with A. More agents widen the gap.',
     ],
     [{ A: [80, 80], B: [80, 80], C: [80, 80] }, 'score is 80% with every design.'],
-    [{ A: [90, 90, 10], B: [20, 20, 5] }, 'score is 90% with A, and 20% with B. Both hold up to 4 agents.'],
-    [{ A: [noisy(55)], B: [50] }, 'score is 55% with A, and 50% with B. The gap may be chance.'],
-    [{ A: [60, 80], B: [[50, null], null] }, 'score is 60% with A. B gives no result in 6 of 12 runs.'],
-    [{ A: [null], B: [null] }, 'every design has runs in which there is no result.'],
+    [
+      { A: [90, 90, 10], B: [20, 20, 5] },
+      'score is 90% with A, and 20% with B. Both curves fall with more agents.',
+    ],
+    [{ A: [noisy(55)], B: [50] }, 'score is 55% with A, and 50% with B, but the gap may be chance.'],
+    [{ A: [60, 80], B: [[50, null], null] }, 'score is 60% with A. “B” gives no result in 6 of 12 runs.'],
+    [{ A: [null], B: [null] }, 'there is no result in some runs.'],
     [
       { A: [40, 80, 60], B: [10, 10, 10], Solo: [50] },
-      'score is 40% with the best team, and 50% with one agent. A peaks at 4 agents.',
+      'score is 40% with the best team, and 50% with one agent. At 4 agents, the order is reversed.',
     ],
   ])('of %j', (table, text) => expect(textOf(table)).toBe(`At 2 agents, ${text}`));
 
@@ -41,16 +45,13 @@ describe('the headline of a question', () => {
   });
 
   it('gives the price of faults that seem to help, and of no others', () => {
-    function study(score: number, alarms: number) {
-      const details = [{ id: 'alarms', label: 'False alarms', unit: '' }];
-      const { question, samples } = compare({ A: [score] }, { details });
-      const measured = samples.map((sample) => ({ ...sample, means: { alarms } }));
-      return { question, comparison: compareDesigns(question, measured) };
-    }
-    const faults = { name: 'crashes', without: study(50, 2).comparison };
-    const [helped, harmed] = [study(80, 30), study(20, 30)].map(({ question, comparison }) =>
-      plainText(wordQuestion(question, comparison, 2, { faults })!.wording),
-    );
+    const details = [{ id: 'alarms', label: 'False alarms', unit: '' }];
+    const [helped, harmed] = [80, 20].map((score) => {
+      const { question, comparison } = compare({ A: [score] }, { details });
+      const [before, now] = [trialOf(50, { alarms: 2 }), trialOf(score, { alarms: 30 })];
+      const causes = { ...causesOf(50, score), before, now };
+      return plainText(wordQuestion(question, comparison, 2, { causes })!.wording);
+    });
     expect(helped).toContain('But faults raise false alarms from 2 to 30.');
     expect(harmed).not.toContain('alarms');
   });
@@ -61,58 +62,26 @@ describe('the headline of a question', () => {
     expect([2, 4, 8].map((at) => textOf(duel, at, {}, 'storm').split(' ')[0])).toEqual(['No.', 'At', 'Yes.']);
   });
 
-  function keptAt(at: number, mean: number, changes?: string[]) {
-    return { design: 'A', at, mean, outcomes: Array(12).fill(mean), colourIndex: 2, changes };
-  }
+  const keptAt = (at: number, mean: number) => ({ at, outcomes: Array(12).fill(mean), colourIndex: 2 });
 
   it.each<[Circumstances, string]>([
     [{ isProvisional: true }, 'At 2 agents, score is 30% with A, and 50% with one agent. Still measuring…'],
+    [{ kept: keptAt(8, 70) }, 'At 2 agents, score is 30% now. The kept run has 70% at 8 agents.'],
     [
-      { kept: keptAt(8, 70) },
-      'At 2 agents, score is 30% now, against 70% in the kept run at 8 agents. The group size causes the gap.',
+      { causes: causesOf(70, 30) },
+      'The score fell from 70% to 30% for A, because of crashes. “Solo” has 50%.',
     ],
     [
-      { faults: { name: 'crashes' } },
-      'Under crashes at 2 agents, score is 30% with A, and 50% with one agent. More agents help A.',
+      { causes: causesOf(30, 30) },
+      'At 2 agents, score is 30% with A, and 50% with one agent. At 8 agents, the order is reversed.',
     ],
     [
-      { faults: { name: 'liars', spareSingleAgent: true } },
-      'Under liars at 2 agents, score is 30% with A. A single agent is spared, and has 50%.',
+      { kept: { ...keptAt(2, 35), outcomes: [15, 55] }, causes: causesOf([15, 55], 30) },
+      'At 2 agents, score is 30% now, and 35% in the kept run, but the gap may be chance.',
     ],
     [
-      { faults: { name: 'crashes', without: compare(duel).comparison } },
-      'At 2 agents, score is 30% with A, and 50% with one agent. Crashes hardly affect this figure.',
-    ],
-    [
-      { kept: keptAt(8, 40, ['“Loss”']) },
-      'At 2 agents, score is 30% now, against 40% in the kept run at 8 agents. The main cause is the group size.',
-    ],
-    [
-      { faults: { name: 'crashes' }, kept: { ...keptAt(2, 35, ['crashes']), outcomes: [15, 55] } },
-      'At 2 agents, score is 30% now, against 35% in the kept run. The gap may be due to crashes, or to chance.',
-    ],
-    [
-      { faults: { name: 'crashes' }, kept: keptAt(2, 82, ['crashes', '“Loss”']) },
-      'At 2 agents, score is 30% now, against 82% in the kept run. The changes are crashes and “Loss”.',
-    ],
-    [
-      {
-        faults: { name: 'crashes', without: compare({ A: [78] }).comparison },
-        kept: keptAt(2, 82, ['crashes', '“Loss”']),
-      },
-      'At 2 agents, score is 30% now, against 82% in the kept run. The main cause is crashes.',
-    ],
-    [
-      { faults: { name: 'crashes' }, kept: keptAt(8, 82) },
-      'At 2 agents, score is 30% now, against 82% in the kept run at 8 agents. The group size causes the gap.',
-    ],
-    [
-      { kept: { ...keptAt(8, 31), outcomes: [11, 51] } },
-      'At 2 agents, score is 30% now, against 31% in the kept run at 8 agents. The gap may be due to the group size, or to chance.',
-    ],
-    [
-      { kept: keptAt(8, 30, ['crashes']) },
-      'At 2 agents, score is 30% now, as in the kept run at 8 agents. There, the present settings give 80%.',
+      { kept: keptAt(2, 82), causes: causesOf(82, 30, { loss: [80, 32], crashes: [32, 80] }) },
+      'The score fell from 82% in the kept run to 30%, mainly because of crashes.',
     ],
   ])('gives no reply in other circumstances (%#)', (circumstances, text) =>
     expect(textOf(duel, 2, circumstances, 'storm')).toBe(text),

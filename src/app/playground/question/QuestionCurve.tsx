@@ -1,4 +1,5 @@
 import { type ReactNode, use, useMemo, useState } from 'react';
+import { meanOf } from '../../../analysis/statistics/interval.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { allDesigns, type Axis } from '../../../analysis/studies/sweep/sweep.ts';
 import { namedSize } from '../../../content/examples/finding.ts';
@@ -64,11 +65,11 @@ function useLines({ experiment, results }: PlotProps, isSmall: boolean): CurveLi
 /** A kept run has a single point. */
 function useKeptLines({ kept }: Results): CurveLine[] {
   const labels = useRunLabels();
-  return kept.map(({ at, mean, colourIndex }) => ({
+  return kept.map(({ at, outcomes, colourIndex }) => ({
     label: labels[colourIndex],
     colour: runColour(colourIndex),
     x: [at],
-    y: [mean],
+    y: [meanOf(outcomes)],
   }));
 }
 

@@ -117,10 +117,10 @@ function describeMissing({ measuring: { progress, isStopped } }: Results): strin
 /** The answer and how the guess fared. It is dimmed while its figures may still change. */
 function Answer({ experiment, results }: { experiment: Experiment; results: Results }): ReactNode {
   const { question, setting, view, mapRows } = experiment;
-  const { headline, comparison, measuring } = results;
+  const { headline, comparison, measuring, awaitsCauses } = results;
   const { commands, pinned, view: shown } = usePlayground('document');
   const guess = useGuess(experiment);
-  const isMeasuring = measuring.progress < 1 && !measuring.isStopped;
+  const isMeasuring = (measuring.progress < 1 && !measuring.isStopped) || awaitsCauses;
   const phrase = headline?.wording ?? say`${describeMissing(results)}`;
   const hasActions = [commands, ...pinned.map((run) => run.commands)].flat().some((one) => one.do !== 'set');
   const showsMap = view === 'map' && shown.main === 'scaling';

@@ -1,26 +1,21 @@
 import { useMemo } from 'react';
 import { withSample } from '../../../analysis/studies/sweep/sweep.ts';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { findCaveat } from '../../../content/questions/answers.ts';
-import { withoutChange } from '../../../content/questions/setting.ts';
+import { hasChanges } from '../../../content/questions/setting.ts';
 import { interactiveStudy } from '../../../content/questions/study.ts';
-import { listAddedFaults, nameFaults } from '../../../findings/document/addedFaults.ts';
-import { type Catalog, modulesOf } from '../../../findings/document/parameters.ts';
 import { type Comparison, compareDesigns } from '../../../findings/sweep/comparison.ts';
-import {
-  type AddedFaults,
-  type KeptResult,
-  type QuestionHeadline,
-  wordQuestion,
-} from '../../../findings/sweep/headline.ts';
+import { type KeptResult, type QuestionHeadline, wordQuestion } from '../../../findings/sweep/headline.ts';
+import { changesMoreThanAxis, type TrialSetup } from '../../../findings/why/trials.ts';
 import { useAsync } from '../../common/useAsync.ts';
-import { resultStore } from '../../results/workers.ts';
 import { type Measuring, useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { usePlayground } from '../context.ts';
+import { causeJobs } from '../why/store/trialJobs.ts';
+import { useTrials } from '../why/useTrials.ts';
 import { runDesignIds } from './store/document.ts';
 import { type Experiment, shownQuestion } from './store/experiment.ts';
 import { listKeptRuns, readKeptRuns } from './store/keptRuns.ts';
 import { loadAnswers } from './store/shippedAnswers.ts';
+import { setUpQuestionTrials } from './store/trials.ts';
 
 export interface Results {
   measuring: Measuring;
@@ -29,29 +24,10 @@ export interface Results {
   kept: readonly KeptResult[];
   /** Provisional until every point is measured, and absent until the present one is. */
   headline?: QuestionHeadline;
-}
-
-/** The study without the faults is not run for this. It is known if it is shipped, or was measured before they were added. */
-function readAddedFaults(
-  catalog: Catalog,
-  { question, setting }: Experiment,
-  document: PlaygroundDocument,
-): AddedFaults | undefined {
-  const given = (question.scenario.faults ?? []).map((_, i) => `faults.${i}`);
-  const added = listAddedFaults(catalog, document, document).filter(({ path }) => !given.includes(path));
-  const name = nameFaults(added);
-  if (!name) return undefined;
-  const changes = added.reduceRight(
-    (rest, { path }) => withoutChange(rest, `${path}.id`),
-    setting.changes ?? {},
-  );
-  const { samples } = resultStore.read(interactiveStudy(question, { ...setting, changes }, catalog));
-  const spareSingleAgent = modulesOf(catalog, document.scenario)
-    .filter((module) => added.some(({ path }) => path === module.path))
-    .every(({ description }) =>
-      description.profile?.needs?.some((need) => need === 'messages' || need === 'communication'),
-    );
-  return { name, spareSingleAgent, without: compareDesigns(question, samples) };
+  /** Absent until the study is finished. */
+  trials?: TrialSetup;
+  /** The headline still lacks what the visitor's changes did. */
+  awaitsCauses: boolean;
 }
 
 /**
@@ -76,21 +52,36 @@ export function useResults(
     role === 'runs' && hasShipped && !isGuessing,
   );
   const { results: stored, isStopped } = measuring;
-  const results = useMemo(() => {
-    const [{ samples, provisional = [], progress, error }, ...ofKept] = stored;
-    const latest = samples.reduce(withSample, provisional);
-    const comparison = compareDesigns(shownQuestion(experiment), latest);
-    const kept = readKeptRuns(keptRuns, comparison, ofKept);
-    if (error || (isStopped && progress < 1)) return { comparison, kept };
+  const [{ progress, error }] = stored;
+  const { latest, comparison, kept } = useMemo(() => {
+    const [{ samples, provisional = [] }, ...ofKept] = stored;
+    const known = samples.reduce(withSample, provisional);
+    const shown = compareDesigns(shownQuestion(experiment), known);
+    return { latest: known, comparison: shown, kept: readKeptRuns(keptRuns, shown, ofKept) };
+  }, [experiment, keptRuns, stored]);
+
+  const first = comparison.columns.find(({ at }) => at === setting.at)?.results.at(0);
+  const seeds = measuring.progress === 1 && !isGuessing ? first?.sample.outcomes.length : undefined;
+  const trials = useMemo(
+    () => (seeds ? setUpQuestionTrials(catalog, experiment, document, seeds) : undefined),
+    [catalog, experiment, document, seeds],
+  );
+  // The title asks about the presets, so only the visitor's own changes take the place of its answer.
+  const isChanged = (hasChanges(setting) || kept.length > 0) && soleDesign === experiment.soleDesign;
+  const needed = trials && isChanged && changesMoreThanAxis(trials) ? trials : undefined;
+  const outcome = useTrials(causeJobs, needed);
+  const causes = outcome?.value;
+
+  const headline = useMemo(() => {
+    if (error || (isStopped && progress < 1)) return undefined;
     const worded = shownQuestion({ ...experiment, soleDesign });
-    const headline = wordQuestion(worded, compareDesigns(worded, latest), experiment.setting.at, {
+    return wordQuestion(worded, compareDesigns(worded, latest), experiment.setting.at, {
       runs: runDesignIds(experiment, document),
-      faults: readAddedFaults(catalog, experiment, document),
       kept: kept.at(-1),
+      causes,
       caveat: findCaveat(worded, experiment.setting),
       isProvisional: progress < 1,
     });
-    return { comparison, kept, headline };
-  }, [catalog, experiment, soleDesign, document, keptRuns, stored, isStopped]);
-  return { ...results, measuring };
+  }, [experiment, soleDesign, document, latest, kept, causes, error, progress, isStopped]);
+  return { measuring, comparison, kept, headline, trials, awaitsCauses: needed !== undefined && !outcome };
 }

@@ -26,12 +26,7 @@ export function ScenarioHeadline(): ReactNode {
   const controller = useController();
   const code = useResultCode(() => import('./store/headlineFeed.ts'));
   const { subscribe, getSnapshot } = code?.headlineFeedOf(controller) ?? noFeed;
-  const {
-    headline,
-    withTrend,
-    isStale = true,
-    progress,
-  } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
+  const { headline, isStale = true, progress } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
   const document = usePlayground('document');
   const applied = usePlayground('appliedCommands');
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
@@ -57,7 +52,7 @@ export function ScenarioHeadline(): ReactNode {
   return (
     <Headline
       headline={{
-        wording: phrase ?? (atPlayhead ? undefined : withTrend) ?? say`${text}`,
+        wording: phrase ?? say`${text}`,
         remark: isOtherRun ? '(had you not acted)' : undefined,
         basis,
         method: headline?.text && !atPlayhead ? method : undefined,

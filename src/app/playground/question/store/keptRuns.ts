@@ -1,17 +1,17 @@
 /** Places the runs that the reader has kept on a question's curve. */
-import { meanOf } from '../../../../analysis/statistics/interval.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { designsAt } from '../../../../content/questions/setting.ts';
 import { interactiveStudy, questionStudy } from '../../../../content/questions/study.ts';
-import { listChanges } from '../../../../findings/document/changes.ts';
 import { type Catalog, findParameter, withLiveValues } from '../../../../findings/document/parameters.ts';
 import type { StoredResult } from '../../../../findings/points/measurement.ts';
 import { type Comparison, findResult } from '../../../../findings/sweep/comparison.ts';
 import type { KeptResult } from '../../../../findings/sweep/headline.ts';
 import { designScenario, type Experiment, isSameSystem, readSetting, shownQuestion } from './experiment.ts';
 
-interface KeptRun extends Omit<KeptResult, 'mean' | 'outcomes'> {
+interface KeptRun extends Omit<KeptResult, 'outcomes'> {
+  /** The id of the design that it is a copy of. */
+  design: string;
   /** Measures its one point. Absent if that lies on its design's present line. */
   study?: Study;
 }
@@ -20,10 +20,9 @@ interface KeptRun extends Omit<KeptResult, 'mean' | 'outcomes'> {
 export function listKeptRuns(
   catalog: Catalog,
   experiment: Experiment,
-  { pinned, view }: PlaygroundDocument,
+  { pinned }: PlaygroundDocument,
 ): KeptRun[] {
   const { question, setting } = experiment;
-  const labels = Object.fromEntries(question.parameters.map(({ path, label }) => [path, label]));
   return pinned.flatMap((run, index): KeptRun[] => {
     if (run.linked) return [];
     const scenario = withLiveValues(run.scenario, run.commands);
@@ -40,8 +39,7 @@ export function listKeptRuns(
     // Other seeds than those of the curve would open a gap of their own.
     const { seeds } = interactiveStudy(question, setting);
     const study = { ...questionStudy(alone, own, catalog), vary, seeds };
-    const changes = listChanges(catalog, { view, display: { labels } }, [present, scenario]);
-    return [{ ...kept, study, changes: changes.map(({ name }) => name) }];
+    return [{ ...kept, study }];
   });
 }
 
@@ -57,7 +55,6 @@ export function readKeptRuns(
       ? results[measured.indexOf(run)].samples.at(0)
       : findResult(comparison, run.design, run.at)?.sample;
     const outcomes = sample?.outcomes.map((value) => value ?? NaN) ?? [NaN];
-    const mean = meanOf(outcomes);
-    return Number.isNaN(mean) ? [] : { ...run, mean, outcomes };
+    return outcomes.some(Number.isNaN) ? [] : { ...run, outcomes };
   });
 }

@@ -1,6 +1,5 @@
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { cacheKey } from '../../../../content/documents/longTexts.ts';
-import type { Wording } from '../../../../content/examples/finding.ts';
 import shipped from '../../../../content/examples/headlines.json';
 import { Listeners } from '../../../session/listeners.ts';
 import { afterFirstPicture } from '../../../views/drawing/firstPicture.ts';
@@ -11,7 +10,6 @@ import { exampleOf } from '../../../../content/documents/exampleLink.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 import { hasDefaultSettings, settle, withoutViewChoices } from '../../../../findings/document/settle.ts';
 import { type RunHeadline } from '../../../../findings/headline.ts';
-import type { CurveWords } from './pageRunner.ts';
 
 const MAX_REMEMBERED = 100;
 const shippedHeadlines: Readonly<Partial<Record<string, RunHeadline>>> = shipped;
@@ -19,8 +17,6 @@ const shippedHeadlines: Readonly<Partial<Record<string, RunHeadline>>> = shipped
 export interface ShownHeadline {
   /** Undefined where no finished run is to be had. A paused run is then read at its playhead. */
   headline?: RunHeadline;
-  /** A headline about the present settings, followed by what more agents do. It comes when the curve is finished. */
-  withTrend?: Wording;
   /** True while the headline belongs to earlier settings, or is not complete. */
   isStale: boolean;
   /** From 0 to 1, while that of the new settings is being computed. */
@@ -50,7 +46,7 @@ export class HeadlineFeed {
   private key = '';
   private computation: AbortController | undefined;
   /** The curve's words, read from the store of results at once. Present once the document has shown a curve. */
-  private finding: { words?: CurveWords; stop?: () => void } | undefined;
+  private finding: { headline?: RunHeadline; stop?: () => void } | undefined;
   private listenerCount = 0;
 
   constructor(controller: PlaygroundController) {
@@ -94,9 +90,7 @@ export class HeadlineFeed {
   }
 
   private show(headline: RunHeadline | undefined, isStale: boolean, progress?: number): void {
-    const continued =
-      headline?.text && !headline.isStop ? this.finding?.words?.addTrend?.(headline.text) : undefined;
-    const shown = { headline, withTrend: isStale ? this.shown.withTrend : continued, isStale, progress };
+    const shown = { headline, isStale, progress };
     if (isSameValue(shown, this.shown)) return;
     this.shown = shown;
     this.listeners.notify();
@@ -108,10 +102,9 @@ export class HeadlineFeed {
     await afterFirstPicture();
     const code = await import('./pageRunner.ts').catch(() => undefined);
     if (this.finding !== finding) return;
-    finding.stop = code?.watchFinding(this.controller, (words) => {
-      finding.words = words;
+    finding.stop = code?.watchFinding(this.controller, (headline) => {
+      finding.headline = headline;
       this.update();
-      if (words?.addTrend && !this.shown.isStale) this.show(this.shown.headline, false);
     });
   }
 
@@ -138,7 +131,7 @@ export class HeadlineFeed {
     }
     const hasCurve = showsCurve(state.document);
     if (!this.finding && hasCurve) void this.startFinding();
-    const found = hasCurve ? this.finding?.words?.headline : undefined;
+    const found = hasCurve ? this.finding?.headline : undefined;
     if (found || isChanging(state)) {
       this.cancel();
       return this.show(found ?? this.shown.headline, !found);

@@ -8,22 +8,20 @@ import {
   type StudyPart,
 } from '../../../../findings/points/measurement.ts';
 import { exampleOf } from '../../../../content/documents/exampleLink.ts';
-import { say, type Wording } from '../../../../content/examples/finding.ts';
-import { appendIfShort } from '../../../../findings/brief.ts';
-import { wordCurveTrend } from '../../../../findings/curves/finding.ts';
-import { simulatedCurves } from '../../../../findings/curves/reading.ts';
+import { setUpHeadlineTrials } from '../../../../findings/curves/finding.ts';
 import { findEnvironmentStatement, readsCurves } from '../../../../findings/runs/sentence.ts';
 import { resultStore, scalingService } from '../../../results/workers.ts';
 import { prepareSetup } from '../../store/experiment/prepareSetup.ts';
 import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../../../findings/points/setup.ts';
 import { setupFeedOf } from '../../store/experiment/setupFeed.ts';
+import { causeJobs } from '../../why/store/trialJobs.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import {
   canState,
   findLiveMetric,
   type HeadlineRunner,
-  planFinding,
   type RunHeadline,
+  stateResults,
   stateSettings,
   stateThisRun,
 } from '../../../../findings/headline.ts';
@@ -60,6 +58,7 @@ function createRunner(
       if (!areFinal(results)) throw new Error('A worker stopped before the points were computed.');
       return results;
     },
+    findCauses: (trials) => causeJobs.find(trials, signal),
     finish: (run, seconds, goesOn) => background.finish(run, seconds, signal, goesOn),
   };
 }
@@ -90,42 +89,46 @@ export async function computeHeadline(
 const experimentOf = (settings?: ScalingSettings): string =>
   resultKey({ ...settings, show: undefined, axes: undefined, breakdown: undefined, tile: undefined });
 
-/** What a finished curve says: the whole headline, or else what more agents do, to follow the example's own. */
-export interface CurveWords {
-  headline?: RunHeadline;
-  /** The sentence and the trend, if that is short enough. */
-  addTrend?: (sentence: string) => Wording;
-}
-
-/** Undefined if a point is missing, or if the user has changed the Scaling tab's experiment, which the headline ignores. */
-function readStoredFinding(scaling: ScalingSetup): CurveWords | undefined {
+/**
+ * The headline of a finished curve. Undefined if a point or a trial is missing, or if the user has changed the Scaling
+ * tab's experiment, which the headline ignores. A drag waits for no trials, so its headline names no cause.
+ */
+function readStoredFinding(scaling: ScalingSetup, isDragging: boolean): RunHeadline | undefined {
   const { catalog, document, settings, original } = scaling;
   if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
   const setup = withFurtherValues(scaling);
-  if (!canState(setup)) return undefined;
-  const plan = readsCurves(catalog, document) ? planFinding(setup) : undefined;
-  const results = (plan?.studies ?? scalingStudies(setup)).map((study) => resultStore.read(study));
+  if (!canState(setup) || !readsCurves(catalog, document)) return undefined;
+  const results = scalingStudies(setup).map((study) => resultStore.read(study));
   if (!areFinal(results)) return undefined;
-  if (plan) return { headline: plan.state(results) };
-  const trend = wordCurveTrend(setup, simulatedCurves(setup, results));
-  return { addTrend: (sentence) => appendIfShort(say`${sentence}`, [trend]) };
+  const trials = isDragging ? undefined : setUpHeadlineTrials(setup);
+  const outcome = trials && causeJobs.read(trials);
+  return trials && !outcome ? undefined : stateResults(setup, results, outcome?.value);
 }
 
-/** Reports the curve's words for the value under the finger, whenever the store has its points. Returns a way to stop. */
+/** Reports the headline for the value under the finger, whenever the store has its points. Returns a way to stop. */
 export function watchFinding(
   controller: PlaygroundController,
-  listener: (words?: CurveWords) => void,
+  listener: (headline?: RunHeadline) => void,
 ): () => void {
   const feed = setupFeedOf(controller);
   let answered: ScalingSetup | undefined;
   function update(): void {
     const { scaling } = feed.getSnapshot();
     if (scaling && scaling === answered) return;
-    const words = scaling?.isCurrent ? readStoredFinding(scaling) : undefined;
-    answered = words && scaling;
-    listener(words);
+    const isDragging = controller.state.dragged !== null;
+    const headline = scaling?.isCurrent ? readStoredFinding(scaling, isDragging) : undefined;
+    answered = headline && scaling;
+    listener(headline);
   }
-  const subscriptions = [feed.subscribe(update), resultStore.changes.subscribe(update)];
+  const subscriptions = [
+    feed.subscribe(update),
+    resultStore.changes.subscribe(update),
+    controller.store.subscribe(({ dragged }, previous) => {
+      if (dragged || !previous.dragged) return;
+      answered = undefined;
+      update();
+    }),
+  ];
   update();
   return () => {
     for (const unsubscribe of subscriptions) unsubscribe();

@@ -48,6 +48,21 @@ export class TrialJobs<Value> {
     };
   }
 
+  /** The same as a promise, which has no value if the signal ends the wait. */
+  find(setup: TrialSetup, signal: AbortSignal): Promise<Value | undefined> {
+    const known = this.read(setup);
+    if (known || signal.aborted) return Promise.resolve(known?.value);
+    return new Promise((resolve) => {
+      const end = (): void => {
+        signal.removeEventListener('abort', end);
+        resolve(this.read(setup)?.value);
+        stop();
+      };
+      const stop = this.watch(setup, end);
+      signal.addEventListener('abort', end);
+    });
+  }
+
   /** A search that was cut short is forgotten, so that the next one can go on from its stored trials. */
   private release(key: string, job: Job<Value>): void {
     if (job.listeners.size > 0 || this.jobs.get(key) !== job) return;

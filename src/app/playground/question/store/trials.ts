@@ -1,0 +1,92 @@
+/** The trials of a question, which are measured as the points of its study are. */
+import type { Study } from '../../../../analysis/studies/study.ts';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { Design, Setting } from '../../../../content/questions/question.ts';
+import { defaultSetting, designsAt } from '../../../../content/questions/setting.ts';
+import { questionStudy } from '../../../../content/questions/study.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { listChanges } from '../../../../findings/document/changes.ts';
+import {
+  type Catalog,
+  findParameter,
+  withLiveValues,
+  withValue,
+} from '../../../../findings/document/parameters.ts';
+import { POINT_DESIGN, resultKey } from '../../../../findings/points/measurement.ts';
+import { rulesFor } from '../../../../findings/sweep/comparison.ts';
+import type { TrialSetup } from '../../../../findings/why/trials.ts';
+import { designScenario, type Experiment, shownQuestion } from './experiment.ts';
+
+/** The setting with which a question opens. A single agent and a team are different designs, so neither starts the other. */
+function openingSetting({ question, setting }: Experiment): Setting {
+  const opening = defaultSetting(question);
+  return [opening.at, setting.at].some((at) => at === question.axis.baselineAt)
+    ? { ...opening, at: setting.at }
+    : opening;
+}
+
+/** A run on screen may have another seed and fewer tasks than the study gives it. */
+function asInStudy(
+  catalog: Catalog,
+  { question, setting }: Experiment,
+  design: Design,
+  scenario: Scenario,
+): Scenario {
+  const unpatched = { ...question, run: { ...question.run, patch: undefined } };
+  const studied = designScenario(catalog, unpatched, setting, design);
+  return Object.keys(question.run.patch ?? {}).reduce(
+    (changed, path) => {
+      const value = findParameter(catalog, studied, path)?.value;
+      return value === undefined ? changed : withValue(changed, path, value);
+    },
+    { ...scenario, seed: studied.seed },
+  );
+}
+
+/** For the first design. `seeds` are as many as its present point has, which may have stopped early. */
+export function setUpQuestionTrials(
+  catalog: Catalog,
+  experiment: Experiment,
+  document: PlaygroundDocument,
+  seeds: number,
+): TrialSetup {
+  const { question, setting } = experiment;
+  const { axis, metric, parameters, seconds } = question;
+  const [design, ...others] = designsAt(shownQuestion(experiment), setting.at);
+  const atOpening = (one: Design): Scenario =>
+    designScenario(catalog, question, openingSetting(experiment), one);
+  const present = withLiveValues(document.scenario, document.commands);
+  const kept = document.pinned.findLast(({ linked }) => !linked);
+  const start = kept ? withLiveValues(kept.scenario, kept.commands) : atOpening(design);
+  const labels = Object.fromEntries([axis, ...parameters].map(({ path, label }) => [path, label]));
+  const controls = { view: document.view, display: { labels } };
+  // A design that records the metric under another id cannot be run as the first one is.
+  const rivals = kept ? [] : others.filter((other) => other.metric === design.metric);
+  const [, ...details] = questionStudy(question, setting, catalog).measure;
+  return {
+    key: resultKey([question.id, present, start, seeds, others.length]),
+    catalog,
+    controls,
+    present,
+    start,
+    changes: listChanges(catalog, controls, [present, start]),
+    axisPath: axis.path,
+    rivals: Object.fromEntries(rivals.map((other) => [other.id, atOpening(other)])),
+    design: others.length > 0 ? design.label : undefined,
+    measure: metric,
+    rules: rulesFor(metric),
+    seeds,
+    async run(runner, scenario, options = {}) {
+      const study: Study = {
+        scenario: asInStudy(catalog, experiment, design, scenario),
+        vary: {},
+        designs: { [POINT_DESIGN]: {} },
+        seeds: options.seeds ?? seeds,
+        measure: [...new Set([design.metric ?? metric.id, ...details, ...(options.metrics ?? [])])],
+        seconds,
+      };
+      const { samples, progress } = await runner.measure(study);
+      return progress === 1 ? samples.at(0) : undefined;
+    },
+  };
+}
