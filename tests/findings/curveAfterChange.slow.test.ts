@@ -7,7 +7,7 @@ import type { PlaygroundDocument } from '../../src/content/documents/document.ts
 import { fallBackOnCoverage } from '../../src/findings/curves/coverage.ts';
 import { blankDocument } from '../../src/findings/document/presentation.ts';
 import { reviseDocument } from '../../src/findings/document/revise.ts';
-import { hasCurve, presentStudies } from '../../src/findings/points/setup.ts';
+import { hasCurve, presentStudies, withFurtherValues } from '../../src/findings/points/setup.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { finderOf } from '../../src/engine/contract/description.ts';
 import { unavailableReason } from '../../src/findings/document/availability.ts';
@@ -108,4 +108,14 @@ describe('beside a kept run of Raft', () => {
       ),
     ).toBe(reason);
   });
+});
+
+it('the largest example is measured at the size of its slider, also with another protocol', async () => {
+  const { document } = findExample('large-gossip');
+  const flood = reviseDocument(catalog, document, swapModule(document.scenario, 'protocol', 'flooding'));
+  const runner = runnerFor(flood);
+  const setup = withFurtherValues(await runner.setUp(flood));
+  const [{ samples }] = await runner.measure(presentStudies({ ...setup, seeds: 1 }), 'point');
+  expect([flood.scenario.agents, setup.parameter.value]).toEqual([10_000, 10_000]);
+  expect(samples).toMatchObject([{ at: 10_000, outcomes: [expect.any(Number)] }]);
 });

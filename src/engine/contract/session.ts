@@ -12,7 +12,7 @@ export const MAX_SESSION_AGENTS = 100_000;
 /** A larger session records no agent's earlier values. */
 export const MAX_AGENTS_WITH_HISTORY = 1000;
 /** The most agents in a study in the page. Beyond it, one step over all agents outlasts a time slice. */
-export const MAX_STUDY_AGENTS = 5000;
+export const MAX_STUDY_AGENTS = 10_000;
 
 /** The fields of `Recording` that are tables of events. */
 export const tableNames = [
