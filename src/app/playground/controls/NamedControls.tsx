@@ -13,10 +13,11 @@ import {
   type ScenarioModule,
 } from '../../../findings/document/parameters.ts';
 import { triedPath } from '../../../findings/document/presentation.ts';
+import { isRewired } from '../../../findings/document/rewiring.ts';
 import { switchPaths } from '../../../findings/document/switches.ts';
 import { currentSettings, type PlaygroundState } from '../store/state.ts';
 import { MainField } from './ParameterField.tsx';
-import { AlternativePicker, ObstacleAmount, ObstacleTable } from './Switches.tsx';
+import { AlternativePicker, LimitSwitch, ObstacleAmount, ObstacleTable } from './Switches.tsx';
 import { PRESETS } from '../../../content/documents/presets.ts';
 import { PresetMenu } from './PresetMenu.tsx';
 import { WarningsAt } from './Warnings.tsx';
@@ -110,6 +111,10 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
   const fields = paths.filter((path) => ![...switchPaths(display), display?.drawing].includes(path));
   // The control that the example's suggested experiment changes, if it is among these.
   const tried = useStore(useController().store, ({ document }) => triedPath(document, fields));
+  // The limit stands under the alternatives. Once those have gone with their topology, it joins the size.
+  const limit = useStore(useController().store, ({ document }) =>
+    isRewired(document) && paths.includes('agents') ? display?.alternatives?.limit : undefined,
+  );
   return (
     <div className="playground-panel" data-switches={display?.obstacles !== undefined}>
       {fields.map((path) => (
@@ -120,6 +125,7 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
           {path === tried && suggestion}
         </Fragment>
       ))}
+      {limit && <LimitSwitch limit={limit} />}
       {display?.obstacles && <ObstacleTable obstacles={display.obstacles} paths={paths} />}
       {tried === undefined && suggestion}
       {/* After Try, which must not move away between two clicks. */}
