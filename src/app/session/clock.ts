@@ -22,12 +22,10 @@ const CATCH_UP_INTERVAL = 0.12;
 /** The longest that playback stands still for other work. */
 const MAX_STANDSTILL = 0.5;
 /**
- * Drawing gives way to a simulation that holds the clock back. The time between frames grows by `rise` per second lost
- * and shrinks by `fall` per second played, up to `max` seconds.
+ * Drawing gives way to a simulation that holds the clock back, except while fast-forwarding. The time between frames
+ * grows by `rise` per second lost and shrinks by `fall` per second played, up to `max` seconds.
  */
 const RELIEF = { rise: 0.3, fall: 0.02, max: 0.045 };
-/** While drawing gives way to other work: real seconds between updates of `status.time`, and how long that may last. */
-const GIVING_WAY = { statusInterval: 0.24, maxSeconds: 8 };
 /** Real seconds between a playing run's updates. Pictures move on every frame, since they are drawn for the clock's time. */
 const UPDATE_INTERVAL = 0.03;
 /** Playback is choppy while frames take this many times as long as at 60 a second, or at a slower display's rate. */
@@ -57,6 +55,8 @@ export interface ClockStatus {
   /** Playback has just dropped frames. */
   isChoppy: boolean;
 }
+
+const playingClocks = new Set<PlaybackClock>();
 
 /** Plays any number of runs in step. It requests animation frames only while something changes. */
 export class PlaybackClock {
@@ -111,8 +111,11 @@ export class PlaybackClock {
   private pendingSteps = 0;
   /** See `standStillFor`. */
   private holds = 0;
-  /** See `giveWay`. */
-  private readonly urgentWork = new Set<object>();
+
+  /** Whether any run on the page is being played. */
+  static get isAnyPlaying(): boolean {
+    return playingClocks.size > 0;
+  }
 
   /** Adds a run and brings it to the clock's time. Returns a function that removes it. */
   attach(source: RunSource): () => void {
@@ -176,15 +179,6 @@ export class PlaybackClock {
     return work;
   }
 
-  /** Plays at the same speed with fewer frames, for a few seconds at most. Returns a function that ends this. */
-  giveWay(): () => void {
-    const work = {};
-    const end = (): void => void this.urgentWork.delete(work);
-    this.urgentWork.add(work);
-    setTimeout(end, 1000 * GIVING_WAY.maxSeconds);
-    return end;
-  }
-
   /** Jumps to a time, which may be beyond `end`. Resolves when every run is there. */
   async seek(time: number): Promise<void> {
     const isJump = time !== this.time;
@@ -240,8 +234,7 @@ export class PlaybackClock {
     this.sinceStatus.frames += 1;
     if (seconds > 0) this.measureDisplay(seconds);
     const wasCatchingUp = this.status.getState().caughtUp !== null;
-    const interval = this.urgentWork.size > 0 ? GIVING_WAY.statusInterval : STATUS_INTERVAL;
-    if (!this.isRunning || wasCatchingUp || this.sinceStatus.seconds >= interval) this.updateStatus();
+    if (!this.isRunning || wasCatchingUp || this.sinceStatus.seconds >= STATUS_INTERVAL) this.updateStatus();
     this.frames.notify(this.time);
   }
 
@@ -306,7 +299,7 @@ export class PlaybackClock {
     this.recentRate += (simulated - this.recentRate * real) / Math.max(MAX_FRAME, real);
     const lost = real - simulated / (pace * speed);
     const relief = this.reliefInterval + RELIEF.rise * lost - RELIEF.fall * real;
-    this.reliefInterval = Math.max(0, Math.min(RELIEF.max, relief));
+    this.reliefInterval = speed > 1 ? 0 : Math.max(0, Math.min(RELIEF.max, relief));
     this.measured.real += real;
     this.measured.simulated += simulated;
     if (this.measured.real < SPEED_INTERVAL) return;
@@ -340,6 +333,9 @@ export class PlaybackClock {
   private publish(change?: Partial<ClockStatus>): void {
     this.quietUntil = 0;
     this.updateStatus(change);
+    const { playing, isSuspended } = this.status.getState();
+    if (playing && !isSuspended && this.sources.length > 0) playingClocks.add(this);
+    else playingClocks.delete(this);
     this.requestFrame();
   }
 
@@ -349,8 +345,8 @@ export class PlaybackClock {
     requestAnimationFrame((now) => {
       const seconds = Math.min(MAX_FRAME, (now - (this.lastFrameAt ?? now)) / 1000);
       this.frameRequested = false;
-      const interval = this.urgentWork.size > 0 ? RELIEF.max : this.reliefInterval;
-      if (this.isRunning && this.lastFrameAt !== null && seconds < interval) return this.requestFrame();
+      if (this.isRunning && this.lastFrameAt !== null && seconds < this.reliefInterval)
+        return this.requestFrame();
       this.lastFrameAt = this.isRunning ? now : null;
       if (this.isRunning) this.requestFrame();
       if (this.caughtUp !== null && now < this.quietUntil) return this.advanceAwaitedRuns();

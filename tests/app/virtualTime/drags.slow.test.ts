@@ -196,30 +196,6 @@ it('stands still for short work, and plays on beside work that takes long', asyn
   expect(clock.time).toBeGreaterThan(2);
 });
 
-it('gives way with fewer frames at the same speed, until the work ends or has taken long', async () => {
-  const { clock, wait } = await openAt(0);
-  clock.setSpeed(0.25);
-  clock.play();
-  await wait(500);
-  async function playSecond(): Promise<{ frames: number; played: number }> {
-    const [from, onFrame] = [clock.time, vi.fn<() => void>()];
-    const stop = clock.onFrame(onFrame);
-    await wait(1000);
-    stop();
-    return { frames: onFrame.mock.calls.length, played: clock.time - from };
-  }
-  const usual = await playSecond();
-  const end = clock.giveWay();
-  const sparing = await playSecond();
-  expect(sparing.frames).toBeLessThan(usual.frames / 2);
-  expect(sparing.played).toBeGreaterThan(0.9 * usual.played);
-  end();
-  expect((await playSecond()).frames).toBeGreaterThan(0.9 * usual.frames);
-  clock.giveWay();
-  await wait(8000);
-  expect((await playSecond()).frames).toBeGreaterThan(0.9 * usual.frames);
-});
-
 it('keeps a value that a step’s slider gets while its run still opens', async () => {
   const { page, controller, wait } = await openAt(2);
   // The step's code runs outside the virtual browser. With reduced motion it needs no timer.
