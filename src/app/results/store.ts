@@ -22,6 +22,7 @@ import {
   type ShippedCurves,
   unpackPoint,
 } from '../../findings/points/shipped.ts';
+import { areResultsAwaited } from './demand.ts';
 
 const MAX_ENTRIES = 4000;
 /** A point often takes less time than its messages to the worker, so several are under way at once. */
@@ -40,6 +41,9 @@ interface Job {
   priority: Priority;
   isFirstSeedOnly: boolean;
 }
+
+/** The tracks, and whatever comes after them, are computed in the background. */
+const isAwaited = ({ priority }: Job): boolean => PRIORITIES.indexOf(priority) < PRIORITIES.indexOf('track');
 
 function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sample[]): number {
   const [path, values] = Object.entries(vary).at(0) ?? ['', [0]];
@@ -171,6 +175,7 @@ export class ResultStore {
     const complete = [...this.requests].filter(({ parts }) => parts.every((part) => this.isFinal(part)));
     for (const request of complete) request.end();
     const jobs = this.listJobs();
+    areResultsAwaited.setState(jobs.some(isAwaited), true);
     for (const [key, work] of this.running) {
       const isClosing = this.entries.get(key)?.progress === 1;
       if (isClosing || jobs.some(({ part }) => part.key === key)) continue;

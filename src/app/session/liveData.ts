@@ -1,3 +1,4 @@
+import { sum } from 'd3';
 import type { AgentTag } from '../../engine/contract/action.ts';
 import type { GlyphValues, RuleActivity } from '../../engine/contract/explanation.ts';
 import type { Scene } from '../../engine/contract/scene.ts';
@@ -69,15 +70,21 @@ function reuseUnchanged(old: CurrentState | null, fresh: CurrentState): CurrentS
 export class LiveData extends RunData {
   /** Where the simulation is. After a rewind, this is before `end`. */
   time = 0;
+  /** When the agents' state was read. A busy worker leaves it out of some updates, so it can be older than `time`. */
+  currentTime = 0;
   private readonly windows: Map<TableName, TableWindow>;
   /** Agent state, scenes and metrics at `time`. Null until an update has brought them. */
   private current: CurrentState | null = null;
-  /** When `current` was read. A busy worker leaves it out of some updates, so it can be older than `time`. */
-  private currentTime = 0;
+  private checkpointBytes = 0;
 
   constructor(empty: Recording) {
     super(empty);
     this.windows = new Map(tableNames.map((name) => [name, new TableWindow(empty[name])]));
+  }
+
+  /** The larger part of the memory that the run holds: its tables in the page, and its saved states in the worker. */
+  get bytes(): number {
+    return this.checkpointBytes + sum(this.windows.values(), ({ bytes }) => bytes);
   }
 
   /** Merges an update from the worker. Each of its lists replaces the rows from its `start` on. */
@@ -103,6 +110,7 @@ export class LiveData extends RunData {
     this.end = update.end;
     this.finished = update.finished;
     this.messageSampling = update.messageSampling;
+    this.checkpointBytes = update.checkpointBytes ?? 0;
     this.version += 1;
   }
 

@@ -48,6 +48,7 @@ export class LiveSession implements RunSource {
   readonly data: LiveData;
   /** What it was opened with. */
   readonly spec: RunSpec;
+  readonly horizon: OpenOptions['horizon'];
   readonly warnings: Warning[];
   /** The modules' actions that apply in this scenario. */
   readonly actions: readonly ActionInfo[];
@@ -64,6 +65,7 @@ export class LiveSession implements RunSource {
   /** The time of the last event before `data.time`, as the worker reported it. */
   private previousEventTime = 0;
   private isClosed = false;
+  private wasCommanded = false;
   /** See `postponeSeek`. */
   private isPostponed = false;
   /** Settles when the last queued request has. */
@@ -86,7 +88,7 @@ export class LiveSession implements RunSource {
       const { scenario, commands } = spec;
       const opened = await connection.call((service) => service.open(id, { scenario, commands }, options));
       signal?.throwIfAborted();
-      return new LiveSession(connection, id, { scenario, commands }, opened);
+      return new LiveSession(connection, id, { scenario, commands }, options, opened);
     } catch (error) {
       cancel();
       throw signal?.aborted ? signal.reason : error;
@@ -99,11 +101,13 @@ export class LiveSession implements RunSource {
     connection: Connection,
     id: number,
     spec: RunSpec,
+    { horizon }: SessionOptions,
     { recording, warnings, actions, update }: OpenedSession,
   ) {
     this.connection = connection;
     this.id = id;
     this.spec = spec;
+    this.horizon = horizon;
     this.warnings = warnings;
     this.actions = actions;
     this.data = new LiveData(recording);
@@ -118,6 +122,12 @@ export class LiveSession implements RunSource {
   /** True even before a request has met the failure and set `error`. */
   get hasLostWorker(): boolean {
     return this.connection.failure !== null;
+  }
+
+  /** Whether it works, and is exactly the run of its `spec`: it has neither been given a command nor left one out. */
+  get isAsOpened(): boolean {
+    const isWorking = !this.isClosed && this.error === null && !this.hasLostWorker;
+    return isWorking && !this.wasCommanded && this.data.commands.length === this.spec.commands.length;
   }
 
   /** Sets the target. Calls that overlap share one `followTarget`, which ends at the latest target. */
@@ -139,6 +149,12 @@ export class LiveSession implements RunSource {
   /** Keeps the target, but simulates towards it only once another seek, a command or a reading needs the run there. */
   postponeSeek(): void {
     this.isPostponed = true;
+  }
+
+  /** Stops following the clock and forgets the selected agent, so that it can later be shown like a new session. */
+  leaveScreen(): void {
+    this.target = { time: this.data.time, playing: false, focus: 0 };
+    this.postponeSeek();
   }
 
   async eventTime(time: number, direction: 1 | -1): Promise<number | null> {
@@ -178,6 +194,7 @@ export class LiveSession implements RunSource {
 
   /** Applies commands in order, at one instant. Rejects at the first invalid one, and the run continues without it. */
   async command(commands: LiveCommand | readonly LiveCommand[], given = this.moment): Promise<void> {
+    this.wasCommanded = true;
     const list = [commands].flat();
     const { path } = list[0];
     if (path !== undefined) {

@@ -39,6 +39,11 @@ export class TableWindow {
     for (const name of Object.keys(empty)) if (name !== 'count') this.buffers.set(name, new Float64Array(0));
   }
 
+  /** Of the rows held. The rest of a buffer takes no memory until it is written to. */
+  get bytes(): number {
+    return this.stored * this.buffers.size * Float64Array.BYTES_PER_ELEMENT;
+  }
+
   /**
    * Replaces the rows from `splice.start` on, and appends the `pending` rows, such as messages in
    * flight. Returns a view of the columns, which is valid until the next call.

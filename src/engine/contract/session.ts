@@ -81,6 +81,8 @@ export interface SessionUpdate {
   current?: CurrentState;
   /** True if a seek stopped because the rule that it was waiting for was followed. */
   foundRule?: boolean;
+  /** About how much memory the run's saved states take in the page's worker. */
+  checkpointBytes?: number;
 }
 
 /** The metrics of a run over time, without messages or agent state. */

@@ -90,6 +90,7 @@ export class Updater {
     const { session, timer } = this;
     const began = timer.now();
     const update = yield* session.update();
+    update.checkpointBytes = session.checkpoints.bytes;
     const built = timer.now();
     this.budgetMs = Math.min(
       MAX_BUDGET_MS,

@@ -32,6 +32,8 @@ export class VirtualWorker extends EventTarget {
   readonly role: EngineRole;
   /** The ids of the runs that the page has opened and not closed. */
   readonly openRuns = new Set<unknown>();
+  /** The methods that the page has called, in order. */
+  readonly calls: (string | undefined)[] = [];
   isTerminated = false;
   private readonly loop: EventLoop;
   private readonly timing: WorkerTiming;
@@ -59,6 +61,7 @@ export class VirtualWorker extends EventTarget {
 
   postMessage(data: { path?: string[]; argumentList?: { value: unknown }[] }): void {
     const [method, id] = [data.path?.[0], data.argumentList?.at(0)?.value];
+    this.calls.push(method);
     if (method === 'open') this.openRuns.add(id);
     if (method === 'close') this.openRuns.delete(id);
     this.transmit('request', this.loop.now, data, (event) =>

@@ -95,6 +95,16 @@ export async function expectResultsOfFreshPage(visit: Visit): Promise<void> {
   expect(results, explain(visit, 'a fresh page has the same results')).toEqual(fresh.page.results);
 }
 
+/** Closes the page. A session that it has lost track of would stay open. */
+export async function expectAllClosed(visit: Visit): Promise<void> {
+  visit.page.controller.close();
+  await visit.browser.loop.wait(REACTION_MS);
+  const open = visit.browser.workers.flatMap(({ role, openRuns }) =>
+    role === 'session' ? [...openRuns] : [],
+  );
+  expect(open, explain(visit, 'every session is closed')).toEqual([]);
+}
+
 /** Call this once in each test file. */
 export function stubWorkerGlobals(): void {
   beforeAll(() => {

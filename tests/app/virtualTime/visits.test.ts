@@ -8,7 +8,7 @@ import { trialCount } from '../../helpers/sample.ts';
 import { drawMachine } from './machine.ts';
 import {
   type ActionName,
-  expectEventually,
+  expectAllClosed,
   expectOpening,
   expectPlayback,
   expectResultsOfFreshPage,
@@ -102,13 +102,7 @@ it.each(listSeeds())('plays on and reaches the results of a fresh page: seed %i'
     await visit.act(random.pick(isTour ? tourActions : exampleActions));
   }
   await expectPlayback(visit);
-  await expectEventually(
-    visit,
-    'only the runs on screen are open',
-    () =>
-      browser.workers.findLast(({ role }) => role === 'session')?.openRuns.size ===
-      page.controller.clock.sources.length,
-  );
   if (page.showsResults) await expectResultsOfFreshPage(visit);
+  await expectAllClosed(visit);
   expect(uncaught, explain(visit, 'no error is uncaught')).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useRef } from 'react';
+import { type HTMLAttributes, type ReactNode, useId, useRef } from 'react';
 import { ControlLabel } from './ControlLabel.tsx';
 import { RangeInput } from './RangeInput.tsx';
 
@@ -10,15 +10,24 @@ interface PresetSliderProps<T> {
   onChange(value: T): void;
   /** Is told of a drag in place of `onChange`. */
   drag: { move(value: T): void; release(): void };
+  /** Handlers that notice when the user turns to it. */
+  attention?: HTMLAttributes<HTMLElement>;
 }
 
 /** A slider that stops only at the given values. */
-export function PresetSlider<T>({ label, options, value, onChange, drag }: PresetSliderProps<T>): ReactNode {
+export function PresetSlider<T>({
+  label,
+  options,
+  value,
+  onChange,
+  drag,
+  attention,
+}: PresetSliderProps<T>): ReactNode {
   const id = useId();
   const isHeld = useRef(false);
   const index = options.findIndex((option) => option.value === value);
   return (
-    <div className="control">
+    <div className="control" {...attention}>
       <ControlLabel id={id} label={label} />
       <strong className="control-preset">{options[index]?.label}</strong>
       <RangeInput

@@ -6,8 +6,9 @@ import { Slider } from '../../common/controls/Slider.tsx';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
 import { findParameter } from '../../../findings/document/parameters.ts';
 import { currentSettings } from '../../playground/store/state.ts';
+import { useReadyRuns } from '../../playground/useReadyRuns.ts';
 import { ActionButton } from '../ActionPanel.tsx';
-import { dragAction, isFarEnough, listStops } from '../store/action.ts';
+import { dragAction, isFarEnough, listStops, swapsRuns } from '../store/action.ts';
 import type { ActionState } from '../useStepAction.ts';
 
 interface TourControlProps {
@@ -28,12 +29,18 @@ export function TourControl({ controller, document, action, state, onUndo }: Tou
   const { catalog, opened, edits, dragged } = playground;
   // While the worker applies a change, the switch shows the position that was asked for.
   const [isWanted, setWanted] = useState(false);
+  const slider = sliderOf(action);
+  const own = slider && findParameter(catalog, document.scenario, slider.path);
+  const stops = slider && listStops(document, slider, Number(own?.value));
+  const isPrepared = slider && stops && swapsRuns(action);
+  useReadyRuns(
+    controller,
+    isPrepared ? { path: slider.path, stops, isLeading: true, alwaysSwaps: true } : undefined,
+  );
   if (action.crash) return <ActionButton action={action} state={state} />;
 
-  const slider = sliderOf(action);
   if (slider) {
     const { path, target } = slider;
-    const own = findParameter(catalog, document.scenario, path);
     if (own?.param.kind !== 'number') return null;
     const current = opened === document ? findParameter(catalog, currentSettings(playground), path) : own;
     const release = (): void => {
@@ -49,7 +56,7 @@ export function TourControl({ controller, document, action, state, onUndo }: Tou
           label={action.label}
           min={Math.min(Number(own.value), target)}
           max={Math.max(Number(own.value), target)}
-          stops={listStops(document, slider, Number(own.value))}
+          stops={stops}
           value={dragged?.path === path ? dragged.value : reached}
           drag={{ move: (value) => dragAction(controller, action, path, value), release }}
           onChange={(value) => {

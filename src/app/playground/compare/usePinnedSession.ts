@@ -31,7 +31,7 @@ export interface PinnedResult {
  * A run that has failed starts again whenever the current run does.
  */
 export function usePinnedSession({ scenario, commands }: RunSpec, index?: number): PinnedResult {
-  const { clock, store, preparedPins } = useController();
+  const { clock, store, preparedPins, ready } = useController();
   const [result, setResult] = useState<{ session?: LiveSession; scenarioKey?: string; error?: string }>({});
   // Keeps one object for as long as the contents are equal, so that the effect does not open the run again.
   const [spec, setSpec] = useState<RunSpec & { prepared?: LiveSession }>({ scenario, commands });
@@ -54,7 +54,7 @@ export function usePinnedSession({ scenario, commands }: RunSpec, index?: number
     isPlaying.current = isOutdated === false;
     return session && !isOutdated ? clock.attach(session) : undefined;
   }, [session, isOutdated, clock]);
-  useEffect(() => () => session?.close(), [session]);
+  useEffect(() => () => session && ready.release(session), [session, ready]);
   useEffect(() => {
     if (spec.prepared && preparedPins.take(spec.prepared)) return;
     const request = new AbortController();

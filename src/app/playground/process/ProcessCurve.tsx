@@ -14,7 +14,8 @@ export function ProcessCurve(): ReactNode {
   const controller = useController();
   const answer = useAnswer();
   const { curve } = pageAnswerOf(answer, usePlayground('document'));
-  const scrub = useAxisScrub({ path: 'agents', values: range(1, (answer.curve?.end ?? 1) + 1) });
+  const sizes = range(1, (answer.curve?.end ?? 1) + 1);
+  const scrub = useAxisScrub({ path: 'agents', values: sizes }, sizes);
   const offer = useMeasuredOffer();
   const periodSeconds = Math.round(SECONDS_PER_HOUR * periodOfAnswer(answer).hours);
   return (

@@ -6,7 +6,7 @@ import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import { answerKey } from '../../../content/questions/answers.ts';
 import { causes } from '../../../content/questions/causes.ts';
 import type { Parameter, ParameterOption } from '../../../content/questions/question.ts';
-import { acceptedOptions, hasChanges, withPreset } from '../../../content/questions/setting.ts';
+import { acceptedOptions, hasChanges } from '../../../content/questions/setting.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
 import { PresetSlider } from '../../common/controls/PresetSlider.tsx';
@@ -19,7 +19,8 @@ import { WithTerms } from '../../help/WithTerms.tsx';
 import { useController, usePlayground } from '../context.ts';
 import { scenarioDifferences } from '../../../findings/document/differences.ts';
 import { findParameter } from '../../../findings/document/parameters.ts';
-import { applySetting, listRunDesigns } from './store/document.ts';
+import { useReadyRuns } from '../useReadyRuns.ts';
+import { applySetting, listRunDesigns, offerSlider, withControlValue } from './store/document.ts';
 import { designScenario, type Experiment } from './store/experiment.ts';
 import { loadAnswers } from './store/shippedAnswers.ts';
 import { useResults } from './useResults.ts';
@@ -38,12 +39,10 @@ interface PresetControlProps {
 }
 
 /** The question's axis or one of its parameters, with a stop for each preset and for any other current value. */
-export function PresetControl({
-  experiment: { question, setting },
-  path,
-  children,
-}: PresetControlProps): ReactNode {
+export function PresetControl({ experiment, path, children }: PresetControlProps): ReactNode {
+  const { question, setting } = experiment;
   const controller = useController();
+  const attention = useReadyRuns(controller, offerSlider(experiment, path));
   const dragged = usePlayground('dragged');
   const edits = usePlayground('edits');
   const queued =
@@ -66,11 +65,10 @@ export function PresetControl({
   };
   const options = [...new Set([...presets, current])];
   const apply = (next: Value): Promise<void> =>
-    applySetting(
-      controller,
-      (now) => (parameter ? withPreset(now.setting, parameter, next) : { ...now.setting, at: Number(next) }),
-      { key: path, values: { [path]: next } },
-    );
+    applySetting(controller, (now) => withControlValue(now, path, next), {
+      key: path,
+      values: { [path]: next },
+    });
   const onChange = (next: Value): void => void apply(next).catch(showError);
   const control = { label: (parameter ?? axis).label, value, onChange };
   if (typeof value !== 'number') return <Picker {...control} options={options} />;
@@ -78,7 +76,14 @@ export function PresetControl({
     move: (next: Value) => controller.slider.move(path, Number(next), { apply, from: value }),
     release: () => void controller.release().catch(showError),
   };
-  return <PresetSlider {...control} drag={drag} options={sortStops(options, parameter?.order)} />;
+  return (
+    <PresetSlider
+      {...control}
+      attention={attention}
+      drag={drag}
+      options={sortStops(options, parameter?.order)}
+    />
+  );
 }
 
 /** How often the main claim holds when the team model's constants vary. */

@@ -2,7 +2,6 @@
 import { max } from 'd3';
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
-import { openSession } from '../../session/client.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { PlaygroundState } from './state.ts';
 
@@ -11,7 +10,13 @@ const PATIENCE_MS = { tiles: 400, others: 120 };
 /** Even a run that was slow to open gets this long, which is enough for a small one. */
 const MIN_BUDGET_MS = 20;
 
-const keyOf = ({ scenario, commands }: RunSpec): string => cacheKey([scenario, commands]);
+const keys = new WeakMap<RunSpec, string>();
+
+export function keyOf(run: RunSpec): string {
+  const key = keys.get(run) ?? cacheKey([run.scenario, run.commands]);
+  keys.set(run, key);
+  return key;
+}
 
 export const openingOf = ({ view }: PlaygroundDocument, { data }: LiveSession): number =>
   view.start ?? data.recording.opening ?? 0;
@@ -35,20 +40,15 @@ export async function catchUp(
   await Promise.all(sessions.map((session) => session.approach(time, budgetMs)));
 }
 
-/** By index: new sessions for the pinned runs on screen that have changed. A pane reports a refusal itself. */
-export function openChangedPins(
-  { pinned, view }: PlaygroundDocument,
+/** By index: the pinned runs on screen that a document changes. */
+export const listChangedPins = (
+  { pinned }: PlaygroundDocument,
   { document, pinnedSessions }: PlaygroundState,
-  signal: AbortSignal,
-): Promise<(LiveSession | undefined)[]> {
-  return Promise.all(
-    pinned.map(async (run, index) => {
-      const shown = pinnedSessions[index] && document.pinned.at(index);
-      if (!shown || keyOf(shown) === keyOf(run)) return undefined;
-      return openSession(run, { signal, horizon: view.duration }).catch(() => undefined);
-    }),
-  );
-}
+): (RunSpec | undefined)[] =>
+  pinned.map((run, index) => {
+    const shown = pinnedSessions[index] && document.pinned.at(index);
+    return shown && keyOf(shown) !== keyOf(run) ? run : undefined;
+  });
 
 /** Holds the sessions of pinned runs until their panes take them over. */
 export class PreparedPins {

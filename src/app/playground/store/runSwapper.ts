@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { initialHorizon } from '../../../findings/document/presentation.ts';
+import { afterPaint } from '../../common/delay.ts';
 import { clearError } from '../../common/store/errors.ts';
 import { openSession } from '../../session/client.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
@@ -8,14 +9,17 @@ import type { LiveSession } from '../../session/liveSession.ts';
 import { type AutoReplay, hasEarlyEvent } from './autoReplay.ts';
 import type { EditQueue } from './editQueue.ts';
 import type { KeyEvents } from './keyEvents.ts';
-import { catchUp, openChangedPins, openingOf, type PreparedPins, swapTime } from './offScreen.ts';
+import { catchUp, listChangedPins, openingOf, type PreparedPins, swapTime } from './offScreen.ts';
+import type { ReadyRuns } from './readyRuns.ts';
 import { keepValidCommands } from './revision.ts';
 import { chooseAgent, choosePace } from './runStart.ts';
 import type { PlaygroundState } from './state.ts';
-import type { Gesture, Revision } from './turn.ts';
+import type { DragStart, Gesture, Grab, Revision } from './turn.ts';
 
 /** A slider's run that takes longer to open says so, and gives way to the next value. */
 const SLOW_OPENING_MS = 800;
+/** Where ready runs take longer to paint, a key moves the thumb one frame before them. */
+const SLOW_FRAME_MS = 80;
 
 /** The parts of the controller that a swap shares with a restart. */
 interface SwapHost {
@@ -25,6 +29,7 @@ interface SwapHost {
   replay: AutoReplay;
   keyEvents: KeyEvents;
   preparedPins: PreparedPins;
+  ready: ReadyRuns;
   isAtEnd(): boolean;
   /** Whether a revision of the present run would play. */
   playsOn(): boolean;
@@ -33,11 +38,14 @@ interface SwapHost {
   recordUndoStep(gesture: Gesture, control?: string): void;
   releaseSession(): void;
   connect(session: LiveSession): void;
+  noteSwap(): void;
 }
 
 /** Replaces the runs on screen with those of a slider's new value, without rewinding. */
 export class RunSwapper {
   private readonly host: SwapHost;
+  /** How long the latest ready runs took to be painted. */
+  private swapFrameMs = 0;
 
   constructor(host: SwapHost) {
     this.host = host;
@@ -52,6 +60,26 @@ export class RunSwapper {
     return this.host.clock.standStillFor(this.replaceRuns(gesture, revise, control));
   }
 
+  /** Whether the runs on screen are those that a drag has put there. Another edit makes it start afresh. */
+  private isUnderWay({ shown }: Grab): boolean {
+    const { commands, pinned } = this.state.document;
+    return shown?.commands === commands && shown.pinned === pinned;
+  }
+
+  /** How things stood when a drag began, or else how they stand now. */
+  findStart(grab: Grab = {}): DragStart {
+    const { state, host } = this;
+    if (grab.start && this.isUnderWay(grab)) return grab.start;
+    return { state, time: host.clock.time, wasAtEnd: host.isAtEnd(), plays: host.playsOn() };
+  }
+
+  /** A run that ends early has pulled the clock back, which must not hold for the drag's later values. */
+  findTime(start: DragStart, document: PlaygroundDocument, session: LiveSession): number {
+    const { time } = this.host.clock;
+    const now = this.host.isAtEnd() ? Math.max(start.time, time) : time;
+    return swapTime(now, openingOf(document, session), document);
+  }
+
   /** Opens revised runs off screen, and shows them together at the clock's time. */
   private async replaceRuns(
     gesture: Gesture,
@@ -59,35 +87,36 @@ export class RunSwapper {
     control: string,
   ): Promise<void> {
     const { signal, grab = {} } = gesture;
-    const { clock } = this.host;
+    const { clock, ready } = this.host;
     const before = this.state;
     const beganAt = performance.now();
     signal.throwIfAborted();
-    const isFirst = (['commands', 'pinned'] as const).some(
-      (key) => grab.shown?.[key] !== before.document[key],
-    );
-    if (isFirst || !grab.start)
-      grab.start = {
-        state: before,
-        time: clock.time,
-        wasAtEnd: this.host.isAtEnd(),
-        plays: this.host.playsOn(),
-      };
-    const { start } = grab;
+    const start = this.findStart(grab);
+    const isFirst = !this.isUnderWay(grab);
+    grab.start = start;
     const reviseInView = (): Revision =>
       revise({ ...start.state, document: { ...start.state.document, view: this.state.document.view } });
     const revision = reviseInView();
-    const session = await this.openQuietly(revision.document, signal);
+    const horizon = revision.document.view.duration;
+    // Ready runs meet no `await`, so they are rendered together with the slider's new value.
+    const prepared = ready.take(revision.document, horizon);
+    const session = prepared ?? (await this.openQuietly(revision.document, signal));
     const { document, report } = keepValidCommands(start.state, revision, session);
-    const opening = openingOf(document, session);
-    // A run that ends early has pulled the clock back, which must not hold for the drag's later values.
-    const findTime = (): number =>
-      swapTime(this.host.isAtEnd() ? Math.max(start.time, clock.time) : clock.time, opening, document);
+    const findTime = (): number => this.findTime(start, document, session);
 
-    const pins = await openChangedPins(document, this.state, signal);
+    const changed = listChangedPins(document, this.state);
+    const pins = changed.map((run) => run && ready.take(run, horizon));
+    const openings = changed.flatMap((run, index) => {
+      if (!run || pins[index]) return [];
+      return openSession(run, { signal, horizon }).then((opened) => (pins[index] = opened));
+    });
+    // A pane reports a refusal itself.
+    if (openings.length > 0) await Promise.allSettled(openings);
     const sessions = [session, ...pins.filter((pin) => pin !== undefined)];
-    if (!clock.status.getState().isSuspended && !signal.aborted)
+    const areNear = sessions.every((one) => ready.isNear(one, findTime()));
+    if (!areNear && !clock.status.getState().isSuspended && !signal.aborted)
       await catchUp(sessions, findTime(), performance.now() - beganAt);
+    else if (prepared && !gesture.grab && this.swapFrameMs > SLOW_FRAME_MS) await afterPaint();
     if (signal.aborted) for (const one of sessions) one.close();
     signal.throwIfAborted();
 
@@ -96,13 +125,20 @@ export class RunSwapper {
     const previousRun = isFirst ? this.host.keepOutgoingRun(document) : this.state.previousRun;
     if (isFirst) this.host.recordUndoStep(gesture, gesture.grab ? undefined : control);
     grab.shown = { ...document, view };
+    if (prepared) void this.timeFrame();
     this.takeOver(session, pins, findTime(), { document: grab.shown, report, previousRun });
     if (!play) return;
     if (!this.host.isAtEnd()) clock.play();
     this.host.replay.plan(
-      document.display?.slidersResumeAt ?? opening,
+      document.display?.slidersResumeAt ?? openingOf(document, session),
       start.wasAtEnd || hasEarlyEvent(document),
     );
+  }
+
+  private async timeFrame(): Promise<void> {
+    const beganAt = performance.now();
+    await afterPaint();
+    this.swapFrameMs = performance.now() - beganAt;
   }
 
   /** Sets no `draft` unless it is slow, so that the next value of a drag waits for this one instead of cancelling it. */
@@ -135,6 +171,7 @@ export class RunSwapper {
     const stopsAtDuration = this.host.isAtEnd() || this.state.horizon === this.state.document.view.duration;
     const reachedDuration = stopsAtDuration && time === view.duration;
     clearError();
+    this.host.noteSwap();
     this.host.releaseSession();
     this.host.preparedPins.replace(pins);
     if (reachedDuration) clock.pause();

@@ -1,12 +1,13 @@
-import type { StoreApi } from 'zustand/vanilla';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { findParameter } from '../../../findings/document/parameters.ts';
 import { afterPaint, delay } from '../../common/delay.ts';
 import { showError } from '../../common/store/errors.ts';
 import { currentSettings, type PlaygroundState } from './state.ts';
 import type { Grab } from './turn.ts';
 
-/** Swaps that are closer together would hold the curve back. */
+/** Swaps whose runs must first be opened would hold the curve back if they were closer together. */
 const SWAP_INTERVAL_MS = 150;
+const REST_MS = 250;
 
 /** How the runs get a dragged value. */
 export interface Follower {
@@ -27,13 +28,21 @@ interface Held {
   isWaiting?: boolean;
 }
 
-/** The slider under the finger. The results get each value at once, as `dragged`, and the runs a few a second. */
+/**
+ * The slider under the finger. The results get each value at once, as `dragged`. So do the runs if they are ready, and
+ * otherwise a few a second.
+ */
 export class SliderDrag {
+  /** True until the runs have not been swapped for a moment. Lesser charts wait, and leave their time to the picture. */
+  readonly isMoving = createStore(() => false);
   private readonly store: StoreApi<PlaygroundState>;
+  private readonly isReady: (path: string, value: number) => boolean;
   private held: Held | undefined;
+  private restTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(store: StoreApi<PlaygroundState>) {
+  constructor(store: StoreApi<PlaygroundState>, isReady: SliderDrag['isReady']) {
     this.store = store;
+    this.isReady = isReady;
   }
 
   get grab(): Grab | undefined {
@@ -55,7 +64,15 @@ export class SliderDrag {
     };
     const { held } = this;
     this.store.setState({ dragged: { path, value } });
-    if (!held.follower.waitsForRelease && !held.isWaiting) this.sendAfterCurve(held).catch(showError);
+    if (held.follower.waitsForRelease) return;
+    if (this.isReady(path, value)) this.send()?.catch(showError);
+    else if (!held.isWaiting) this.sendAfterCurve(held).catch(showError);
+  }
+
+  noteSwap(): void {
+    this.isMoving.setState(true, true);
+    clearTimeout(this.restTimer);
+    this.restTimer = setTimeout(() => this.isMoving.setState(false, true), REST_MS);
   }
 
   /** Resolves once the runs have the last value, and rejects if that is refused. */

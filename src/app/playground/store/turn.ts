@@ -43,10 +43,17 @@ export interface Revision {
   carriedFrom: readonly Command[];
 }
 
+export interface DragStart {
+  state: PlaygroundState;
+  time: number;
+  plays: boolean;
+  wasAtEnd: boolean;
+}
+
 /** What the swaps of one drag share. */
 export interface Grab {
   /** How things stood before the first. Each builds on this, so that passing a small group loses no crash. */
-  start?: { state: PlaygroundState; time: number; plays: boolean; wasAtEnd: boolean };
+  start?: DragStart;
   /** What the latest has put on screen. If another edit has changed that, the drag starts afresh. */
   shown?: PlaygroundDocument;
 }

@@ -74,6 +74,16 @@ const reset = ({ page }: Visit): void => page.attempt(page.controller.reset());
 export const actions = {
   drag,
   reset,
+  /** Drags the size slider to any of its stops, some of them within one frame. */
+  async sweepStops({ page, browser, random }) {
+    const { controller } = page;
+    const stops = controller.state.document.display?.sliderStops?.agents ?? [];
+    for (let moves = Math.min(stops.length, 1 + random.below(8)); moves > 0; moves--) {
+      controller.drag('agents', random.pick(stops));
+      await browser.loop.wait(random.pick([0, 5, 40, 300]));
+    }
+    page.attempt(controller.release());
+  },
   holdArrowKey(visit) {
     const move = visit.random.pick([-10, 10]);
     return moveSlider(visit, KEY_REPEAT_MS, () => move);

@@ -45,6 +45,8 @@ export class Page {
   readonly log: string[] = [];
   readonly uncaught: unknown[] = [];
   tourStep: Step | undefined;
+  /** As in an embed without the curve. It takes effect with the next change of the document. */
+  hidesResults = false;
 
   constructor() {
     const { controller } = this;
@@ -65,7 +67,7 @@ export class Page {
 
   /** A tour's steps are checked for playback only, since their results take too many large runs. */
   get showsResults(): boolean {
-    return this.tourStep === undefined;
+    return this.tourStep === undefined && !this.hidesResults;
   }
 
   readonly noteUncaught = (error: unknown): void => {
