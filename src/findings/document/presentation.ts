@@ -208,8 +208,12 @@ const describeFamily = (
 ): ScenarioModule['description'] | undefined =>
   modulesOf(catalog, scenario).find(({ path }) => path === family)?.description;
 
-/** A file of an earlier release gets no Try if it lacks the parameter that Try sets, or has its module switched off. */
-function withUsableAction(catalog: Catalog, scenario: Scenario, example: Example): Heading {
+/** A file of an earlier release gets no Try if it lacks the parameter or the menu that Try sets, or has its module switched off. */
+function withUsableAction(
+  catalog: Catalog,
+  { scenario, display }: PlaygroundDocument,
+  example: Example,
+): Heading {
   const paths = Object.keys(example.action?.set ?? {});
   const staysOff = (path: string): boolean =>
     !paths.includes(path) && findParameter(catalog, scenario, path)?.value === false;
@@ -217,7 +221,9 @@ function withUsableAction(catalog: Catalog, scenario: Scenario, example: Example
     (path) =>
       !ownerOf(path) || (findParameter(catalog, scenario, path) && !staysOff(`${ownerOf(path)}.enabled`)),
   );
-  return isUsable ? example : { ...example, suggestion: undefined, action: undefined };
+  const lacksMenu =
+    !display?.presets && presetPaths(example.document.display).some((path) => paths.includes(path));
+  return isUsable && !lacksMenu ? example : { ...example, suggestion: undefined, action: undefined };
 }
 
 /** The example's own heading while its compared runs are intact, or else one made from the scenario's modules. */
@@ -232,7 +238,7 @@ export function automaticHeading(catalog: Catalog, document: PlaygroundDocument)
   if (former) return { title: former.question, ...former };
   const example = exampleOf(document);
   const heading =
-    example && withoutFormerTopology(catalog, document, withUsableAction(catalog, scenario, example));
+    example && withoutFormerTopology(catalog, document, withUsableAction(catalog, document, example));
   if (heading && keepsDesigns(catalog, document)) return heading;
   if (heading && keepsContrast(catalog, document, example.document)) return heading;
   if (heading && hasEqualRuns(catalog, [document, ...document.pinned]))

@@ -8,10 +8,11 @@ import { benchmarks } from '../../../src/content/questions/architecture/paper.ts
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
 import { markRealTeam, realTeamOf } from '../../../src/findings/curves/realTeams.ts';
-import { applySettings } from '../../../src/findings/document/presentation.ts';
+import { applySettings, headingOf } from '../../../src/findings/document/presentation.ts';
 import { reviseDocument, swapDesign } from '../../../src/findings/document/revise.ts';
 import { catalog, findExample, tweak } from '../../app/playground/tweaks.ts';
 import { drive } from '../../app/session/helpers.ts';
+import { read } from '../../helpers/source.ts';
 import { openCard } from '../cards/shipped.ts';
 
 const { document: card } = findExample('team-designs');
@@ -126,6 +127,14 @@ it('keeps the runs and the slider of an earlier link, and claims no measurement 
   expect(document.view.controls).toContain('environment.parallelShare');
   expect(document.display?.formerExample).toBeUndefined();
   expect(realTeamOf(catalog, document)).toBeUndefined();
+});
+
+it('suggests a task only to a file that has the menu of tasks', () => {
+  const { file } = JSON.parse(read('tests/content/documents/corpus/release-0.9/cards.json'))['team-designs'];
+  const { document } = loadJson(file);
+  expect(document.display?.presets).toBeUndefined();
+  expect(headingOf(catalog, document)).toMatchObject({ suggestion: undefined, action: undefined });
+  expect(headingOf(catalog, card).suggestion).toBe('set Task to Planning.');
 });
 
 it('keeps any document’s presets, and names those that set no parameter of it', () => {
