@@ -4,7 +4,7 @@ import type { PlaygroundDocument, RunSpec } from '../../content/documents/docume
 import type { Challenge, Step } from '../../content/lessons/lesson.ts';
 import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from './store/changes.ts';
-import { runCheck } from './store/runCheck.ts';
+import { runAdjustments, runCheck } from './store/runCheck.ts';
 import { skipToTime } from './store/verdict.ts';
 import type { WorkEvent } from './store/work.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
@@ -135,13 +135,20 @@ export function useChallenge(
   }
 
   /** Whatever the learner changed by other routes than the step's controls is put back. */
+  async function checkAttempt(challenge: Challenge, attempt: Attempt): Promise<void> {
+    const { set } = changesOf(step, start, attempt);
+    const adjustments =
+      step.controls && (await runAdjustments(challenge, start, set, controller.state.catalog));
+    const changes = changesOf(step, start, attempt, adjustments);
+    await evaluate(challenge, applyChanges(step, start, changes, adjustments), changes);
+  }
+
   function check(challenge: Challenge): void {
     const whenPressed = controller.state.draft ?? controller.state.document;
     // Pressing Check commits a typed value, which the worker has yet to accept.
     controller.afterEdits(() => {
       const run = isOnScreen.current ? controller.state.document : whenPressed;
-      const changes = changesOf(step, start, attemptOf(start, run));
-      void evaluate(challenge, applyChanges(step, start, changes), changes);
+      checkAttempt(challenge, attemptOf(start, run)).catch(showError);
     });
   }
 

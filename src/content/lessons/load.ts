@@ -64,9 +64,14 @@ function parameterPaths(complete: Scenario): string[] {
   return ['agents', 'seed', ...paths];
 }
 
-function checkValues(path: string, values: Solution['set'], complete: Scenario): void {
+function checkValues(
+  path: string,
+  values: Solution['set'],
+  complete: Scenario,
+  modules: readonly string[] = [],
+): void {
   if (!values) return;
-  requireKnown(path, Object.keys(values), parameterPaths(complete));
+  requireKnown(path, Object.keys(values), [...parameterPaths(complete), ...modules]);
   withContext(path, () => completeScenario(patched(complete, values)));
 }
 
@@ -112,7 +117,8 @@ function checkChallenge({ goals, solution }: Challenge, complete: Scenario): voi
   };
   for (const [index, { kind, id }] of goals.entries())
     requireKnown(`challenge.goals.${index}.id`, [id], known[kind]);
-  checkValues('challenge.solution.set', solution?.set, complete);
+  // The editor records a whole module for a module picker, and for a step with all controls.
+  checkValues('challenge.solution.set', solution?.set, complete, [...single, ...several]);
 }
 
 function checkExercise({ exercise, views }: WrittenStep, scenario: Scenario): void {

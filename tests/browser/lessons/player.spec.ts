@@ -169,3 +169,34 @@ test('a term that appears under a resting pointer is defined only once the point
   await term.hover({ position: { x: 2, y: 8 } });
   await expect(page.getByRole('tooltip')).toContainText('many more links');
 });
+
+test('a challenge is checked with the chosen preset and the chosen module', async ({ app, lab, page }) => {
+  const stepWith = (playground: string, control: string, goal: object) => ({
+    title: control,
+    playground,
+    controls: [control],
+    challenge: { seconds: 1, goals: [{ label: 'Goal', kind: 'parameter', ...goal }] },
+  });
+  const steps = [
+    stepWith('team-designs', 'presets', { id: 'environment.parallelShare', atMost: 0 }),
+    stepWith('raft', 'protocol', { id: 'agents', atLeast: 1 }),
+  ];
+  await lab.open('lessons');
+  const buffer = Buffer.from(
+    JSON.stringify({ format: 'murmuration-lesson', version: 1, title: 'Menus', steps }),
+  );
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({ name: 'menus.lesson.json', mimeType: 'application/json', buffer });
+  await app.check('Not solved yet.');
+  await app.picker('Task').selectOption({ label: 'Planning' });
+  await app.check('Solved.');
+  await expect(app.picker('Task').locator('option:checked')).toHaveText('Planning');
+
+  await app.button('Next').click();
+  await app.picker('Protocol').selectOption('gossip');
+  await expect(page.getByText('Adjusted to fit your choice')).toBeVisible();
+  await app.check('Solved.');
+  await expect(app.picker('Protocol')).toHaveValue('gossip');
+});

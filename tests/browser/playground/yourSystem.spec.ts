@@ -272,6 +272,46 @@ test('pasted rows, an answered question and a quota survive a reload in another 
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/assumed to vary.*resets after 5 h/);
 });
 
+test('a batch has a start, and a measured fall overrules its steps', async ({ playground, page }) => {
+  const start = 'Start-up time of each agent';
+  await playground.open('your-system');
+  await playground.picker('Start from').selectOption({ label: 'One blank step' });
+  await expect(fieldOf(page, start)).toBeHidden();
+  await playground.picker('Work').selectOption({ label: 'a batch of…' });
+  await enter(page, 'Time of Do the task', '3 s');
+  await enter(page, 'Tasks in the batch', '600');
+  await enter(page, start, '6 min');
+  await expect(headlineOf(page)).toContainText('Your 8 agents finish the 600 tasks in about 9.8 min');
+  await playground.click('Add what you measured');
+  await enter(page, 'Measured', '4 shards: 14 min; 8: 20');
+  await expect(headlineOf(page)).toContainText('Go back to 4.');
+  await expect(helpOf(page)).not.toContainText('Twice the agents');
+});
+
+test('the exported curve names the step of its fix, and a resize keeps what is being typed', async ({
+  playground,
+  page,
+}) => {
+  await playground.open('your-system');
+  await curveOf(page).hover();
+  await curveOf(page)
+    .getByRole('button', { name: /^Export/ })
+    .click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.locator('.menu:popover-open').getByRole('button', { name: 'SVG' }).first().click(),
+  ]);
+  const svg = await readFile(await download.path(), 'utf8');
+  expect(svg).toContain('Run tests: 2 at once');
+  expect(svg).toContain('Tasks an hour. Calculated');
+
+  await fieldOf(page, 'Time of Review').fill('14 min');
+  await page.setViewportSize({ width: 720, height: 720 });
+  await expect(playground.button('Steps')).toBeVisible();
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(fieldOf(page, 'Time of Review')).toHaveValue('14 min');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 } });
 

@@ -31,6 +31,7 @@ import { read } from '../../helpers/source.ts';
 import { challengeOf, crash } from './helpers.ts';
 
 const runners: Runners = {
+  findAdjustments: () => Promise.resolve({}),
   async meetsGoals(challenge, attempt, signal) {
     signal.throwIfAborted();
     const run = new SeriesRun(connect(), attempt);

@@ -1,5 +1,5 @@
 /** Checks a learner's attempt at a lesson's challenge: simulates it to the deadline and compares it with the goals. */
-import type { RunSpec } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
 import type { Challenge, Goal, Solution } from '../../../content/lessons/lesson.ts';
@@ -10,9 +10,13 @@ import {
   withLiveValues,
   withValue,
 } from '../../../findings/document/parameters.ts';
+import { switchCommands } from '../../../findings/document/switches.ts';
 import { seriesOf } from '../../../findings/runs/series.ts';
 import type { SeriesRun } from '../../session/seriesRun.ts';
 import { formatQuantity } from '../../common/format.ts';
+
+/** The run with which a step starts, and the controls that its document declares. */
+export type Start = RunSpec & Pick<PlaygroundDocument, 'display'>;
 
 /** The run that a check simulates. */
 export interface Attempt extends RunSpec {
@@ -33,11 +37,13 @@ export interface ChallengeResult {
  * from time 0, whenever the sliders were moved, and actions keep their times. The step's own actions always apply, so
  * Reset cannot remove a fault that is part of the challenge.
  */
-export function attemptOf(start: RunSpec, current: RunSpec): Attempt {
+export function attemptOf(start: Start, current: RunSpec): Attempt {
   const added = current.commands.filter(
     (command) => !start.commands.some((own) => isSameValue(own, command)),
   );
-  const actions = added.filter((command) => command.do !== 'set');
+  // A switch that is on from time 0 needs no action to show its effect.
+  const switched = switchCommands(start.display, added);
+  const actions = added.filter((command) => command.do !== 'set' && !switched.includes(command));
   // One of the step's own slider changes is dropped if the learner has removed it, or has set the same parameter.
   const isSuperseded = (own: Command): boolean =>
     !current.commands.some((command) => isSameValue(own, command)) ||

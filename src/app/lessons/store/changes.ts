@@ -2,14 +2,15 @@
  * Expresses a learner's attempt as changes to the run with which the step starts (`start`), and rebuilds an attempt
  * from them. Changes that the step does not allow are left out, so they cannot be used to solve its challenge.
  */
-import type { RunSpec } from '../../../content/documents/document.ts';
+import type { DisplaySettings } from '../../../content/documents/display.ts';
+import { PRESETS, presetPaths } from '../../../content/documents/presets.ts';
 import type { Solution, Stage } from '../../../content/lessons/lesson.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isSameValue, withValue } from '../../../findings/document/parameters.ts';
-import type { Attempt } from './challenge.ts';
+import type { Attempt, Start } from './challenge.ts';
 
 export interface Changes {
   /** By parameter path, or by family for a whole module. Null removes a module. */
@@ -18,51 +19,96 @@ export interface Changes {
   actions: readonly Command[];
 }
 
+type Settings = Changes['set'];
 type Permissions = Pick<Stage, 'controls' | 'actions'>;
 
 /** `single` and `several` are the module families, of which a scenario has one or a list. */
-const ALL_CONTROLS = ['agents', 'seed', ...single, ...several];
+export const ALL_CONTROLS = ['agents', 'seed', ...single, ...several];
 
-function readPath(scenario: Scenario, path: string): unknown {
+export function readPath(scenario: Scenario, path: string): unknown {
   let value: unknown = scenario;
   for (const key of path.split('.'))
     value = isObject(value) || Array.isArray(value) ? Reflect.get(value, key) : undefined;
   return value;
 }
 
-function isAllowed({ controls = ALL_CONTROLS }: Permissions, path: string): boolean {
-  return controls.includes(path) || controls.includes(path.split('.')[0]);
+export const withSettings = (start: Scenario, set: Settings): Scenario =>
+  Object.entries(set).reduce(
+    // The engine validates the values when it opens the run.
+    (scenario, [path, value]) => withValue(scenario, path, (value ?? undefined) as Value),
+    start,
+  );
+
+/** The paths of a step's controls, and of those that come with one: an obstacle's slider, and the alternatives' limit. */
+function listControlPaths({ controls = ALL_CONTROLS }: Permissions, display: DisplaySettings = {}): string[] {
+  const { obstacles = [], alternatives } = display;
+  return controls.flatMap((path) => {
+    if (path === PRESETS) return [];
+    const amount = obstacles.find((obstacle) => obstacle.path === path)?.amount;
+    const limit = alternatives?.path === path ? alternatives.limit : undefined;
+    return [path, ...[amount, limit].flatMap((one) => one?.path ?? [])];
+  });
 }
 
-export function changesOf(step: Permissions, start: RunSpec, attempt: Attempt): Changes {
-  const { controls = ALL_CONTROLS } = step;
-  const differing = controls.filter(
-    (path) => !isSameValue(readPath(attempt.scenario, path), readPath(start.scenario, path)),
+/** Whether a control of the step sets a path to any value. */
+function isControlled(step: Permissions, { display }: Start, path: string): boolean {
+  const paths = listControlPaths(step, display);
+  return paths.includes(path) || paths.includes(path.split('.')[0]);
+}
+
+/** The menu of presets offers only its own values. */
+function isAllowed(step: Permissions, start: Start, path: string, value: unknown): boolean {
+  const presets = step.controls?.includes(PRESETS) ? start.display?.presets : undefined;
+  return (
+    isControlled(step, start, path) || (presets?.options.some(({ set }) => set[path] === value) ?? false)
   );
+}
+
+/** `adjustments` are what else these changes bring about. They count where the attempt has a change too. */
+export function changesOf(
+  step: Permissions,
+  start: Start,
+  attempt: Attempt,
+  adjustments: Settings = {},
+): Changes {
+  const differs = (path: string): boolean =>
+    !isSameValue(readPath(attempt.scenario, path), readPath(start.scenario, path));
+  const differing = [...presetPaths(start.display), ...listControlPaths(step, start.display)].filter(differs);
   // The step's run may change a parameter midway. Removing that command is a change too, even if the parameter's
   // initial value stays the same.
   const overridden = start.commands
     .filter((command) => !attempt.commands.includes(command))
     .flatMap(({ path }) => path ?? []);
-  const paths = [...differing, ...overridden.filter((path) => isAllowed(step, path))];
-  return {
-    set: Object.fromEntries(paths.map((path) => [path, readPath(attempt.scenario, path) ?? null])),
-    actions: attempt.actions,
-  };
+  const own = [...differing, ...overridden]
+    .map((path) => [path, readPath(attempt.scenario, path) ?? null] as const)
+    .filter(([path, value]) => isAllowed(step, start, path, value));
+  const adjusted = Object.entries(adjustments).filter(
+    ([path]) => differs(path) && !isControlled(step, start, path),
+  );
+  return { set: Object.fromEntries([...adjusted, ...own]), actions: attempt.actions };
 }
 
-/** The step's own run with those of the changes that it allows. */
-export function applyChanges(step: Permissions, start: RunSpec, changes: Changes): Attempt {
-  const set = Object.entries(changes.set).filter(([path]) => isAllowed(step, path));
+/** Those of the changes that the step's controls can make by themselves. */
+export const allowedSettings = (step: Permissions, start: Start, { set }: Changes): Settings =>
+  Object.fromEntries(Object.entries(set).filter(([path, value]) => isAllowed(step, start, path, value)));
+
+/** The step's own run with those of the changes that it allows, or that are among their `adjustments`. */
+export function applyChanges(
+  step: Permissions,
+  start: Start,
+  changes: Changes,
+  adjustments: Settings = {},
+): Attempt {
+  const set = Object.entries(changes.set).filter(
+    ([path, value]) =>
+      isAllowed(step, start, path, value) ||
+      (Object.hasOwn(adjustments, path) && isSameValue(adjustments[path], value)),
+  );
   // A command with a path sets a parameter, and so is not an action.
   const actions = step.actions === false ? [] : changes.actions.filter(({ path }) => path === undefined);
   const kept = start.commands.filter((own) => !set.some(([path]) => path === own.path));
   return {
-    // The engine validates the values when it opens the run.
-    scenario: set.reduce(
-      (scenario, [path, value]) => withValue(scenario, path, (value ?? undefined) as Value),
-      start.scenario,
-    ),
+    scenario: withSettings(start.scenario, Object.fromEntries(set)),
     commands: [...kept, ...actions].toSorted((a, b) => a.time - b.time),
     actions,
   };

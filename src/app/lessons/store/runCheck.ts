@@ -1,7 +1,10 @@
 import type { Challenge } from '../../../content/lessons/lesson.ts';
 import type { Catalog } from '../../../findings/document/parameters.ts';
 import { openSeries } from '../../session/client.ts';
-import { type Attempt, type ChallengeResult, checkChallenge } from './challenge.ts';
+import { callEditor } from '../../playground/store/editorClient.ts';
+import { findAdjustments } from './adjustments.ts';
+import type { Changes } from './changes.ts';
+import { type Attempt, type ChallengeResult, checkChallenge, type Start } from './challenge.ts';
 
 /** Checks an attempt at a challenge in the background worker. Aborting stops the simulation and rejects. */
 export async function runCheck(
@@ -21,3 +24,14 @@ export async function runCheck(
     run.close();
   }
 }
+
+/** Finds the adjustments for a challenge's settings, with the page's own worker. */
+export const runAdjustments = (
+  { seconds }: Challenge,
+  { scenario }: Start,
+  set: Changes['set'],
+  catalog: Catalog,
+): Promise<Changes['set']> =>
+  findAdjustments(catalog, scenario, set, (...choice) =>
+    callEditor((editor) => editor.chooseModule(...choice, seconds)),
+  );

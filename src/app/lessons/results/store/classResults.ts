@@ -17,7 +17,7 @@ import { callEditor } from '../../../playground/store/editorClient.ts';
 import { completeCatalog } from '../../../playground/store/programCatalog.ts';
 import type { Attempt } from '../../store/challenge.ts';
 import { draftStore } from '../../store/drafts.ts';
-import { runCheck } from '../../store/runCheck.ts';
+import { runAdjustments, runCheck } from '../../store/runCheck.ts';
 import { solutionKey, type Verifications } from './grades.ts';
 import { type Problem, readFiles, type ResultFile } from './readFiles.ts';
 import { buildRoster, type Roster } from './roster.ts';
@@ -55,7 +55,12 @@ async function passesCheck(
 }
 
 /** Runs solutions in the page's workers. */
-const pageRunners: Runners = { meetsGoals, passesCheck };
+const pageRunners: Runners = {
+  findAdjustments: async (challenge, start, set) =>
+    runAdjustments(challenge, start, set, await completeCatalog([], [start])),
+  meetsGoals,
+  passesCheck,
+};
 
 const noResults: ClassResults = {
   files: [],

@@ -5,14 +5,15 @@ import type { Challenge, Step } from '../../../../content/lessons/lesson.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { formatQuantity } from '../../../common/format.ts';
-import type { Attempt } from '../../store/challenge.ts';
-import { applyChanges } from '../../store/changes.ts';
+import type { Attempt, Start } from '../../store/challenge.ts';
+import { allowedSettings, applyChanges, type Changes } from '../../store/changes.ts';
 import type { StepWork } from '../../store/work.ts';
 import type { Verification } from './grades.ts';
 
 const TIME_LIMIT_SECONDS = 60;
 
 export interface Runners {
+  findAdjustments(challenge: Challenge, start: Start, set: Changes['set']): Promise<Changes['set']>;
   meetsGoals(challenge: Challenge, attempt: Attempt, signal: AbortSignal): Promise<boolean>;
   passesCheck(start: PlaygroundDocument, program: Choice, signal: AbortSignal): Promise<boolean>;
 }
@@ -27,16 +28,19 @@ export async function verifySolution(
   step: Step,
   { solution, program }: StepWork,
   modelRevision: number,
-  { meetsGoals, passesCheck }: Runners,
+  { findAdjustments, meetsGoals, passesCheck }: Runners,
   cancel: AbortSignal,
 ): Promise<Verification> {
   const { playground, challenge, exercise } = step;
   const signal = AbortSignal.any([cancel, AbortSignal.timeout(1000 * TIME_LIMIT_SECONDS)]);
   try {
     let isSolved: boolean;
-    if (playground && challenge && solution)
-      isSolved = await meetsGoals(challenge, applyChanges(step, playground, solution), signal);
-    else if (playground && exercise && program) isSolved = await passesCheck(playground, program, signal);
+    if (playground && challenge && solution) {
+      const allowed = allowedSettings(step, playground, solution);
+      const hasOthers = Object.keys(allowed).length < Object.keys(solution.set).length;
+      const adjustments = hasOthers ? await findAdjustments(challenge, playground, allowed) : {};
+      isSolved = await meetsGoals(challenge, applyChanges(step, playground, solution, adjustments), signal);
+    } else if (playground && exercise && program) isSolved = await passesCheck(playground, program, signal);
     else return notVerified('The file does not hold the solution.');
     if (isSolved) return { outcome: 'verified' };
     return modelRevision === MODEL_REVISION
