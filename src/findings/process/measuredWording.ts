@@ -57,7 +57,7 @@ function wordLimit({ process, largest }: Comparison, { step, perHour }: Limit): 
     return say`At ${limit}, ${bold(name)} allows only ${bold(formatOutput(perHour, 'task', periodOfArrivals(perHour, rateSeconds)))}.`;
   const passes = passesPerTask(process.steps, Math.min(largest.agents, process.tasks))[step];
   const needed = formatAmount(Number((process.tasks * passes * uses).toPrecision(3)));
-  return say`The batch needs ${needed} at ${bold(name)}, so ${limit} holds it for about ${bold(formatStepTime(convert(process, perHour), 2))}.`;
+  return say`${bold(name)} uses ${needed} in all, so at ${limit} it takes about ${bold(formatStepTime(convert(process, perHour), 2))}.`;
 }
 
 function wordAgreement({ process, largest: { agents }, ratio }: Comparison): Wording {
@@ -124,7 +124,7 @@ export function wordComparison(comparison: Comparison, period: Period, own?: Mea
     const limit = wordLimit(comparison, exceeded);
     if (turn) return say`${wordTurn(comparison, turn)}\n${limit}`;
     const { agents, value } = exceeded.by;
-    return say`${limit}\nYou measured ${formatValue(process, value, period)} with ${formatNumber(agents)}, so check that the limit applies.`;
+    return say`${limit}\nYou measured ${formatValue(process, value, period)} with ${formatNumber(agents)}, so check the limit.`;
   }
   const lead = turn ? wordTurn(comparison, turn) : wordAgreement(comparison);
   const outlook = wordOutlook(comparison, period, own);

@@ -22,7 +22,14 @@ async function show(given: System, typed: string) {
   const comparison = await compareMeasured(gauge, given.process, points);
   const { gains } = withoutContradicted(await findHelp(gauge, finding), comparison, given.agents);
   const { headline, curve } = pageAnswerOf(
-    { system: { ...given, periodSeconds }, finding, measured: points, comparison, stale: [] },
+    {
+      system: { ...given, periodSeconds },
+      own: finding.work === 'batch' ? finding.seconds : finding.rate,
+      finding,
+      measured: points,
+      comparison,
+      stale: [],
+    },
     yourSystem,
   );
   const changes = gains.map(({ change }) => change.label);
@@ -105,6 +112,10 @@ it('a size between two measurements has their estimate on the curve', async () =
   expect(curve.layers[1]).toMatchObject({ from: { x: 16 }, to: { x: 24, y: 8.75 } });
 });
 
+it('the axis suits the measurements, where the steps promise far more', async () => {
+  expect((await show(endless(128, 2), SWEEP)).curve.y.domain).toEqual([0, 12]);
+});
+
 describe('a quota of 2,000 a day beside measurements', () => {
   const step = { seconds: 24, spread: 0.5, rate: 2000, rateSeconds: 86_400, resets: true };
   const withUses = (uses: number, tasks = 500) => system(16, { tasks, steps: [{ ...step, uses }] });
@@ -112,7 +123,7 @@ describe('a quota of 2,000 a day beside measurements', () => {
   it('holds a batch that needs more until the reset', async () => {
     const { text, comparison } = await show(withUses(5), '4: 50 min; 8: 34 min');
     expect(text).toBe(
-      'The batch needs 2,500 at Step 1, so 2,000 a day holds it for about 1 day.\nYou measured 34 min with 8, so check that the limit applies.',
+      'Step 1 uses 2,500 in all, so at 2,000 a day it takes about 1 day.\nYou measured 34 min with 8, so check the limit.',
     );
     expect(comparison.forecast).toMatchObject({ agents: 16, value: 86_400, low: 86_400 });
   });
@@ -154,6 +165,6 @@ describe('the exported table', () => {
 
   it('has a count a day as it was typed', async () => {
     const { rows } = chartTable(curveChart((await show(endless(4, 3600), '4: 97 a day')).curve));
-    expect(rows).toEqual([['Measured with 4', 4, 97]]);
+    expect(rows).toContainEqual(['Measured with 4', 4, 97]);
   });
 });

@@ -72,7 +72,11 @@ function findTop(answer: Answer, lines: readonly DesignLine[]): number {
     ...measured.map(({ value }) => value),
     validComparison(answer)?.forecast?.high ?? 0,
   ];
-  const needed = Math.max(...ownValues, ...measuredValues, ...lines.map(valueAtSize));
+  // Steps that promise far more than was measured must not flatten the measurements.
+  const comparison = validComparison(answer);
+  const isOverruled = comparison?.turn && comparison.ratio < 1 && !comparison.agrees;
+  const stepValues = isOverruled ? [] : [...ownValues, ...lines.map(valueAtSize)];
+  const needed = Math.max(...stepValues, ...measuredValues);
   const others = [...lines, ...(earlier ? [earlier] : [])].flatMap(({ values }) => values);
   return HEADROOM * Math.max(needed, Math.min(max(others) ?? 0, MAX_REACH * needed));
 }
