@@ -97,6 +97,7 @@ it.each([
 
 it.each([
   '50 min on 4 workers and 34 on 8',
+  '4 nodes -> 50 min, 8 -> 34',
   '4 runners took 50 min and 8 took 34',
   '49 min and 60 s with 4, and 34 min with 8',
 ])('the batch "%s" is read', (text) => expect(type(text, 'batch')?.text).toBe('4 agents: 50 min; 8: 34 min'));

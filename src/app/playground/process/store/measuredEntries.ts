@@ -29,7 +29,7 @@ interface Entry {
 }
 
 /** What the agents are called, such as " runners" or " H100 GPUs". */
-const NOUN = String.raw`(?: \p{L}[\p{L}\d-]*){0,3}?`;
+const NOUN = String.raw`(?: \p{L}[\p{L}\d-]{0,24}){0,3}?`;
 const WITH = String.raw`\b(?:with|at|on|using)`;
 const VERB = String.raw`(?:finish(?:es|ed)?|takes?|took)\b`;
 const BETWEEN_ENTRIES = new RegExp(
@@ -38,12 +38,12 @@ const BETWEEN_ENTRIES = new RegExp(
     // The gap before the next size, as in "and 8:" and in the rows of a spreadsheet.
     String.raw`(?:,| and)?(?<!${WITH}) (?=(?:${WITH} )?\d{1,4}(?:\t|${NOUN}(?:: | ${VERB})))`,
     // The gap after a size that comes last. Another "and" may be that of "1 h and 30 min".
-    String.raw`(?<=${WITH} \w+${NOUN}),? and `,
+    String.raw`(?<=${WITH} \w{1,8}${NOUN}),? and `,
   ].join('|'),
   'iu',
 );
 const SIZE_FIRST = new RegExp(
-  String.raw`^(?:${WITH} )?(?<size>\d[\d,.]*)(?<noun>${NOUN})(?: ?[:=→]| ${VERB}|(?<=\p{L}) (?=[~≈\d]))(?<text>.+)$`,
+  String.raw`^(?:${WITH} )?(?<size>\d[\d,.]*)(?<noun>${NOUN})(?: ?(?:[-=]>|[:=→])| ${VERB}|(?<=\p{L}) (?=[~≈\d]))(?<text>.+)$`,
   'u',
 );
 const SIZE_LAST = new RegExp(String.raw`^(?<text>.+) ${WITH} (?<size>\d[\d,.]*)(?<noun>${NOUN})$`, 'u');

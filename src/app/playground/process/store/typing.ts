@@ -144,7 +144,7 @@ const LIMIT_EXAMPLES = 'one such as 2 at once, 50 a min, 1.5M tokens a min, 200 
 
 /** A slash also leads to a period, as in "200 / 5 h", so it parts two limits only after a complete one. */
 const BETWEEN_LIMITS =
-  /(?:(?:[,;]| and| or| \+) |(?<=[rqt]p[smhd]|once) ?[/|&,;]? ?|(?<=(?:\/ ?| an? | per )[a-z]+) ?[/|&,;] ?)(?=[\d$€£])/;
+  /(?:(?:[,;]| and| or| \+) |(?<=[rqt]p[smhd]|once) ?[/|&,;]? ?|(?<=(?:\/ ?| an? | per )[a-z]{1,7}) ?[/|&,;] ?)(?=[\d$€£])/;
 
 const splitLimits = (typed: string): string[] =>
   tidy(typed)
