@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { findings } from '../axe.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
 
 const PATIENCE = { timeout: 45_000 };
@@ -31,6 +32,7 @@ test('Why? ranks the changes, and Try applies a remedy as one undo step', async 
   await expect(causesOf(page)).toHaveAccessibleDescription(/Liars alone: \d+%\. Crashes alone: \d+%\./);
 
   await expect(remediesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
+  expect(await findings(page)).toEqual([]);
   const csv = await playground.download('Rows as CSV');
   expect(csv).toMatch(/^change,Liars,[\d.]+,(\d+),\1,[\d.]+,true,$/m);
   expect(csv).toMatch(/^remedy,Drop outliers \+ Reconnect,/m);
@@ -82,4 +84,12 @@ test('the panel is on a slide, and is a tab on a phone', async ({ playground, la
   expect(await lab.overflow()).toBe(0);
   await tabs.getByRole('button', { name: 'Scale' }).click();
   await expect(causesOf(page)).toHaveCount(0);
+});
+
+test('a question ranks an added fault by its own study', async ({ playground, page }) => {
+  await playground.open('gossip');
+  await playground.click('Skip the guess');
+  await playground.click('Why?');
+  await playground.add('fault', 'Duplication bursts');
+  await expectRows(page, [/^Before your changes \d/, /^Duplication bursts .+ now$/]);
 });

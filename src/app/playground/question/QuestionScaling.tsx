@@ -5,15 +5,20 @@ import { describeMap, describeSeeds } from '../../../findings/sweep/summary.ts';
 import { isCustom, withPreset } from '../../../content/questions/setting.ts';
 import { interactiveStudy } from '../../../content/questions/study.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
+import { Lazy } from '../../common/Lazy.tsx';
 import { SweepMap } from '../../views/sweep/SweepMap.tsx';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { useController, usePlayground } from '../context.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { useOffersWhy } from '../why/WhyPlace.tsx';
 import { type PlotProps, QuestionCurve } from './QuestionCurve.tsx';
 import { GuessOrAnswer } from './QuestionHeadline.tsx';
 import { changeSetting } from './store/document.ts';
 import { type Experiment, formatExperiment, shownQuestion } from './store/experiment.ts';
 import { useResults } from './useResults.ts';
+
+const loadPanel = async () => (await import('../why/WhyPanel.tsx')).WhyPanel;
 
 const cover = (
   <p className="question-cover muted">
@@ -23,7 +28,14 @@ const cover = (
 
 export function SmallQuestionCurve({ experiment }: { experiment: Experiment }): ReactNode {
   const results = useResults(experiment, 'watches');
-  return <QuestionCurve {...{ experiment, results }} isSmall />;
+  return <QuestionCurve {...{ experiment, results }} actions={useOffersWhy() && <WhyButton />} isSmall />;
+}
+
+export function QuestionWhy({ experiment }: { experiment: Experiment }): ReactNode {
+  const { trials, measuring } = useResults(experiment, 'watches');
+  const isEditing = usePlayground('edits').length > 0;
+  const isReady = !isEditing && (measuring.progress === 1 || measuring.isStopped);
+  return <Lazy load={loadPanel} props={{ setup: trials, isReady }} />;
 }
 
 /** The other rows are measured after the current one. */

@@ -2,7 +2,7 @@ import { type ComponentType, type ReactNode, useMemo } from 'react';
 import type { AnswerSource, ControlProps, CurvesProps, ScalingProps, SourceParts } from '../source.ts';
 import { usePlayground } from '../context.ts';
 import { QuestionMethod, PresetControl } from './QuestionControls.tsx';
-import { QuestionScaling, SmallQuestionCurve } from './QuestionScaling.tsx';
+import { QuestionScaling, QuestionWhy, SmallQuestionCurve } from './QuestionScaling.tsx';
 import { QuestionHeadline } from './QuestionHeadline.tsx';
 import { type Experiment, findPreset, readQuestion } from './store/experiment.ts';
 import './question.css';
@@ -27,7 +27,7 @@ function ControlName({ experiment, path, children }: ControlProps & { experiment
 const runParts: Partial<AnswerSource> = {
   Headline: withExperiment<object>(QuestionHeadline),
   Curves: withExperiment<CurvesProps>(SmallQuestionCurve),
-  Why: undefined,
+  Why: withExperiment<object>(QuestionWhy),
   Control: withExperiment<ControlProps>(PresetControl),
   ControlName: withExperiment<ControlProps>(ControlName),
   Method: withExperiment<object>(QuestionMethod),

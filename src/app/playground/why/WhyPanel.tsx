@@ -30,6 +30,7 @@ import './whyPanel.css';
 
 const CAUSES = 'What made the difference?';
 const REMEDIES = 'What would help?';
+const INVITATION = 'Change a setting, and this panel measures what it did.';
 
 /** A search's outcome, with the setup that it belongs to. */
 interface Found<Value> extends Outcome<Value> {
@@ -201,7 +202,7 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
           {causes && <ResultRows rows={shownCauses} isStale={awaitsCauses} />}
         </Part>
       ) : (
-        (explanation ?? <p className="muted">Change a setting, and this panel measures what it did.</p>)
+        (explanation ?? (causes && <p className="muted">{INVITATION}</p>))
       )}
       {(remedies !== undefined || awaitsRemedies) && (
         <Part
