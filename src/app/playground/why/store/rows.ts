@@ -121,9 +121,8 @@ export function nameBasis(basis: Basis, { measure: { label, unit } }: Measured):
 /** The measure of the remedies, with the present result that they improve on. */
 export function nameRemedyBasis({ basis, reference }: TrialRow, setup: Measured): string {
   const lacksMean = basis === 'mean' && !isComplete(reference);
-  const present = lacksMean
-    ? `${formatFinished(reference)} runs have a result`
-    : formatTrial(reference, basis, setup);
+  // The remedies have further seeds, so a count would differ from that of the causes.
+  const present = lacksMean ? 'not every run has a result' : formatTrial(reference, basis, setup);
   return `${nameBasis(basis, setup)}; now ${present}`;
 }
 
