@@ -39,10 +39,10 @@ export const listPriceMetrics = (setup: TrialSetup, scenario: Scenario): string[
   );
 
 function wordRatio(ratio: number, noun: string, suffix: string): string {
-  const [less, much] = isPlural(noun) ? ['fewer', 'many'] : ['less', 'much'];
+  const [less, asMuch] = isPlural(noun) ? ['fewer', 'as many'] : ['less', 'the'];
   const change = Math.abs(ratio - 1);
   if (change < MIN_CHANGE) return `No extra ${noun}`;
-  if (ratio >= 2) return `${formatRoughly(ratio)} times as ${much} ${noun}${suffix}`;
+  if (ratio >= 2) return `${formatRoughly(ratio)} times ${asMuch} ${noun}${suffix}`;
   return `${Math.round(100 * change)}% ${ratio > 1 ? 'more' : less} ${noun}${suffix}`;
 }
 

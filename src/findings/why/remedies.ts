@@ -56,16 +56,24 @@ function finishesMoreOften(trial: Trial, now: Trial): boolean {
   return isBetter(a, b, { better: 'more', isPercent: true });
 }
 
-/** A remedy with unfinished runs has no mean that could lead. */
-function improvesMean(trial: Trial, now: Trial, before: Trial | undefined, rules: Rules): boolean {
-  if (!isComplete(trial)) return false;
-  const paired = listResults(trial).filter((_, seed) => now.outcomes[seed] !== null);
-  if (!isBetter(paired, listResults(now), rules)) return false;
+/** A remedy with unfinished runs has no mean that could gain. */
+function gainsEnough(trial: Trial, now: Trial, before: Trial | undefined, rules: Rules): boolean {
+  if (!isComplete(trial) || countFinished(now) === 0) return false;
   const score = scoreOf(now, rules);
   const harm = before && isComplete(before) ? scoreOf(before, rules) - score : 0;
   const needed = Math.max(rules.isPercent ? MIN_POINTS : MIN_SHARE * Math.abs(score), MIN_SHARE * harm);
   return scoreOf(trial, rules) - score >= needed;
 }
+
+/** Over the seeds in which the present has a result. `trial` must have one in all. */
+function leads(trial: Trial, now: Trial, rules: Rules): boolean {
+  const paired = listResults(trial).filter((_, seed) => now.outcomes[seed] !== null);
+  return isBetter(paired, listResults(now), rules);
+}
+
+/** A mean is promised as the curve will show it after Try. A share of finished runs keeps its further seeds. */
+const onSeedsOfCurve = (trial: Trial, { seeds }: TrialSetup): Trial =>
+  isComplete(trial) ? { ...trial, outcomes: trial.outcomes.slice(0, seeds) } : trial;
 
 /** Undefined if the present has no trial, or if nothing says which results are better. */
 export async function findRemedies(runner: TrialRunner, setup: TrialSetup): Promise<Remedies | undefined> {
@@ -75,28 +83,33 @@ export async function findRemedies(runner: TrialRunner, setup: TrialSetup): Prom
     setup.run(runner, scenario, { seeds, metrics: listPriceMetrics(setup, scenario) });
   const [before, usual] = await Promise.all([setup.run(runner, start), run(present, setup.seeds)]);
   if (!usual) return undefined;
-  const seeds = isComplete(usual) ? setup.seeds : Math.max(setup.seeds, SEEDS_FOR_FINISHING);
+  const moreSeeds = Math.max(setup.seeds, SEEDS_FOR_FINISHING);
+  const seeds = isComplete(usual) ? setup.seeds : moreSeeds;
   const now = seeds === setup.seeds ? usual : await run(present, seeds);
   if (!now) return undefined;
 
+  const helps = async (scenario: Scenario, trial: Trial): Promise<boolean> => {
+    if (finishesMoreOften(trial, now)) return true;
+    if (!gainsEnough(trial, now, before, rules)) return false;
+    if (leads(trial, now, rules)) return true;
+    // On a curve's few seeds a real gain may be in doubt, and the page would then say that nothing helps.
+    const [more, moreNow] = await Promise.all([run(scenario, moreSeeds), run(present, moreSeeds)]);
+    if (!more || !moreNow) return false;
+    return gainsEnough(more, moreNow, before, rules) && leads(more, moreNow, rules);
+  };
+  let tried = 0;
   const tryCandidate = async (candidate: Candidate): Promise<Remedy[]> => {
     const trial = await run(candidate.scenario, seeds);
-    return trial ? [{ ...candidate, trial, price: wordPrice(setup, now, trial) }] : [];
+    if (!trial) return [];
+    tried += 1;
+    if (!(await helps(candidate.scenario, trial))) return [];
+    return [{ ...candidate, trial: onSeedsOfCurve(trial, setup), price: wordPrice(setup, now, trial) }];
   };
-  const groups = await Promise.all(
-    listCandidates(setup).map(async (group) => (await Promise.all(group.map(tryCandidate))).flat()),
-  );
-  const helps = ({ trial }: Remedy): boolean =>
-    finishesMoreOften(trial, now) || improvesMean(trial, now, before, rules);
   const compare = (a: Remedy, b: Remedy): number =>
     finishedShare(a.trial) - finishedShare(b.trial) || scoreOf(a.trial, rules) - scoreOf(b.trial, rules);
-  const best = groups.flatMap((group) => greatest(group.filter(helps), compare) ?? []);
-  const offered = sort(best, (a, b) => compare(b, a))
-    .slice(0, MAX_OFFERED)
-    .map((remedy) => ({ ...remedy, trial: onSeedsOfCurve(remedy.trial, setup) }));
-  return { now, tried: groups.flat().length, offered };
+  const groups = await Promise.all(
+    listCandidates(setup).map((group) => Promise.all(group.map(tryCandidate))),
+  );
+  const best = groups.flatMap((group) => greatest(group.flat(), compare) ?? []);
+  return { now, tried, offered: sort(best, (a, b) => compare(b, a)).slice(0, MAX_OFFERED) };
 }
-
-/** A mean is promised as the curve will show it after Try. A share of finished runs keeps its further seeds. */
-const onSeedsOfCurve = (trial: Trial, { seeds }: TrialSetup): Trial =>
-  isComplete(trial) ? { ...trial, outcomes: trial.outcomes.slice(0, seeds) } : trial;
