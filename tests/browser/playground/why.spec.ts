@@ -93,3 +93,18 @@ test('a question ranks an added fault by its own study', async ({ playground, pa
   await playground.add('fault', 'Duplication bursts');
   await expectRows(page, [/^Before your changes \d/, /^Duplication bursts .+ now$/]);
 });
+
+test('with the panel closed, the example’s Try becomes the best remedy', async ({ playground, page }) => {
+  await playground.openExample('hidden-picture');
+  const button = page.locator('button.playground-try');
+  await switchOf(page, 'Liars').click();
+  await switchOf(page, 'Crashes').click();
+  await expect(button).toHaveText('Try: Drop outliers + Reconnect', PATIENCE);
+  await button.press('Enter');
+  await expect(switchOf(page, 'Reconnect')).toBeChecked();
+  await expect(button).toHaveText('Applied: Drop outliers + Reconnect');
+  await expect(button).toBeFocused();
+  await playground.click('Undo');
+  await expect(switchOf(page, 'Drop outliers')).not.toBeChecked();
+  await expect(button).toHaveText('Try: Drop outliers + Reconnect', PATIENCE);
+});

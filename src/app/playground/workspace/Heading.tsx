@@ -1,4 +1,4 @@
-import { Check, Pencil, Play, Redo2, Undo2 } from 'lucide-react';
+import { Pencil, Redo2, Undo2 } from 'lucide-react';
 import { type MouseEvent, type ReactNode, use, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
@@ -14,6 +14,7 @@ import { WithTerms } from '../../help/WithTerms.tsx';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import { SwitchSuggestion } from '../controls/Switches.tsx';
+import { TryButton } from '../controls/TryButton.tsx';
 import { TargetPicture } from '../drawing/TargetPicture.tsx';
 import { headingOf } from '../../../findings/document/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from '../controls/store/tryAction.ts';
@@ -153,16 +154,12 @@ export function Suggestion(): ReactNode {
   const obstacles = usePlayground('document').display?.obstacles;
   if (obstacles) return <SwitchSuggestion obstacles={obstacles} action={action} />;
   if (!suggestion) return null;
-  if (!action) return <p className="playground-try muted">Try: {suggestion}</p>;
-  // It stays a button, so that it keeps the focus.
+  if (!action) return <TryButton text={`Try: ${suggestion}`} />;
   return (
-    <button
-      type="button"
-      className="playground-try"
-      aria-disabled={isDone}
-      onClick={isDone ? undefined : () => tryAction(controller, action).catch(showError)}
-    >
-      {isDone ? <Check /> : <Play />} {isDone ? 'Applied' : 'Try'}: {text}
-    </button>
+    <TryButton
+      text={`${isDone ? 'Applied' : 'Try'}: ${text}`}
+      isDone={isDone}
+      onClick={() => void tryAction(controller, action).catch(showError)}
+    />
   );
 }

@@ -1,0 +1,54 @@
+import { type ReactNode, useEffect, useMemo } from 'react';
+import { isSwitchedOn, switchPaths } from '../../../findings/document/switches.ts';
+import { setUpTrials } from '../../../findings/why/scenarioTrials.ts';
+import type { TrialSetup } from '../../../findings/why/trials.ts';
+import { useController, usePlayground } from '../context.ts';
+import { type Scaling, useScaling } from '../scaling/useScaling.ts';
+import { useSmallCurves } from '../scaling/useSmallCurves.ts';
+import { tryRemedy } from './store/tryRemedy.ts';
+import { useRemedies } from './useRemedies.ts';
+
+export interface RemedyOffer {
+  label: string;
+  apply(): Promise<void>;
+}
+
+interface BestRemedyProps {
+  onFound(offer: RemedyOffer | undefined): void;
+}
+
+/**
+ * The example's own Try stays while the visitor only moves along the curve, which shows the way back, or follows that
+ * button from one obstacle to its remedy.
+ */
+function leavesExample({ catalog, controls: { display }, present, changes, axisPath }: TrialSetup): boolean {
+  const guided = [axisPath, ...switchPaths(display)];
+  const active = (display?.obstacles ?? []).filter((one) => isSwitchedOn(catalog, present, one));
+  const paths = changes.flatMap(({ differences }) => differences.map(({ path }) => path));
+  return active.length > 1 || paths.some((path) => !guided.includes(path));
+}
+
+function Search({ scaling, onFound }: BestRemedyProps & { scaling: Scaling }): ReactNode {
+  const controller = useController();
+  const { setup, isMeasuring } = useSmallCurves(scaling);
+  const isDragging = usePlayground('dragged') !== null;
+  const trials = useMemo(
+    () => (isMeasuring || isDragging ? undefined : setUpTrials(setup)),
+    [setup, isMeasuring, isDragging],
+  );
+  const due = trials && leavesExample(trials) ? trials : undefined;
+  const best = useRemedies(due, 'unasked')?.value?.offered.at(0);
+  useEffect(() => {
+    // Another text could move the sliders below it from under the finger.
+    if (isDragging) return;
+    onFound(due && best && { label: best.label, apply: () => tryRemedy(controller, due, best) });
+  }, [controller, due, best, isDragging, onFound]);
+  return null;
+}
+
+/** Reports the best remedy once a change has done harm. It draws nothing, so that Try stays one button and keeps the focus. */
+export function BestRemedy({ onFound }: BestRemedyProps): ReactNode {
+  const { scaling } = useScaling();
+  useEffect(() => () => onFound(undefined), [onFound]);
+  return scaling && <Search scaling={scaling} onFound={onFound} />;
+}
