@@ -105,10 +105,11 @@ export function wordViolation(at: number, runs: readonly Run[], facts: Facts, to
   return say`At ${topic.formatSize(at)}, ${event}${wordAffected(facts, runs)}${isPartial && ' in some runs'}.`;
 }
 
-/** "mainly because of crashes". */
+/** "mainly because of crashes". If the names are too long, only the first is given. */
 export function wordBlame({ changes, isMain }: Blame): string[] {
-  const names = [listOf(changes.map(({ name }) => name)), changes.length > 1 ? 'several changes' : undefined];
-  return names.flatMap((name) => (name ? `${isMain ? 'mainly ' : ''}because of ${name}` : []));
+  const names = changes.map(({ name }) => name);
+  const full = `${isMain ? 'mainly ' : ''}because of ${listOf(names)}`;
+  return names.length > 1 ? [full, `because of ${names[0]} and other changes`] : [full];
 }
 
 function wordOther(

@@ -44,7 +44,9 @@ function wordChange(
   const before = isKept ? say`${named(rival, format(from))} ${wordRun(rival, 'for')}` : format(from);
   const design = rival && !isKept && say` ${wordRun(shorten(facts, runs[0]), 'for')}`;
   const change = say`${to > from ? 'rose' : 'fell'} from ${before} to ${named(runs[0], format(to))}${design}`;
-  return wordBlame(blame).map((cause) => say`${capitalize(nameMeasure(topic))} ${change}, ${cause}.`);
+  // "Requests missed rose" is as clear as "The share of requests missed rose".
+  const subject = capitalize(nameMeasure(topic).replace(/^the share of /, ''));
+  return wordBlame(blame).map((cause) => say`${subject} ${change}, ${cause}.`);
 }
 
 function wordResult(result: Result, facts: Facts, voice: Voice): Wording[] {

@@ -51,10 +51,13 @@ const isComparable = (start: Scenario, present: Scenario): boolean =>
 
 /** The example's other designs as it ships them, by their variants' ids. */
 function listRivals({ document, variants }: ScalingSetup): Record<string, Scenario> {
-  const entries = variants.flatMap(({ design, index }) => {
+  const entries = variants.flatMap(({ design, index, label }) => {
     const run = document.pinned.at(index - 1);
     const shipped = index > 0 && run?.linked ? designOf(document, run) : undefined;
-    return shipped ? [[design, withLiveValues(shipped.scenario, shipped.commands)] as const] : [];
+    // Under another name, it is no longer the design that the visitor first saw.
+    return shipped && shipped.label === label
+      ? [[design, withLiveValues(shipped.scenario, shipped.commands)] as const]
+      : [];
   });
   return Object.fromEntries(entries);
 }
