@@ -12,6 +12,7 @@ import {
   withLiveValues,
   withValue,
 } from '../../../../findings/document/parameters.ts';
+import { findKeptStart, startOf } from '../../../../findings/document/start.ts';
 import { POINT_DESIGN, resultKey } from '../../../../findings/points/measurement.ts';
 import { rulesFor } from '../../../../findings/sweep/comparison.ts';
 import type { TrialSetup } from '../../../../findings/why/trials.ts';
@@ -56,12 +57,12 @@ export function setUpQuestionTrials(
   const atOpening = (one: Design): Scenario =>
     designScenario(catalog, question, openingSetting(experiment), one);
   const present = withLiveValues(document.scenario, document.commands);
-  const kept = document.pinned.findLast(({ linked }) => !linked);
-  const start = kept ? withLiveValues(kept.scenario, kept.commands) : atOpening(design);
+  const hasOwnStart = findKeptStart(document) !== undefined || document.start?.isGiven;
+  const start = hasOwnStart ? startOf(document) : atOpening(design);
   const labels = Object.fromEntries([axis, ...parameters].map(({ path, label }) => [path, label]));
-  const controls = { view: document.view, display: { labels } };
+  const controls = { view: document.view, display: { labels, sliderStops: { [axis.path]: axis.values } } };
   // A design that records the metric under another id cannot be run as the first one is.
-  const rivals = kept ? [] : others.filter((other) => other.metric === design.metric);
+  const rivals = hasOwnStart ? [] : others.filter((other) => other.metric === design.metric);
   const [, ...details] = questionStudy(question, setting, catalog).measure;
   return {
     key: resultKey([question.id, present, start, seeds, others.length]),
@@ -71,6 +72,8 @@ export function setUpQuestionTrials(
     start,
     changes: listChanges(catalog, controls, [present, start]),
     axisPath: axis.path,
+    // The question holds any other size fixed, and the single agent of its baseline is a design of its own.
+    isSizeless: axis.path !== 'agents' || setting.at === axis.baselineAt,
     rivals: Object.fromEntries(rivals.map((other) => [other.id, atOpening(other)])),
     design: others.length > 0 ? design.label : undefined,
     measure: metric,
