@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
 import {
   listCauseRows,
+  listRemedyRows,
   nameBasis,
   readRow,
   scaleBars,
   tabulateRows,
 } from '../../../src/app/playground/why/store/rows.ts';
+import { blankDocument } from '../../../src/findings/document/presentation.ts';
 import { type ChangeTrials, rankChanges } from '../../../src/findings/why/ranking.ts';
 import type { Trial } from '../../../src/findings/why/trials.ts';
 
@@ -59,6 +61,16 @@ it('counts the runs that have a result where a change stops runs', () => {
 it('gives no mean for a change that alone stops most runs', () => {
   const [, row] = rowsOf(good, bad, [tried('Partition', trialOf(30, 3), good), tried('Retries', good, bad)]);
   expect(readRow(row, setup)).toEqual({ value: 'no mean', detail: '3 of 12 runs have a result' });
+});
+
+it('credits a remedy that makes every run finish, although its mean is worse', () => {
+  const remedy = { label: 'Retries', scenario: blankDocument.scenario, trial: bad };
+  const [row] = listRemedyRows({ now: trialOf(99, 3), tried: 1, offered: [remedy] });
+  expect(readRow(row, setup)).toMatchObject({
+    value: '40%',
+    tone: 'better',
+    detail: 'Every run has a result',
+  });
 });
 
 it('calls a fall better where lower is better', () => {

@@ -85,6 +85,8 @@ function formatTrial(trial: Trial, basis: Basis, { measure }: Measured): string 
 
 function chooseTone({ role, trial, reference, basis }: TrialRow, { rules }: Measured): RowReading['tone'] {
   if (role === 'start') return 'reference';
+  // Its mean can be worse than that of the few runs that finish without it.
+  if (role === 'remedy') return 'better';
   const [own, other] = [trial, reference].map((one) => amountOf(one, basis));
   if (own === undefined || other === undefined || own === other) return undefined;
   if (basis === 'mean' && rules.isNeutral) return undefined;
@@ -93,12 +95,13 @@ function chooseTone({ role, trial, reference, basis }: TrialRow, { rules }: Meas
 }
 
 export function readRow(row: TrialRow, setup: Measured): RowReading {
-  const { trial, reference, basis, isClear, price } = row;
+  const { role, trial, reference, basis, isClear, price } = row;
   if (!trial) return { value: 'not measured' };
   if (isClear === false) return { value: 'no clear effect' };
   const isPartial = basis === 'mean' && !isComplete(trial);
-  const finished = isPartial ? `${formatFinished(trial)} runs have a result` : undefined;
-  const detail = [price, finished].filter(Boolean).join('; ');
+  const isMended = role === 'remedy' && isComplete(trial) && !isComplete(reference);
+  const finished = isPartial && `${formatFinished(trial)} runs have a result`;
+  const detail = [isMended && 'Every run has a result', price, finished].filter(Boolean).join('; ');
   // The mean of the few runs that finish would flatter the setting.
   if (isPartial && finishUnequally(trial, reference)) return { value: 'no mean', detail };
   const value = formatTrial(trial, basis, setup);
@@ -120,10 +123,9 @@ export function nameBasis(basis: Basis, { measure: { label, unit } }: Measured):
 
 /** The measure of the remedies, with the present result that they improve on. */
 export function nameRemedyBasis({ basis, reference }: TrialRow, setup: Measured): string {
+  const measure = nameBasis(basis, setup);
   const lacksMean = basis === 'mean' && !isComplete(reference);
-  // The remedies have further seeds, so a count would differ from that of the causes.
-  const present = lacksMean ? 'not every run has a result' : formatTrial(reference, basis, setup);
-  return `${nameBasis(basis, setup)}; now ${present}`;
+  return lacksMean ? measure : `${measure}; now ${formatTrial(reference, basis, setup)}`;
 }
 
 /** The rows as sentences, for screen readers. */
