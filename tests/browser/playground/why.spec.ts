@@ -91,7 +91,7 @@ test('a question ranks an added fault by its own study', async ({ playground, pa
   await playground.click('Skip the guess');
   await playground.click('Why?');
   await playground.add('fault', 'Duplication bursts');
-  await expectRows(page, [/^Before your changes \d/, /^Duplication bursts .+ now$/]);
+  await expectRows(page, [/^Before your changes \d/, /^Duplication bursts (\d|no clear effect)/]);
 });
 
 test('with the panel closed, the example’s Try becomes the best remedy', async ({ playground, page }) => {

@@ -56,7 +56,7 @@ export function ResultRows({ rows, isStale, onTry }: ResultRowsProps): ReactNode
             ) : (
               <div>
                 <Cells {...row} />
-                {row.isPresent && <em>now</em>}
+                {row.isPresent && row.bar && <em>now</em>}
                 {detail}
               </div>
             )}
