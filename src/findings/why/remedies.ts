@@ -107,9 +107,11 @@ export async function findRemedies(runner: TrialRunner, setup: TrialSetup): Prom
   };
   const compare = (a: Remedy, b: Remedy): number =>
     finishedShare(a.trial) - finishedShare(b.trial) || scoreOf(a.trial, rules) - scoreOf(b.trial, rules);
-  const groups = await Promise.all(
-    listCandidates(setup).map((group) => Promise.all(group.map(tryCandidate))),
-  );
-  const best = groups.flatMap((group) => greatest(group.flat(), compare) ?? []);
+  const best: Remedy[] = [];
+  // One group at a time, so that the first are finished if the time runs out.
+  for (const group of listCandidates(setup)) {
+    const found = greatest((await Promise.all(group.map(tryCandidate))).flat(), compare);
+    if (found) best.push(found);
+  }
   return { now, tried, offered: sort(best, (a, b) => compare(b, a)).slice(0, MAX_OFFERED) };
 }

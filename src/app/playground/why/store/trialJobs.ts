@@ -6,6 +6,8 @@ import type { TrialRunner, TrialSetup } from '../../../../findings/why/trials.ts
 import { resultStore, scalingService } from '../../../results/workers.ts';
 
 const TIME_LIMIT_MS = 10_000;
+/** The lowest priority waits for the sliders' tracks, and has half of the workers. */
+const BACKGROUND_LIMIT_MS = 20_000;
 const MAX_REMEMBERED = 50;
 
 export interface Outcome<Value> {
@@ -83,7 +85,10 @@ export class TrialJobs<Value> {
 
   private async run(setup: TrialSetup, job: Job<Value>): Promise<void> {
     const { work, listeners } = job;
-    const timer = setTimeout(() => work.abort(), TIME_LIMIT_MS);
+    const timer = setTimeout(
+      () => work.abort(),
+      this.priority === 'track' ? BACKGROUND_LIMIT_MS : TIME_LIMIT_MS,
+    );
     let isCutShort = false;
     const measure = async (study: Study): Promise<StoredResult> => {
       await resultStore.request(splitStudy(study), this.priority, work.signal);
