@@ -59,6 +59,37 @@ for (const [name, hash, kilobytes, curve] of [
     expect(files.reduce((sum, url) => sum + transferSize(url), 0)).toBeLessThan(1000 * kilobytes);
   });
 
+test('the start page shows a still where its picture will be, and no other page does', async ({
+  lab,
+  page,
+}) => {
+  const still = page.locator('#still');
+  for (const [width, height] of [
+    [1280, 720],
+    [1280, 585],
+    [390, 664],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await page.goto('about:blank');
+    const release = await hold(page, /assets\/index-/);
+    await page.goto(lab.address, { waitUntil: 'commit' });
+    await expect(still).toBeVisible();
+    await expect(still.locator('img')).not.toHaveJSProperty('naturalWidth', 0);
+    const box = await still.boundingBox();
+    await release();
+    await expect(still).toHaveCount(0);
+    const live = await page.locator('.playground-view canvas').boundingBox();
+    for (const key of ['x', 'y', 'width', 'height'] as const)
+      expect(Math.abs(Number(box?.[key]) - Number(live?.[key])), `${key} at ${width}×${height}`).toBeLessThan(
+        4,
+      );
+  }
+  await page.goto('about:blank');
+  await page.goto(`${lab.address}#examples`);
+  await expect(page.locator('.gallery').first()).toBeVisible();
+  await expect(still).toBeHidden();
+});
+
 test('a longer download of modules shows its progress', async ({ lab, page }) => {
   const playground = new PlaygroundDriver(page, lab.address);
   const release = await hold(page, /enginePart-learners-/);
