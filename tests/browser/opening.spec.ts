@@ -30,7 +30,7 @@ async function hold(page: Page, pattern: RegExp): Promise<() => Promise<unknown>
 
 // The curve is asked for once the run has opened. It is held back, since only a link this fast would deliver it first.
 for (const [name, hash, kilobytes, curve] of [
-  ['the start page', '', 750, /assets\/(results|hidden-picture)-/],
+  ['the start page', '', 750, /assets\/(results|charts|zoom|hidden-picture)-/],
   ['how-far', 'playground?example=how-far', 950, /assets\/how-far-/],
   ['the tour', 'lessons/when-and-why/1', 950, /assets\/hidden-picture-/],
   ['Your system', 'your-system', 950, /^$/],
