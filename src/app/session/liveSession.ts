@@ -54,6 +54,8 @@ export class LiveSession implements RunSource {
   readonly actions: readonly ActionInfo[];
   /** Why the run stopped early: a limit or a failure. */
   error: string | null = null;
+  /** The last two tasks that `fetchReplay` has read at one time. */
+  fetchedReplays: { time: number; replays: readonly TaskReplay[] } | undefined;
   private readonly listeners = new Listeners();
   readonly subscribe = this.listeners.subscribe;
   private readonly connection: Connection;
@@ -255,6 +257,15 @@ export class LiveSession implements RunSource {
       await this.reachTarget();
       return this.connection.call((service) => service.readReplay(this.id, maxSerial, filter));
     });
+  }
+
+  /** Reads a task like `readReplay`, and keeps it in `fetchedReplays` for a stage that does not show this run yet. */
+  async fetchReplay(maxSerial: number): Promise<TaskReplay | null> {
+    const { time } = this.target;
+    const replay = await this.readReplay(maxSerial).catch(() => null);
+    const others = this.fetchedReplays?.time === time ? this.fetchedReplays.replays : [];
+    if (replay) this.fetchedReplays = { time, replays: [replay, ...others.slice(0, 1)] };
+    return replay;
   }
 
   /** Counts and samples the finished tasks, once the run has caught up with a seek. */

@@ -1,7 +1,8 @@
 /** Keeps the runs of one slider's other stops open off screen and near the clock, so that a swap needs no worker. */
-import { sum } from 'd3';
+import { min, sum } from 'd3';
 import type { StoreApi } from 'zustand/vanilla';
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import { isStaged } from '../../../findings/document/presentation.ts';
 import { afterPaint } from '../../common/delay.ts';
 import { areResultsAwaited } from '../../results/demand.ts';
 import { openSpareSession } from '../../session/client.ts';
@@ -212,6 +213,7 @@ export class ReadyRuns {
       const behind = this.listBehind(stop, TRAIL_SECONDS[rank < NEIGHBOURS ? 'neighbour' : 'other']);
       if (behind.length === 0) continue;
       await Promise.all(behind.map((run) => this.advance(stop, run)));
+      if (isStaged(state.catalog, stop.document)) await this.fetchTasks(stop);
       return true;
     }
     return false;
@@ -272,6 +274,18 @@ export class ReadyRuns {
       for (const { key, bytes } of own) kept.set(key, bytes);
     }
     for (const key of this.spares.keys()) if (!kept.has(key)) this.close(key);
+  }
+
+  /** The stage shows the latest task that all runs have finished. Asking for it after the swap takes two round trips. */
+  private async fetchTasks(stop: Stop): Promise<void> {
+    if (this.listBehind(stop, TRAIL_SECONDS.shown).length > 0) return;
+    const sessions = this.listRuns(stop).flatMap(
+      (run) => this.spares.get(sessionKey(run, stop.document.view.duration))?.session ?? [],
+    );
+    const latest = await Promise.all(sessions.map((session) => session.fetchReplay(Infinity)));
+    const shared = min(latest, (replay) => replay?.serial) ?? Infinity;
+    const ahead = sessions.filter((_, index) => (latest[index]?.serial ?? shared) > shared);
+    await Promise.all(ahead.map((session) => session.fetchReplay(shared)));
   }
 
   /** Opens a run, or simulates one slice of its way to the clock. */

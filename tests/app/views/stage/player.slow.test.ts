@@ -212,3 +212,18 @@ it('gets an early task although the flow was asked for first', async () => {
   session.close();
   expect(await flow).toBeNull();
 });
+
+it('shows the tasks that swapped runs have fetched ahead without asking again, unless time has moved', async () => {
+  const { clock, sessions, player, serials, finished } = await open();
+  const shared = finished(1) - 1;
+  for (const session of sessions) for (const serial of [Infinity, shared]) await session.fetchReplay(serial);
+  const readReplay = vi.fn<() => Promise<null>>(async () => null);
+  const swap = () =>
+    player.setSources(sessions.map(({ data, fetchedReplays }) => ({ data, fetchedReplays, readReplay })));
+  await swap();
+  expect(serials()).toEqual([shared, shared]);
+  expect(readReplay).not.toHaveBeenCalled();
+  await clock.seek(61);
+  await swap();
+  expect(readReplay).toHaveBeenCalled();
+});

@@ -28,11 +28,15 @@ const STEP_SECONDS = 0.2;
 const MAX_SEEKS = 24;
 /** A new run that has reached less than this share of the clock's time shows its team first. */
 const NEARLY_THERE = 0.9;
+/** For this many seconds of playback, a task that was fetched ahead may stand for the latest. */
+const MAX_FETCHED_AGE = 2;
 
 export interface ReplaySource {
   readonly data: RunData;
   readReplay(maxSerial: number, filter?: OutcomeFilter): Promise<TaskReplay | null>;
   readEarlyReplay?(): Promise<TaskReplay | null>;
+  /** Tasks that were read at a time, before the run came on screen. */
+  readonly fetchedReplays?: { time: number; replays: readonly TaskReplay[] } | undefined;
 }
 
 export interface Staged {
@@ -96,6 +100,8 @@ export class StagePlayer {
     const isSwap = sources.some((one, row) => one && one !== (this.sources[row] ?? one));
     this.sources = sources;
     if (isSame) return;
+    const fetched = isSwap && this.chosen === undefined && this.findFetched();
+    if (fetched) return this.load(async () => ({ replays: fetched }), Infinity);
     const { isOpening } = this.store.getState();
     const isBehind =
       isSwap &&
@@ -104,6 +110,20 @@ export class StagePlayer {
     if (isOpening || isBehind) for (const row of sources.keys()) void this.showTeam(row);
     // A team that replaces another first shows what it achieves.
     await this.select(isSwap ? Infinity : undefined);
+  }
+
+  /** What `readLatest` would have found a moment ago, if every run came with it. */
+  private findFetched(): Staged['replays'] | undefined {
+    const { playing, pace, speed } = this.clock.status.getState();
+    const now = this.clock.time;
+    const earliest = playing ? now - MAX_FETCHED_AGE * pace * speed : now;
+    const rows = this.sources.map((source) => {
+      const { time = NaN, replays = [] } = source?.fetchedReplays ?? {};
+      return time >= earliest && time <= now ? replays : [];
+    });
+    const serial = min(rows, (replays) => max(replays, (replay) => replay.serial));
+    const shared = rows.map((replays) => replays.find((replay) => replay.serial === serial) ?? null);
+    return !shared.includes(null) && this.reflectsLastChange(shared) ? shared : undefined;
   }
 
   /** An early task gives a row the shape of its team, while the run simulates up to its opening time. */
