@@ -149,6 +149,34 @@ export async function listCards(bench) {
   return [...new Set(ids)];
 }
 
+/** Collects the garbage of a page and of its workers. @param {Page} page */
+export async function collectGarbage(page) {
+  await page.requestGC();
+  // Playwright has no protocol session for a worker, so the page's relays the messages.
+  const session = await page.context().newCDPSession(page);
+  /** @type {string[]} */
+  const workers = [];
+  session.on('Target.attachedToTarget', ({ sessionId }) => workers.push(sessionId));
+  await session.send('Target.setAutoAttach', {
+    autoAttach: true,
+    waitForDebuggerOnStart: false,
+    flatten: false,
+  });
+  for (const sessionId of workers) {
+    const reply = new Promise((resolve) => {
+      session.once('Target.receivedMessageFromTarget', resolve);
+      session.once('Target.detachedFromTarget', resolve);
+    });
+    const message = JSON.stringify({ id: 1, method: 'HeapProfiler.collectGarbage' });
+    // An idle worker may just have been released.
+    await session.send('Target.sendMessageToTarget', { sessionId, message }).then(
+      () => reply,
+      () => undefined,
+    );
+  }
+  await session.detach();
+}
+
 /** Resident megabytes of the largest renderer process, which holds the page and its workers. @param {import('playwright').CDPSession} session */
 export async function rendererMegabytes(session) {
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');

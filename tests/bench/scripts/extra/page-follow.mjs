@@ -1,8 +1,10 @@
 /**
- * How soon the picture shows the size under the finger, and the page's memory over a hundred drags.
+ * How far the picture lags behind the finger in a continuous drag, and the page's memory over a hundred drags.
  * MURMURATION_EXAMPLES chooses among the cards, by ids with commas between.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
+  collectGarbage,
   describeLatencies,
   listCards,
   newPage,
@@ -15,39 +17,47 @@ import {
 
 /** Their curves are not against the number of agents. */
 const WITHOUT_SIZE = new Set(['larger-world', 'trust', 'self-healing']);
-/** Places along the track. */
-const SHARES = [0.25, 1, 0.6];
+/** The finger crosses the track in this time, and reports its place this often. */
+const [TRACK_MS, MOVE_MS] = [1500, 16];
 const LOOK_MS = 3000;
-const REST_MS = 300;
 const [SAMPLES, DRAGS_PER_SAMPLE] = [10, 10];
 
 /**
- * Runs in the page. Times the next pointer move to the first frame whose picture has the slider's number of agents.
- * Null if the slider keeps its value.
+ * Runs in the page. Each size that the slider takes is timed from its pointer move to the end of the first frame whose
+ * picture has that size or a later one, and has caught up with the playhead.
  * @param {Element} slider
  */
-function watchPicture(slider) {
-  const readWanted = () => slider.ariaValueText?.match(/[\d,]+/)?.[0];
+function watchLags(slider) {
   const readShown = () =>
-    document
-      .querySelector('.playground-view [role=img]:not([inert] *)')
-      ?.ariaLabel?.match(/(\d[\d,]*)\sagent/)?.[1];
-  async function measure() {
-    const before = readWanted();
-    /** @type {Event} */
-    const { timeStamp } = await new Promise((resolve) =>
-      addEventListener('pointermove', resolve, { capture: true, once: true }),
-    );
-    while (performance.now() - timeStamp < 20_000) {
-      await new Promise(requestAnimationFrame);
-      await new Promise((resolve) => setTimeout(resolve));
-      if (readWanted() === before) return null;
-      if (readShown() === readWanted()) return performance.now() - timeStamp;
-    }
-    throw new Error(`${location.hash}: the picture did not show ${readWanted()} agents.`);
+    document.querySelector('.playground-status')?.textContent?.includes('Simulating up to')
+      ? undefined
+      : document
+          .querySelector('.playground-view [role=img]:not([inert] *)')
+          ?.ariaLabel?.match(/(\d[\d,]*)\sagent/)?.[1];
+  /** @type {{ pending: { size: string | undefined, at: number }[], lags: number[] }} */
+  const log = { pending: [], lags: [] };
+  let movedAt = 0;
+  document.addEventListener(
+    'pointermove',
+    // A busy page gets several moves as one event, and any of them may have passed the stop.
+    (event) => (movedAt = ((event.getCoalescedEvents().at(0) ?? event).timeStamp + event.timeStamp) / 2),
+    { capture: true },
+  );
+  new MutationObserver(() =>
+    log.pending.push({ size: slider.ariaValueText?.match(/[\d,]+/)?.[0], at: movedAt }),
+  ).observe(slider, { attributeFilter: ['aria-valuetext'] });
+  let before = readShown();
+  function readFrame() {
+    const shown = readShown();
+    // When the finger turns back, the picture that has yet to be replaced can have the right size by chance.
+    const isNew = shown !== before || shown === log.pending.at(-1)?.size;
+    const reached = isNew ? log.pending.findLastIndex(({ size }) => size === shown) : -1;
+    log.lags.push(...log.pending.splice(0, reached + 1).map(({ at }) => performance.now() - at));
+    before = shown;
+    requestAnimationFrame(() => setTimeout(readFrame));
   }
-  // In an object, so that the caller does not wait for it yet.
-  return { wait: measure() };
+  readFrame();
+  return log;
 }
 
 /** Opens a page, and finds the slider of its curve's axis. @param {Bench} bench @param {string} fragment */
@@ -60,40 +70,47 @@ async function openSlider(bench, fragment) {
   return page.getByRole('slider', { name, exact: true }).and(page.locator('input')).first();
 }
 
-/** One drag, which rests at each of `SHARES`. Returns the waits. @param {import('playwright').Locator} slider */
+/** Drags to both ends of the track and back. Like a hand, it never waits for the page. @param {import('playwright').Locator} slider */
 async function drag(slider) {
-  const page = slider.page();
+  const { mouse } = slider.page();
   const { x = 0, y = 0, width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
-  const moveTo = (/** @type {number} */ share) =>
-    page.mouse.move(x + 8 + (width - 16) * share, y + height / 2);
-  await moveTo(Number(await slider.inputValue()) / Number(await slider.getAttribute('max')));
-  await page.mouse.down();
-  const waits = [];
-  for (const share of SHARES) {
-    const watcher = await slider.evaluateHandle(watchPicture);
-    await moveTo(share);
-    waits.push(await watcher.evaluate(({ wait }) => wait));
-    await watcher.dispose();
-    await page.waitForTimeout(REST_MS);
+  const moveTo = (/** @type {number} */ share) => mouse.move(x + 8 + (width - 16) * share, y + height / 2);
+  const home = Number(await slider.inputValue()) / Number(await slider.getAttribute('max'));
+  await moveTo(home);
+  await mouse.down();
+  const moves = [];
+  for (const [from, to] of [
+    [home, 0],
+    [0, 1],
+    [1, home],
+  ]) {
+    const beganAt = performance.now();
+    for (let done = 0; done < 1; await sleep(MOVE_MS)) {
+      done = Math.min(1, (performance.now() - beganAt + 1) / (TRACK_MS * Math.abs(to - from)));
+      moves.push(moveTo(from + done * (to - from)));
+    }
   }
-  await page.mouse.up();
-  return waits.filter((wait) => wait !== null);
+  await Promise.all(moves);
+  await mouse.up();
 }
 
 await withBrowser(async (bench) => {
   const cards = process.env.MURMURATION_EXAMPLES?.split(',') ?? (await listCards(bench));
   const ids = [...new Set(['hidden-picture', ...cards])].filter((id) => !WITHOUT_SIZE.has(id));
   const fragments = ['lessons/when-and-why/1', ...ids.map((id) => `playground?example=${id}`)];
-  const waits = [];
+  const lags = [];
   for (const fragment of fragments) {
     const slider = await openSlider(bench, fragment);
-    waits.push(...(await drag(slider)));
+    const log = await slider.evaluateHandle(watchLags);
+    await drag(slider);
+    await slider.page().waitForFunction(({ pending }) => pending.length === 0, log);
+    lags.push(...(await log.evaluate((one) => one.lags)));
     await slider.page().close();
   }
   printRow(
-    `Page: drag to picture, ${fragments.length} pages`,
-    describeLatencies(waits.sort((a, b) => a - b)),
-    'median ≤ 250 ms',
+    `Page: lag of a continuous drag, ${fragments.length} pages`,
+    describeLatencies(lags.sort((a, b) => a - b)),
+    'median ≤ 100 ms',
   );
 });
 
@@ -103,7 +120,7 @@ await withBrowser(async (bench) => {
   const samples = [];
   while (samples.length < SAMPLES) {
     for (let count = 0; count < DRAGS_PER_SAMPLE; count++) await drag(slider);
-    await slider.page().requestGC();
+    await collectGarbage(slider.page());
     samples.push(await rendererMegabytes(session));
   }
   printRow(
