@@ -79,7 +79,14 @@ export type CurveLayer =
       intervalLabel?: string;
     }
   /** A dotted line from a measured point to a hollow one, which has a range. */
-  | { kind: 'forecast'; from: LayerPoint; to: LayerPoint; note?: string; intervalLabel?: string }
+  | {
+      kind: 'forecast';
+      label?: string;
+      from: LayerPoint;
+      to: LayerPoint;
+      note?: string;
+      intervalLabel?: string;
+    }
   /** A formula, for comparison. */
   | { kind: 'law'; label: string; x: readonly number[]; y: readonly number[] }
   /** A horizontal line, such as the demand. */

@@ -47,9 +47,9 @@ function layerSeries(layer: Layer): readonly ChartSeries[] {
     case 'measured':
       return inkSeries(layer.label, layer.symbol, layer.points);
     case 'forecast': {
-      const { from, to } = layer;
+      const { from, to, label = 'Forecast' } = layer;
       const way = { x: [from.x, to.x], y: [from.y, to.y], dashed: true, decoration: true, isRepeat: true };
-      return [...inkSeries('Forecast', 'ring', [to]), { ...way, label: 'Forecast', colour: 'ink' }];
+      return [...inkSeries(label, 'ring', [to]), { ...way, label, colour: 'ink' }];
     }
     case 'law':
       return [{ label: layer.label, x: layer.x, y: layer.y, colour: 'muted', dashed: true }];
