@@ -43,11 +43,15 @@ export interface Comparison {
   ratio: number;
   /** Whether the steps give about that speed, and about the gain that was measured beyond a turn. */
   agrees: boolean;
+  /** Whether they also have the shape of all the measurements, and so know more of the sizes between these. */
+  confirms: boolean;
   turn?: Turn;
   /** A smaller team that is far too fast, both for the steps and for the largest. It rules out a forecast. */
   suspect?: MeasuredPoint;
   /** A rate limit that allows clearly less than `by` achieved. */
   exceeded?: Limit & { by: MeasuredPoint };
+  /** A quota that the largest team uses up before it resets. */
+  spent?: Limit;
   forecast?: MeasuredPoint & { low: number; high: number };
 }
 
@@ -90,10 +94,11 @@ function interpolate({ process, points }: Comparison, agents: number): number | 
   return convert(process, agents / (from + share * (to - from)));
 }
 
-/** The point of a size that lies between two measurements, unless these are in doubt. */
+/** The point of a size that lies between two measurements, unless these are in doubt or confirm the steps. */
 export function estimateBetween(comparison: Comparison, agents: number): MeasuredPoint | undefined {
-  const { points, suspect, exceeded } = comparison;
-  if (suspect || exceeded || points.some((point) => point.agents === agents)) return undefined;
+  const { points, confirms, suspect, exceeded, spent } = comparison;
+  if (confirms || suspect || exceeded || spent || points.some((point) => point.agents === agents))
+    return undefined;
   const value = interpolate(comparison, agents);
   return value === undefined ? undefined : { agents, value };
 }
@@ -121,6 +126,16 @@ async function findTurn(
 const listRateLimits = (process: Process, agents: number): Limit[] =>
   listLimits(process, agents).filter(({ key }) => key === 'rate');
 
+/** 118 tasks an hour do not contradict a quota of 1,000 a day. They use it up early. */
+function findSpent(process: Process, { agents, value }: MeasuredPoint, seconds: number): Limit | undefined {
+  if (process.tasks > 0) return undefined;
+  const spent = listRateLimits(process, agents).filter(({ step, perHour }) => {
+    const { resets, rateSeconds } = process.steps[step];
+    return resets && value > TIE * perHour && value * seconds <= perHour * rateSeconds;
+  });
+  return least(spent, ({ perHour }) => perHour);
+}
+
 function findExceeded(process: Process, points: readonly MeasuredPoint[]): Comparison['exceeded'] {
   const exceeded = points.flatMap((by) =>
     listRateLimits(process, by.agents)
@@ -137,41 +152,61 @@ async function findForecast(
   const smaller = points.findLast((point) => point.agents <= largest.agents / MIN_SIZE_RATIO);
   const agents = Math.min(2 * largest.agents, largestSize(process));
   if (!smaller || agents <= largest.agents) return undefined;
-  const cap = ceilingOf(listRateLimits(process, agents));
-  const rate = Math.min(
-    forecastRate(rateAt(process, smaller), rateAt(process, largest), agents),
+  const cap = Math.min(
     Math.max(1, ratio) * (await gauge.rate(process, agents)),
-    cap,
+    ceilingOf(listRateLimits(process, agents)),
   );
-  const ends = [rate / TOLERANCE, Math.min(cap, rate * TOLERANCE)].map((end) => convert(process, end));
+  const trend = forecastRate(rateAt(process, smaller), rateAt(process, largest), agents);
+  const rate = Math.min(trend, cap);
+  // Reaching a cap is no reason to lose what was already measured.
+  const floor = TIE * trend >= cap ? Math.min(rate, convert(process, largest.value)) : 0;
+  const ends = [Math.max(floor, rate / TOLERANCE), Math.min(cap, rate * TOLERANCE)].map((end) =>
+    convert(process, end),
+  );
   return { agents, value: convert(process, rate), low: Math.min(...ends), high: Math.max(...ends) };
 }
 
-/** `points` has at least one size, each once and in ascending order. */
+/** `points` has at least one size, each once and in ascending order. Rates were counted over `periodSeconds`. */
 export async function compareMeasured(
   gauge: Pick<Gauge, 'rate'>,
   process: Process,
   points: readonly MeasuredPoint[],
+  periodSeconds = Infinity,
 ): Promise<Comparison> {
   const largest = points[points.length - 1];
-  const ratio = convert(process, largest.value) / (await gauge.rate(process, largest.agents));
-  const exceeded = findExceeded(process, points);
+  const spent = findSpent(process, largest, periodSeconds);
+  // The steps give the output in the long run.
+  const lasting = points.map((point) => ({
+    ...point,
+    value: findSpent(process, point, periodSeconds)?.perHour ?? point.value,
+  }));
+  const ratios = await Promise.all(
+    lasting.map(async ({ agents, value }) => convert(process, value) / (await gauge.rate(process, agents))),
+  );
+  const ratio = ratios[ratios.length - 1];
+  const exceeded = findExceeded(process, lasting);
   const isTooFast = ({ agents, value }: MeasuredPoint): boolean =>
     convert(process, value) > IMPOSSIBLE * Math.max(1, ratio) * upperBound(process, agents);
-  const suspect = exceeded ? undefined : points.slice(0, -1).find(isTooFast);
+  const suspect = exceeded ? undefined : lasting.slice(0, -1).find(isTooFast);
   // Steps that even the largest team beats are in no position to overrule a fall.
   const turn = suspect && ratio <= TOLERANCE ? undefined : await findTurn(gauge, process, points);
   const agrees = isTolerable(ratio) && (!turn || isForeseen(turn));
-  const comparison = { process, points, largest, ratio, agrees, turn, suspect, exceeded };
-  return turn || suspect ? comparison : { ...comparison, forecast: await findForecast(gauge, comparison) };
+  const confirms = agrees && !exceeded && ratios.every((one) => factorBetween(one, ratio) <= TIE);
+  const comparison = { process, points, largest, ratio, agrees, confirms, turn, suspect, exceeded, spent };
+  if (turn || suspect || spent) return comparison;
+  return { ...comparison, forecast: await findForecast(gauge, comparison) };
 }
 
-/** Drops the changes of size that go beyond a turn, or whose gain is not what was measured between those sizes. */
+/**
+ * Drops the changes of size that go beyond a turn, or whose gain is not what was measured between those sizes.
+ * Steps that miss a turn lack the real limit, so changes to them go too.
+ */
 export function withoutContradicted(help: Help, comparison: Comparison, agents: number): Help {
-  const before = interpolate(comparison, agents);
+  const { confirms, turn } = comparison;
+  const before = confirms ? undefined : interpolate(comparison, agents);
   const gains = help.gains.filter(({ change, share = 0 }) => {
-    if (change.agents === undefined) return true;
-    if (change.agents > Math.max(agents, comparison.turn?.agents ?? Infinity)) return false;
+    if (change.agents === undefined) return !turn || isForeseen(turn);
+    if (change.agents > Math.max(agents, turn?.agents ?? Infinity)) return false;
     const after = interpolate(comparison, change.agents);
     return before === undefined || after === undefined || factorBetween(after / before, 1 + share) <= TIE;
   });

@@ -4,6 +4,7 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import { passesPerTask, type Process } from '../../engine/contract/processSteps.ts';
 import { formatAmount, formatRate, formatStepTime } from '../../engine/contract/processText.ts';
 import { countAgents } from './changes.ts';
+import type { ProcessFinding } from './finding.ts';
 import type { Limit } from './limits.ts';
 import {
   type Comparison,
@@ -23,6 +24,7 @@ import {
   type Period,
   periodOfArrivals,
   wordRepeats,
+  wordSize,
 } from './wording.ts';
 
 export const RANGE_NOTE = 'Such ranges held about 2 times in 3.';
@@ -88,16 +90,19 @@ function wordForecast({ process, largest: { agents }, forecast }: Comparison, pe
     return say`Measure ${sizes.join(' or ')} agents to see whether more help.`;
   }
   const opening = `From your measurements, ${formatNumber(forecast.agents)} would`;
-  const range = (format: (value: number) => string): Wording =>
-    bold(`${format(forecast.low)} to ${format(forecast.high)}`);
+  function range(format: (value: number) => string, ends: number[]): Wording {
+    const [low, high] = ends.map(format);
+    return low === high ? say`about ${bold(low)}` : bold(`${low} to ${high}`);
+  }
+  const ends = [forecast.low, forecast.high];
   return process.tasks > 0
-    ? say`${opening} take ${range((seconds) => formatStepTime(seconds, 2))}.`
-    : say`${opening} finish ${range((perHour) => formatEstimate(perHour * period.hours))} ${period.name}.`;
+    ? say`${opening} take ${range((seconds) => formatStepTime(seconds, 2), ends)}.`
+    : say`${opening} finish ${range((perHour) => formatEstimate(perHour * period.hours), ends)} ${period.name}.`;
 }
 
-/** What holds for the size that is set, or else what to try next. */
+/** What holds for the size that is set, or else what to try next. `own` is the steps' point at that size. */
 function wordOutlook(comparison: Comparison, period: Period, own?: MeasuredPoint): Wording {
-  const { process, points, agrees, turn, suspect, forecast } = comparison;
+  const { process, points, agrees, turn, suspect, spent, forecast } = comparison;
   const isBatch = process.tasks > 0;
   const format = ({ value }: MeasuredPoint): Wording => bold(formatValue(process, value, period));
   const would = (point: MeasuredPoint): Wording =>
@@ -108,6 +113,7 @@ function wordOutlook(comparison: Comparison, period: Period, own?: MeasuredPoint
   if (turn?.kind === 'falls' && own && own.agents > turn.agents)
     return say`Go back to ${formatNumber(turn.agents)}${between && say`, since ${would(between)}`}.`;
   if (between) return say`Between your measurements, ${would(between)}.`;
+  if (spent) return wordLimit(comparison, spent);
   if (turn)
     return isForeseen(turn)
       ? wordAgreement(comparison)
@@ -117,8 +123,12 @@ function wordOutlook(comparison: Comparison, period: Period, own?: MeasuredPoint
   return wordForecast(comparison, period);
 }
 
-/** `own` is the steps' point at the size that is set. No hidden limit is named, since two sizes seldom reveal one. */
-export function wordComparison(comparison: Comparison, period: Period, own?: MeasuredPoint): Wording {
+/** Whether the steps name a limit and a size that the measurements bear out. A measured fall speaks for itself. */
+export const isBorneOut = ({ confirms, turn }: Comparison, { diagnosis, size }: ProcessFinding): boolean =>
+  confirms && turn?.kind !== 'falls' && diagnosis.cause !== undefined && size < Infinity;
+
+/** No hidden limit is named, since two sizes seldom reveal one. */
+export function wordComparison(comparison: Comparison, period: Period, finding?: ProcessFinding): Wording {
   const { process, largest, turn, exceeded } = comparison;
   if (exceeded) {
     const limit = wordLimit(comparison, exceeded);
@@ -126,8 +136,14 @@ export function wordComparison(comparison: Comparison, period: Period, own?: Mea
     const { agents, value } = exceeded.by;
     return say`${limit}\nYou measured ${formatValue(process, value, period)} with ${formatNumber(agents)}, so check the limit.`;
   }
+  const repeats = wordRepeats({ process, agents: largest.agents }, convert(process, largest.value));
+  if (finding && isBorneOut(comparison, finding))
+    return say`${wordAgreement(comparison)}\n${wordSize(finding)}${repeats}`;
+  const own = finding && {
+    agents: finding.agents,
+    value: finding.work === 'batch' ? finding.seconds : finding.rate,
+  };
   const lead = turn ? wordTurn(comparison, turn) : wordAgreement(comparison);
   const outlook = wordOutlook(comparison, period, own);
-  const repeats = wordRepeats({ process, agents: largest.agents }, convert(process, largest.value));
   return say`${lead}${outlook.length > 0 && '\n'}${outlook}${repeats}`;
 }

@@ -259,14 +259,26 @@ function wordArrivals(finding: ArrivalsFinding, colour: number): Wording {
   return say`${opening}${yours}, there is nothing to spare, so waits grow long.`;
 }
 
-function wordPile(finding: PileFinding): Wording {
-  const { size, agents, steps, growth } = finding;
+function wordPileSize(finding: PileFinding): Wording {
+  const { size, steps } = finding;
   const from = size === 1 ? 'Even with one agent' : `From ${hedge(finding)}${countAgents(size)} on`;
-  const opening = say`${from}, work piles up at ${nameSteps(finding, steps)}.\nWith your ${formatNumber(agents)},`;
+  return say`${from}, work piles up at ${nameSteps(finding, steps)}.`;
+}
+
+function wordPile(finding: PileFinding): Wording {
+  const { size, agents, growth } = finding;
+  const opening = say`${wordPileSize(finding)}\nWith your ${formatNumber(agents)},`;
   const caveat = finding.process.steps.some(hasConflicts) && ' Waiting work conflicts more, so expect less.';
   if (growth > 0)
     return say`${opening} the pile grows by about ${formatOutput(growth, '', periodOf(finding.rate))}.${caveat}`;
   return agents < size ? say`${opening} it does not.` : say`${opening} the pile grows slowly.`;
+}
+
+/** The one sentence that names the size and its cause. */
+export function wordSize(finding: ProcessFinding): Wording {
+  if (finding.work === 'batch') return wordBatchSize(finding);
+  if (finding.work === 'arrivals') return wordNeed(finding);
+  return finding.work === 'pile' ? wordPileSize(finding) : wordOutput(finding);
 }
 
 /** `hasFixLine` is false where the fix has no line whose colour its name could take. */

@@ -105,7 +105,7 @@ test('Run, Scaling, Compare and Present give one answer', async ({ playground, p
 });
 
 test('Run, Scaling and Present give one answer with measurements', async ({ playground, page }) => {
-  const forecast = /Your 8 agents finish 37% less.*\s.*16 would finish 5 to 8\.5 an hour/;
+  const forecast = /Your 8 agents finish 37% less.*\s.*16 would finish 5 to 8\.4 an hour/;
   await playground.open('your-system');
   await playground.click('Add what you measured');
   await enter(page, 'Measured', '4 agents: 4.2 an hour; 8: 5.5');
@@ -219,7 +219,7 @@ test('measurements overrule the steps, wait out another kind of work, and go wit
   playground,
   page,
 }) => {
-  const doubt = /Your 8 agents finish 37% less than these steps allow\.\s.*16 would finish 5 to 8\.5 an hour/;
+  const doubt = /Your 8 agents finish 37% less than these steps allow\.\s.*16 would finish 5 to 8\.4 an hour/;
   await playground.open('your-system');
   await playground.click('Add what you measured');
   await enter(page, 'Measured', '4 agents: 4.2 an hour; 8: 5.5');

@@ -51,11 +51,15 @@ export function WhatWouldHelp(): ReactNode {
   const isTime = help !== undefined && help.measure !== 'output';
   // The fix has a colour only where it has a line.
   const fixLabel = curve?.hasFix ? finding?.fix?.label : undefined;
-  // The headline's forecast answers that question from measurements.
+  // The forecast answers that question from measurements.
   const gains = (help?.gains ?? []).filter(
     ({ change }) => !comparison?.forecast || change.label !== 'Twice the agents',
   );
   const caption = help && finding ? describePresent(help, finding) : !error && 'Measuring…';
+  const doubt =
+    help && gains.length === 0
+      ? 'Something that these steps miss holds your agents back. Look for what they share, and add it as a limit.'
+      : 'By the steps alone, which miss something.';
   const benefitOf = ({ share = 0 }: Gain): number => Math.max(0, isTime ? -share : share);
   const longest = Math.max(1, ...gains.map(benefitOf));
   const rows = gains.map(
@@ -82,7 +86,7 @@ export function WhatWouldHelp(): ReactNode {
       aria-busy={isStale && !error}
     >
       <h2>What would help?</h2>
-      <p className="muted">{isDoubted ? 'By the steps alone, which miss something.' : caption}</p>
+      <p className="muted">{isDoubted ? doubt : caption}</p>
       <ResultRows rows={rows} isStale={isStale} onTry={canApply ? apply : undefined} />
       {lacksLimit && (
         <p>

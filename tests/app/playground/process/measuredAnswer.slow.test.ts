@@ -19,7 +19,7 @@ async function show(given: System, typed: string) {
   const work = workOf(given.process);
   const { points = [], periodSeconds } = readMeasuredOutput(parseMeasured(typed, work, 3600), work) ?? {};
   const { gauge, finding } = await answer(given);
-  const comparison = await compareMeasured(gauge, given.process, points);
+  const comparison = await compareMeasured(gauge, given.process, points, periodSeconds);
   const { gains } = withoutContradicted(await findHelp(gauge, finding), comparison, given.agents);
   const { headline, curve } = pageAnswerOf(
     {
@@ -77,12 +77,12 @@ describe('measurements that fall or level off', () => {
       endless(24, 2),
       'Beyond 32 agents, more add little: you measured 1% more with 128.\nBetween your measurements, 24 would finish about 8.8 tasks a second.',
     ],
-  ])('"%s" leads, and more agents are neither forecast nor offered', async (typed, given, expected) => {
+  ])('"%s" leads, with no forecast and no remedy from the steps', async (typed, given, expected) => {
     const { text, comparison, changes, curve } = await show(given, typed);
     expect(text).toBe(expected);
     expect(comparison).toMatchObject({ agrees: false, turn: { agents: curve.named } });
     expect(comparison.forecast).toBeUndefined();
-    expect(changes).toEqual(['Step 1: twice as fast']);
+    expect(changes).toEqual([]);
   });
 
   it('still allow a doubling that they bear out', async () => {
@@ -110,6 +110,7 @@ it('measurements that rise rule out the steps’ advice to shrink', async () => 
 it('a size between two measurements has their estimate on the curve', async () => {
   const { curve } = await show(endless(24, 2), SWEEP);
   expect(curve.layers[1]).toMatchObject({ from: { x: 16 }, to: { x: 24, y: 8.75 } });
+  expect(chartTable(curveChart(curve)).rows.at(-1)).toEqual(['Interpolated', 24, 8.75]);
 });
 
 it('the axis suits the measurements, where the steps promise far more', async () => {
@@ -139,6 +140,38 @@ describe('a quota of 2,000 a day beside measurements', () => {
     const { text } = await show(withUses(5, 0), '4: 600 an hour; 8: 880');
     expect(text).toContain('At 2,000 a day, Step 1 allows only 400 tasks a day.');
   });
+});
+
+describe('a quota of 1,000 a day that 4 agents use up', () => {
+  const given = system(10, { steps: [{ seconds: 300, rate: 1000, rateSeconds: 86_400, resets: true }] });
+
+  it.each([
+    '2: 576 a day; 10: 1000 a day',
+    '2: 576 a day; 10: 1000; 20: 1000',
+    '2: 24 an hour; 10: 118 an hour',
+  ])('keeps its limit and size beside "%s"', async (typed) => {
+    const { text, changes, curve } = await show(given, typed);
+    expect(text).toMatch(/about what these steps allow\.\nBeyond about 4 agents.*quota of Step 1/);
+    expect(changes).toContain('Only 4 agents');
+    expect(curve.named).toBe(4);
+  });
+
+  it('caps a forecast without suggesting a loss', async () => {
+    const { text } = await show(given, '2: 300 a day; 10: 1000 a day');
+    expect(text).toContain('20 would finish about 1,000 a day.');
+  });
+
+  it('is not doubted because of a rate an hour', async () => {
+    const { text } = await show(given, '2: 12 an hour; 10: 60');
+    expect(text).toMatch(/allows only 1,000 tasks a day\.$/);
+  });
+});
+
+it('the steps cap the whole range of a forecast', async () => {
+  const shards = system(8, { tasks: 1200, startSeconds: 180, steps: [{ seconds: 2, spread: 0.5 }] });
+  expect((await show(shards, '4 shards: 13 min; 8 shards: 8 min')).text).toContain(
+    '16 would take 5.5 min to 7.2 min',
+  );
 });
 
 describe('a start of 6 min for each agent', () => {

@@ -220,7 +220,7 @@ class AnswerFeed {
     try {
       record({ own: (await readCurvePoint(gauge, system)).mean });
       const finding = await findProcess(gauge, system);
-      const comparison = measured && (await compareMeasured(gauge, process, measured));
+      const comparison = measured && (await compareMeasured(gauge, process, measured, periodSeconds));
       record({ finding, comparison });
       const curve = await this.measureCurve(gauge, finding, comparison, designs, isDragging);
       record({ curve });

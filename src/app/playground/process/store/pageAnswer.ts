@@ -3,7 +3,12 @@ import { max, nice } from 'd3';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../../engine/contract/processText.ts';
 import { estimateBetween, type MeasuredPoint } from '../../../../findings/process/measured.ts';
-import { RANGE_LABEL, RANGE_NOTE, wordComparison } from '../../../../findings/process/measuredWording.ts';
+import {
+  isBorneOut,
+  RANGE_LABEL,
+  RANGE_NOTE,
+  wordComparison,
+} from '../../../../findings/process/measuredWording.ts';
 import {
   bold,
   formatEstimate,
@@ -117,7 +122,7 @@ function listLayers(
   const below = estimate && measured.findLast(({ agents }) => agents < estimate.agents);
   if (below) {
     const to = { ...place(estimate), readout: `about ${format(estimate.value)}` };
-    return [dots, { kind: 'forecast', from: place(below), to }];
+    return [dots, { kind: 'forecast', label: 'Interpolated', from: place(below), to }];
   }
   const forecast = validComparison(answer)?.forecast;
   if (!forecast) return [dots];
@@ -172,7 +177,9 @@ function curveOf(answer: Answer, document: PlaygroundDocument): AnswerCurve {
     ...(stale.includes('curve') ? [] : lines.slice(1).map((line) => toDot(line, valueAtSize(line)))),
   ];
   const isNamed = finding && !isDoubted && !stale.includes('finding') && finding.size <= end;
-  const named = validComparison(answer)?.turn?.agents ?? (isNamed ? finding.size : undefined);
+  const comparison = validComparison(answer);
+  const turn = comparison && finding && isBorneOut(comparison, finding) ? undefined : comparison?.turn;
+  const named = turn?.agents ?? (isNamed ? finding.size : undefined);
   return {
     x: {
       label: 'Agents',
@@ -212,12 +219,8 @@ function headlineOf(answer: Answer, document: PlaygroundDocument): AnswerHeadlin
       isStale: false,
     };
   const bySteps = finding ? wordProcess(finding, document.pinned.length === 0) : [];
-  const own = finding && {
-    agents: finding.agents,
-    value: finding.work === 'batch' ? finding.seconds : finding.rate,
-  };
   return {
-    wording: comparison ? wordComparison(comparison, periodOfAnswer(answer), own) : bySteps,
+    wording: comparison ? wordComparison(comparison, periodOfAnswer(answer), finding) : bySteps,
     basis: describeLeftOut(document),
     isStale: stale.includes('finding'),
   };
