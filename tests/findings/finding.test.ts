@@ -107,6 +107,12 @@ describe('the headline of any scenario', () => {
     );
   });
 
+  it('does not give a kept run the earlier figure, if the changes did not start from it', () => {
+    expect(briefOf(success, { Now: [40, 40], Kept: [70, 70] }, { causes: causesOf(90, 40) })).toBe(
+      'The success fell from 90 to 40, because of crashes. The kept run has 70.',
+    );
+  });
+
   it('gives the rival’s figure after a change, and says so only if the winner is new', () => {
     const afterRival = (before: number) =>
       briefOf(

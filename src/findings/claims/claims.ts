@@ -38,8 +38,8 @@ interface Violation {
 export type Result =
   /** Those of the quoted runs, and why two different ones are no lead. */
   | { kind: 'figures'; doubt?: 'tie' | 'close' | 'chance' }
-  /** What the visitor's changes did to the current run. */
-  | { kind: 'change'; from: number; to: number; blame: Blame }
+  /** What the visitor's changes did to the current run. `kept` is the run that has the earlier figure, if any does. */
+  | { kind: 'change'; from: number; to: number; blame: Blame; kept?: Run }
   /** Runs without a result at the visitor's size. */
   | { kind: 'lack'; runs: readonly Run[] }
   | { kind: 'unmeasured' }
@@ -191,17 +191,19 @@ function claimChange(facts: Facts, violation?: Violation): Claims | undefined {
   if (!causes || !blame || from === undefined || !hasResult(current) || readAlike(from, current.mean))
     return undefined;
   const rival = quoted.find((run) => run !== current);
+  // A run that a lesson's author has kept is not the start.
+  const kept = rival?.role === 'kept' && readAlike(from, rival.mean) ? rival : undefined;
   const isGain = current.mean > from === (rules.better === 'more');
   const [needed] = listPresent([
     violation,
     findLostWork([current]),
     isGain && findSideEffect(facts, causes, blame),
-    rival?.role === 'kept' && findCostGap([current, rival]),
+    kept && findCostGap([current, kept]),
     rival?.lack && { kind: 'lacking', runs: [rival] },
-    rival && rival.role !== 'kept' && hasResult(rival) && findRival(facts, causes, rival),
+    rival && !kept && hasResult(rival) && findRival(facts, causes, rival),
   ]);
   const remarks = listPresent([findReversal(facts)]);
-  return { result: { kind: 'change', from, to: current.mean, blame }, needed, remarks };
+  return { result: { kind: 'change', from, to: current.mean, blame, kept }, needed, remarks };
 }
 
 /** Clear leads at other sizes, or a gap that is there at many, leave little room for chance. */

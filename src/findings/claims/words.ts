@@ -33,16 +33,15 @@ const lengthOf = (wording: Wording): number => plainText(wording).length;
 
 /** "The match fell from 91% to 44%, mainly because of liars." */
 function wordChange(
-  { from, to, blame }: Extract<Result, { kind: 'change' }>,
+  { from, to, blame, kept }: Extract<Result, { kind: 'change' }>,
   facts: Facts,
   topic: Topic,
 ): Wording[] {
   const { runs, quoted } = facts;
   const { format } = roughen(topic);
-  const rival = quoted.find((run) => run !== runs[0]);
-  const isKept = rival?.role === 'kept';
-  const before = isKept ? say`${named(rival, format(from))} ${wordRun(rival, 'for')}` : format(from);
-  const design = rival && !isKept && say` ${wordRun(shorten(facts, runs[0]), 'for')}`;
+  const before = kept ? say`${named(kept, format(from))} ${wordRun(kept, 'for')}` : format(from);
+  const isOneOfSeveral = quoted.some((run) => run !== runs[0] && run.role !== 'kept');
+  const design = isOneOfSeveral && say` ${wordRun(shorten(facts, runs[0]), 'for')}`;
   const change = say`${to > from ? 'rose' : 'fell'} from ${before} to ${named(runs[0], format(to))}${design}`;
   // "Requests missed rose" is as clear as "The share of requests missed rose".
   const subject = capitalize(nameMeasure(topic).replace(/^the share of /, ''));
