@@ -94,6 +94,7 @@ export function setUpTrials(setup: ScalingSetup): TrialSetup | undefined {
     rivals,
     alternatives,
     isSizeless: setup.sizeless !== undefined,
+    isSearch: current.measure.search !== undefined,
     cost: costAxisOf(current),
     design,
     measure,
