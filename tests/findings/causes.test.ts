@@ -31,6 +31,11 @@ describe('the ranking of changes', () => {
     ]);
   });
 
+  it('puts the largest effect first if the changes cancel each other', () => {
+    const { changes } = causesOf(50, 49, { A: [40, 70], B: [90, 10], C: [40, 70] });
+    expect(changes[0].change.name).toBe('B');
+  });
+
   it('blames nothing for a gap that is slight or may be chance', () => {
     expect(blamedFor(90, 89)).toBeUndefined();
     expect(blamedFor(50, [10, 80])).toBeUndefined();

@@ -136,9 +136,9 @@ describe('the headline of any scenario', () => {
     );
   });
 
-  it('does not call changes idle that cancel each other', () => {
+  it('says so if changes cancel each other', () => {
     const causes = causesOf(90, 90, { liars: [40, 90], trust: [90, 40] });
-    expect(briefOf(success, { A: [90, 90] }, { causes })).not.toContain('no clear effect');
+    expect(briefOf(success, { A: [90, 90] }, { causes })).toContain('Your changes cancel each other.');
   });
 
   it('reverses no order of figures that read the same', () => {

@@ -6,7 +6,7 @@ import type { Change } from '../document/changes.ts';
 import { isBetter } from '../judge.ts';
 import { differSlightly, lookAlike } from '../phrases.ts';
 import type { Causes } from '../why/causes.ts';
-import type { Ranking } from '../why/ranking.ts';
+import { cancelOut, type Ranking } from '../why/ranking.ts';
 import { isComplete, meanOfTrial } from '../why/trials.ts';
 import { type Facts, hasResult, type Run } from './facts.ts';
 import { findParting, findReversal, findTurn, listTrends, type Trend } from './trends.ts';
@@ -62,7 +62,7 @@ export type Remark =
   | { kind: 'hiddenLead'; run: Run }
   /** The changes have no clear effect. `from` is the earlier figure, if it looks different all the same. */
   | { kind: 'idle'; count: number; from?: number }
-  | { kind: 'worksAlone' | 'provisional' };
+  | { kind: 'cancel' | 'worksAlone' | 'provisional' };
 
 export interface Claims {
   result: Result;
@@ -222,11 +222,12 @@ function findDoubt(facts: Facts): Extract<Result, { kind: 'figures' }>['doubt'] 
   return differSlightly(mean, other) ? 'close' : 'chance';
 }
 
-/** Changes that cancel each other are not idle. Beside a kept run, the figures and their doubt show a wide gap. */
+/** Why the changes leave no clear gap. Beside a kept run, the figures and their doubt show a wide gap. */
 function findIdle(facts: Facts): Maybe<Remark> {
   const { causes, runs, quoted, readAlike } = facts;
   const from = causes && meanOfTrial(causes.before);
   if (!causes || from === undefined || causes.isGapClear || !hasResult(runs[0])) return undefined;
+  if (cancelOut(causes)) return { kind: 'cancel' };
   if (causes.changes.some(({ isClear, alone, undone }) => isClear || !alone || !undone)) return undefined;
   const idle = { kind: 'idle', count: causes.changes.length } as const;
   const isKept = quoted.some(({ role }) => role === 'kept');

@@ -226,6 +226,8 @@ export function wordRemark(remark: Remark, { result }: Claims, facts: Facts, top
       return [say`It is ${topic.better === 'more' ? 'higher' : 'lower'} ${wordRun(remark.run)}.`];
     case 'idle':
       return wordIdle(remark, facts, topic);
+    case 'cancel':
+      return [say`Your changes cancel each other.`];
     case 'worksAlone':
       return [say`This design uses only one agent.`];
     case 'provisional':

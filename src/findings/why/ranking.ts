@@ -34,7 +34,7 @@ export interface Ranking {
   /** The size of the difference between now and before. */
   gap: number;
   isGapClear: boolean;
-  /** The largest effect first, and those that oppose the gap last. */
+  /** The largest effect first, and those that oppose a clear gap last. */
   changes: readonly RankedChange[];
 }
 
@@ -100,5 +100,13 @@ export function rankChanges(
     const stopsRuns = basis === 'mean' && pairs.some(([first, second]) => finishUnequally(first, second));
     return { ...tried, effect, isClear: (isLarge && effects.some(excludesZero)) || stopsRuns };
   }
-  return { before, now, basis, gap, isGapClear, changes: sort(trials.map(rank), ({ effect }) => -effect) };
+  // Without a clear gap, no direction is that of the gap.
+  const changes = sort(trials.map(rank), ({ effect }) => (isGapClear ? -effect : -Math.abs(effect)));
+  return { before, now, basis, gap, isGapClear, changes };
+}
+
+/** Whether the result is about as it was only because clear effects oppose each other. */
+export function cancelOut({ changes, gap, isGapClear }: Ranking): boolean {
+  const large = changes.filter(({ isClear, effect }) => isClear && Math.abs(effect) > gap);
+  return !isGapClear && large.some(({ effect }) => effect > 0) && large.some(({ effect }) => effect < 0);
 }

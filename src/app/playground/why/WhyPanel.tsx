@@ -4,6 +4,7 @@ import { modulesOf } from '../../../findings/document/parameters.ts';
 import { findAction } from '../../../findings/document/settle.ts';
 import { findKeptStart } from '../../../findings/document/start.ts';
 import type { Causes } from '../../../findings/why/causes.ts';
+import { cancelOut } from '../../../findings/why/ranking.ts';
 import type { Remedies } from '../../../findings/why/remedies.ts';
 import type { TrialSetup } from '../../../findings/why/trials.ts';
 import { encodeCsv } from '../../../input/csv.ts';
@@ -89,13 +90,13 @@ function Subject({ setup, measure }: { setup: TrialSetup; measure: string }): Re
   );
 }
 
-function describeMissingCauses({ value, isCutShort }: Found<Causes>): string | undefined {
+function describeCauses({ value, isCutShort }: Found<Causes>): string | undefined {
   if (!value)
     return isCutShort
       ? 'The time ran out before the settings with and without your changes had been run.'
       : 'The earlier settings have no such result to compare with.';
   const missing = value.changes.filter(({ alone, undone }) => !alone || !undone);
-  if (missing.length === 0) return undefined;
+  if (missing.length === 0) return cancelOut(value) ? 'These changes cancel each other.' : undefined;
   const names = new Intl.ListFormat('en-GB').format(missing.map(({ change }) => `“${change.label}”`));
   return isCutShort
     ? `The time ran out before all trials of ${names} had been run, so the order may be wrong.`
@@ -197,7 +198,7 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
           }
           isBusy={awaitsCauses}
           description={causes && describeRows(causeRows, causes.setup)}
-          note={causes && wasChanged ? describeMissingCauses(causes) : 'Measuring…'}
+          note={causes && wasChanged ? describeCauses(causes) : 'Measuring…'}
         >
           {causes && <ResultRows rows={shownCauses} isStale={awaitsCauses} />}
         </Part>
