@@ -19,6 +19,7 @@ import {
   withoutModule,
 } from './parameters.ts';
 import { applySettings } from './presentation.ts';
+import { formatSetting } from './quantity.ts';
 import { dropSource, nameSetting } from './shortNames.ts';
 import { switchesOf, switchValue } from './switches.ts';
 
@@ -78,6 +79,13 @@ function nameParameterChange(
   return direction && direction + (path === 'agents' ? inSentence(label) : `“${label}”`);
 }
 
+/** Below 1, a parameter with a `shareLabel` is a share, which its slider shows in percent. */
+function asShare(difference: Difference, parameter?: Parameter): Difference {
+  const share = Number(parameter?.value);
+  if (parameter?.param.kind !== 'number' || !parameter.param.shareLabel || share >= 1) return difference;
+  return { ...difference, text: `${parameter.param.shareLabel} = ${formatSetting(share, { percent: true })}` };
+}
+
 function describeChange(
   catalog: Catalog,
   controls: Controls,
@@ -86,9 +94,9 @@ function describeChange(
 ): Omit<Change, 'differences'> {
   const { display, view } = controls;
   const { path, text, missing } = difference;
-  const label = dropSource(nameSetting(catalog, display, scenarios[0], difference));
-  if (missing) return { label, name: `the lack of ${inSentence(missing)}` };
   const parameter = findParameter(catalog, scenarios[0], path);
+  const label = dropSource(nameSetting(catalog, display, scenarios[0], asShare(difference, parameter)));
+  if (missing) return { label, name: `the lack of ${inSentence(missing)}` };
   if (!parameter && path.includes('.')) return { label, name: inSentence(dropSource(text)) };
   if (!parameter)
     return { label, name: `${UNTITLED_FAMILIES.includes(path) ? `the ${path} ` : ''}“${label}”` };

@@ -35,7 +35,9 @@ function CurveWhy({ scaling }: { scaling: Scaling }): ReactNode {
   if (mechanism && mechanism !== final) setFinal(mechanism);
   function explain(causes?: Causes): ReactNode {
     if (!final) return <p className="muted">Measuring…</p>;
-    return !isDisturbed(scaling, causes) && <Why {...final} isAsked={!causes} />;
+    // A general explanation is of the curve's shape, and would be read as that of the changes.
+    const applies = final.evidence ? !isDisturbed(scaling, causes) : !causes;
+    return applies && <Why {...final} isAsked />;
   }
   function showEvidence(): void {
     controller.store.setState({ asksWhy: true });

@@ -83,12 +83,14 @@ function formatTrial(trial: Trial, basis: Basis, { measure }: Measured): string 
   return amount === undefined ? 'no result' : formatMean(amount, measure.unit);
 }
 
-function chooseTone({ role, trial, reference, basis }: TrialRow, { rules }: Measured): RowReading['tone'] {
+function chooseTone({ role, trial, reference, basis }: TrialRow, setup: Measured): RowReading['tone'] {
+  const { rules } = setup;
   if (role === 'start') return 'reference';
   // Its mean can be worse than that of the few runs that finish without it.
   if (role === 'remedy') return 'better';
   const [own, other] = [trial, reference].map((one) => amountOf(one, basis));
-  if (own === undefined || other === undefined || own === other) return undefined;
+  if (!trial || own === undefined || other === undefined) return undefined;
+  if (formatTrial(trial, basis, setup) === formatTrial(reference, basis, setup)) return undefined;
   if (basis === 'mean' && rules.isNeutral) return undefined;
   const isMoreBetter = basis === 'finished' || rules.better === 'more';
   return own > other === isMoreBetter ? 'better' : 'worse';
