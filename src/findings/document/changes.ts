@@ -83,7 +83,10 @@ function nameParameterChange(
 function asShare(difference: Difference, parameter?: Parameter): Difference {
   const share = Number(parameter?.value);
   if (parameter?.param.kind !== 'number' || !parameter.param.shareLabel || share >= 1) return difference;
-  return { ...difference, text: `${parameter.param.shareLabel} = ${formatSetting(share, { percent: true })}` };
+  return {
+    ...difference,
+    text: `${parameter.param.shareLabel} = ${formatSetting(share, { percent: true })}`,
+  };
 }
 
 function describeChange(
