@@ -56,7 +56,8 @@ export interface ClockStatus {
   isChoppy: boolean;
 }
 
-const playingClocks = new Set<PlaybackClock>();
+/** When any clock last played a frame, in wall-clock milliseconds. */
+let playedAt = -Infinity;
 
 /** Plays any number of runs in step. It requests animation frames only while something changes. */
 export class PlaybackClock {
@@ -112,9 +113,9 @@ export class PlaybackClock {
   /** See `standStillFor`. */
   private holds = 0;
 
-  /** Whether any run on the page is being played. */
+  /** Whether any run has played within the last second. In a hidden tab or an embed out of sight, none gets frames. */
   static get isAnyPlaying(): boolean {
-    return playingClocks.size > 0;
+    return performance.now() - playedAt < 1000;
   }
 
   /** Adds a run and brings it to the clock's time. Returns a function that removes it. */
@@ -279,6 +280,7 @@ export class PlaybackClock {
   private advance(seconds: number): void {
     const { pace, speed } = this.status.getState();
     const rate = pace * speed;
+    playedAt = performance.now();
     // Rates are in simulated seconds per real second.
     const leadRate = Math.min(rate, Math.max(this.recentRate, pace * MIN_LEAD_SPEED));
     const lead = Math.max(MAX_LEAD, LEAD_FRAMES * Math.min(MAX_FRAME, seconds)) * leadRate;
@@ -333,9 +335,6 @@ export class PlaybackClock {
   private publish(change?: Partial<ClockStatus>): void {
     this.quietUntil = 0;
     this.updateStatus(change);
-    const { playing, isSuspended } = this.status.getState();
-    if (playing && !isSuspended && this.sources.length > 0) playingClocks.add(this);
-    else playingClocks.delete(this);
     this.requestFrame();
   }
 
