@@ -8,8 +8,9 @@ import {
   type StudyPart,
 } from '../../../../findings/points/measurement.ts';
 import { exampleOf } from '../../../../content/documents/exampleLink.ts';
-import { setUpHeadlineTrials } from '../../../../findings/curves/finding.ts';
+import { hasGeneralWords, setUpHeadlineTrials } from '../../../../findings/curves/finding.ts';
 import { findEnvironmentStatement, readsCurves } from '../../../../findings/runs/sentence.ts';
+import type { TrialSetup } from '../../../../findings/why/trials.ts';
 import { resultStore, scalingService } from '../../../results/workers.ts';
 import { prepareSetup } from '../../store/experiment/prepareSetup.ts';
 import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../../../findings/points/setup.ts';
@@ -90,10 +91,13 @@ const experimentOf = (settings?: ScalingSettings): string =>
   resultKey({ ...settings, show: undefined, axes: undefined, breakdown: undefined, tile: undefined });
 
 /**
- * The headline of a finished curve. Undefined if a point or a trial is missing, or if the user has changed the Scaling
- * tab's experiment, which the headline ignores. A drag waits for no trials, so its headline names no cause.
+ * The headline of a finished curve, and the trials that may yet change it. A card's words are true without those, and a
+ * drag waits for none. Undefined if the user has changed the Scaling tab's experiment, which the headline ignores.
  */
-function readStoredFinding(scaling: ScalingSetup, isDragging: boolean): RunHeadline | undefined {
+function readStoredFinding(
+  scaling: ScalingSetup,
+  isDragging: boolean,
+): { headline: RunHeadline; trials?: TrialSetup } | undefined {
   const { catalog, document, settings, original } = scaling;
   if (original && experimentOf(settings) !== experimentOf(original.view.scaling)) return undefined;
   const setup = withFurtherValues(scaling);
@@ -102,7 +106,8 @@ function readStoredFinding(scaling: ScalingSetup, isDragging: boolean): RunHeadl
   if (!areFinal(results)) return undefined;
   const trials = isDragging ? undefined : setUpHeadlineTrials(setup);
   const outcome = trials && causeJobs.read(trials);
-  return trials && !outcome ? undefined : stateResults(setup, results, outcome?.value);
+  if (trials && !outcome && hasGeneralWords(setup)) return undefined;
+  return { headline: stateResults(setup, results, outcome?.value), trials };
 }
 
 /** Reports the headline for the value under the finger, whenever the store has its points. Returns a way to stop. */
@@ -112,26 +117,32 @@ export function watchFinding(
 ): () => void {
   const feed = setupFeedOf(controller);
   let answered: ScalingSetup | undefined;
+  let stopTrials: (() => void) | undefined;
   function update(): void {
     const { scaling } = feed.getSnapshot();
     if (scaling && scaling === answered) return;
     const isDragging = controller.state.dragged !== null;
-    const headline = scaling?.isCurrent ? readStoredFinding(scaling, isDragging) : undefined;
-    answered = headline && scaling;
-    listener(headline);
+    const found = scaling?.isCurrent ? readStoredFinding(scaling, isDragging) : undefined;
+    answered = found && scaling;
+    stopTrials?.();
+    stopTrials = found?.trials && causeJobs.watch(found.trials, answerAgain);
+    listener(found?.headline);
+  }
+  function answerAgain(): void {
+    answered = undefined;
+    update();
   }
   const subscriptions = [
     feed.subscribe(update),
     resultStore.changes.subscribe(update),
     controller.store.subscribe(({ dragged }, previous) => {
-      if (dragged || !previous.dragged) return;
-      answered = undefined;
-      update();
+      if (previous.dragged && !dragged) answerAgain();
     }),
   ];
   update();
   return () => {
     for (const unsubscribe of subscriptions) unsubscribe();
+    stopTrials?.();
   };
 }
 
