@@ -5,15 +5,15 @@ import type { Page } from '@playwright/test';
 import { test as base, expect } from './lab.ts';
 
 /** Opens a long page of another origin, with a focused field at its top and an embed `offset` pixels below. */
-const test = base.extend<{ openHost: (hash: string, offset: number) => Promise<void> }>({
+const test = base.extend<{ openHost: (hash: string, offset: number, host?: string) => Promise<void> }>({
   openHost: async ({ page, address }, use) => {
     let html = '';
     const server = createServer((_, response) => response.setHeader('Content-Type', 'text/html').end(html));
     await once(server.listen(0, '127.0.0.1'), 'listening');
-    await use(async (hash, offset) => {
+    await use(async (hash, offset, host = '127.0.0.1') => {
       html = `<!doctype html><body style="height: 4000px"><input autofocus><div style="height: ${offset}px"></div>
         <iframe src="${address}?embed#${hash}" width="100%" height="640"></iframe>`;
-      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+      await page.goto(`http://${host}:${(server.address() as AddressInfo).port}/`);
     });
     server.close().closeAllConnections();
   },
@@ -28,12 +28,13 @@ test('a lesson with a stored answer leaves its host the scroll position and the 
 }) => {
   const prediction = page.frameLocator('iframe').getByRole('group', { name: 'Prediction' });
   const verdict = prediction.locator('.lesson-success, .lesson-outcome:not(:has(.muted)) > p').first();
-  await openHost('lessons/gossip/1', 1100);
+  // Browsers may deny storage to a frame of another site, so this host differs only in its port.
+  await openHost('lessons/gossip/1', 1100, 'localhost');
   await prediction.getByRole('button').first().click();
   await expect(verdict).toBeVisible({ timeout: 40_000 });
 
   await page.goto('about:blank');
-  await openHost('lessons/gossip/1', 1100);
+  await openHost('lessons/gossip/1', 1100, 'localhost');
   await expect(verdict).toBeVisible();
   expect(await readScroll(page)).toBe(0);
   await expect(page.getByRole('textbox')).toBeFocused();
