@@ -51,7 +51,7 @@ export function wordPrice(setup: TrialSetup, now: Trial, remedy: Trial): string 
   const trials = [now, remedy];
   const isSpentByBoth = (metric: string): boolean => trials.every(({ means }) => means[metric] > 0);
   const currency = listCurrencies(setup).find(({ metric }) => isSpentByBoth(metric));
-  if (!currency || setup.isSearch || !trials.every(isComplete)) return undefined;
+  if (!currency || !trials.every(isComplete)) return undefined;
   const { metric, noun, isPerRound } = currency;
   const rounds = isPerRound ? listRoundCounters(setup, setup.present).find(isSpentByBoth) : undefined;
   const [before, after] = trials.map(({ means }) => means[metric] / (rounds ? means[rounds] : 1));

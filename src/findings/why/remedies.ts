@@ -17,6 +17,7 @@ import {
 } from './trials.ts';
 
 const MAX_OFFERED = 2;
+const DURATION = 'world.seconds';
 /** A percentage must gain this many points. */
 const MIN_POINTS = 5;
 /** Any other measure must gain this share of its value. After harm, a remedy must also win back this share of it. */
@@ -71,6 +72,9 @@ function leads(trial: Trial, now: Trial, rules: Rules): boolean {
   return isBetter(paired, listResults(now), rules);
 }
 
+/** A storm of messages can use up a run's events in its first moments, which then say nothing of the rest. */
+const endsEarly = ({ means }: Trial, { seconds = 0 }: TrialSetup): boolean => means[DURATION] < seconds / 2;
+
 /** A mean is promised as the curve will show it after Try. A share of finished runs keeps its further seeds. */
 const onSeedsOfCurve = (trial: Trial, { seeds }: TrialSetup): Trial =>
   isComplete(trial) ? { ...trial, outcomes: trial.outcomes.slice(0, seeds) } : trial;
@@ -80,7 +84,7 @@ export async function findRemedies(runner: TrialRunner, setup: TrialSetup): Prom
   const { present, start, rules } = setup;
   if (rules.isNeutral) return undefined;
   const run = (scenario: Scenario, seeds: number): Promise<Trial | undefined> =>
-    setup.run(runner, scenario, { seeds, metrics: listPriceMetrics(setup, scenario) });
+    setup.run(runner, scenario, { seeds, metrics: [DURATION, ...listPriceMetrics(setup, scenario)] });
   const [before, usual] = await Promise.all([setup.run(runner, start), run(present, setup.seeds)]);
   if (!usual) return undefined;
   const moreSeeds = Math.max(setup.seeds, SEEDS_FOR_FINISHING);
@@ -100,7 +104,7 @@ export async function findRemedies(runner: TrialRunner, setup: TrialSetup): Prom
   let tried = 0;
   const tryCandidate = async (candidate: Candidate): Promise<Remedy[]> => {
     const trial = await run(candidate.scenario, seeds);
-    if (!trial) return [];
+    if (!trial || (endsEarly(trial, setup) && !endsEarly(now, setup))) return [];
     tried += 1;
     if (!(await helps(candidate.scenario, trial))) return [];
     return [{ ...candidate, trial: onSeedsOfCurve(trial, setup), price: wordPrice(setup, now, trial) }];

@@ -94,7 +94,7 @@ export function setUpTrials(setup: ScalingSetup): TrialSetup | undefined {
     rivals,
     alternatives,
     isSizeless: setup.sizeless !== undefined,
-    isSearch: current.measure.search !== undefined,
+    seconds: pointStudy(setup, { ...current, at: findQuotedSize(setup) }).seconds,
     cost: costAxisOf(current),
     design,
     measure,

@@ -56,8 +56,8 @@ export interface TrialSetup {
   alternatives?: readonly Candidate[];
   /** The number of agents is fixed, or means nothing here. */
   isSizeless?: boolean;
-  /** The measure is the highest load that a search finds, so its runs differ in length and their costs do not compare. */
-  isSearch?: boolean;
+  /** The simulated seconds of a run, if the measure does not wait for an event. */
+  seconds?: number;
   /** The metric for what the measure costs, if it declares one. */
   cost?: Pick<MetricLabel, 'id' | 'label'>;
   /** The current design's name, if the page compares several. */
