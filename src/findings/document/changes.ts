@@ -98,7 +98,9 @@ function describeChange(
   const { display, view } = controls;
   const { path, text, missing } = difference;
   const parameter = findParameter(catalog, scenarios[0], path);
-  const label = dropSource(nameSetting(catalog, display, scenarios[0], asShare(difference, parameter)));
+  const label = dropSource(
+    nameSetting(catalog, display, scenarios[0], asShare(difference, parameter)),
+  ).replace(/ on$/, '');
   if (missing) return { label, name: `the lack of ${inSentence(missing)}` };
   if (!parameter && path.includes('.')) return { label, name: inSentence(dropSource(text)) };
   if (!parameter)

@@ -89,7 +89,8 @@ function chooseQuote(context: Context): Quote {
 
 function readRun({ question, column, runs = [], kept }: Context, result: Result): Run {
   const { design, outcomes, mean, unfinished, sample } = result;
-  const reason = `${question.metric.missing ?? 'there is no result'} in some runs`;
+  const missing = question.metric.missing ?? 'there is no result';
+  const reason = unfinished < sample.outcomes.length ? `${missing} in some runs` : missing;
   const role = isBaseline(question, design) ? 'baseline' : 'design';
   return {
     id: design.id,

@@ -30,7 +30,7 @@ describe('the headline of a question', () => {
     ],
     [{ A: [noisy(55)], B: [50] }, 'score is 55% with A, and 50% with B, but the gap may be chance.'],
     [{ A: [60, 80], B: [[50, null], null] }, 'score is 60% with A. “B” gives no result in 6 of 12 runs.'],
-    [{ A: [null], B: [null] }, 'there is no result in some runs.'],
+    [{ A: [null], B: [null] }, 'there is no result.'],
     [
       { A: [40, 80, 60], B: [10, 10, 10], Solo: [50] },
       'score is 40% with the best team, and 50% with one agent. At 4 agents, the order is reversed.',
