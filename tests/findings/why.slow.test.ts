@@ -6,6 +6,7 @@ import type { PlaygroundDocument } from '../../src/content/documents/document.ts
 import { findBlame } from '../../src/findings/claims/claims.ts';
 import { undoChanges } from '../../src/findings/document/changes.ts';
 import { settle } from '../../src/findings/document/settle.ts';
+import { stateCurve } from '../../src/findings/headline.ts';
 import { findCauses } from '../../src/findings/why/causes.ts';
 import { setUpTrials } from '../../src/findings/why/scenarioTrials.ts';
 import { countFinished, meanOfTrial } from '../../src/findings/why/trials.ts';
@@ -92,4 +93,13 @@ it('keeps a card’s words only while they name the cause', async () => {
   );
   const slow = tweak(findExample('small-world-gossip').document, 'protocol.periodSeconds', 2);
   expect((await headlineOf(slow)).text).toMatch(/ rose from .* because of higher “Gossip interval”\./);
+});
+
+it('names the cause on a card whose other design gives no result', async () => {
+  const small = tweak(findExample('gossip').document, 'agents', 50);
+  const slow = tweak(tweak(small, 'network.loss', 0.2), 'protocol.periodSeconds', 0.5);
+  const runner = runnerFor(slow);
+  const setup = await runner.setUp(slow);
+  const headline = await stateCurve(runner, { ...setup, axis: { ...setup.axis, values: [50] } });
+  expect(headline?.text).toMatch(/because of higher “Gossip interval”\. “Broadcast” gives no result/);
 });

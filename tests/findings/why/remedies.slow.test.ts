@@ -69,6 +69,17 @@ describe('an offered remedy', () => {
   });
 });
 
+it('does not offer load shedding whose runs use up their events at once', async () => {
+  const { runner, setup } = await prepare(changeExample('how-far', { agents: 24 }));
+  const { tried, offered } = (await findRemedies(runner, { ...setup, seeds: 2 }))!;
+  const candidates = listCandidates(setup)
+    .flat()
+    .map(({ label }) => label);
+  expect(candidates).toContain('Load shedding');
+  expect(tried).toBeLessThan(candidates.length);
+  expect(offered.map(({ label }) => label)).not.toContain('Load shedding');
+});
+
 describe('the candidates', () => {
   it('join the remedies of all active obstacles', async () => {
     const labels = await listLabels('hidden-picture', { 'faults.1.enabled': true, 'faults.3.enabled': true });
