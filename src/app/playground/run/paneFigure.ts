@@ -27,6 +27,10 @@ export interface PaneFigure {
   isStale: boolean;
   /** Whether `measure` ends with the value before the user's action. */
   hasBefore: boolean;
+  /** "Better" or "Best", for the design that wins. */
+  mark?: string;
+  /** Under a design's result: "59% reached in this run". */
+  live?: string;
 }
 
 /** The period in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
