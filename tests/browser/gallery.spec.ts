@@ -50,11 +50,11 @@ test('the Examples page keeps the run, and opens an example, which leads to its 
   await expect(playground.title).toBeFocused();
 
   const onward = page.getByRole('navigation', { name: 'Continue' });
-  await onward.getByRole('link', { name: 'take the lesson' }).click();
+  await onward.getByRole('link', { name: 'Take the lesson' }).click();
   await expect(page).toHaveURL(/#lessons\/consensus/);
   await page.goBack();
   // The chapter's last card leads to the next chapter's first.
-  await onward.getByRole('link').first().click();
+  await onward.getByRole('link', { name: 'Next example' }).click();
   await expect(page).toHaveURL(/example=larger-world$/);
 });
 

@@ -22,11 +22,11 @@ export function WayOn({ example, isInMenu }: { example: string; isInMenu?: boole
   return (
     <nav className="way-on" aria-label="Continue">
       {next && (
-        <>
-          Next: <a href={`#${next.hash}`}>{next.question}</a> Or{' '}
-        </>
+        <a href={`#${next.hash}`} title={next.question}>
+          Next example
+        </a>
       )}
-      <a href={`#${lesson}`}>{next ? 'take' : 'Take'} the lesson</a>.
+      <a href={`#${lesson}`}>Take the lesson</a>
     </nav>
   );
 }

@@ -30,11 +30,13 @@ test('the headline and the run follow a drag, and one click restores the example
   await expect(memory).toHaveAccessibleDescription(/^From 8.GB to .*, the winner is Microservices\./);
   await expect(headline).toHaveAttribute('data-stale', 'false');
   const before = await headline.innerText();
+  await expect(page.locator('.track-winner:visible, .track-key:visible')).toHaveCount(0);
 
   await holdAt(memory, 0.85);
   await expect(memory).toHaveAttribute('aria-valuetext', /^28.GB$/);
   await expect(page.locator('.track-plot:visible')).toHaveCount(0);
-  await expect(page.locator('.track-key:visible')).toHaveText('Colour: the winner. Grey: no clear winner.');
+  await expect(page.locator('.track-key:visible')).toHaveText('Colour: the winner. Grey: no clear one.');
+  await expect(page.locator('.track-winner:visible').first()).toBeVisible();
   await expect(headline).not.toHaveText(before);
   await expect(playground.view).toHaveCSS('opacity', '1');
   await expect(page.getByText('Modified.')).toBeVisible();

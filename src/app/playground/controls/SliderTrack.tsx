@@ -95,7 +95,7 @@ interface SliderTrackProps {
   id: string;
 }
 
-/** Gives a slider's track the winner's colour, above a small plot. It stays grey where nobody wins. */
+/** Gives the track of the slider in use the winner's colour, above a small plot. It stays grey where nobody wins. */
 export function SliderTrack({ path, quantity, value, scale, id }: SliderTrackProps): ReactNode {
   const track = useTrack(path);
   if (!track) return null;
@@ -124,7 +124,7 @@ export function SliderTrack({ path, quantity, value, scale, id }: SliderTrackPro
       )}
       {track.verdicts.some((verdict) => verdict?.kind === 'winner') && (
         <span className="track-key" aria-hidden>
-          Colour: the winner. Grey: no clear winner.
+          Colour: the winner. Grey: no clear one.
         </span>
       )}
       <span id={id} hidden>
