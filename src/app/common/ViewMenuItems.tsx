@@ -1,11 +1,11 @@
 import { createContext, type ReactNode, type Ref, use } from 'react';
 import { createPortal } from 'react-dom';
-import { MenuGroup } from './MenuItems.tsx';
+import { MenuGroup, MenuItem } from './MenuItems.tsx';
 
 /** The parts of the View menu that pictures and tabs fill. */
-export type ViewMenuSlots = Record<'pictures' | 'settings' | 'exports', HTMLElement | null>;
+export type ViewMenuSlots = Record<'settings' | 'exports', HTMLElement | null>;
 
-export const emptyViewMenu: ViewMenuSlots = { pictures: null, settings: null, exports: null };
+export const emptyViewMenu: ViewMenuSlots = { settings: null, exports: null };
 
 /** Null where there is no View menu. */
 export const ViewMenuContext = createContext<ViewMenuSlots | null>(null);
@@ -19,6 +19,26 @@ interface ViewMenuItemsProps {
 export function ViewMenuItems({ slot = 'settings', children }: ViewMenuItemsProps): ReactNode {
   const target = use(ViewMenuContext)?.[slot];
   return target && createPortal(children, target);
+}
+
+interface ViewActionProps {
+  label: string;
+  /** The style of the button that it is where there is no View menu. */
+  className: string;
+  onSelect(): void;
+}
+
+/** A row of the View menu. Present has no such menu, and shows a button in place. */
+export function ViewAction({ label, className, onSelect }: ViewActionProps): ReactNode {
+  return use(ViewMenuContext) ? (
+    <ViewMenuItems>
+      <MenuItem {...{ label, onSelect }} />
+    </ViewMenuItems>
+  ) : (
+    <button type="button" className={className} onClick={onSelect}>
+      {label}
+    </button>
+  );
 }
 
 /** The row under which every figure on the screen lists its formats. */

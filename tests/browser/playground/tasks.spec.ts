@@ -2,6 +2,7 @@ import { encodeLink } from '../../../src/content/documents/link.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { lessonLink, packLesson } from '../../../src/content/lessons/links.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { reach } from '../../../src/node/generate/screenshots/controls.ts';
 import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
 
@@ -47,13 +48,13 @@ test('a chosen picture survives a change of view, side by side and alone', async
   await playground.click('Summary');
   await playground.show('Charts');
   await playground.show('Environment');
-  await expect(playground.button('Summary')).toHaveAttribute('aria-pressed', 'true');
+  await expect(await reach(playground.page, 'button', 'Summary')).toHaveAttribute('aria-pressed', 'true');
   await playground.showAlone();
   await playground.choose('Show', 'Analysts');
   await playground.show('Network');
   await playground.show('Environment');
   await expect(picture(/Own clue/)).toHaveCount(1);
-  await expect(playground.button('Live')).toHaveAttribute('aria-pressed', 'true');
+  await expect(await reach(playground.page, 'button', 'Live')).toHaveAttribute('aria-pressed', 'true');
 });
 
 test('a link finds a renamed picture by its stored title', async ({ playground }) => {
@@ -312,7 +313,7 @@ test('12. gossip runs among 10,000 agents', { tag: '@all' }, async ({ playground
   await expect(playground.view.getByRole('img', { name: /10,000 agents and [\d,]{5,} links/ })).toBeVisible();
   await playground.seek(0.8);
   expect(await playground.lastValue('Coverage')).toBeGreaterThan(30);
-  await playground.page.getByText('Summary', { exact: true }).click();
+  await playground.click('Summary');
   await expect(playground.view.getByRole('img', { name: /Who knows/ })).toBeVisible();
 });
 

@@ -103,7 +103,9 @@ test.describe('on a phone', () => {
   test('the stage’s tabs show the same task', async ({ playground, page }) => {
     await page.setViewportSize(OTHER_WINDOWS[0]);
     await playground.open('playground?example=team-designs');
-    await playground.button('Follow one task').tap();
+    await playground.click('Follow one task');
+    // The menu came with More, whose room is given back.
+    await page.locator('.playground-unfold').tap();
     const title = page.locator('.stage-titles');
     await expect(title).toContainText(/Task \d+/);
     const [task] = /Task \d+/.exec(await title.innerText()) ?? [];

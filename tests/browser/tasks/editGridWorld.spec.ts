@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { reach } from '../../../src/node/generate/screenshots/controls.ts';
 import { expect, test } from '../playground/fixture.ts';
 
 const [COLUMNS, ROWS] = [9, 6];
@@ -66,7 +67,7 @@ test.describe('on a touch screen', () => {
     await playground.openExample('shared-q-learning');
     // The maps shrink when the charts arrive.
     await expect(playground.chart('Agents that know the way').getByRole('img').first()).toBeVisible();
-    await playground.button('Edit map').tap();
+    await (await reach(page, 'button', 'Edit map')).tap();
     await page.touchscreen.tap(...(await locateCell(page, 2, 9)));
     await expect(pinned).toHaveAccessibleName(/No route leads/);
     await expect(warning).toBeVisible();
@@ -77,7 +78,8 @@ test.describe('on a touch screen', () => {
     await page.keyboard.press('Shift+ArrowUp');
     await expect(pinned).not.toHaveAccessibleName(/No route leads/);
     await page.keyboard.press('Escape');
-    await expect(playground.button('Edit map')).toBeFocused();
+    await expect(playground.button('Done editing')).toBeHidden();
+    await expect(playground.view).toBeFocused();
   });
 });
 

@@ -24,6 +24,7 @@ import {
   type Views,
 } from '../store/views.ts';
 import type { Panels, Switch } from '../usePanels.ts';
+import { listExamplePictures } from '../workspace/store/examplePictures.ts';
 import { CompareItems, loadPinnedRuns } from './CompareMenu.tsx';
 
 const loadAgentPicker = async () => (await import('./AgentPicker.tsx')).AgentPicker;
@@ -60,6 +61,22 @@ function ChoiceItems({ offered, current }: Pick<Views, 'offered'> & { current: s
       keywords="view"
       checked={choice === current}
       onSelect={() => controller.setView(viewForChoice(choice, catalog, document, offered))}
+    />
+  ));
+}
+
+/** The choice between an example's running system and the picture that sums it up. */
+function PictureItems({ offered }: Pick<Views, 'offered'>): ReactNode {
+  const controller = useController();
+  const pictures = listExamplePictures(usePlayground('catalog'), usePlayground('document'), offered);
+  if (pictures.length < 2) return null;
+  return pictures.map(({ label, isShown, view }) => (
+    <MenuItem
+      key={label}
+      label={label}
+      help="Show this picture"
+      checked={isShown}
+      onSelect={() => controller.setView(view)}
     />
   ));
 }
@@ -155,6 +172,7 @@ export function ViewMenu({ views, panels, isEditor, isNarrow, slotRefs }: ViewMe
   const current = main === 'compare' ? comparedPicture(catalog, document) : main;
   const rows = (
     <>
+      <div className="menu-section">{isRun && <PictureItems offered={offered} />}</div>
       <div className="menu-section">{isRun && <ChoiceItems offered={offered} current={current} />}</div>
       <div className="menu-section" ref={settings} />
       {isRun && isEditor && isNarrow && <ComparisonSection main={main} />}

@@ -74,8 +74,6 @@ interface RunViewProps {
   /** Offers the network's colour, size and layout even in a compact view. */
   hasPickers?: boolean;
   toolbarTarget?: HTMLElement | null;
-  /** Where a compact environment view puts its Edit button. Without it, there is none. */
-  editTarget?: HTMLElement | null;
   /** Learns the shape of an environment's picture. */
   onShape?: (shape: PictureShape) => void;
 }
@@ -101,7 +99,6 @@ export function RunView({
   session: other,
   run = 0,
   panel,
-  editTarget,
   onShape,
   ...appearance
 }: RunViewProps): ReactNode {
@@ -148,10 +145,7 @@ export function RunView({
     const editors = canEditScene ? sceneEditors : undefined;
     return (
       <WholeRunContext key={picture} value={showsWholeRun}>
-        <Lazy
-          load={loadEnvironment}
-          props={{ ...shared, panel: chosen, onPanelChange, editTarget, editors, onShape }}
-        />
+        <Lazy load={loadEnvironment} props={{ ...shared, panel: chosen, onPanelChange, editors, onShape }} />
       </WholeRunContext>
     );
   }

@@ -98,19 +98,16 @@ function useReplayText(): string {
   return playing && phase === 'started' ? 'Replaying the run.' : '';
 }
 
-/** What is being computed, or that playback fast-forwards or cannot keep up. Otherwise empty. */
+/** What is being computed, or that playback cannot keep up. Otherwise empty. */
 function useProgressText(hasCharts: boolean): string {
   const { clock, background, store } = useController();
   const { playing, achievedSpeed, speed, caughtUp } = useStore(clock.status);
   const { remaining } = useStore(background.store);
   const isBusy = useStore(store, isReplacingRun);
   const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
-  const viewSpeed = usePlayground('viewSpeed');
   if (isBusy) return 'Starting…';
   if (showsRun && caughtUp !== null && (!playing || caughtUp < NEARLY_CAUGHT_UP))
     return `Simulating up to this time… ${Math.floor(100 * caughtUp)}%`;
-  if (showsRun && playing && speed > 1 && speed === viewSpeed && achievedSpeed === null)
-    return `Fast-forwarding at ${formatNumber(speed, 2)}×.`;
   if (showsRun && achievedSpeed !== null)
     return `Running ${achievedSpeed < 1 ? 'below real time:' : 'at'} ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
   return showsRun && hasCharts && remaining > 0 ? AVERAGING : '';

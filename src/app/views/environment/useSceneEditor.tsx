@@ -1,8 +1,9 @@
 import { type ReactNode, useState } from 'react';
-import { createPortal } from 'react-dom';
 import type { Scene } from '../../../engine/contract/scene.ts';
 import type { EditableCell, HitArea } from './draw/panel.ts';
+import { focusMainView } from '../../common/focus.ts';
 import { Lazy } from '../../common/Lazy.tsx';
+import { ViewAction } from '../../common/ViewMenuItems.tsx';
 import type { EditorProps, SceneEditors } from './editorProps.ts';
 
 interface SceneEditor {
@@ -13,6 +14,7 @@ interface SceneEditor {
   /** Whether picking the area selects a node for editing. */
   canPick(area?: HitArea): boolean;
   pick(area?: HitArea): void;
+  /** Opens the editor. */
   button: ReactNode;
   /** Goes above the picture. */
   bar: ReactNode;
@@ -40,15 +42,10 @@ function editedContents(scene: EditableCell['scene']): unknown {
   return scene.kind === 'matrix' ? scene.settings : scene.source;
 }
 
-/** The edit mode for the first of `scenes` that declares itself editable. The button goes into `target` if given. */
-export function useSceneEditor(
-  editors: SceneEditors | undefined,
-  scenes: readonly Scene[],
-  target?: HTMLElement | null,
-): SceneEditor {
+/** The edit mode for the first of `scenes` that declares itself editable. */
+export function useSceneEditor(editors: SceneEditors | undefined, scenes: readonly Scene[]): SceneEditor {
   const [isOpen, setOpen] = useState(false);
   const [bar, setBar] = useState<HTMLElement | null>(null);
-  const [toggle, setToggle] = useState<HTMLElement | null>(null);
   const [drawn, setDrawn] = useState<Drawn | null>(null);
   const [row, setRow] = useState(0);
   const editable = scenes.find(isEditable);
@@ -66,13 +63,14 @@ export function useSceneEditor(
     if (key !== drawn?.key) setDrawn({ scene, cells, key });
   }
 
+  function onClose(): void {
+    setOpen(false);
+    focusMainView();
+  }
+
   function renderOverlay(): ReactNode {
     if (!editors || !isEditing || !drawn || !bar) return null;
     const { scene, cells } = drawn;
-    const onClose = (): void => {
-      setOpen(false);
-      toggle?.focus();
-    };
     if (scene.kind === 'workflow')
       return (
         <Lazy
@@ -91,18 +89,7 @@ export function useSceneEditor(
   const canPick = (area?: HitArea): boolean =>
     editable !== undefined && area?.editable?.scene.kind === 'workflow';
 
-  const toolbarClass = isEditing ? 'button primary' : 'viz-button';
-  const button = editable && (
-    <button
-      ref={setToggle}
-      data-edits={editable.kind}
-      type="button"
-      className={target ? 'link' : toolbarClass}
-      onClick={() => setOpen(!isOpen)}
-    >
-      {isEditing ? 'Done editing' : BUTTON_LABELS[editable.kind]}
-    </button>
-  );
+  const label = editable && BUTTON_LABELS[editable.kind];
   return {
     edited: isEditing ? editable : undefined,
     track,
@@ -111,8 +98,17 @@ export function useSceneEditor(
       setRow(area?.editable?.row ?? 0);
       setOpen(true);
     },
-    button: target ? createPortal(button, target) : button,
-    bar: isEditing && <div ref={setBar} className="scene-editor-bar" />,
+    button: label && !isEditing && (
+      <ViewAction className="viz-button" label={label} onSelect={() => setOpen(true)} />
+    ),
+    bar: isEditing && (
+      <div className="scene-editor">
+        <div ref={setBar} className="scene-editor-bar" />
+        <button type="button" className="button primary" onClick={onClose}>
+          Done editing
+        </button>
+      </div>
+    ),
     overlay: renderOverlay(),
   };
 }

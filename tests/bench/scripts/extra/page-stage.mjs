@@ -37,7 +37,7 @@ await withBrowser(async (bench) => {
   };
   const page = await newPage(bench);
   await page.goto(`${bench.address}#v2.${deflateRawSync(JSON.stringify(document)).toString('base64url')}`);
-  await page.getByText('Follow one task').waitFor();
+  await page.getByText('Follow one task').waitFor({ state: 'attached' });
   await page.waitForTimeout(WARM_UP_MS);
   const rate = await framesPerSecond(page, CANVAS, MEASURED_MS);
   printRow('Page: two stages of 16 agents', `${rate.toFixed(0)} frames/s`, '≥ 50 frames/s');
