@@ -126,7 +126,7 @@ function symbolGroups(palette: Palette): Record<string, ExplainedSymbol[]> {
         label: 'Current run',
         mark: 'line',
         colour: blue,
-        meaning: 'Pinned runs have other colours and dash patterns.',
+        meaning: 'Each compared run has its own colour and dash pattern.',
       },
       { label: 'Now', mark: 'symbol', colour: live, meaning: 'The latest value of the running simulation.' },
       {

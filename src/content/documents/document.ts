@@ -22,6 +22,8 @@ export interface PinnedRun extends RunSpec {
   linked?: boolean;
   /** It came with a lesson's step or an embed, and was not kept by the reader. This is never stored. */
   isGiven?: boolean;
+  /** It is teal and solid, as the current run is otherwise. An example gives this to the design that wins as it opens. */
+  hasFirstColour?: boolean;
   /** By chart, the metric that measures the same in this run under another id. */
   chartAliases?: Readonly<Record<string, string>>;
 }

@@ -17,5 +17,7 @@ export const exampleVersions = record as unknown as Readonly<
 >;
 
 /** What an example simulates, compares and checks, as a text. How it is shown is left out. */
-export const runsKey = ({ label, scenario, commands, pinned, view }: PlaygroundDocument): string =>
-  JSON.stringify([label, scenario, commands, pinned, view.check]);
+export function runsKey({ label, scenario, commands, pinned, view }: PlaygroundDocument): string {
+  const runs = pinned.map(({ hasFirstColour: _colour, ...run }) => run);
+  return JSON.stringify([label, scenario, commands, runs, view.check]);
+}

@@ -212,10 +212,16 @@ export function readDocument(json: JsonObject): LoadedDocument {
   const run = readRun(json, '');
   const pinned = optionalList(json.pinned, 'pinned', MAX_STORED_RUNS).map((entry, i) => {
     const fields = requireObject(entry, `pinned.${i}`);
-    reportUnknownKeys(fields, [...runKeys, 'linked', 'chartAliases'], `pinned.${i}.`, notices);
+    reportUnknownKeys(
+      fields,
+      [...runKeys, 'linked', 'hasFirstColour', 'chartAliases'],
+      `pinned.${i}.`,
+      notices,
+    );
     return {
       ...readRun(fields, `pinned.${i}.`),
       ...(fields.linked === true && { linked: true }),
+      ...(fields.hasFirstColour === true && { hasFirstColour: true }),
       ...(chartAliases.accepts(fields.chartAliases) && {
         chartAliases: fields.chartAliases as PinnedRun['chartAliases'],
       }),

@@ -15,6 +15,7 @@ export function documentToJson(document: PlaygroundDocument): Record<string, unk
     label: run.label,
     design: run.design,
     linked: run.linked,
+    hasFirstColour: run.hasFirstColour,
     chartAliases: run.chartAliases,
     scenario: run.scenario,
     commands: run.commands,

@@ -99,6 +99,7 @@ export const architectureExamples: Example[] = defineExamples([
       architecture: { id: 'microservices', services: 3, routing: 'shortest' },
     },
     pinned: { Monolith: { architecture: { id: 'monolith', routing: 'shortest' } } },
+    winner: 'Monolith',
     view: {
       main: 'environment',
       charts: ['environment.sojourn', 'environment.p99'],

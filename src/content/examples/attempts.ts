@@ -67,6 +67,7 @@ export const attemptExamples: Example[] = defineExamples([
       'Strong model': { agents: 1, environment: { ...codeBenchmark, model: 'strong' } },
       Cascade: { agents: 3, architecture: { ...vote, strategy: 'cascade' } },
     },
+    winner: 'Strong model',
     view: {
       ...view,
       // Three runs take longer to compute, and their differences are large.

@@ -128,6 +128,7 @@ export const commonsExamples = defineExamples([
     },
     label: 'Each for itself',
     pinned: { 'Pay for the harm': { environment: { ...sea, fee: 1 } } },
+    winner: 'Pay for the harm',
     view: {
       main: 'environment',
       panel: 'Boats',

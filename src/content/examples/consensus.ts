@@ -158,6 +158,7 @@ export const consensusExamples: Example[] = defineExamples([
     pinned: {
       'Longer, random timeout': { protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 1 } },
     },
+    winner: 'Longer, random timeout',
     summaryView: { panel: 'Timeline' },
     view: {
       main: 'network',

@@ -14,6 +14,8 @@ interface ExampleSpec extends Omit<Example, 'document'>, Omit<DisplaySettings, '
   label?: string;
   /** The runs that it is compared with, by label. Each replaces whole fields of the scenario, or the commands. */
   pinned?: Readonly<Record<string, Partial<Scenario> & Pick<ExampleSpec, 'commands'>>>;
+  /** The label of the pinned run that wins at the opening settings, if one does. It takes the first colour. */
+  winner?: string;
   /** With pinned runs, a picture in `main` opens side by side. The scaling curve is shown unless `scaling.tile` is false. */
   view: ViewSettings;
   /** Offers the opening picture as Live, and the Environment view as Summary. If both are its panels, name the summary's. */
@@ -35,12 +37,22 @@ const liveAndSummary = ({ compared, main, panel }: ViewSettings, summaryPanel = 
 function defineExample(spec: ExampleSpec): Example {
   const { id, listing, title, question, description, summary, keywords, ...behaviour } = spec;
   const { answer, suggestion, action, nameRun, cause, hasRealAlternatives, ...content } = behaviour;
-  const { scenario: overrides, commands = [], label, pinned = {}, view, summaryView, ...display } = content;
+  const {
+    scenario: overrides,
+    commands = [],
+    label,
+    pinned = {},
+    winner,
+    view,
+    summaryView,
+    ...display
+  } = content;
   const scenario: Scenario = { ...plainScenario, ...overrides };
   const pinnedRuns = Object.entries(pinned).map(([runLabel, { commands: runCommands, ...changes }]) => ({
     label: runLabel,
     // It follows the user's changes to the settings that it shares with the main run.
     linked: true,
+    ...(runLabel === winner && { hasFirstColour: true }),
     scenario: { ...scenario, ...changes },
     commands: runCommands ?? commands,
   }));

@@ -124,6 +124,7 @@ export const doctorExamples: Example[] = defineExamples([
     },
     label: 'Five opinions',
     pinned: { 'One opinion': { environment: { ...triage, readers: 1 } } },
+    winner: 'One opinion',
     view: {
       main: 'environment',
       panel: 'Opinions',

@@ -86,6 +86,7 @@ export const failureExamples: Example[] = defineExamples([
     },
     label: 'Monolith',
     pinned: { Microservices: { architecture: { id: 'microservices', services: 3, ...deployment } } },
+    winner: 'Microservices',
     view: {
       main: 'environment',
       panel: 'Services',
@@ -138,6 +139,7 @@ export const failureExamples: Example[] = defineExamples([
     },
     label: 'Talking',
     pinned: { Voting: { architecture: { id: 'independent', turnSeconds: 1, voting: MAJORITY_VOTE } } },
+    winner: 'Voting',
     view: {
       main: 'network',
       charts: [STEPS_RIGHT],

@@ -100,6 +100,7 @@ export const herdingExamples = defineExamples([
     },
     label: 'Forecasts in sequence',
     pinned: { 'Independent forecasts': { environment: { ...analysts, order: 'at-once' } } },
+    winner: 'Independent forecasts',
     runNotes: {
       'Forecasts in sequence': 'The last forecast decides',
       'Independent forecasts': 'The majority decides',

@@ -185,6 +185,7 @@ export const learningExamples: Example[] = defineExamples([
     },
     label: 'Uneven data',
     pinned: { 'Even data': { environment: { ...clientData, split: 'alike' } } },
+    winner: 'Even data',
     summaryView: {},
     view: {
       main: 'network',

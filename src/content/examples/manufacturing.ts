@@ -122,6 +122,7 @@ export const manufacturingExamples = defineExamples([
     },
     label: 'Local rule',
     pinned: { 'Central plan': { environment: { ...jobShop, rule: 'plan' } } },
+    winner: 'Central plan',
     view: {
       main: 'environment',
       panel: 'Schedule',

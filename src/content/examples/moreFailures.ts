@@ -69,6 +69,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
     pinned: {
       'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0, heartbeatSeconds: 0.1 } },
     },
+    winner: 'Majority needed',
     view: {
       main: 'environment',
       panel: 'Outages',

@@ -60,6 +60,7 @@ export const replicationExamples: Example[] = defineExamples([
     },
     label: 'Write to 2, read from 2',
     pinned: { 'Write to 3, read from 3': { protocol: { ...quorum, write: 3, read: 3 } } },
+    winner: 'Write to 3, read from 3',
     summaryView: {},
     view: {
       main: 'network',

@@ -125,6 +125,7 @@ export const retryStormExamples: Example[] = defineExamples([
     },
     label: 'No retry budget',
     pinned: { 'Retry budget of 10%': { architecture: { ...retrying, retryBudget: 0.1 } } },
+    winner: 'Retry budget of 10%',
     view: {
       main: 'environment',
       panel: 'Retry loop',

@@ -70,6 +70,7 @@ export const scalingExamples: Example[] = defineExamples([
       'Nothing shared': { architecture: { ...monolith, lockShare: 0, coherency: 0 } },
       'Shared lock': { architecture: { ...monolith, lockShare: 0.1, coherency: 0 } },
     },
+    winner: 'Nothing shared',
     view: {
       main: 'compare',
       compared: 'environment',

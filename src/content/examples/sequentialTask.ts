@@ -89,6 +89,7 @@ export const sequentialTaskExamples = defineExamples([
         architecture: { ...singleAgent.architecture, ...oneLoss },
       },
     },
+    winner: 'Single agent',
     view: {
       ...teamView,
       start: 1000,

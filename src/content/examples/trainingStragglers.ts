@@ -90,6 +90,7 @@ export const stragglerExamples = defineExamples([
     },
     label: 'Synchronous training',
     pinned: { 'Asynchronous training': { learner: { ...parameterServer, pace: 'asynchronous' } } },
+    winner: 'Asynchronous training',
     view: {
       main: 'environment',
       charts: [ERROR, STALENESS],

@@ -1,4 +1,6 @@
-/** A compared run's colour, as its place in the theme's list. */
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
+
+/** Stands for the colour of a compared run, by its position. `placeOfColour` says which of the theme's that is. */
 export interface RunColour {
   readonly run: number;
 }
@@ -7,3 +9,13 @@ export const RUN_COLOURS: readonly RunColour[] = Array.from({ length: 7 }, (_, r
 
 /** The colour of the current run (0) or a pinned run, in every view. A line in it also takes the run's dashes. */
 export const runColour = (index: number): RunColour => RUN_COLOURS[index % RUN_COLOURS.length];
+
+/** The position of the run that has the first colour, which is teal with a solid line. */
+export const findTealRun = ({ pinned }: Pick<PlaygroundDocument, 'pinned'>): number =>
+  runColour(1 + pinned.findIndex((run) => run.hasFirstColour)).run;
+
+/** A run's place in the theme's lists of colours and dashes. The teal run comes first, and the others keep their order. */
+export function placeOfColour({ run }: RunColour, tealRun = 0): number {
+  if (run === tealRun) return 0;
+  return run < tealRun ? run + 1 : run;
+}

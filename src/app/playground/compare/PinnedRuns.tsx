@@ -3,7 +3,7 @@ import { runDifferences } from '../../../findings/document/differences.ts';
 import { showError } from '../../common/store/errors.ts';
 import { editPin, removePin, updatePin } from './store/pinning.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
-import { runStyle } from '../../views/drawing/draw/runStyle.ts';
+import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
 import { showAlone } from '../store/views.ts';
 
@@ -15,6 +15,7 @@ export function PinnedRun({ index }: { index: number }): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const label = useRunLabels()[index + 1];
+  const runStyle = useRunStyle();
   const run = document.pinned[index];
   function rename(name: string): void {
     if (name.length > MAX_NAME_LENGTH)

@@ -1,7 +1,7 @@
 /** Shows one of the compared runs at a time, where there is no room for all. */
 import { type ReactNode, use, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { runStyle } from '../../views/drawing/draw/runStyle.ts';
+import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import { TakesTurnsContext, useController, usePlayground, useRunLabels } from '../context.ts';
 
 const TURN_MS = 4000;
@@ -25,6 +25,7 @@ function useTurn(count: number, isOn: boolean): number {
 /** The runs' names as buttons, and the run that they choose. Without `isTabbed`, neither. */
 export function useRunTabs(runs: readonly number[], isTabbed: boolean): { shown?: number; tabs?: ReactNode } {
   const labels = useRunLabels();
+  const runStyle = useRunStyle();
   const hasSelection = usePlayground('selection') !== null;
   const [choice, choose] = useState<number>();
   const chosen = runs.find((run) => run === choice);

@@ -2,7 +2,8 @@ import { area, extent, line, min, scaleLinear, scaleLog } from 'd3';
 import type { ReactNode } from 'react';
 import type { Quantity } from '../../../findings/document/quantity.ts';
 import { SLIDER_POSITIONS, type SliderScale } from '../../common/store/sliderScale.ts';
-import { DASHES, isRunColour } from '../../views/drawing/draw/palette.ts';
+import { DASHES } from '../../views/drawing/draw/palette.ts';
+import { useColourPlace } from '../../views/drawing/useRunStyle.ts';
 import { growsLinearly } from '../scaling/draw/axisShape.ts';
 import type { Track } from '../../../findings/curves/track.ts';
 import { useTrack } from '../scaling/useTrack.ts';
@@ -16,8 +17,13 @@ const DASH_SCALE = 0.7;
 
 type Line = Track['lines'][number];
 
-const runOf = ({ colour }: Line): number => (isRunColour(colour) ? colour.run : 0);
-const colourOf = (one: Line): string => `var(--run-${runOf(one)})`;
+function useLineStyles() {
+  const placeOf = useColourPlace();
+  return {
+    colourOf: ({ colour }: Line) => `var(--run-${placeOf(colour.run)})`,
+    dashesOf: ({ colour }: Line) => DASHES[placeOf(colour.run)],
+  };
+}
 
 /** Each line's heights, in percent from the top. The curve's limits hold, unless the present value lies beyond them. */
 function placeLines({ values, lines, limits }: Track, present: number, isLogarithmic: boolean): number[][] {
@@ -44,6 +50,7 @@ interface PlotProps {
 /** The measure along the slider, with the other controls where they are. */
 function Plot({ track, xs, present, isLogarithmic, id }: PlotProps): ReactNode {
   const { lines, better } = track;
+  const { colourOf, dashesOf } = useLineStyles();
   const heights = placeLines(track, present, isLogarithmic);
   const xOf = (_: number, index: number): number => xs[index];
   const trace = line<number>(xOf, (y) => y).defined(Number.isFinite);
@@ -71,7 +78,9 @@ function Plot({ track, xs, present, isLogarithmic, id }: PlotProps): ReactNode {
             className="track-line"
             d={trace(heights[i]) ?? ''}
             stroke={colourOf(one)}
-            strokeDasharray={DASHES[runOf(one)]?.map((length) => length * DASH_SCALE).join()}
+            strokeDasharray={dashesOf(one)
+              ?.map((length) => length * DASH_SCALE)
+              .join()}
           />
         ))}
       </svg>
@@ -98,6 +107,7 @@ interface SliderTrackProps {
 /** Gives the track of the slider in use the winner's colour, above a small plot. It stays grey where nobody wins. */
 export function SliderTrack({ path, quantity, value, scale, id }: SliderTrackProps): ReactNode {
   const track = useTrack(path);
+  const { colourOf } = useLineStyles();
   if (!track) return null;
   const xs = track.values.map((one) => (100 * scale.positionOf(one)) / SLIDER_POSITIONS);
   // A colour reaches halfway to the next value, or else to the track's end.

@@ -2,7 +2,7 @@ import { type ReactNode, type Ref, useImperativeHandle } from 'react';
 import { modulesOf } from '../../../findings/document/parameters.ts';
 import { shownFamily } from '../../../findings/document/presentation.ts';
 import { NOW } from '../../../findings/document/shortNames.ts';
-import { runStyle } from '../../views/drawing/draw/runStyle.ts';
+import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
 import { usePlayground, useRunLabels } from '../context.ts';
 import { CauseNote } from './CauseNote.tsx';
@@ -22,6 +22,7 @@ function useRunName(): string {
 export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
   const runName = useRunName();
   const figure = usePaneFigure(0);
+  const runStyle = useRunStyle();
   useImperativeHandle(ref, () => ({ run: 0, runName, header: figure }));
   return (
     <div className="playground-lone-header" style={runStyle(0)}>

@@ -10,6 +10,7 @@ import type { TrialSetup } from '../../../findings/why/trials.ts';
 import { encodeCsv } from '../../../input/csv.ts';
 import { downloadFile } from '../../common/download.ts';
 import { showError } from '../../common/store/errors.ts';
+import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import { OfferedControlsContext, useController, usePlayground } from '../context.ts';
 import { type ResultRow, ResultRows } from './ResultRows.tsx';
 import {
@@ -131,8 +132,9 @@ interface PartProps {
 
 function Part({ name, subject, isBusy, description, note, children }: PartProps): ReactNode {
   const id = useId();
+  const runStyle = useRunStyle();
   return (
-    <section aria-label={name} aria-describedby={id} aria-busy={isBusy}>
+    <section style={runStyle(0)} aria-label={name} aria-describedby={id} aria-busy={isBusy}>
       <h2>
         {name} {subject}
       </h2>

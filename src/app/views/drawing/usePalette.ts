@@ -1,6 +1,7 @@
-import { useSyncExternalStore } from 'react';
+import { use, useMemo, useSyncExternalStore } from 'react';
 import { type Palette, readPalette } from './draw/palette.ts';
 import { clearTextWidths } from './draw/text.ts';
+import { TealRunContext } from './useRunStyle.ts';
 import './drawing.css';
 
 let palette: Palette | undefined;
@@ -30,4 +31,8 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** The current colours. Returns a new object when the theme changes or a font loads, so that drawings refresh. */
-export const usePalette = (): Palette => useSyncExternalStore(subscribe, getPalette);
+export function usePalette(): Palette {
+  const theme = useSyncExternalStore(subscribe, getPalette);
+  const tealRun = use(TealRunContext);
+  return useMemo(() => (tealRun === 0 ? theme : { ...theme, tealRun }), [theme, tealRun]);
+}

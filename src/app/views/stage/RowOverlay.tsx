@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react';
-import { runStyle } from '../drawing/draw/runStyle.ts';
+import { useRunStyle } from '../drawing/useRunStyle.ts';
 import type { Rect } from '../drawing/draw/surface.ts';
 import { type Branch, describeBranch, type Outcome, type StageFigures } from './draw/figures.ts';
 import type { Pane } from './draw/flow/pane.ts';
@@ -44,6 +44,7 @@ export function RowOverlay({
       />
     );
   };
+  const runStyle = useRunStyle();
   const { area, outlet } = row;
   const underRiver = { x: 0, y: area.y + area.height / 2, width: outlet.x, height: area.height / 2 };
   return (

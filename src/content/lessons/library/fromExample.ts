@@ -17,6 +17,8 @@ interface Variation {
   pinned?: Record<string, Changes>;
   /** Keeps the example's pinned runs in spite of `changes`, which they get too. */
   keepsPinned?: boolean;
+  /** Which of `pinned` takes the first colour. Default: the one that has it in the example. */
+  winner?: string;
   view?: ViewSettings;
   /** The tabs that the reader gets. The first is the main view. */
   views: readonly ViewName[];
@@ -34,10 +36,15 @@ function withChanges(base: Scenario, changes: Changes): Scenario {
   return { ...base, ...changes, ...Object.fromEntries(merged) };
 }
 
-const toPinnedRuns = (base: Scenario, changesByLabel: Variation['pinned'] = {}): PinnedRun[] =>
+const toPinnedRuns = (
+  base: Scenario,
+  changesByLabel: Variation['pinned'] = {},
+  winner?: string,
+): PinnedRun[] =>
   Object.entries(changesByLabel).map(([label, changes]) => ({
     label,
     linked: true,
+    ...(label === winner && { hasFirstColour: true }),
     scenario: withChanges(base, changes),
     commands: [],
   }));
@@ -67,7 +74,8 @@ export function fromExample(id: string, variation: Variation): Stage {
   const kept = changes
     ? document.pinned.map((run) => ({ ...run, scenario: withChanges(run.scenario, changes) }))
     : document.pinned;
-  const pinned = keepsPinned ? kept : toPinnedRuns(scenario, variation.pinned);
+  const { winner = document.pinned.find((run) => run.hasFirstColour)?.label } = variation;
+  const pinned = keepsPinned ? kept : toPinnedRuns(scenario, variation.pinned, winner);
   const label = variation.label ?? (keepsPinned ? document.label : undefined);
   // A step chooses its own starting point, and its text describes a single seed.
   const { start: _start, seeds: _seeds, window: _window, ...inherited } = document.view;

@@ -66,6 +66,7 @@ export const scaling: BuiltInLesson = {
           changes: lockAndUpdates,
           label: 'Lock and updates',
           pinned: { 'Shared lock': lockOnly },
+          winner: 'Shared lock',
           views,
           view,
           controls: ['agents', 'architecture.coherency'],

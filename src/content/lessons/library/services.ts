@@ -116,6 +116,7 @@ export const services: BuiltInLesson = {
           changes: unprotected,
           label: '3 retries',
           pinned: { 'No retries': { architecture: { retries: 0 } } },
+          winner: 'No retries',
           views,
           controls: ['environment.spikeFactor'],
           view: { scaling, time: 8, pace: 3, charts: ['environment.availability'] },

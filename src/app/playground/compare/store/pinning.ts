@@ -10,6 +10,7 @@ import { appliesTo } from '../../../../findings/document/linkedRuns.ts';
 import type { Catalog } from '../../../../findings/document/parameters.ts';
 import { reviseDocument } from '../../../../findings/document/revise.ts';
 import { reviseDisplay } from '../../../../findings/document/rewiring.ts';
+import { findTealRun } from '../../../../findings/document/runColour.ts';
 import { moveStart } from '../../../../findings/document/start.ts';
 
 export function updatePin(controller: PlaygroundController, index: number, patch: Partial<PinnedRun>): void {
@@ -88,11 +89,14 @@ export function swapRuns(catalog: Catalog, document: PlaygroundDocument, index: 
   if (index >= document.pinned.length) throw new RangeError('That run has been removed.');
   const run = document.pinned[index];
   const { scenario, commands, linked } = run;
+  // An example's teal design stays teal.
+  const staysTeal = linked && document.example !== undefined && findTealRun(document) === 0;
   const pinned = document.pinned.with(index, {
     scenario: document.scenario,
     commands: document.commands,
     ...relabel(document, document, document.label),
     linked,
+    ...(staysTeal && { hasFirstColour: true }),
   });
   const revised = reviseDocument(catalog, document, scenario);
   // An example's text covers all of its own variants.

@@ -1,5 +1,11 @@
 /** Prepares a chart's series for drawing: their styles, their smoothing, and which of their points are drawn. */
-import { DASHES, isRunColour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import {
+  DASHES,
+  isRunColour,
+  type Palette,
+  placeOfColour,
+  resolveColour,
+} from '../../drawing/draw/palette.ts';
 import { type SymbolName, symbols } from '../../drawing/draw/shapes.ts';
 import type { ChartSeries } from './types.ts';
 
@@ -12,7 +18,7 @@ export interface SeriesStyle {
 /** Lines differ by dash pattern and points by symbol, so that colour is never the only cue. */
 export function seriesStyle(series: ChartSeries, position: number, palette: Palette): SeriesStyle {
   const colour = series.colour ?? position;
-  const run = isRunColour(colour) ? colour.run : undefined;
+  const run = isRunColour(colour) ? placeOfColour(colour, palette.tealRun) : undefined;
   const variant = run ?? (typeof colour === 'number' ? colour : position) % DASHES.length;
   const hasPoints = series.mark === 'points' || series.mark === 'line+points';
   // A run keeps its dashes in every chart.

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { swapRuns } from '../../src/app/playground/compare/store/pinning.ts';
+import { seriesStyle } from '../../src/app/views/charts/draw/series.ts';
+import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import { encodeLink } from '../../src/content/documents/link.ts';
+import { loadLink, loadText } from '../../src/content/documents/load.ts';
+import { encodeFile } from '../../src/content/documents/savedFile.ts';
+import { builtInLessons } from '../../src/content/lessons/library/index.ts';
+import { runLabels } from '../../src/findings/document/lineup.ts';
+import { findTealRun, placeOfColour, runColour } from '../../src/findings/document/runColour.ts';
+import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
+import { palette } from '../app/views/helpers.ts';
+
+const placesOf = (document: PlaygroundDocument): number[] =>
+  [document, ...document.pinned].map((_, run) => placeOfColour(runColour(run), findTealRun(document)));
+const tealLabelOf = (document: PlaygroundDocument): string =>
+  runLabels(catalog, document)[findTealRun(document)];
+
+describe('an example whose second design wins', () => {
+  const { document } = findExample('how-far');
+
+  it('gives that design the first colour and a solid line, and the others the next ones', () => {
+    expect(placesOf(document)).toEqual([1, 0, 2]);
+    const ordered = { ...palette, tealRun: findTealRun(document) };
+    const styleOf = (run: number) =>
+      seriesStyle({ label: '', x: [], y: [], colour: runColour(run) }, run, ordered);
+    expect(styleOf(1)).toEqual({ colour: palette.runs[0] });
+    expect(styleOf(0)).toEqual({ colour: palette.runs[1], dash: [7, 3] });
+  });
+
+  it('keeps its colours when a control moves, and in a link or file', () => {
+    const moved = tweak(tweak(document, 'agents', 4), 'architecture.lockShare', 0);
+    const reopened = [loadLink(encodeLink(moved)), loadText(encodeFile(moved), 'saved.json')];
+    for (const one of [moved, ...reopened.map((loaded) => loaded.document)])
+      expect(placesOf(one)).toEqual([1, 0, 2]);
+  });
+
+  it('leaves the colours of a document that was stored without that order', () => {
+    const text = encodeFile(document).replace('"hasFirstColour": true,', '');
+    expect(placesOf(loadText(text, 'old.json').document)).toEqual([0, 1, 2]);
+  });
+
+  it('gives a kept run the next colour, and teal to the current run once the winner is removed', () => {
+    const { scenario, commands, pinned } = document;
+    expect(placesOf({ ...document, pinned: [...pinned, { scenario, commands }] })).toEqual([1, 0, 2, 3]);
+    expect(placesOf({ ...document, pinned: pinned.slice(0, 1) })).toEqual([1, 0]);
+    expect(placesOf({ ...document, pinned: pinned.slice(1) })).toEqual([0, 1]);
+  });
+
+  it('keeps the winner teal, whichever design is edited', () => {
+    let edited = document;
+    for (const index of [0, 1, 0, 1]) {
+      edited = swapRuns(catalog, edited, index);
+      expect(tealLabelOf(edited)).toBe('Nothing shared');
+    }
+  });
+});
+
+it.each([
+  ['Team', 'Single agent'],
+  ['Each for itself', 'Pay for the harm'],
+  ['All needed', 'Majority needed'],
+])('a lesson that compares “%s” with “%s” has the colours of the card', (loser, winner) => {
+  const documents = builtInLessons
+    .flatMap(({ lesson }) => lesson.steps)
+    .flatMap(({ playground }) =>
+      playground?.label === loser && findTealRun(playground) > 0 ? playground : [],
+    );
+  expect(documents.map(tealLabelOf)).toEqual([winner]);
+});
