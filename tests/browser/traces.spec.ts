@@ -28,7 +28,7 @@ test('a trace dropped on the Playground can be inspected and priced @quick', asy
   await expect(page).toHaveURL(/#traces$/);
   await lab.button(/^First error: /).click();
   await expect(inspector(page)).toContainText('Timeout');
-  await timeline(page).press('ArrowRight');
+  await page.getByRole('toolbar', { name: /^Timeline of/ }).press('ArrowRight');
   await expect(inspector(page)).toContainText('No rooms');
   expect(await findings(page)).toEqual([]);
 

@@ -1,6 +1,6 @@
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
-import { expect, test } from './fixture.ts';
+import { expect, keysOf, test } from './fixture.ts';
 
 test('a failed team task is explained on a click or a key', async ({ playground, page }) => {
   const { scenario } = fiveDesigns;
@@ -23,9 +23,9 @@ test('a failed team task is explained on a click or a key', async ({ playground,
   const graph = page.getByRole('figure', { name: 'Network' }).getByRole('img').first();
   await expect(graph).toHaveAccessibleName(new RegExp(sentence));
 
-  await picture.press('Escape');
+  await keysOf(picture).press('Escape');
   await expect(graph).toBeHidden();
-  await picture.press('w');
+  await keysOf(picture).press('w');
   const latest = outcomes.find(([, , outcome]) => outcome !== 'Solved')?.[1];
   await expect(picture).toHaveAccessibleName(new RegExp(`^Why did task ${latest} fail`));
   await playground.button('Play').click();

@@ -13,6 +13,9 @@ export async function closeMenu(page: Page): Promise<void> {
   if ((await page.locator('.menu:popover-open').count()) > 0) await page.keyboard.press('Escape');
 }
 
+/** The element that takes the focus and the keys for a picture or chart, given its image. */
+export const keysOf = (image: Locator): Locator => image.locator('..');
+
 /** Adds the controls and readings that only tests need. */
 export class PlaygroundDriver extends Driver {
   readonly inspector: Locator;

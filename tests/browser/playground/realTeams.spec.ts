@@ -16,7 +16,7 @@ test('the Task menu chooses what is simulated and what was measured', async ({ p
   const chart = page.getByRole('figure', { name: 'What was measured' });
   await chart.getByRole('img').hover({ position: { x: 20, y: 25 } });
   await expect(chart.getByRole('tooltip')).toContainText(/Research: search.*gained in 3 of 4 studies/);
-  await chart.getByRole('img').press('End');
+  await chart.getByRole('toolbar').press('End');
   await expect(chart.getByRole('tooltip')).toContainText(/Destefanis and Aste.*−4\.2 points.*Source: arXiv/);
   await page.keyboard.press('Escape');
   await chart.getByRole('button', { name: 'Sources' }).click();

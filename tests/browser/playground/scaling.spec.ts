@@ -24,7 +24,7 @@ test('messages and time grow by different laws for flooding and gossip @quick', 
   await playground.click('Test this prediction');
   await expect(playground.view).toContainText('Simulated: 261,121, within the predicted interval.');
 
-  await playground.chart('Messages until all know').getByRole('img').first().press('Home');
+  await playground.chart('Messages until all know').getByRole('toolbar').first().press('Home');
   await page.keyboard.press('Home');
   await page.keyboard.press('Enter');
   await expect(playground.field('Agents')).toHaveValue('8');

@@ -1,4 +1,4 @@
-import { expect, test } from './fixture.ts';
+import { expect, keysOf, test } from './fixture.ts';
 
 test('the stage replays a failed task, steps, and keeps its example across designs', async ({
   playground,
@@ -27,10 +27,10 @@ test('the stage replays a failed task, steps, and keeps its example across desig
   );
   // Otherwise the rows move under the resting pointer, whose hover replaces the keyboard’s cursor.
   await page.mouse.move(0, 0);
-  await picture.press('Escape');
+  await keysOf(picture).press('Escape');
   await expect(stage).toContainText(`Task ${task}, an example of how “Single agent” fails`);
   await playground.click('Show all tasks');
-  await picture.press('ArrowRight');
+  await keysOf(picture).press('ArrowRight');
   await expect(stage.getByRole('tooltip')).toContainText('Worker 1');
 
   await playground.click('Decentralized');

@@ -14,7 +14,11 @@ const KINDS = [defaultExample.id, 'doctors', 'team-designs', 'shared-q-learning'
 
 /** Runs in the page: the controls that the Tab key visits, in its order. Links within a sentence are left out. */
 const measureControls = () =>
-  [...document.querySelectorAll<HTMLElement>('main :is(a[href], button, input, select, canvas[tabindex])')]
+  [
+    ...document.querySelectorAll<HTMLElement>(
+      'main :is(a[href], button, input, select, [aria-roledescription=picture])',
+    ),
+  ]
     .filter(
       (one) => one.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !one.closest('p'),
     )

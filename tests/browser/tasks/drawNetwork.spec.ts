@@ -2,7 +2,7 @@ import type { Locator } from '@playwright/test';
 import { murmuration } from '../../helpers/command.ts';
 import { findings } from '../axe.ts';
 import { reach } from '../../../src/node/generate/screenshots/controls.ts';
-import { closeMenu, expect, type PlaygroundDriver, test } from '../playground/fixture.ts';
+import { closeMenu, expect, keysOf, type PlaygroundDriver, test } from '../playground/fixture.ts';
 
 /** A point of the picture, as shares of its width and height. */
 type Spot = readonly [number, number];
@@ -95,7 +95,7 @@ test('a network can be edited and partitioned by keyboard', { tag: '@all' }, asy
   };
   await playground.openExample('small-world-gossip');
   await (await reach(page, 'button', 'Edit network')).press('Enter');
-  await expect(picture(playground)).toBeFocused();
+  await expect(keysOf(picture(playground))).toBeFocused();
   await press(['Home', 'ArrowRight', 'Delete'], 'Removed Agent 1. “No shortcuts” keeps its own network.');
   await press(['Home', 'a'], 'Added Agent 100, linked to Agent 0.');
   await press(['l', 'Home', 'ArrowRight', 'l'], 'Linked Agent 100 and Agent 2.');
@@ -104,7 +104,7 @@ test('a network can be edited and partitioned by keyboard', { tag: '@all' }, asy
   await press(['End', 'F2', 'B', 'o', 'Enter'], 'Renamed Agent 100 to Bo.');
   expect(await findings(page)).toEqual([]);
   await page.getByRole('radio', { name: 'Draw' }).press('ArrowLeft');
-  await picture(playground).press('Enter');
+  await keysOf(picture(playground)).press('Enter');
   await playground.button('Cut off marked').press('Enter');
   await expect(editor(playground)).toContainText('Cut off Bo from the rest.');
   await playground.button('Heal partition').press('Enter');

@@ -1,4 +1,4 @@
-import { expect, test } from '../playground/fixture.ts';
+import { expect, keysOf, test } from '../playground/fixture.ts';
 
 test('a message is picked in the sequence diagram and dropped, and its card stays put', async ({
   playground,
@@ -36,10 +36,10 @@ test('a message is picked in the sequence diagram and dropped, and its card stay
   await page.mouse.down();
   await page.mouse.up();
   await expect(canvas).toHaveAccessibleName(/Dropped: 1/);
-  await expect(canvas).toBeFocused();
+  await expect(keysOf(canvas)).toBeFocused();
   await playground.seek(0.4);
   expect(await playground.lastValue('Messages dropped')).toBe(1);
 
-  await canvas.press('ArrowRight');
+  await keysOf(canvas).press('ArrowRight');
   await expect(card).toContainText('Sent at');
 });

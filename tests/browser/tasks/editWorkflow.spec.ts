@@ -1,12 +1,12 @@
 import { dropFile } from '../dropFile.ts';
-import { expect, test } from '../playground/fixture.ts';
+import { expect, keysOf, test } from '../playground/fixture.ts';
 
 test('a workflow’s node is selected in the picture, edited and undone', async ({ playground, page }) => {
   const field = (name: string) => page.getByRole('textbox', { name, exact: true });
   const picture = page.getByRole('img', { name: /Workflow/ });
   await playground.openExample('workflow-patterns');
   await expect(picture).toHaveAccessibleName(/Worker, 6 copies/);
-  await picture.focus();
+  await keysOf(picture).focus();
   for (const key of ['ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
   await expect(field('Copies')).toHaveValue('width');
 

@@ -1,4 +1,4 @@
-import { expect, test } from '../playground/fixture.ts';
+import { expect, keysOf, test } from '../playground/fixture.ts';
 
 test('the network can be picked, dragged, panned, zoomed and fitted', async ({ playground, page }) => {
   await playground.openExample('fedavg');
@@ -32,6 +32,6 @@ test('the network can be picked, dragged, panned, zoomed and fitted', async ({ p
   await playground.click('Fit');
   await page.mouse.click(x, y);
   await expect(playground.inspector.getByRole('heading', { level: 2 })).toHaveText('Server');
-  await canvas.press('ArrowRight');
+  await keysOf(canvas).press('ArrowRight');
   await expect(playground.inspector.getByRole('heading', { level: 2 })).toHaveText('Client 1');
 });

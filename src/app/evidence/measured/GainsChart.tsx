@@ -1,17 +1,10 @@
-import {
-  type KeyboardEvent,
-  type PointerEvent,
-  type ReactNode,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type PointerEvent, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { Lazy } from '../../common/Lazy.tsx';
 import type { Palette } from '../../views/drawing/draw/palette.ts';
 import { drawSvg } from '../../views/drawing/draw/svgSurface.ts';
 import { FigureFrame } from '../../views/drawing/FigureFrame.tsx';
+import { PlotControl } from '../../views/drawing/PlotControl.tsx';
 import { PlotTooltip, TooltipLines } from '../../views/drawing/PlotTooltip.tsx';
 import { usePalette } from '../../views/drawing/usePalette.ts';
 import { pointerPosition, usePlotSize } from '../../views/drawing/usePlotSize.ts';
@@ -92,17 +85,13 @@ export function GainsChart({ pairs, real }: GainsSpec): ReactNode {
     const pointedRow = findRow(layout, pointer);
     setShown({ index: pointedRow < 0 ? findMark(layout, pointer) : -1, row: pointedRow });
   }
-  function readOut(next: number): void {
+  function onKey(key: string): boolean {
+    if (key === 'Escape') show(-1);
+    const next = moveMark(layout, index, key);
+    if (next === undefined) return false;
     show(next);
     announce(describeResult(layout.marks[next].result).join('\n'));
-  }
-  function onKeyDown(event: KeyboardEvent): void {
-    if (event.key === 'Escape') show(-1);
-    const next = moveMark(layout, index, event.key);
-    if (next === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    readOut(next);
+    return true;
   }
 
   const lines = cursor ? describeResult(cursor.result) : row >= 0 && describeRow(row);
@@ -119,23 +108,25 @@ export function GainsChart({ pairs, real }: GainsSpec): ReactNode {
       plotRef={plotRef}
       getFigure={() => toExportableFigure(layout, palette)}
     >
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- pointer and keys read out the studies */}
-      <svg
-        ref={svg}
-        className="viz-layer"
-        role="img"
-        aria-label={describeGains()}
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- arrow keys read out the studies
-        tabIndex={0}
-        onPointerDown={point}
-        onPointerMove={point}
-        onPointerCancel={() => show(-1)}
-        // A finger leaves as soon as it is lifted, so its card stays.
-        onPointerLeave={(event) => event.pointerType !== 'touch' && show(-1)}
-        onFocus={(event) => event.currentTarget.matches(':focus-visible') && readOut(0)}
+      <PlotControl
+        kind="chart"
+        name={describeGains()}
+        keyboardHelp="Arrow keys: studies."
+        onKey={onKey}
         onBlur={() => show(-1)}
-        onKeyDown={onKeyDown}
-      />
+      >
+        <svg
+          ref={svg}
+          className="viz-layer"
+          role="img"
+          aria-label={describeGains()}
+          onPointerDown={point}
+          onPointerMove={point}
+          onPointerCancel={() => show(-1)}
+          // A finger leaves as soon as it is lifted, so its card stays.
+          onPointerLeave={(event) => event.pointerType !== 'touch' && show(-1)}
+        />
+      </PlotControl>
       {card &&
         (size.height < MIN_HEIGHT_FOR_CARD ? (
           <div className="viz-tooltip gains-card" role="tooltip">

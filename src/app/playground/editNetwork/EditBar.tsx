@@ -11,6 +11,7 @@ import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { useLatest } from '../../views/drawing/useLatest.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { EditOverlay } from './EditOverlay.tsx';
+import { controlOf } from '../../views/drawing/PlotControl.tsx';
 import type { EditorProps } from '../../views/network/NetworkView.tsx';
 import './editing.css';
 
@@ -154,7 +155,7 @@ interface KeyTargets {
 
 /** Typing straight after a click or a drag names the agent. Letters are shortcuts only within keyboard use. */
 function attachKeys(
-  canvas: HTMLElement,
+  control: HTMLElement,
   editor: NetworkEditor,
   targets: KeyTargets,
   signal: AbortSignal,
@@ -173,8 +174,8 @@ function attachKeys(
     event.preventDefault();
     event.stopPropagation();
   }
-  canvas.addEventListener('pointerup', () => (followsPointer = true), { signal });
-  canvas.addEventListener('keydown', handleKey, { signal });
+  control.addEventListener('pointerup', () => (followsPointer = true), { signal });
+  control.addEventListener('keydown', handleKey, { signal });
 }
 
 /** The tools of the network view's Edit mode. */
@@ -208,8 +209,9 @@ export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode 
     signal.addEventListener('abort', editor.attach());
     attachPointer(canvas, editor, signal);
     const targets = { getSelection: () => latest.current.selection, focusName: () => focusName(bar.current) };
-    attachKeys(canvas, editor, targets, signal);
-    canvas.focus({ preventScroll: true });
+    const control = controlOf(canvas);
+    if (control) attachKeys(control, editor, targets, signal);
+    control?.focus({ preventScroll: true });
     return () => listeners.abort();
   }, [editor, canvas, latest]);
 
@@ -218,6 +220,7 @@ export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode 
     if (renameRequests > 0) focusName(bar.current);
   }, [renameRequests]);
 
+  const plot = canvas.closest('.viz-plot');
   const hint = [obstacle, TOOLS.find(({ id }) => id === chosen)?.hint].filter(Boolean).join(' ');
   return (
     <div ref={bar} className="network-edit" role="group" aria-label="Network editor" data-tool={chosen}>
@@ -263,7 +266,7 @@ export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode 
         </button>
       </div>
       <p className={message?.isError ? 'control-error' : 'muted'}>{message?.text ?? hint}</p>
-      {canvas.parentElement && createPortal(<EditOverlay editor={editor} />, canvas.parentElement)}
+      {plot && createPortal(<EditOverlay editor={editor} />, plot)}
     </div>
   );
 }

@@ -1,11 +1,4 @@
-import {
-  type KeyboardEvent,
-  type MouseEvent,
-  type ReactNode,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type MouseEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { formatOnAxis } from './draw/axis.ts';
 import { chartLegend, chartTable, describeChart, describeValue, seriesLegendItem } from './draw/describe.ts';
 import { findLabelledSeries } from './draw/directLabels.ts';
@@ -19,6 +12,7 @@ import { drawSvg } from '../drawing/draw/svgSurface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
 import { Swatch } from '../drawing/Legend.tsx';
+import { PlotControl } from '../drawing/PlotControl.tsx';
 import { PlotTooltip } from '../drawing/PlotTooltip.tsx';
 import { usePalette } from '../drawing/usePalette.ts';
 import { pointerPosition, usePlotSize } from '../drawing/usePlotSize.ts';
@@ -157,20 +151,20 @@ export function Chart(props: ChartProps): ReactNode {
     else select(pointAt(event));
   };
 
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && cursorPosition) select(cursor);
-    if (event.key === 'Escape') setCursor(null);
-    const next = movePoint(layout, cursor ?? props.selected ?? null, event.key);
+  const onKey = (key: string): boolean => {
+    if (key === 'Enter' && cursorPosition) select(cursor);
+    if (key === 'Escape') setCursor(null);
+    const next = movePoint(layout, cursor ?? props.selected ?? null, key);
     // The key does not move the cursor, or there is no point to move to.
-    if (!next || next.index < 0) return;
-    event.preventDefault();
-    event.stopPropagation();
+    if (!next || next.index < 0) return false;
     setCursor(next);
     announce(
       `${describeColumn(layout, next)}. ${props.series[next.series].label}: ${describeValue(layout, next)}`,
     );
+    return true;
   };
 
+  const description = props.description ?? describeChart(layout);
   return (
     <FigureFrame
       {...props}
@@ -185,36 +179,40 @@ export function Chart(props: ChartProps): ReactNode {
       plotRef={plotRef}
       getFigure={() => toExportableFigure(props, title, palette, exportSize(size))}
     >
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- pointer and keys read out the points */}
-      <svg
-        ref={svg}
-        className={onSelect ? 'viz-layer clickable' : 'viz-layer'}
-        data-scrubs={props.scrub && true}
-        role="img"
-        aria-label={props.description ?? describeChart(layout)}
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- arrow keys read out the points
-        tabIndex={0}
-        onPointerDown={(event) => {
-          setCursor(pointAt(event));
-          zoomDrag.start(event);
-          scrubDrag.start(event);
-        }}
-        onPointerMove={(event) => {
-          const isScrubbing = scrubDrag.move(event);
-          setCursor(box || isScrubbing ? null : pointAt(event));
-          zoomDrag.move(event);
-        }}
-        onLostPointerCapture={() => {
-          zoomDrag.finish();
-          scrubDrag.finish();
-        }}
-        onPointerCancel={() => setCursor(null)}
-        // A finger leaves as soon as it is lifted, so its tooltip stays.
-        onPointerLeave={(event) => event.pointerType !== 'touch' && setCursor(null)}
+      <PlotControl
+        kind="chart"
+        name={description}
+        keyboardHelp="Left and right: points. Up and down: lines."
+        onKey={onKey}
         onBlur={() => setCursor(null)}
-        onClick={onClick}
-        onKeyDown={onKeyDown}
-      />
+      >
+        {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the control takes the keys */}
+        <svg
+          ref={svg}
+          className={onSelect ? 'viz-layer clickable' : 'viz-layer'}
+          data-scrubs={props.scrub && true}
+          role="img"
+          aria-label={description}
+          onPointerDown={(event) => {
+            setCursor(pointAt(event));
+            zoomDrag.start(event);
+            scrubDrag.start(event);
+          }}
+          onPointerMove={(event) => {
+            const isScrubbing = scrubDrag.move(event);
+            setCursor(box || isScrubbing ? null : pointAt(event));
+            zoomDrag.move(event);
+          }}
+          onLostPointerCapture={() => {
+            zoomDrag.finish();
+            scrubDrag.finish();
+          }}
+          onPointerCancel={() => setCursor(null)}
+          // A finger leaves as soon as it is lifted, so its tooltip stays.
+          onPointerLeave={(event) => event.pointerType !== 'touch' && setCursor(null)}
+          onClick={onClick}
+        />
+      </PlotControl>
       {overlay && size.width > 0 && (
         <div className="viz-overlay">{overlay(geometryOf(layout, size.scale))}</div>
       )}

@@ -1,13 +1,14 @@
-import { type ReactNode, type Ref, useId } from 'react';
-import { readKey, readModifiers } from '../../common/store/keys.ts';
+import type { ReactNode, Ref } from 'react';
 import type { Point } from './draw/surface.ts';
+import { PlotControl } from './PlotControl.tsx';
 import { type PlotSize, pointerPosition } from './usePlotSize.ts';
 
 interface PlotCanvasProps {
   ref: Ref<HTMLCanvasElement>;
   size: PlotSize;
+  /** Its first sentence is the name that is spoken on focus. */
   description: string;
-  /** Shown while the canvas has keyboard focus. */
+  /** Shown while the picture has keyboard focus. */
   keyboardHelp: string;
   clickable: boolean;
   /** Called with null when the pointer leaves or drags. */
@@ -17,32 +18,26 @@ interface PlotCanvasProps {
   onKey(key: string): boolean;
 }
 
-/** A focusable canvas that reports the pointer in drawing units. */
+/** A picture that takes keys, and reports the pointer in drawing units. */
 export function PlotCanvas({ ref, size, onHover, onPick, onKey, ...props }: PlotCanvasProps): ReactNode {
-  const helpId = useId();
+  const [name] = props.description.split('. ', 1);
   return (
-    <>
+    <PlotControl
+      kind="picture"
+      name={name}
+      keyboardHelp={props.keyboardHelp}
+      onKey={onKey}
+      onBlur={() => onHover(null)}
+    >
       <canvas
         ref={ref}
         className={props.clickable ? 'viz-layer clickable' : 'viz-layer'}
         role="img"
         aria-label={props.description}
-        aria-describedby={helpId}
-        tabIndex={0}
         onPointerMove={(event) => onHover(event.buttons ? null : pointerPosition(event, size))}
         onPointerLeave={() => onHover(null)}
-        onBlur={() => onHover(null)}
         onClick={(event) => onPick(pointerPosition(event, size))}
-        onKeyDown={(event) => {
-          const { hasMod, hasAlt } = readModifiers(event);
-          if (hasMod || hasAlt || !onKey(readKey(event))) return;
-          event.preventDefault();
-          event.stopPropagation();
-        }}
       />
-      <p id={helpId} className="viz-note viz-keys">
-        {props.keyboardHelp}
-      </p>
-    </>
+    </PlotControl>
   );
 }

@@ -19,6 +19,7 @@ import {
 } from './draw/frame.ts';
 import { FigureFrame } from '../drawing/FigureFrame.tsx';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
+import { controlOf } from '../drawing/PlotControl.tsx';
 import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
 import { usePalette } from '../drawing/usePalette.ts';
 import { usePlotSize } from '../drawing/usePlotSize.ts';
@@ -100,7 +101,7 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
   };
 
   const closeCard = (): void => {
-    canvas.current?.focus();
+    controlOf(canvas.current)?.focus();
     select(null);
   };
   const drop = (serial: number): void => {

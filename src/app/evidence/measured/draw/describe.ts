@@ -47,7 +47,7 @@ export function describeGains(): string {
       selectMeans(true, id).length > 0 ? `, and ${describeCount(true, id)} with the authors’ own design` : '';
     return `${label} (${hint}): ${describeCount(false, id)}${own}.`;
   });
-  return `Studies in which real teams beat one agent. ${rows.join(' ')} The arrow keys read out each study.`;
+  return `Studies in which real teams beat one agent. ${rows.join(' ')}`;
 }
 
 /** A mark's credit, scores, benchmarks, note and source. */

@@ -104,8 +104,8 @@ export function attachPointer(canvas: HTMLCanvasElement, editor: NetworkEditor, 
   const start = (event: PointerEvent): void => {
     // A second finger means pinching.
     if (!event.isPrimary || event.button !== 0) return cancel();
-    // Applies a name that is still being typed.
-    canvas.focus({ preventScroll: true });
+    // Focusing the picture applies a name that is still being typed.
+    canvas.closest<HTMLElement>('[tabindex]')?.focus({ preventScroll: true });
     const tolerances = event.pointerType === 'touch' ? TOUCH : MOUSE;
     const point = locate(event);
     const agent = findAgent(editor, point, tolerances.reach);
