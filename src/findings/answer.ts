@@ -49,6 +49,8 @@ export interface CurveLine extends Named {
   high?: readonly number[];
   /** Drawn pale, because measurements contradict it. */
   isFaded?: boolean;
+  /** The model was not fitted to what it simulates here. */
+  isDotted?: boolean;
 }
 
 /** A run at its present setting. It belongs to the line of its label and colour. */

@@ -3,7 +3,7 @@ import { expect, test } from './lab.ts';
 
 test('Evidence starts with the chart and lists mismatches first @quick', async ({ lab, page }) => {
   await lab.open('evidence');
-  await expect(page.getByRole('figure', { name: 'What was measured' })).toBeInViewport();
+  await expect(page.getByRole('figure', { name: 'Real LLM teams against one agent' })).toBeInViewport();
   await expect(page.getByRole('figure', { name: /measured and simulated/ })).toBeVisible();
   await expect(page.getByRole('rowheader', { name: 'No change' })).toBeVisible();
   const rows = page.getByRole('table', { name: 'Evidence' }).locator('tbody tr');

@@ -34,8 +34,14 @@ export interface AnswerSource {
   Why?: ComponentType;
   /** The Scaling tab. */
   Scaling: ComponentType<ScalingProps>;
-  /** Takes the time chart's place under the curve. A phone offers it only if it has a `tab`. */
-  companion?: { Panel: ComponentType; tab?: string };
+  /** Takes the time chart's place under the curve. A phone does not offer it. */
+  Companion?: ComponentType;
+  /** Measurements give the answer. The runs stand beside their chart, under a tag, and have no rates or sliders. */
+  measured?: { Chart: ComponentType; Tag: ComponentType };
+  /** Leads to another source for the same question. It follows the page's text. */
+  Switch?: ComponentType;
+  /** Replaces the example's. */
+  description?: string;
   /** Replace the main controls: in the column, under a phone's picture, and over that picture. */
   Editor?: ComponentType;
   Dock?: ComponentType;

@@ -77,7 +77,7 @@ export interface DisplaySettings {
   menu?: SingleFamily;
   /** A menu above the other controls. It reads Custom while the run has the values of none of its options. */
   presets?: { label: string; options: readonly Preset[] };
-  /** Shows what studies of real LLM teams measured, in place of the time chart. */
+  /** Links to what studies of real LLM teams measured. With `presets`, these are a view of the document itself. */
   measuredTeams?: boolean;
   /** The architectures that can be swapped in without losing these settings or the other runs. */
   designs?: readonly string[];

@@ -133,6 +133,8 @@ export interface ChartRange {
 export interface ViewSettings {
   /** The view that fills the centre. */
   main?: ViewName;
+  /** Answers with the studies of real teams, if the document offers them. The stage then only illustrates these. */
+  studies?: boolean;
   /** The text under the scenario's own title. */
   description?: string;
   /** The title and description that the user wrote. They replace the automatic ones. */

@@ -80,7 +80,7 @@ function readLink(link: string): ReadDocument {
   if (version) return readPackedLink(version, packed);
 
   const { name, query } = splitFragment(link);
-  const shipped = findNamedExample(link)?.document ?? findShipped(link);
+  const shipped = findShipped(link) ?? findNamedExample(link)?.document;
   if (shipped) return { document: structuredClone(shipped), notices: [] };
   // A link such as "playground?example=raft", whose example does not exist.
   if (name === 'playground') throw unknownExample(query?.get('example') ?? '');

@@ -104,6 +104,7 @@ const rowNotesRule = objectOf({
 
 const viewRules: Record<keyof ViewSettings, FieldRule> = {
   main: oneOf(viewNames),
+  studies: oneOf([true, false]),
   description: shortText,
   title: shortText,
   about: shortText,

@@ -1,4 +1,4 @@
-import { findRealTeam, planningTask, type RealTeam, teamTasks } from '../measuredTeams/tasks.ts';
+import { findRealTeam, planningTask, RARE_GAIN, type RealTeam, teamTasks } from '../measuredTeams/tasks.ts';
 import { defineExamples } from './define.ts';
 import type { ReadSetting } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
@@ -11,9 +11,6 @@ const OVERLOOKED = 'architecture.failedByOverlooked';
 const STATE_LOST = 'architecture.failedByStateLost';
 const WRONG = 'architecture.failedByError';
 
-/** In points. Few of the measured teams gained more. */
-const RARE_GAIN = 20;
-
 export const teamDesignStops = { agents: [1, 2, 3, 4, 6], [OVERLOOK]: [0, 0.03, 0.05, 0.07, 0.09, 0.12] };
 
 /** Only the Single agent design can review its own work. */
@@ -22,7 +19,7 @@ const worksAlone = (setting: ReadSetting): boolean => setting('architecture.ownC
 /** Compares the simulated team with one agent, at the team's present size. */
 function wordSimulated(finding: Finding): Wording {
   const [group, single] = finding.designs;
-  const subject = say`The simulated ${named(group, 'team')}`;
+  const subject = say`The ${named(group, 'team')}`;
   const rival = named(single, 'one agent');
   const owesTo = (failure: string, cause: string): Wording | false =>
     because(finding, explainsChange(single.now, group.now, failure), cause);

@@ -2,14 +2,19 @@
 import means from './means.json' with { type: 'json' };
 import sources from './studies.json' with { type: 'json' };
 
-/** The kinds of task. Each study's are model-labelled. */
-export const taskKinds = [
+/** The kinds of task. Each study's are model-labelled. A note goes wherever the kind's results are explained. */
+export const taskKinds: readonly { id: string; label: string; hint: string; note?: string }[] = [
   { id: 'research', label: 'Research', hint: 'search, or read long texts' },
   { id: 'answer', label: 'One question', hint: 'one answer, or one function' },
   { id: 'code', label: 'Coding', hint: 'in a repository or a shell' },
   { id: 'act', label: 'Taking actions', hint: 'planning, office work, shopping' },
-  { id: 'split', label: 'Split facts', hint: 'no member is told everything' },
-] as const;
+  {
+    id: 'split',
+    label: 'Split facts',
+    hint: 'no member is told everything',
+    note: 'These teams faced one agent that was told everything. On the start page, sharing beats agents that each see only a part.',
+  },
+];
 
 /** By id. The note says how to read the study's figures, and goes wherever it is named. */
 export const studies: Readonly<

@@ -4,10 +4,12 @@ import { findPreset } from '../documents/presets.ts';
 import type { ReadSetting } from '../examples/example.ts';
 import results from './tasks.json' with { type: 'json' };
 
-interface TeamTask extends Preset {
+export interface TeamTask extends Preset {
   benchmark: string;
   /** Whether the team model's constants were fitted to it. */
   isFitted: boolean;
+  /** What the simulation assumes to be the reason for a clear result. */
+  hypothesis?: string;
 }
 
 /** Decomposability is assumed. The difficulty gives one simulated agent the measured success rate. */
@@ -21,11 +23,18 @@ export const planningTask: TeamTask = {
   label: 'Planning',
   benchmark: 'PlanCraft',
   isFitted: true,
+  hypothesis: 'A divided plan may go wrong',
   set: settings(0, 4, 0.515),
 };
 
 export const teamTasks: readonly TeamTask[] = [
-  { label: 'Financial research', benchmark: 'Finance-Agent', isFitted: true, set: settings(1, 5, 0.516) },
+  {
+    label: 'Financial research',
+    benchmark: 'Finance-Agent',
+    isFitted: true,
+    hypothesis: 'A team may overlook less',
+    set: settings(1, 5, 0.516),
+  },
   { label: 'Web search', benchmark: 'BrowseComp-Plus', isFitted: true, set: settings(0.5, 3, 0.657) },
   { label: 'Office tasks', benchmark: 'Workbench', isFitted: true, set: settings(0.5, 16, 0.296) },
   planningTask,
@@ -45,6 +54,15 @@ export interface RealTeam {
   /** Half of the 95% t-interval of the gain across the LLMs, in points. */
   margin: number;
 }
+
+/** In points. Few of the measured teams gained more. */
+export const RARE_GAIN = 20;
+
+/** The ends of every task's and design's interval, in points. */
+export const realTeamBounds = results.flatMap(({ single, team, margin }) => [
+  team - single - margin,
+  team - single + margin,
+]);
 
 /** What was measured for a run's task and design, if anything. */
 export function findRealTeam(setting: ReadSetting): RealTeam | undefined {

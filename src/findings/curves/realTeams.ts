@@ -1,6 +1,9 @@
+import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument } from '../../content/documents/document.ts';
-import { originalOf } from '../../content/documents/exampleLink.ts';
-import { findRealTeam, type RealTeam } from '../../content/measuredTeams/tasks.ts';
+import { offersStudies, originalOf } from '../../content/documents/exampleLink.ts';
+import { findPreset } from '../../content/documents/presets.ts';
+import { say, type Wording } from '../../content/examples/finding.ts';
+import { findRealTeam, type RealTeam, type TeamTask, teamTasks } from '../../content/measuredTeams/tasks.ts';
 import { changesBeyondControls } from '../document/differences.ts';
 import { settingsOf } from '../document/givenLabels.ts';
 import type { Catalog } from '../document/parameters.ts';
@@ -9,6 +12,22 @@ import type { CurveLayer } from '../answer.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 
 type MeasuredLayer = Extract<CurveLayer, { kind: 'measured' }>;
+
+/** The benchmark that a document's menu of tasks has chosen. */
+export const teamTaskOf = (catalog: Catalog, document: PlaygroundDocument): TeamTask | undefined =>
+  offersStudies(document) ? findPreset(teamTasks, settingsOf(catalog, document)) : undefined;
+
+/** Whether that is a benchmark which the model was not fitted to. */
+export const isUnfitted = (catalog: Catalog, document: PlaygroundDocument): boolean =>
+  teamTaskOf(catalog, document)?.isFitted === false;
+
+/** Where measurements answer the same question, every headline of the simulation begins by saying what it is. */
+export function markSimulated(catalog: Catalog, document: PlaygroundDocument, wording: Wording): Wording {
+  if (!offersStudies(originalOf(document) ?? document) || wording.length === 0) return wording;
+  const [first, ...rest] = wording;
+  const opening = first.colourIndex === undefined ? { ...first, text: inSentence(first.text) } : first;
+  return say`Simulated${isUnfitted(catalog, document) && ', not fitted to this task'}: ${[opening, ...rest]}`;
+}
 
 /** What real teams scored with a document's task and design. After other edits, it no longer stands for that experiment. */
 export function realTeamOf(catalog: Catalog, document: PlaygroundDocument): RealTeam | undefined {

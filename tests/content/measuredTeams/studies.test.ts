@@ -47,18 +47,18 @@ it('counts a study once, however many dots it has', () => {
 });
 
 it.each([
-  { width: 300, height: 110 },
+  { width: 358, height: 255 },
   { width: 860, height: 460 },
 ])('reaches every dot by pointer and key at $width px, with its credit', (size) => {
-  const layout = layOutGains({}, size);
+  const layout = layOutGains(size.width > 640 ? { pairs: pairGroups } : {}, size);
   expect(layout.marks).toHaveLength(40);
   for (const [index, mark] of layout.marks.entries()) {
     expect(findMark(layout, mark)).toBe(index);
     expect(moveMark(layout, index - 1, 'ArrowRight')).toBe(index);
     expect(layout.marks[moveMark(layout, index, 'ArrowDown')!].row).toBe(Math.min(4, mark.row + 1));
-    expect(Math.floor((mark.y - layout.plot.y) / layout.rowHeight)).toBe(mark.row);
-    expect(findRow(layout, mark)).toBe(-1);
-    for (const x of [5, size.width - 5]) expect(findRow(layout, { x, y: mark.y })).toBe(mark.row);
+    expect(mark.y + layout.radius).toBeLessThan(layout.rows[mark.row].dotsBottom);
+    expect(findRow(layout, { x: layout.x(0), y: mark.y })).toBe(-1);
+    for (const x of [5, size.width - 1]) expect(findRow(layout, { x, y: mark.y })).toBe(mark.row);
     const { credit, source, note } = studies[mark.result.study];
     for (const text of [credit, source, note]) expect(describeResult(mark.result).join('\n')).toContain(text);
   }

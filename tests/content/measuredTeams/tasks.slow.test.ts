@@ -83,7 +83,8 @@ describe.each(teamTasks)('$label', (task) => {
     const lead = simulated[team.column] - simulated[0];
     const verdict = lead > 0 ? 'beats' : 'loses to';
     const allowed = Math.abs(lead) <= 3 ? `${verdict}|does about as well as` : verdict;
-    expect(first).toMatch(new RegExp(`^The simulated team (${allowed}) one agent`));
+    const opening = task.isFitted ? 'Simulated' : 'Simulated, not fitted to this task';
+    expect(first).toMatch(new RegExp(`^${opening}: the team (${allowed}) one agent`));
     expect(second).toBe(
       `Real teams ${clearChanges[`${task.label} ${team.design}`] ?? 'showed no clear change here'}.`,
     );

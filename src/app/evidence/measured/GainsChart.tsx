@@ -1,56 +1,25 @@
 import { type PointerEvent, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { taskKinds } from '../../../content/measuredTeams/studies.ts';
 import { Lazy } from '../../common/Lazy.tsx';
-import type { Palette } from '../../views/drawing/draw/palette.ts';
 import { drawSvg } from '../../views/drawing/draw/svgSurface.ts';
 import { FigureFrame } from '../../views/drawing/FigureFrame.tsx';
 import { PlotControl } from '../../views/drawing/PlotControl.tsx';
 import { PlotTooltip, TooltipLines } from '../../views/drawing/PlotTooltip.tsx';
 import { usePalette } from '../../views/drawing/usePalette.ts';
 import { pointerPosition, usePlotSize } from '../../views/drawing/usePlotSize.ts';
-import { type ExportableFigure, exportSize } from '../../views/export/draw/figure.ts';
-import {
-  describeGains,
-  describeResult,
-  describeRow,
-  LIMITS,
-  STUDY_COUNT,
-  tabulateMeans,
-  tabulatePairs,
-} from './draw/describe.ts';
+import { exportSize } from '../../views/export/draw/figure.ts';
+import { describeResult, describeRow, labelRealTeam, STUDY_COUNT, TITLE } from './draw/describe.ts';
 import { drawGains, gainsLegend } from './draw/draw.ts';
-import {
-  findMark,
-  findRow,
-  type GainMark,
-  type GainsLayout,
-  type GainsSpec,
-  layOutGains,
-  moveMark,
-} from './draw/layout.ts';
+import { exportGains } from './draw/figure.ts';
+import { findMark, findRow, type GainMark, type GainsSpec, layOutGains, moveMark } from './draw/layout.ts';
 import './measured.css';
 
-const TITLE = 'What was measured';
-const SUBTITLE = `Real team minus one agent, in points; ${STUDY_COUNT} studies`;
-/** In a lower plot, a study's card would hide the dots, so it goes above them. */
-const MIN_HEIGHT_FOR_CARD = 230;
+const DESCRIPTION = 'Each study’s gain, by kind of task.';
 
 const loadSources = async () => (await import('./SourcesDialog.tsx')).SourcesDialog;
 
-function toExportableFigure({ pairs, real, size }: GainsLayout, palette: Palette): ExportableFigure {
-  const layout = layOutGains({ pairs, real }, exportSize(size));
-  return {
-    title: TITLE,
-    caption: `${SUBTITLE}. ${LIMITS}`,
-    palette,
-    legend: gainsLegend(palette, layout),
-    size: layout.size,
-    draw: (surface) => drawGains(surface, palette, layout),
-    tables: { Data: () => tabulateMeans(), ...(pairs && { Pairs: () => tabulatePairs(pairs) }) },
-  };
-}
-
-function SourcesLink({ label }: { label: string }): ReactNode {
+export function SourcesLink({ label }: { label: string }): ReactNode {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -63,8 +32,13 @@ function SourcesLink({ label }: { label: string }): ReactNode {
   );
 }
 
+interface GainsChartProps extends GainsSpec {
+  /** The page around it has the title and the link to the sources. */
+  isBare?: boolean;
+}
+
 /** How much real LLM teams gained or lost against one agent, by study and kind of task. */
-export function GainsChart({ pairs, real }: GainsSpec): ReactNode {
+export function GainsChart({ pairs, real, isBare }: GainsChartProps): ReactNode {
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const svg = useRef<SVGSVGElement>(null);
@@ -82,35 +56,39 @@ export function GainsChart({ pairs, real }: GainsSpec): ReactNode {
   const show = (mark: number): void => setShown({ index: mark, row: -1 });
   function point(event: PointerEvent): void {
     const pointer = pointerPosition(event, size);
-    const pointedRow = findRow(layout, pointer);
-    setShown({ index: pointedRow < 0 ? findMark(layout, pointer) : -1, row: pointedRow });
+    const mark = findMark(layout, pointer);
+    setShown({ index: mark, row: mark < 0 ? findRow(layout, pointer) : -1 });
   }
   function onKey(key: string): boolean {
     if (key === 'Escape') show(-1);
     const next = moveMark(layout, index, key);
     if (next === undefined) return false;
+    const mark = layout.marks[next];
+    const newRow = mark.row === cursor?.row ? [] : describeRow(mark.row).slice(0, 2);
     show(next);
-    announce(describeResult(layout.marks[next].result).join('\n'));
+    announce([...newRow, ...describeResult(mark.result)].join('\n'));
     return true;
   }
 
   const lines = cursor ? describeResult(cursor.result) : row >= 0 && describeRow(row);
-  const card = lines && <TooltipLines lines={lines} />;
+  const header = !isBare && {
+    heading: TITLE,
+    subheading: `${STUDY_COUNT} studies`,
+    actions: <SourcesLink label={layout.hasCounts ? `Table of the ${STUDY_COUNT} studies` : 'Sources'} />,
+  };
   return (
     <FigureFrame
-      className="viz-chart gains-chart"
+      className={`viz-chart gains-chart${isBare ? ' compact' : ''}`}
       name={TITLE}
-      heading={TITLE}
-      subheading={SUBTITLE}
-      actions={<SourcesLink label={layout.isLarge ? `Table of the ${STUDY_COUNT} studies` : 'Sources'} />}
+      {...header}
       legend={gainsLegend(palette, layout)}
       announcement={announcement}
       plotRef={plotRef}
-      getFigure={() => toExportableFigure(layout, palette)}
+      getFigure={() => exportGains({ pairs, real }, exportSize(size), palette)}
     >
       <PlotControl
         kind="chart"
-        name={describeGains()}
+        name={DESCRIPTION}
         keyboardHelp="Arrow keys: studies."
         onKey={onKey}
         onBlur={() => show(-1)}
@@ -119,7 +97,7 @@ export function GainsChart({ pairs, real }: GainsSpec): ReactNode {
           ref={svg}
           className="viz-layer"
           role="img"
-          aria-label={describeGains()}
+          aria-label={DESCRIPTION}
           onPointerDown={point}
           onPointerMove={point}
           onPointerCancel={() => show(-1)}
@@ -127,19 +105,18 @@ export function GainsChart({ pairs, real }: GainsSpec): ReactNode {
           onPointerLeave={(event) => event.pointerType !== 'touch' && show(-1)}
         />
       </PlotControl>
-      {card &&
-        (size.height < MIN_HEIGHT_FOR_CARD ? (
-          <div className="viz-tooltip gains-card" role="tooltip">
-            {card}
-          </div>
-        ) : (
-          <PlotTooltip
-            at={cursor ?? { x: layout.plot.x, y: layout.plot.y + row * layout.rowHeight }}
-            size={size}
-          >
-            {card}
-          </PlotTooltip>
+      <ul className="visually-hidden">
+        {taskKinds.map(({ id }, i) => (
+          <li key={id}>
+            {describeRow(i).join(' ')} {real?.kind === id && labelRealTeam(real)[0]}
+          </li>
         ))}
+      </ul>
+      {lines && (
+        <PlotTooltip at={cursor ?? { x: layout.plot.x, y: layout.rows[row].top }} size={size}>
+          <TooltipLines lines={lines} />
+        </PlotTooltip>
+      )}
     </FigureFrame>
   );
 }

@@ -1,14 +1,8 @@
 /** What the studies of real teams show, and what they do not. The tests hold each claim against the figures. */
 import { median } from 'd3';
 import type { ReactNode } from 'react';
-import {
-  countGains,
-  gainOf,
-  selectMeans,
-  studyMeans,
-  typicalCost,
-} from '../../../content/measuredTeams/studies.ts';
-import { describeCount } from './draw/describe.ts';
+import { gainOf, selectMeans, typicalCost } from '../../../content/measuredTeams/studies.ts';
+import { ACTION_STUDIES, describeCount } from './draw/describe.ts';
 
 export function GainsSummary(): ReactNode {
   return (
@@ -23,7 +17,6 @@ const medianOfOthers = (kind: string): string | undefined =>
   median(selectMeans(false, kind), gainOf)?.toFixed(0);
 
 export function GainsCaveats(): ReactNode {
-  const onActions = countGains(studyMeans.filter(({ kind }) => kind === 'act')).of;
   return (
     <dl className="gains-caveats">
       <div>
@@ -51,7 +44,7 @@ export function GainsCaveats(): ReactNode {
         <dt>This is not a systematic review</dt>
         <dd>
           It has the studies whose tables we could open, and the summary was written after seeing the results.
-          Actions rest on {onActions} studies. The kinds of task are model-labelled.
+          Actions rest on {ACTION_STUDIES} studies. The kinds of task are model-labelled.
         </dd>
       </div>
       <div>

@@ -2,13 +2,14 @@
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import { exampleOf } from '../../../content/documents/exampleLink.ts';
+import { exampleOf, offersStudies } from '../../../content/documents/exampleLink.ts';
 import type { Catalog } from '../../../findings/document/parameters.ts';
-import { exampleOfCharts, hasSteps } from '../../../findings/document/presentation.ts';
+import { exampleOfCharts, hasSteps, isStaged } from '../../../findings/document/presentation.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { retryImport } from '../../common/store/retry.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { usePlayground } from '../context.ts';
+import { StudiesLink, ViewSwitch } from '../realTeams/ViewSwitch.tsx';
 import { ScenarioHeadline } from '../result/ScenarioHeadline.tsx';
 import { type AnswerSource, SourceContext, type SourceParts } from '../source.ts';
 
@@ -56,25 +57,39 @@ const processSource: LazySource = {
     Why: undefined,
     Editor: Nothing,
     Dock: Nothing,
-    companion: { Panel: Nothing },
+    Companion: Nothing,
     needsCurve: true,
   },
 };
 
-const realTeamsSource: LazySource = {
-  load: () =>
-    afterFirstPicture().then(async () => (await import('../realTeams/realTeamsSource.tsx')).realTeamsParts),
-  waiting: { companion: { Panel: () => <div className="playground-tile" />, tab: 'Studies' } },
+const measuredSource: LazySource = {
+  load: async () => (await import('../realTeams/measuredSource.tsx')).measuredParts,
+  waiting: {
+    Headline: Nothing,
+    measured: { Chart: () => <div className="studies" />, Tag: Nothing },
+    hidesCharts: true,
+    description: '',
+  },
 };
 
 /** Undefined for a plain scenario. */
-function chooseSource(catalog: Catalog, document: PlaygroundDocument): LazySource | undefined {
-  const { scenario, view, display } = document;
+function chooseSource(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  isLesson: boolean,
+): LazySource | undefined {
+  const { scenario, view } = document;
   if (hasSteps(catalog, scenario)) return processSource;
   if (view.question !== undefined) return questionSource;
-  // Charts that the user has chosen for an example keep their place.
-  const hasChosenCharts = exampleOfCharts(document) !== exampleOf(document);
-  return display?.measuredTeams && !hasChosenCharts ? realTeamsSource : undefined;
+  const showsStudies = view.studies && !isLesson && offersStudies(document) && isStaged(catalog, document);
+  return showsStudies ? measuredSource : undefined;
+}
+
+/** The way to the studies of real teams. A step that has chosen its own charts, as in the tour, has none. */
+function chooseSwitch(document: PlaygroundDocument, isLesson: boolean): AnswerSource['Switch'] {
+  if (!document.display?.measuredTeams) return undefined;
+  if (!isLesson) return ViewSwitch;
+  return exampleOfCharts(document) === exampleOf(document) ? StudiesLink : undefined;
 }
 
 const arrived = new Map<LazySource, SourceParts>();
@@ -97,13 +112,20 @@ function useCodeOf(source?: LazySource): SourceParts | undefined {
   return code;
 }
 
-export function SourceProvider({ children }: { children: ReactNode }): ReactNode {
+export function SourceProvider({
+  isLesson,
+  children,
+}: {
+  isLesson: boolean;
+  children: ReactNode;
+}): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const chosen = chooseSource(catalog, document);
+  const chosen = chooseSource(catalog, document, isLesson);
+  const Switch = chooseSwitch(document, isLesson);
   const partsOf = useCodeOf(chosen);
   const parts = useMemo(() => partsOf?.(catalog, document), [partsOf, catalog, document]);
   // An edit that leaves the parts as they are must not render all their users again.
-  const complete = useShallow((own?: Partial<AnswerSource>) => ({ ...scenarioSource, ...own }));
+  const complete = useShallow((own?: Partial<AnswerSource>) => ({ ...scenarioSource, Switch, ...own }));
   return <SourceContext value={complete(parts ?? chosen?.waiting)}>{children}</SourceContext>;
 }

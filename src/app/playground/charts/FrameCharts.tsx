@@ -42,12 +42,12 @@ export function useFramePlan(offered: Views['offered']): FramePlan {
 /** Whether a scaling curve is the only chart beside the picture. A second one would plot the second chart's metric. */
 export function useHasLoneCurve(offered: Views['offered']): boolean {
   const { live, curves } = useFramePlan(offered);
-  const { companion } = useSource();
+  const { Companion } = useSource();
   const showsWhy = usePlayground('showsWhy');
   return (
     Math.min(curves, useCharts().length) === 1 &&
     live === 0 &&
-    !companion &&
+    !Companion &&
     !showsWhy &&
     offered.includes('charts')
   );
@@ -79,14 +79,14 @@ export function FrameCharts({ offered, limit = Infinity }: FrameChartsProps): Re
   const { revealsCurve } = use(ChartOverridesContext);
   const [isUnfolded, setUnfolded] = useState(false);
   const [hasRoom, setHasRoom] = useState(false);
-  const { companion } = useSource();
+  const { Companion } = useSource();
   const isAsked = usePlayground('showsWhy');
   const showsWhy = useOffersWhy() && isAsked && planned.curves > 0;
   const isFlat = planned.live === 0 || isLiveChartMinor(catalog, document);
   const folds = isFlat && planned.curves > 0 && limit >= MAX_CHARTS && !revealsCurve;
   const folded = isUnfolded ? { live: 1, curves: 1 } : { live: 0, curves: planned.curves };
   const plan = folds ? folded : fitFrame(planned, limit);
-  const hasCompanion = companion !== undefined && planned.curves > 0;
+  const hasCompanion = Companion !== undefined && planned.curves > 0;
   const isCrowded = showsWhy && !hasRoom;
 
   function swapForChart(): void {
@@ -96,11 +96,8 @@ export function FrameCharts({ offered, limit = Infinity }: FrameChartsProps): Re
     setUnfolded(true);
   }
   function renderUnderCurve(): ReactNode {
-    if (isCrowded)
-      return (
-        limit > 1 && <Fold label={companion?.tab ?? 'Time chart'} isOpen={false} onChange={swapForChart} />
-      );
-    if (hasCompanion) return limit > 1 && <companion.Panel />;
+    if (isCrowded) return limit > 1 && <Fold label="Time chart" isOpen={false} onChange={swapForChart} />;
+    if (hasCompanion) return limit > 1 && <Companion />;
     return (
       <>
         {folds && <Fold label="Time chart" isOpen={isUnfolded} onChange={setUnfolded} />}

@@ -10,7 +10,7 @@ const runParts: Partial<AnswerSource> = {
   Headline: ProcessHeadline,
   Curves: ProcessCurve,
   Why: undefined,
-  companion: { Panel: WhatWouldHelp },
+  Companion: WhatWouldHelp,
   Editor: ProcessEditor,
   Dock: ProcessDock,
   Sheet: ProcessSheet,

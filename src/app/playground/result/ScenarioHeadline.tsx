@@ -2,6 +2,7 @@ import { type ReactNode, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { exampleOf } from '../../../content/documents/exampleLink.ts';
 import { say } from '../../../content/examples/finding.ts';
+import { markSimulated } from '../../../findings/curves/realTeams.ts';
 import { findAction } from '../../../findings/document/settle.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
@@ -27,6 +28,7 @@ export function ScenarioHeadline(): ReactNode {
   const code = useResultCode(() => import('./store/headlineFeed.ts'));
   const { subscribe, getSnapshot } = code?.headlineFeedOf(controller) ?? noFeed;
   const { headline, isStale = true, progress } = useSyncExternalStore(subscribe, getSnapshot) ?? {};
+  const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const applied = usePlayground('appliedCommands');
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
@@ -52,7 +54,7 @@ export function ScenarioHeadline(): ReactNode {
   return (
     <Headline
       headline={{
-        wording: phrase ?? say`${text}`,
+        wording: phrase ?? markSimulated(catalog, document, say`${text}`),
         remark: isOtherRun ? '(had you not acted)' : undefined,
         basis,
         method: headline?.text && !atPlayhead ? method : undefined,

@@ -81,7 +81,7 @@ function Description({ text }: { text: string }): ReactNode {
 export function Heading(): ReactNode {
   const document = usePlayground('document');
   const catalog = usePlayground('catalog');
-  const { Method } = useSource();
+  const { Method, description: ofSource } = useSource();
   const isPresenting = useStore(presentingStore);
   const { title, question = title, description } = headingOf(catalog, document);
   // Splits "Question · setting" at its first separator.
@@ -133,7 +133,8 @@ export function Heading(): ReactNode {
       <div className="playground-about">
         {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the keyboard has Rename */}
         <p className="muted" onClick={editOnClick('about')}>
-          <Description text={description} /> <Lazy load={loadModified} props={{}} />
+          <Description text={document.view.about ?? ofSource ?? description} />{' '}
+          <Lazy load={loadModified} props={{}} />
           {!isPresenting && Method && <Method />}
         </p>
         <TargetPicture />

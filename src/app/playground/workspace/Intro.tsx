@@ -15,7 +15,7 @@ interface IntroProps {
 
 /** The top of a narrow page: its question and its answer. */
 export function Intro({ text, canFold, hasResult }: IntroProps): ReactNode {
-  const { Headline } = useSource();
+  const { Headline, Switch } = useSource();
   const [isUnfolded, setUnfolded] = useState(innerHeight >= MIN_UNFOLDED_HEIGHT);
   return (
     <div className="playground-intro" data-folded={canFold ? !isUnfolded : undefined}>
@@ -31,6 +31,7 @@ export function Intro({ text, canFold, hasResult }: IntroProps): ReactNode {
       )}
       {text}
       {hasResult && <Headline />}
+      {Switch && <Switch />}
     </div>
   );
 }

@@ -20,7 +20,7 @@ export function RowOverlay({
   run,
   row,
   pane,
-  figures: { score, cost },
+  figures: { score, cost, hidesRates },
   scale,
   onReplay,
 }: RowOverlayProps): ReactNode {
@@ -51,9 +51,11 @@ export function RowOverlay({
     <section className="stage-row" style={runStyle(run.run)} aria-label={run.name}>
       <header style={toBox(row.header)} data-small={row.hasSmallHeader}>
         {run.heading}
-        <p className="playground-number" title={score?.help}>
-          <strong data-stale={score?.isStale}>{score?.value ?? '–'}</strong> <span>{score?.measure}</span>
-        </p>
+        {!hidesRates && (
+          <p className="playground-number" title={score?.help}>
+            <strong data-stale={score?.isStale}>{score?.value ?? '–'}</strong> <span>{score?.measure}</span>
+          </p>
+        )}
         {cost && (
           <p className="stage-figure" title={cost.help} data-stale={cost.isStale}>
             <strong>{cost.value}</strong> {cost.measure}

@@ -9,15 +9,21 @@ import {
   studies,
   studyMeans,
   taskKinds,
+  typicalCost,
 } from '../../../../content/measuredTeams/studies.ts';
-import type { RealTeam } from '../../../../content/measuredTeams/tasks.ts';
+import { RARE_GAIN, type RealTeam } from '../../../../content/measuredTeams/tasks.ts';
 import { formatCount } from '../../../common/format.ts';
 import type { DataTable } from '../../../views/export/draw/figure.ts';
 
 export const STUDY_COUNT = Object.keys(studies).length;
 
-export const LIMITS =
-  'Not a systematic review. The means are ours, votes count as teams, and the kinds of task are model-labelled.';
+export const TITLE = 'Real LLM teams against one agent';
+
+export const COST = `Where reported, the typical team spent about ${Math.round(typicalCost.ratio)} times as much.`;
+
+export const ACTION_STUDIES = countGains(studyMeans.filter(({ kind }) => kind === 'act')).of;
+
+export const LIMITS = `Not a systematic review, and summarized after seeing the results. Actions rest on ${ACTION_STUDIES} studies. No tested rule clearly predicts the size of a change.`;
 
 export const OWN_DESIGN = 'An own design is a kind of team that the study’s authors propose themselves.';
 
@@ -32,22 +38,34 @@ export function describeCount(isOwn: boolean, kind?: string): string {
   return `${gained} of ${of}`;
 }
 
-/** What a row's name and counts mean. */
-export function describeRow(row: number): string[] {
-  const { id, label, hint } = taskKinds[row];
-  const lines = [`${label}: ${hint}`, `● Teams gained in ${describeCount(false, id)} studies.`];
-  if (selectMeans(true, id).length === 0) return lines;
-  return [...lines, `○ Own designs, counted apart, gained in ${describeCount(true, id)}. ${OWN_DESIGN}`];
+/** What the studies of a kind of task found. `sign` is positive if that favours teams, and 0 if it favours neither side. */
+export function judgeKind(kind: string): { text: string; sign: number } {
+  const [others, own] = [false, true].map((isOwn) => countGains(selectMeans(isOwn, kind)));
+  if (others.gained + own.gained === 0) return { text: 'Lost', sign: -1 };
+  if (others.gained > others.of / 2) return { text: 'Usually gained', sign: 1 };
+  return { text: 'Authors’ own designs gained; most others did not', sign: 0 };
 }
 
-/** For screen readers. */
-export function describeGains(): string {
-  const rows = taskKinds.map(({ id, label, hint }) => {
-    const own =
-      selectMeans(true, id).length > 0 ? `, and ${describeCount(true, id)} with the authors’ own design` : '';
-    return `${label} (${hint}): ${describeCount(false, id)}${own}.`;
-  });
-  return `Studies in which real teams beat one agent. ${rows.join(' ')}`;
+/** A row's name, verdict and counts. */
+export function describeRow(row: number): string[] {
+  const { id, label, hint, note } = taskKinds[row];
+  const lines = [
+    `${label}: ${hint}.`,
+    `${judgeKind(id).text}.`,
+    `Teams gained in ${describeCount(false, id)} studies.`,
+  ];
+  if (selectMeans(true, id).length > 0)
+    lines.push(`Own designs, counted apart, gained in ${describeCount(true, id)}.`);
+  return note ? [...lines, note] : lines;
+}
+
+/** The label of a diamond, from its longest form to its shortest. */
+export function labelRealTeam({ task, single, team, margin }: RealTeam): string[] {
+  const rates = `${task.label}: team ${Math.round(team)}%, one agent ${Math.round(single)}%`;
+  if (Math.abs(team - single) <= margin) return [`${rates}. No clear change.`, `${rates} (unclear)`, rates];
+  return team - single > RARE_GAIN
+    ? [`${rates}. A gain this large is rare.`, `${rates} (rare)`, rates]
+    : [rates];
 }
 
 /** A mark's credit, scores, benchmarks, note and source. */
@@ -66,7 +84,8 @@ export function describeResult(result: StudyMean | RealTeam): string[] {
           `${scores} points`,
           `${nameKind(result.kind)}: ${result.benchmarks.join(', ')} (${formatCount(result.pairs, 'pair')})`,
         ];
-  return [...lines, note, `Source: ${source}`];
+  const ofKind = taskKinds.find(({ id }) => id === result.kind)?.note ?? [];
+  return lines.concat(note, ofKind, `Source: ${source}`);
 }
 
 export const tabulateMeans = (means: readonly StudyMean[] = studyMeans): DataTable => ({

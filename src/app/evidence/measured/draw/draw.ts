@@ -3,12 +3,16 @@ import { countGains, gainOf, selectMeans, taskKinds } from '../../../../content/
 import type { LegendItem } from '../../../views/drawing/draw/legend.ts';
 import type { Palette } from '../../../views/drawing/draw/palette.ts';
 import { circle, roundedRect, segment, symbol } from '../../../views/drawing/draw/shapes.ts';
-import type { Point, Surface } from '../../../views/drawing/draw/surface.ts';
-import { formatGain, OWN_DESIGN } from './describe.ts';
+import { clamp, type Point, type Surface } from '../../../views/drawing/draw/surface.ts';
+import { textWidth } from '../../../views/drawing/draw/text.ts';
+import { formatGain, judgeKind, labelRealTeam, OWN_DESIGN } from './describe.ts';
 import type { GainMark, GainsLayout } from './layout.ts';
 
 /** Its multiples spread evenly between 0 and 1. */
 const GOLDEN_RATIO = 0.618034;
+const TEXT = { size: 13 };
+/** Between a row's edge and its texts. */
+const INSET = 4;
 
 /** The winner's colour, as on the cards: the team is the first run, and one agent the second. */
 function colourOf({ runs, soft }: Palette, gain: number): string {
@@ -16,55 +20,62 @@ function colourOf({ runs, soft }: Palette, gain: number): string {
   return runs[gain > 0 ? 0 : 1];
 }
 
-function drawRows(surface: Surface, palette: Palette, layout: GainsLayout): void {
-  const {
-    plot,
-    rowHeight,
-    size: { width },
-    isLarge,
-    real,
-  } = layout;
+function drawRows(
+  surface: Surface,
+  palette: Palette,
+  { rows, size: { width }, hasCounts }: GainsLayout,
+): void {
   for (const [row, { id, label, hint }] of taskKinds.entries()) {
-    const top = plot.y + row * rowHeight;
-    const middle = top + rowHeight / 2;
-    const isChosen = id === real?.kind;
-    if (isChosen)
+    const { top, height, nameY, verdictY, diamond } = rows[row];
+    if (diamond)
       surface.path({ fill: palette.grid, opacity: 0.7 }, (path) =>
-        roundedRect(path, { x: 0, y: top, width, height: rowHeight }, 3),
+        roundedRect(path, { x: 0, y: top, width, height }, 6),
       );
-    surface.path({ stroke: palette.grid }, (path) => segment(path, 0, top, width, top));
-    if (isLarge) {
-      surface.text(label, 2, middle - 8, { fill: palette.ink, size: 14, bold: true });
-      surface.text(hint, 2, middle + 9, { fill: palette.soft });
-    } else surface.text(label, 2, middle, { fill: palette.ink, bold: isChosen });
+    else
+      surface.path({ stroke: palette.grid }, (path) => segment(path, 0, top + height, width, top + height));
+    surface.text(label, INSET, nameY, { fill: palette.ink, size: 14, bold: true });
+    const { text, sign } = hasCounts ? { text: hint, sign: 0 } : judgeKind(id);
+    surface.text(text, INSET, verdictY, { ...TEXT, fill: colourOf(palette, sign), bold: sign !== 0 });
   }
 }
 
-function drawAxis(surface: Surface, palette: Palette, { plot, x, isLarge }: GainsLayout): void {
+function drawAxis(surface: Surface, palette: Palette, { plot, rows, x, hasCounts }: GainsLayout): void {
   const bottom = plot.y + plot.height;
-  const size = isLarge ? 13 : 11;
-  const values = x.ticks(plot.width > 350 ? 7 : 4);
-  for (const tick of values)
-    surface.path({ stroke: tick === 0 ? palette.soft : palette.grid }, (path) =>
-      segment(path, x(tick), plot.y, x(tick), bottom),
-    );
+  const values = hasCounts ? x.ticks(7) : [-40, 0, 40];
+  // The lines leave out the texts under the dots.
+  for (const tick of hasCounts ? values : [0])
+    surface.path({ stroke: tick === 0 ? palette.soft : palette.grid }, (path) => {
+      for (const { top, dotsBottom } of rows) segment(path, x(tick), top, x(tick), dotsBottom);
+    });
   const labels = values.map((tick) => formatGain(tick, 0));
-  surface.axis({
-    side: 'bottom',
-    scale: x,
-    values,
-    labels,
-    position: isLarge ? bottom : bottom - 4,
-    colour: palette.soft,
+  surface.axis({ side: 'bottom', scale: x, values, labels, position: bottom, colour: palette.soft });
+  surface.text('Gain, in points', INSET, bottom + 12, { fill: palette.soft });
+  const [y, side] = [plot.y - 10, { ...TEXT, bold: true }];
+  surface.text('← One agent better', x(0) - 6, y, { ...side, fill: colourOf(palette, -1), anchor: 'end' });
+  surface.text('Team better →', x(0) + 6, y, { ...side, fill: colourOf(palette, 1) });
+}
+
+/** The chosen task: a diamond with its interval, and the longest of its labels that fits. */
+function drawRealTeam(
+  surface: Surface,
+  palette: Palette,
+  { real, rows, x, size, radius }: GainsLayout,
+): void {
+  const diamond = rows.find((row) => row.diamond)?.diamond;
+  if (!real || !diamond) return;
+  const { y, labelY } = diamond;
+  const [low, middle, high] = [-real.margin, 0, real.margin].map((offset) => x(gainOf(real) + offset));
+  surface.path({ stroke: palette.ink, width: 1.5 }, (path) => {
+    segment(path, low, y, high, y);
+    for (const end of [low, high]) segment(path, end, y - 4, end, y + 4);
   });
-  const y = plot.y - size + 3;
-  surface.text('One agent won', x(0) - 5, y, {
-    fill: colourOf(palette, -1),
-    size,
-    bold: true,
-    anchor: 'end',
-  });
-  surface.text('Team won', x(0) + 3, y, { fill: colourOf(palette, 1), size, bold: true });
+  surface.path({ fill: palette.ink }, (path) => symbol(path, 'diamond', middle, y, radius + 1));
+  const labels = labelRealTeam(real);
+  const room = size.width - 2 * INSET;
+  const label = labels.find((text) => textWidth(text, TEXT) <= room) ?? labels[labels.length - 1];
+  const width = textWidth(label, TEXT);
+  const left = clamp(middle - width / 2, INSET, INSET + room - width);
+  surface.text(label, left, labelY, { ...TEXT, fill: palette.ink });
 }
 
 function drawDot(
@@ -80,23 +91,19 @@ function drawDot(
 }
 
 /** Two columns at the right: the studies in which the team won, with other designs and with the authors' own. */
-function drawCounts(surface: Surface, palette: Palette, layout: GainsLayout): void {
-  const { plot, size, rowHeight, isLarge, radius } = layout;
+function drawCounts(surface: Surface, palette: Palette, { plot, size, rows }: GainsLayout): void {
   const left = plot.x + plot.width;
   const width = size.width - left;
   const heading = { fill: palette.soft, anchor: 'middle' } as const;
-  if (isLarge) surface.text('Studies with a gain', left + width / 2, 9, { ...heading, bold: true });
-  else surface.text('studies won', size.width - 1, size.height - 7, { ...heading, size: 11, anchor: 'end' });
+  surface.text('Studies with a gain', left + width / 2, 9, { ...heading, bold: true });
   for (const isOwn of [false, true]) {
     const x = left + width * (isOwn ? 0.77 : 0.28);
-    if (isLarge) surface.text(isOwn ? 'Authors’ own' : 'Other designs', x, plot.y - 10, heading);
-    else drawDot(surface, palette, { x, y: plot.y - 8, radius, colour: colourOf(palette, 1), isOwn });
+    surface.text(isOwn ? 'Authors’ own' : 'Other designs', x, plot.y - 10, heading);
     for (const [row, { id }] of taskKinds.entries()) {
       const { gained, of } = countGains(selectMeans(isOwn, id));
-      const count = isLarge ? `${gained} of ${of}` : `${gained}/${of}`;
-      surface.text(of > 0 ? count : '–', x, plot.y + (row + 0.5) * rowHeight, {
+      surface.text(of > 0 ? `${gained} of ${of}` : '–', x, rows[row].top + rows[row].height / 2, {
         fill: palette.ink,
-        size: isLarge ? 14 : 11,
+        size: 14,
         anchor: 'middle',
       });
     }
@@ -104,18 +111,18 @@ function drawCounts(surface: Surface, palette: Palette, layout: GainsLayout): vo
 }
 
 function drawPairs(surface: Surface, palette: Palette, layout: GainsLayout): void {
-  const { pairs = [], plot, rowHeight, x, isLarge } = layout;
-  const points = taskKinds.flatMap(({ id }, row) =>
+  const { pairs = [], rows, x, hasCounts } = layout;
+  const points = rows.flatMap(({ top, dotsBottom }, row) =>
     pairs
-      .flatMap((group) => (group.kind === id ? group.pairs : []))
+      .flatMap((group) => (group.kind === taskKinds[row].id ? group.pairs : []))
       .map(([single, team], i) => ({
         gain: team - single,
-        y: plot.y + rowHeight * (row + 0.1 + 0.8 * ((i * GOLDEN_RATIO) % 1)),
+        y: top + (dotsBottom - top) * (0.1 + 0.8 * ((i * GOLDEN_RATIO) % 1)),
       })),
   );
   for (const [fill, alike] of groups(points, ({ gain }) => colourOf(palette, gain)))
     surface.path({ fill, opacity: 0.25 }, (path) => {
-      for (const { gain, y } of alike) circle(path, x(gain), y, isLarge ? 1.7 : 1);
+      for (const { gain, y } of alike) circle(path, x(gain), y, hasCounts ? 1.7 : 1);
     });
 }
 
@@ -123,7 +130,7 @@ export function drawGains(surface: Surface, palette: Palette, layout: GainsLayou
   const { marks, radius } = layout;
   drawRows(surface, palette, layout);
   drawAxis(surface, palette, layout);
-  drawCounts(surface, palette, layout);
+  if (layout.hasCounts) drawCounts(surface, palette, layout);
   drawPairs(surface, palette, layout);
   for (const { x, y, result } of marks)
     if ('isOwn' in result)
@@ -134,34 +141,23 @@ export function drawGains(surface: Surface, palette: Palette, layout: GainsLayou
         colour: colourOf(palette, gainOf(result)),
         isOwn: result.isOwn,
       });
-  const chosen = marks.find(({ result }) => result === layout.real);
-  if (chosen)
-    surface.path({ fill: palette.ink, stroke: palette.paper }, (path) =>
-      symbol(path, 'diamond', chosen.x, chosen.y, radius + 1.5),
-    );
+  drawRealTeam(surface, palette, layout);
   if (cursor)
     surface.path({ stroke: palette.ink, width: 1.5 }, (path) =>
       circle(path, cursor.x, cursor.y, radius + 3.5),
     );
 }
 
-export function gainsLegend(palette: Palette, { pairs, real, isLarge }: GainsLayout): LegendItem[] {
+export function gainsLegend(palette: Palette, { pairs, hasCounts }: GainsLayout): LegendItem[] {
   const items: LegendItem[] = [
-    { mark: 'symbol', colour: palette.soft, label: isLarge ? 'A study’s mean' : 'A study' },
+    { mark: 'symbol', colour: palette.soft, label: hasCounts ? 'A study’s mean' : 'A study' },
     {
       mark: 'outline',
       colour: palette.soft,
-      label: isLarge ? 'The same, for its authors’ own design' : 'Authors’ own design',
+      label: hasCounts ? 'The same, for its authors’ own design' : 'Authors’ own design',
       help: OWN_DESIGN,
     },
   ];
-  if (real)
-    items.push({
-      mark: 'symbol',
-      symbol: 'diamond',
-      colour: palette.ink,
-      label: isLarge ? `${real.task.label}, ${real.design}` : 'This task',
-    });
   if (pairs)
     items.push({
       mark: 'symbol',

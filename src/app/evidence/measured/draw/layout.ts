@@ -1,9 +1,10 @@
 /** Places the chart of real teams: a row for each kind of task, and a dot for each study at its mean gain. */
-import { least, range, scaleLinear } from 'd3';
+import { extent, least, range, scaleLinear } from 'd3';
 import type { PairGroup } from '../../../../content/measuredTeams/pairs.ts';
 import { gainOf, type StudyMean, studyMeans, taskKinds } from '../../../../content/measuredTeams/studies.ts';
-import type { RealTeam } from '../../../../content/measuredTeams/tasks.ts';
+import { type RealTeam, realTeamBounds } from '../../../../content/measuredTeams/tasks.ts';
 import { clamp, type Point, type Rect, type Scale, type Size } from '../../../views/drawing/draw/surface.ts';
+import { judgeKind } from './describe.ts';
 
 export interface GainsSpec {
   /** Drawn faintly behind the dots. */
@@ -17,20 +18,37 @@ export interface GainMark extends Point {
   result: StudyMean | RealTeam;
 }
 
+export interface GainRow {
+  top: number;
+  height: number;
+  /** The middle of the row's name, and that of the line of text under it. */
+  nameY: number;
+  verdictY: number;
+  /** The dots are between `top` and this. */
+  dotsBottom: number;
+  /** In the row of the chosen task: the middle of its diamond, and that of the label under it. */
+  diamond?: { y: number; labelY: number };
+}
+
 export interface GainsLayout extends GainsSpec {
   size: Size;
-  /** Has room for the longer texts. */
-  isLarge: boolean;
+  /** Evidence's chart, if it has the room, counts the studies in place of giving verdicts. */
+  hasCounts: boolean;
   plot: Rect;
-  rowHeight: number;
+  rows: GainRow[];
   radius: number;
   x: Scale;
   /** By row, and then from left to right. */
   marks: GainMark[];
 }
 
-const SMALL = { left: 84, right: 62, top: 16, bottom: 16, maxRadius: 4 };
-const LARGE = { left: 185, right: 170, top: 36, bottom: 22, maxRadius: 6.5 };
+const WITH_VERDICTS = { left: 84, right: 4, top: 20, bottom: 20 };
+const WITH_COUNTS = { left: 185, right: 170, top: 36, bottom: 22 };
+const TEXT_LINE = 16;
+/** The height of a diamond with its label. */
+const DIAMOND_STRIP = 30;
+/** The width of a row's name or short verdict. */
+const NAME_WIDTH = 110;
 /** How far the pointer may be from a mark. */
 const REACH = 24;
 
@@ -46,26 +64,44 @@ function dodge({ x, y }: Point, placed: readonly Point[], spacing: number, reach
   return least(places, (place) => -room(place)) ?? { x, y };
 }
 
-export function layOutGains(spec: GainsSpec, size: Size): GainsLayout {
-  const isLarge = size.width >= 640 && size.height >= 230;
-  const { left, right, top, bottom, maxRadius } = isLarge ? LARGE : SMALL;
+function layOutRows(plot: Rect, hasCounts: boolean, real?: RealTeam): GainRow[] {
+  const height = (plot.height - (real ? DIAMOND_STRIP : 0)) / taskKinds.length;
+  const chosen = taskKinds.findIndex(({ id }) => id === real?.kind);
+  return taskKinds.map(({ id }, row) => {
+    const top = plot.y + row * height + (real && row > chosen ? DIAMOND_STRIP : 0);
+    const bottom = top + height;
+    // The verdict of a divided row is so long that it runs under the dots.
+    const isLong = !hasCounts && judgeKind(id).sign === 0;
+    const verdictY = isLong ? bottom - TEXT_LINE / 2 - 2 : top + (height + TEXT_LINE) / 2 + 1;
+    const dotsBottom = isLong ? verdictY - TEXT_LINE / 2 + 1 : bottom;
+    const usual = { top, height, nameY: verdictY - TEXT_LINE - 1, verdictY, dotsBottom };
+    if (row !== chosen) return usual;
+    const diamond = { y: bottom + 4, labelY: bottom + DIAMOND_STRIP - 10 };
+    return { ...usual, height: height + DIAMOND_STRIP, diamond };
+  });
+}
+
+export function layOutGains({ pairs, real }: GainsSpec, size: Size): GainsLayout {
+  const hasCounts = pairs !== undefined && size.width >= 640 && size.height >= 230;
+  const { left, right, top, bottom } = hasCounts ? WITH_COUNTS : WITH_VERDICTS;
   const plot = { x: left, y: top, width: size.width - left - right, height: size.height - top - bottom };
-  const rowHeight = plot.height / taskKinds.length;
-  const radius = clamp(rowHeight / 10, 2.6, maxRadius);
-  const results = spec.real ? [...studyMeans, spec.real] : studyMeans;
-  const pairGains = spec.pairs?.flatMap(({ pairs }) => pairs.map(([single, team]) => team - single));
-  const gains = pairGains ?? studyMeans.map(gainOf);
-  // The margins also hold every task's diamond, so that the axis keeps still when the task changes.
-  const x = scaleLinear([Math.min(...gains) - 2, Math.max(...gains) + 6], [left, left + plot.width]);
-  const marks = taskKinds.flatMap(({ id }, row) => {
+  const rows = layOutRows(plot, hasCounts, real);
+  const radius = clamp(Math.min(plot.height / 60, plot.width / 70), 3.2, 6.5);
+  const pairGains = pairs?.flatMap((group) => group.pairs.map(([single, team]) => team - single));
+  // The axis holds every task's whisker, so that it keeps still when the task changes.
+  const [lowest = 0, highest = 0] = extent(pairGains ?? [...studyMeans.map(gainOf), ...realTeamBounds]);
+  const x = scaleLinear([lowest - 2, highest + 2], [left, left + plot.width]);
+  const marks = rows.flatMap(({ top: rowTop, dotsBottom, diamond }, row) => {
     const placed: GainMark[] = [];
-    for (const result of results.filter(({ kind }) => kind === id)) {
-      const middle = { x: x(gainOf(result)), y: top + (row + 0.5) * rowHeight };
-      placed.push({ ...dodge(middle, placed, 2 * radius + 1, rowHeight / 2 - radius - 1), row, result });
+    const reach = (dotsBottom - rowTop) / 2 - radius - 1;
+    for (const result of studyMeans.filter(({ kind }) => kind === taskKinds[row].id)) {
+      const middle = { x: x(gainOf(result)), y: (rowTop + dotsBottom) / 2 };
+      placed.push({ ...dodge(middle, placed, 2 * radius + 1, reach), row, result });
     }
+    if (real && diamond) placed.push({ x: x(gainOf(real)), y: diamond.y, row, result: real });
     return placed.sort((a, b) => a.x - b.x);
   });
-  return { ...spec, size, isLarge, plot, rowHeight, radius, x, marks };
+  return { pairs, real, size, hasCounts, plot, rows, radius, x, marks };
 }
 
 /** The index of the mark under the pointer, or -1. */
@@ -75,9 +111,12 @@ export function findMark({ marks }: GainsLayout, pointer: Point): number {
 }
 
 /** The row whose name or counts are under the pointer, or -1. Their headings belong to the nearest row. */
-export function findRow({ plot, rowHeight }: GainsLayout, { x, y }: Point): number {
-  if (x >= plot.x && x <= plot.x + plot.width) return -1;
-  return clamp(Math.floor((y - plot.y) / rowHeight), 0, taskKinds.length - 1);
+export function findRow({ plot, rows }: GainsLayout, { x, y }: Point): number {
+  if (x >= Math.max(plot.x, NAME_WIDTH) && x <= plot.x + plot.width) return -1;
+  return Math.max(
+    0,
+    rows.findLastIndex(({ top }) => top <= y),
+  );
 }
 
 /** The index of the mark to which a key leads. Undefined for other keys. */

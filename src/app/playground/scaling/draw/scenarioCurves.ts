@@ -12,7 +12,7 @@ import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { capitalize, formatQuantity } from '../../../common/format.ts';
 import type { AnswerCurve, CurveAxis, CurveDot, CurveLayer, CurveLine } from '../../../../findings/answer.ts';
 import { isKept } from '../../../../findings/curves/quoted.ts';
-import { markRealTeam } from '../../../../findings/curves/realTeams.ts';
+import { isUnfitted, markRealTeam } from '../../../../findings/curves/realTeams.ts';
 import { markUnfinished } from '../../../../findings/curves/unfinished.ts';
 import { runsOf } from '../../../../findings/document/designs.ts';
 import { runColour } from '../../../../findings/document/runColour.ts';
@@ -271,11 +271,13 @@ function buildCurve(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): An
     const isShown = (_: number, i: number): boolean => !(xs[i] > cutOff);
     return { x: xs.filter(isShown), y: y.ofCurve(curve).filter(isShown) };
   }
+  const isDotted = isUnfitted(setup.catalog, setup.document);
   // The first few points of a line would show a shape that it does not have.
   const lines = curves.map(
     (curve): CurveLine => ({
       label: curve.label,
       colour: curve.colour,
+      ...(isDotted && { isDotted }),
       ...(curve.isWhole ? plot(curve) : { x: [], y: [] }),
     }),
   );

@@ -23,13 +23,14 @@ export function listModifications(catalog: Catalog, document: PlaygroundDocument
   return hasSameRuns ? [] : ['Other compared runs'];
 }
 
-/** Opens the example again, as one undo step. The Scaling tab stays open. */
+/** Opens the example again, as one undo step. The Scaling tab and the Measured view stay open. */
 export function restoreExample(controller: PlaygroundController): Promise<void> {
   return controller.load(async (turn) => {
     const { document } = controller.state;
     const original = originalOf(document);
     if (!original) return;
-    const { main } = document.view;
-    await turn.open(main === 'scaling' ? { ...original, view: { ...original.view, main } } : original);
+    const { main, studies } = document.view;
+    const kept = main === 'scaling' ? { main } : studies && { studies };
+    await turn.open(kept ? { ...original, view: { ...original.view, ...kept } } : original);
   });
 }

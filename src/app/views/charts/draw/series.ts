@@ -24,10 +24,11 @@ export function seriesStyle(series: ChartSeries, position: number, palette: Pale
   // A run keeps its dashes in every chart.
   const isSolid = run === undefined && (hasPoints || series.dashed === false);
   const defaultDash = isSolid ? undefined : DASHES[variant];
+  const dash = series.dashed ? [5, 4] : defaultDash;
   const ownSymbol = series.symbol === 'ring' ? 'circle' : series.symbol;
   return {
     colour: resolveColour(palette, colour),
-    dash: series.dashed ? [5, 4] : defaultDash,
+    dash: series.isDotted ? [1, 6] : dash,
     symbol: hasPoints ? (ownSymbol ?? symbols[variant]) : undefined,
   };
 }

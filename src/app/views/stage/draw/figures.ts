@@ -14,6 +14,7 @@ export interface Branch {
   outcome: Outcome;
   /** The header counts something else, such as steps, so its end says that its share is one of tasks. */
   namesTasks?: boolean;
+  hidesShare?: boolean;
 }
 
 export interface StageFigure {
@@ -28,8 +29,17 @@ export interface StageFigures {
   score?: StageFigure;
   cost?: StageFigure;
   branches: readonly Branch[];
+  /** The header has only the run's name. */
+  hidesRates?: boolean;
 }
+
+/** For a run that only illustrates a measured result. */
+export const withoutRates = ({ branches }: StageFigures): StageFigures => ({
+  branches: branches.map((branch) => ({ ...branch, namesTasks: false, hidesShare: true })),
+  hidesRates: true,
+});
 
 export const namesCause = ({ kind }: Branch): boolean => kind === 'saved' || kind === 'lost';
 
-export const describeBranch = ({ outcome }: Branch): string => `${outcome.percent}% ${outcome.label}`;
+export const describeBranch = ({ outcome: { percent, label }, hidesShare }: Branch): string =>
+  hidesShare ? label[0].toUpperCase() + label.slice(1) : `${percent}% ${label}`;
