@@ -57,7 +57,7 @@ export const changingPictureExamples = defineExamples([
     title: 'A picture that changes',
     question: 'Can a group follow a picture that changes?',
     description:
-      'Each agent sees a few pixels, and shows its guess at the whole. Nobody is told when it changes.',
+      'Each agent shows its guess at the whole picture, from the pixels that it sees. Nobody is told when it changes.',
     summary:
       'Neighbours who share their guesses catch up with each change, unless the next one comes too soon.',
     answer: {

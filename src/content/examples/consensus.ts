@@ -180,8 +180,8 @@ export const consensusExamples: Example[] = defineExamples([
   {
     id: 'pbft',
     listing: { chapter: 'communication', more: 7, lesson: 'consensus' },
-    title: 'PBFT with a Byzantine replica',
-    question: 'Can servers agree when one of them lies?',
+    title: 'PBFT and Byzantine replicas',
+    question: 'Can servers agree when some of them lie?',
     description:
       'Replicas vote on each command in three phases. Any Byzantine replica sends conflicting messages.',
     summary: 'Four replicas agree in three phases although the primary sends conflicting messages.',

@@ -50,7 +50,7 @@ export const findingAndChoosingExamples = defineExamples([
     title: 'Finding an answer is easier than choosing it',
     question: 'Is a checker worth more than a vote?',
     description:
-      'Two groups of LLMs give the same answers. One votes. The other’s checker costs nothing, and errs both ways at random.',
+      'Two groups of LLMs give the same answers. One votes. The other’s checker is free, and any errors go both ways at random.',
     summary:
       'Some attempt is usually correct, but a vote often picks another. A checker saves such answers only if it catches enough mistakes.',
     answer: {

@@ -68,7 +68,7 @@ export const gossipExamples: Example[] = defineExamples([
   {
     id: 'large-gossip',
     listing: { chapter: 'communication', more: 1, lesson: 'gossip' },
-    title: 'Gossip among 10,000 agents',
+    title: 'Gossip in a crowd',
     question: 'How much longer does gossip take in a crowd?',
     description:
       'Every round, each agent that knows the rumour tells random neighbours. The groups differ only in size.',

@@ -75,7 +75,7 @@ export const hotServiceExamples = defineExamples([
     id: 'hot-service',
     listing: { chapter: 'architecture', card: 2, lesson: 'microservices' },
     title: 'Scaling one busy service',
-    question: 'Traffic quadruples: what must be copied?',
+    question: 'What must be copied when traffic grows?',
     description:
       'One service is busy, but the others need most memory. Each worker is assumed to need a copy, which is slow to start.',
     summary:

@@ -13,7 +13,7 @@ export const incentiveExamples: Example[] = defineExamples([
     title: 'Selfish agents and free riding',
     question: 'When do selfish agents stop working?',
     description:
-      'Effort is costly, and workers learn how much pays. One team splits its reward, the other pays each for its part.',
+      'Workers learn whether effort is worth its cost. One team splits its reward, the other pays each for its part.',
     summary:
       'Selfish workers learn to shirk when the reward is split equally, and to work when paid for their own contribution.',
     answer: {

@@ -141,7 +141,7 @@ export const learningExamples: Example[] = defineExamples([
     title: 'Federated learning with non-IID data',
     question: 'Does uneven data slow federated learning?',
     description:
-      'One agent, the server, averages the models that the rest train. In one group, each sees only a few classes.',
+      'One agent, the server, averages the models that the rest train. The groups differ in how uneven their data is.',
     summary:
       'FedAvg trains one classifier across clients, and learns more slowly if each holds only a few classes.',
     answer: {

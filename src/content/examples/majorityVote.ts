@@ -65,7 +65,7 @@ export const majorityVoteExamples: Example[] = defineExamples([
     title: 'Redundancy by majority vote',
     question: 'When does a vote beat a single answer?',
     description:
-      'Each question has a right answer and one tempting wrong one. On some questions, all agents think alike.',
+      'Each question has a right answer and one tempting wrong one. On a share of the questions, all agents think alike.',
     summary:
       'When each agent is usually right, and they err on different questions. If each is usually wrong, a vote does worse.',
     answer: {

@@ -31,7 +31,7 @@ export const replicationExamples: Example[] = defineExamples([
     title: 'Read and write quorums',
     question: 'When does a read miss the latest write?',
     description:
-      'Each write and each read goes to a few replicas. A read finds the write only if they have one in common.',
+      'Each write and each read goes to a set number of replicas. A read finds the write only if they have one in common.',
     summary:
       'A read finds the latest write only if their quorums share a replica, which is certain when W + R exceeds the replicas.',
     answer: {

@@ -67,8 +67,7 @@ export const selfHealingExamples: Example[] = defineExamples([
     listing: { chapter: 'robustness', card: 4, lesson: 'robustness' },
     title: 'A network that heals itself',
     question: 'Can a network survive the loss of its hubs?',
-    description:
-      'An attack removes the hubs. Survivors know who was a few hops away, and can still call them.',
+    description: 'An attack removes the hubs. Survivors know who was nearby, and can still call them.',
     summary:
       'An attack on the hubs shatters a scale-free graph, unless the survivors can find each other and form new links.',
     answer: {

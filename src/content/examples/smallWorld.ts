@@ -43,7 +43,7 @@ export const smallWorldExamples = defineExamples([
     title: 'Shortcuts make a small world',
     question: 'Do a few shortcuts speed up a rumour?',
     description:
-      'A rumour goes round two rings. In one, some links lead to a random agent, and are assumed to be as fast as short ones.',
+      'A rumour goes round two rings. In one, a link can be a shortcut to a random agent. All links are assumed equally fast.',
     summary: 'Rewiring a few links of a ring lets a rumour reach everyone much sooner.',
     answer: {
       word: wordShortcuts,

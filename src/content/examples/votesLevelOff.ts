@@ -84,7 +84,7 @@ export const votesLevelOffExamples = defineExamples([
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
-      'Copies of one LLM vote. They tend to fail on the same questions, and 1× is that tendency as measured in a real model.',
+      'Copies of one LLM vote. Shared errors make them fail on the same questions, and 1× is as measured in a real model.',
     summary:
       'Eight voters get most of a vote’s gain, because copies of one model share their mistakes. With independent errors, it would approach 100%.',
     answer: { word: wordVotes, why: explainVotes, metrics: [SHARED, FOUND] },
