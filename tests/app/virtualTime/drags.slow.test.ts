@@ -164,6 +164,17 @@ describe('the replay', () => {
     expect(controller.replay.phase.getState()).toBeNull();
   });
 
+  it('leaves the picture alone where it is not automatic', async () => {
+    const { controller, clock, holdAt, release, wait } = await openAt(1);
+    controller.replay.isAutomatic = false;
+    clock.play();
+    await holdAt(6);
+    release();
+    await wait(HOLD_MS + 100);
+    expect(controller.replay.phase.getState()).toBeNull();
+    expect(clock.time).toBeGreaterThan(1);
+  });
+
   it('spares a steady system, until that has finished', async () => {
     const { visit, controller, clock, holdAt, release, wait } = await openAt(0, 'doctors');
     const { horizon } = controller.state;

@@ -278,7 +278,10 @@ test('in Present, Page Down shows a remedy after the answer, and a solution that
   expect(stored).toContain('"sawSolution":"before solving"');
 });
 
-test('the first step says that it replays after a drag', async ({ lab, page }) => {
+test('the first step keeps its finished picture after a drag, and offers to replay', async ({
+  lab,
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await lab.open('lessons/when-and-why/1');
   await expect(controlOf(page)).toHaveAttribute('data-due', 'true');
@@ -286,5 +289,9 @@ test('the first step says that it replays after a drag', async ({ lab, page }) =
   // Before its effect, the run would simply play on.
   await expect(timeline).toHaveValue('1', { timeout: 40_000 });
   await controlOf(page).getByRole('slider', { name: 'Agents' }).press('End');
-  await expect(page.getByText(/^Replay(s in a moment|ing the run)\.$/)).toBeVisible();
+  const offer = page.getByRole('button', { name: 'Watch again' });
+  await expect(offer).toBeVisible();
+  await expect(page.getByText('Replays in a moment.')).toBeHidden();
+  await offer.click();
+  await expect(page.getByText('Replaying the run.')).toBeVisible();
 });

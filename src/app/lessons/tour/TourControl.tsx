@@ -1,3 +1,4 @@
+import { RotateCcw } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
@@ -8,7 +9,7 @@ import { findParameter } from '../../../findings/document/parameters.ts';
 import { currentSettings } from '../../playground/store/state.ts';
 import { useReadyRuns } from '../../playground/useReadyRuns.ts';
 import { ActionButton } from '../ActionPanel.tsx';
-import { dragAction, isFarEnough, listStops, swapsRuns } from '../store/action.ts';
+import { dragAction, isFarEnough, listStops, startOfAction, swapsRuns } from '../store/action.ts';
 import type { ActionState } from '../useStepAction.ts';
 
 interface TourControlProps {
@@ -67,6 +68,15 @@ export function TourControl({ controller, document, action, state, onUndo }: Tou
         <span className="tour-hint" aria-live="polite">
           {hasStoppedShort && (target > reached ? 'Keep going →' : '← Keep going')}
         </span>
+        {state.hasEffect && swapsRuns(action) && (
+          <button
+            type="button"
+            className="tour-hint"
+            onClick={() => controller.replay.start(startOfAction(document, action))}
+          >
+            <RotateCcw /> Watch again
+          </button>
+        )}
       </>
     );
   }

@@ -17,6 +17,8 @@ export function hasEarlyEvent({ display = {}, scenario }: PlaygroundDocument): b
 /** Plays a run again by itself, shortly after a slider has swapped it in past its event or at its end. */
 export class AutoReplay {
   readonly phase = createStore<'due' | 'started' | null>(() => null);
+  /** False where the finished picture must stay until the user asks for a replay. */
+  isAutomatic = true;
   private readonly clock: PlaybackClock;
   private readonly store: StoreApi<PlaygroundState>;
   private planned: { from: number; isEarly: boolean } | null = null;
@@ -38,7 +40,7 @@ export class AutoReplay {
   /** Waits for the slider's release. A pause, a jump, an action or a selection calls the replay off. */
   plan(from: number, isEarly: boolean): void {
     this.cancel();
-    if (!prefersReducedMotion()) this.planned = { from, isEarly };
+    if (this.isAutomatic && !prefersReducedMotion()) this.planned = { from, isEarly };
     this.reviewSoon();
   }
 
