@@ -10,9 +10,9 @@ export interface AnswerHeadline {
   wording: Wording;
   /** Qualifies the wording, and follows it in a softer colour. */
   remark?: string;
-  /** What it rests on in a few words, such as "From 6 full runs". */
+  /** A condition in a few words: "If set from the start". */
   basis?: string;
-  /** The same in full, for a tooltip. */
+  /** What it rests on, for a tooltip. */
   method?: string;
   /** It belongs to earlier settings. */
   isStale: boolean;

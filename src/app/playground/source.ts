@@ -19,6 +19,11 @@ export interface ScalingProps {
   startsExplained?: boolean;
 }
 
+export interface ScorerProps {
+  /** False in lessons and embeds. */
+  hasHeadline: boolean;
+}
+
 export interface ControlProps {
   path: string;
   /** What stands there unless the source has its own for this path. */
@@ -28,6 +33,8 @@ export interface ControlProps {
 /** Where a document's answer comes from. Each source has its own search and words, and may add panels. */
 export interface AnswerSource {
   Headline: ComponentType;
+  /** Draws nothing, but reports the results of compared runs for their headers. Without it, their figures are live. */
+  Scorer?: ComponentType<ScorerProps>;
   /** Beside the picture. */
   Curves: ComponentType<CurvesProps>;
   /** The panel that “Why?” opens under the curve. */

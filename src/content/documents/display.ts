@@ -65,8 +65,8 @@ export interface DisplaySettings {
   labels?: Readonly<Record<string, string>>;
   /** How each compared run works, in a few words, by its label. It is shown under the name. */
   runNotes?: Readonly<Record<string, string>>;
-  /** A large figure beside the picture, "41 of 46 …", from two metrics. A `score` in percent goes before it. */
-  tally?: { count: string; of: string; text: string; score?: string };
+  /** A large figure beside the picture, "41 of 46 …", from two metrics. A `score` in percent goes before it, or without `text` stands alone. */
+  tally?: { count: string; of: string; text?: string; score?: string };
   /** The path of the live text parameter that holds a picture which the user can draw. */
   drawing?: string;
   /** Pictures to switch between, such as Live and Summary. */

@@ -86,7 +86,6 @@ export const [hiddenPicture] = defineExamples([
     tally: {
       count: 'environment.have',
       of: 'environment.honest',
-      text: 'are above 80%',
       score: 'environment.match',
     },
     alternatives: {

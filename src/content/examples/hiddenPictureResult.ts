@@ -143,7 +143,7 @@ function wordScaling(finding: Finding): Wording | undefined {
   const enough = findEnough(neighbours, finds);
   if (finding.current !== neighbours || enough === undefined || findCrowd(finding) === undefined)
     return undefined;
-  return say`Just ${marked(enough)} agents can find the picture by pooling clues. Sharing with ${nameSharing(neighbours)} scales further, but sharing with ${nameSharing(everyone)} hits a sending limit.`;
+  return say`Just ${marked(enough)} agents can find the picture by pooling clues. Sharing with ${nameSharing(neighbours)} scales, but with ${nameSharing(everyone)} it hits a sending limit.`;
 }
 
 function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording | undefined {

@@ -3,6 +3,7 @@ import { recordedName } from '../../analysis/studies/scaling/quantity.ts';
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
+import { rulesOf } from '../curves/reading.ts';
 import type { Priority, StoredResult } from '../points/measurement.ts';
 import { type PlannedPoint, planPoint, pointStudy } from '../points/point.ts';
 import { answersForSettings, type ScalingService, type ScalingSetup } from '../points/setup.ts';
@@ -42,7 +43,13 @@ async function measurePoint(
   let [sample] = await measure(usual);
   // A curve gives up after one unfinished run, which is too few to report a breakdown.
   if (sample.outcomes.length < setup.seeds) [sample] = await measure({ ...usual, skipsUnfinished: false });
-  return { ...resultsOfSample(point, sample), curve: { target: setup.target } };
+  const { label, isPerAgent, factor, subtractFrom } = setup.measure;
+  const isDerived = [isPerAgent, factor, subtractFrom].some(Boolean);
+  return {
+    ...resultsOfSample(point, sample),
+    curve: { target: setup.target },
+    measure: isDerived ? undefined : { chart: recordedName(point.measure), label, rules: rulesOf(setup) },
+  };
 }
 
 /** Undefined unless the experiment answers for the user's settings. */

@@ -2,6 +2,7 @@
 import { bisectRight } from 'd3';
 import type { Reading } from '../../content/examples/answer.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
+import type { Rules } from '../judge.ts';
 import { seriesOf } from './series.ts';
 import { chartMetric } from './chartMetric.ts';
 import { curveOf } from './lines.ts';
@@ -14,6 +15,8 @@ export interface SeedResults {
   during?(from: number, to: number): SeedResults;
   when?(...args: Parameters<Reading['when']>): SeedResults;
   curve?: { target?: number };
+  /** The chart whose value the experiment plots as it is, if there is one, with the measure's name and rules. */
+  measure?: { chart: string; label: string; rules: Rules };
   hasFailed?: boolean;
 }
 

@@ -19,9 +19,11 @@ import { settingsOf } from '../document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf, showsCurve } from '../document/presentation.ts';
 import { lineupOf } from '../document/lineup.ts';
+import type { Scores } from '../scores.ts';
 import { stateMetric } from './anyMetric.ts';
 import type { Figure } from './figure.ts';
 import { noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
+import { type Quote, scoreQuotes } from './scores.ts';
 import type { Snapshot } from './snapshot.ts';
 
 interface Evidence {
@@ -105,15 +107,23 @@ export function describeStop({ catalog, document, results, seeds }: Evidence): s
   return undefined;
 }
 
+/** A figure that a statement has read. Only a final value that it has written has a `source`. */
+type QuotedFigure = Figure & { source?: Quote };
+
 /** `value` and `text` add their figure to `quoted`, since a template does not declare which it needs. */
-function createReading(evidence: Evidence, run: number, results: SeedResults, quoted: Figure[]): Reading {
+function createReading(
+  evidence: Evidence,
+  run: number,
+  results: SeedResults,
+  quoted: QuotedFigure[],
+): Reading {
   const { catalog, document, seconds } = evidence;
   const spec = evidence.runs[run];
   const read = (chart: string): Figure => results.read(chartOfRun(document, run, chart));
   const unit = (chart: string): string | undefined =>
     results.describe(chartOfRun(document, run, chart))?.unit;
   const derive = (part = noResults): Reading => createReading(evidence, run, part, quoted);
-  function quote(figure: Figure): number {
+  function quote(figure: QuotedFigure): number {
     quoted.push(figure);
     return figure.value;
   }
@@ -140,7 +150,8 @@ function createReading(evidence: Evidence, run: number, results: SeedResults, qu
       return count === 0 ? 'none' : 'few';
     },
     text(chart, value) {
-      const figure = { ...read(chart), ...(value !== undefined && { value }) };
+      const source = results === evidence.results[run] ? { run, chart } : undefined;
+      const figure = { ...read(chart), ...(value === undefined ? { source } : { value }) };
       return keepTogether(formatReading(quote(figure), unit(chart)));
     },
     during: (from, to) => derive(results.during?.(from, to)),
@@ -149,11 +160,14 @@ function createReading(evidence: Evidence, run: number, results: SeedResults, qu
   };
 }
 
-/** The result in one sentence, or an empty text if there is nothing sound to say. `own` is the example's wording. */
-export function writeSentence(evidence: Evidence, own?: ResultStatement): string {
+/**
+ * The result in one sentence, or an empty text if there is nothing sound to say. `own` is the example's wording. Means of
+ * finished runs also give the scores that it quotes.
+ */
+export function writeSentence(evidence: Evidence, own?: ResultStatement): { text: string; scores?: Scores } {
   const { catalog, document, results, seeds, seconds, moment } = evidence;
   const stop = describeStop(evidence);
-  if (stop) return stop;
+  if (stop) return { text: stop };
   const leading = chartsOf(catalog, document).find((chart) => results[0].describe(chart));
   const general = [document.pinned.length > 0 ? mainFigureOf(document) : undefined, leading]
     .filter((id) => id !== undefined)
@@ -163,23 +177,27 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): string
   // The curve's experiment has its own workload and end, which only the example's wording accounts for.
   const others = results[0].curve ? [] : [findEnvironmentStatement(document), ...general];
   for (const statement of [own, ...others]) {
-    const quoted: Figure[] = [];
+    const quoted: QuotedFigure[] = [];
     const stated = statement === own ? results : results.slice(0, 1 + document.pinned.length);
     let text = statement?.(...stated.map((one, run) => createReading(evidence, run, one, quoted)));
     if (!text || !quoted.every(({ value }) => Number.isFinite(value))) continue;
     if (hasAssumedKinds(document.scenario)) text = text.replace(/\.$/, ' (assumed).');
     // A figure without a span, such as a total, carries on through a change. Most means start again.
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
-    if (!isMixed && (seeds > 1 || moment)) return faults && !moment ? withFaults(faults, text) : text;
+    if (!isMixed && moment) return { text };
+    if (!isMixed && seeds > 1) {
+      const sources = quoted.flatMap(({ source }) => source ?? []);
+      return { text: faults ? withFaults(faults, text) : text, scores: scoreQuotes(evidence, sources) };
+    }
     // A script's answer tells what happens in the course of the run, and not its state at the end.
     const isScripted = statement === own && exampleOf(document)?.answer.source === 'script';
     const readsEnd = seeds === 1 && !moment && quoted.length > 0 && !isScripted;
     const scope = isMixed ? 'Including the time before the change' : 'In this run';
     // The panes may not have got as far as the figures, so a sentence without a deadline of its own gets one.
     const opening = readsEnd && !asClause(text).startsWith('within ') ? 'By the end of this run' : scope;
-    return `${opening}, ${asClause(text)}`;
+    return { text: `${opening}, ${asClause(text)}` };
   }
-  return '';
+  return { text: '' };
 }
 
 function evidenceAt(catalog: Catalog, snapshot: Snapshot): Evidence {
@@ -208,7 +226,7 @@ function evidenceAt(catalog: Catalog, snapshot: Snapshot): Evidence {
 /** The figures at the playhead. Empty while they are being computed. */
 export function statePlayhead(catalog: Catalog, snapshot: Snapshot): string {
   if (snapshot.time === 0 || snapshot.runs.some(({ isRecomputing }) => isRecomputing)) return '';
-  return writeSentence(evidenceAt(catalog, snapshot));
+  return writeSentence(evidenceAt(catalog, snapshot)).text;
 }
 
 function describeStall(catalog: Catalog, { document, runs }: Snapshot): string {

@@ -11,6 +11,7 @@ import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { usePlayground } from '../context.ts';
 import { StudiesLink, ViewSwitch } from '../realTeams/ViewSwitch.tsx';
 import { ScenarioHeadline } from '../result/ScenarioHeadline.tsx';
+import { LateScorer } from './Scoring.tsx';
 import { type AnswerSource, SourceContext, type SourceParts } from '../source.ts';
 
 /** The code of the curves loads late, so that it does not delay the main picture. */
@@ -23,6 +24,7 @@ export const loadScaling = async () => (await import('../scaling/ScalingView.tsx
 
 const scenarioSource: AnswerSource = {
   Headline: ScenarioHeadline,
+  Scorer: LateScorer,
   Curves: (props) => <Lazy load={loadCurves} props={props} placeholder={props.placeholder} />,
   Why: () => <Lazy load={loadWhy} props={{}} />,
   Scaling: (props) => <Lazy load={loadScaling} props={props} />,
@@ -39,6 +41,7 @@ interface LazySource {
 const Nothing = (): ReactNode => null;
 const noAnswer: Partial<AnswerSource> = {
   Headline: Nothing,
+  Scorer: undefined,
   Curves: ({ placeholder }) => placeholder,
   Why: Nothing,
   Scaling: Nothing,

@@ -8,6 +8,7 @@ import './process.css';
 
 const runParts: Partial<AnswerSource> = {
   Headline: ProcessHeadline,
+  Scorer: undefined,
   Curves: ProcessCurve,
   Why: undefined,
   Companion: WhatWouldHelp,

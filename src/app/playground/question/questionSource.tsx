@@ -1,9 +1,17 @@
 import { type ComponentType, type ReactNode, useMemo } from 'react';
-import type { AnswerSource, ControlProps, CurvesProps, ScalingProps, SourceParts } from '../source.ts';
+import type {
+  AnswerSource,
+  ControlProps,
+  CurvesProps,
+  ScalingProps,
+  ScorerProps,
+  SourceParts,
+} from '../source.ts';
 import { usePlayground } from '../context.ts';
 import { QuestionMethod, PresetControl } from './QuestionControls.tsx';
 import { QuestionScaling, QuestionWhy, SmallQuestionCurve } from './QuestionScaling.tsx';
 import { QuestionHeadline } from './QuestionHeadline.tsx';
+import { QuestionScorer } from './QuestionScorer.ts';
 import { type Experiment, findPreset, readQuestion } from './store/experiment.ts';
 import './question.css';
 
@@ -26,6 +34,7 @@ function ControlName({ experiment, path, children }: ControlProps & { experiment
 
 const runParts: Partial<AnswerSource> = {
   Headline: withExperiment<object>(QuestionHeadline),
+  Scorer: withExperiment<ScorerProps>(QuestionScorer),
   Curves: withExperiment<CurvesProps>(SmallQuestionCurve),
   Why: withExperiment<object>(QuestionWhy),
   Control: withExperiment<ControlProps>(PresetControl),

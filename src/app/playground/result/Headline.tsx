@@ -8,8 +8,8 @@ import { useController } from '../context.ts';
 import { shownResults } from './store/shownResults.ts';
 import { Phrase } from './Phrase.tsx';
 
-/** About as many letters as two lines hold on a laptop. */
-const MAX_BALANCED_LETTERS = 135;
+/** About as many letters as two lines hold on a laptop. A longer headline gets smaller type. */
+const MAX_LARGE_LETTERS = 128;
 
 interface HeadlineProps {
   headline: AnswerHeadline;
@@ -44,7 +44,7 @@ export function Headline({ headline, className = '', children }: HeadlineProps):
     <p
       className={`playground-result ${className}`}
       data-stale={isStale}
-      data-long={plainText(wording).length > MAX_BALANCED_LETTERS}
+      data-long={plainText(wording).length > MAX_LARGE_LETTERS}
       data-basis={isStale && (text || progress) ? updating : basis}
       title={method}
     >

@@ -37,16 +37,14 @@ export function ScenarioHeadline(): ReactNode {
   const figures = isMissing && !isPlaying ? 'statePlayhead' : undefined;
   // The finished runs lack the action, so they cannot show that it has stopped one.
   const atPlayhead = usePlayheadSentence(hasActed ? 'stateStop' : figures);
-  const { seeds = 1, isStop, phrase } = (atPlayhead ? undefined : headline) ?? {};
+  const { seeds = 1, phrase } = (atPlayhead ? undefined : headline) ?? {};
   const text =
     isMissing && isPlaying && exampleOf(document) ? NOT_COMPUTED : atPlayhead || (headline?.text ?? '');
   // A sentence about “this run” no longer describes the one on screen.
   const isOtherRun = hasActed && !atPlayhead && seeds === 1 && !phrase;
-  // A finding's curve names its runs, and a stop is no mean.
-  const runCount = seeds > 1 && !isStop && !phrase ? `From ${seeds} full runs` : undefined;
   // The run on screen began with other settings, so its figures can be far from the headline's.
   const wasChanged = document.commands.slice(0, applied).some((one) => one.do === 'set' && one.time > 0);
-  const basis = wasChanged && seeds > 1 ? 'If set from the start' : runCount;
+  const basis = wasChanged && seeds > 1 ? 'If set from the start' : undefined;
   const method =
     seeds > 1
       ? `From finished runs with these settings, over ${seeds} seeds`

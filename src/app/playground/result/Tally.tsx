@@ -42,18 +42,21 @@ export function Tally(): ReactNode {
         <CauseNote run={0} />
       </p>
     );
-  const total = session?.data.recording.metrics.find(({ id }) => id === tally.of);
+  const described = session?.data.recording.metrics.find(
+    ({ id }) => id === (tally.text ? tally.of : tally.score),
+  );
   const action = applied.length > 0 ? findAction(document, applied[applied.length - 1].time) : undefined;
   const scoreAt = (time: number): number => session?.data.metricAt(tally.score ?? '', time) ?? NaN;
   const before = action && describeBefore(action, scoreAt, '%');
   return (
-    <p className="playground-tally" title={total?.help}>
+    <p className="playground-tally" title={described?.help}>
       {Number.isFinite(score) ? (
         <>
-          <strong>{isBehind ? '–' : `${score}%`}</strong> <em>match now;</em> <b>{isBehind ? '–' : figure}</b>
+          <strong>{isBehind ? '–' : `${score}%`}</strong> <em>match now{tally.text && ';'}</em>{' '}
+          {tally.text && <b>{isBehind ? '–' : figure}</b>}
         </>
       ) : (
-        <strong>{isBehind ? '–' : figure}</strong>
+        <strong>{isBehind || !tally.text ? '–' : figure}</strong>
       )}{' '}
       {tally.text}
       {before && !cause && <small className="muted">{` (${before})`}</small>}

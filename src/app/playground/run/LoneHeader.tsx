@@ -2,11 +2,12 @@ import { type ReactNode, type Ref, useImperativeHandle } from 'react';
 import { modulesOf } from '../../../findings/document/parameters.ts';
 import { shownFamily } from '../../../findings/document/presentation.ts';
 import { NOW } from '../../../findings/document/shortNames.ts';
+import { LargeFigure } from '../../views/drawing/LargeFigure.tsx';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
 import { usePlayground, useRunLabels } from '../context.ts';
 import { CauseNote } from './CauseNote.tsx';
-import { LiveNumber, usePaneFigure } from './LiveNumber.tsx';
+import { useHeaders } from './PaneFigures.tsx';
 
 /** A run without a name of its own is named after its main module. */
 function useRunName(): string {
@@ -21,13 +22,13 @@ function useRunName(): string {
 /** The header of a run that is shown alone. `ref` gets its words, for exports. */
 export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
   const runName = useRunName();
-  const figure = usePaneFigure(0);
+  const figure = useHeaders()(0);
   const runStyle = useRunStyle();
   useImperativeHandle(ref, () => ({ run: 0, runName, header: figure }));
   return (
     <div className="playground-lone-header" style={runStyle(0)}>
       <span className="playground-run-name">{runName}</span>
-      <LiveNumber run={0} />
+      <LargeFigure figure={figure} />
       <CauseNote run={0} />
     </div>
   );

@@ -1,5 +1,6 @@
-/** The one figure in a pane's header, in words. The page and exported pictures share it. */
+/** A run's live figure, in words. The page and exported pictures share it. */
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { hasAssumedKinds } from '../../../findings/document/customWorkflow.ts';
@@ -10,28 +11,21 @@ import type { Figure } from '../../../findings/runs/figure.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
 import { formatFigure, formatTime } from '../../../findings/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
+import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
 
 /** A figure has a trend if it moves one way between these shares of the time, by more than this share of itself. */
 const TREND_TIMES = [0.6, 0.8, 1];
 const MIN_TREND = 0.05;
 
-export interface PaneFigure {
-  /** "24%", or a dash while there is none. */
-  value: string;
-  /** Follows the value: "requests missed so far". */
-  measure: string;
-  /** Takes the place of both where there is no value: "mean latency: no result yet". */
-  absence?: string;
-  /** The metric's full name, with the period and the runs that the value covers. */
-  method: string;
-  isStale: boolean;
+export interface PaneFigure extends HeaderFigure {
   /** Whether `measure` ends with the value before the user's action. */
   hasBefore: boolean;
-  /** "Better" or "Best", for the design that wins. */
-  mark?: string;
-  /** Under a design's result: "59% reached in this run". */
-  live?: string;
+  /** The id of the metric in the live line. */
+  liveMetric?: string;
 }
+
+export const nameMetric = ({ display }: PlaygroundDocument, { id, short, label }: MetricInfo): string =>
+  inSentence(display?.labels?.[id] ?? short ?? label);
 
 /** The period in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
 function describePeriod(snapshot: Snapshot, run: number, { span }: Figure): string | undefined {
@@ -116,7 +110,7 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const before =
     action && !isStopwatch ? describeBefore(action, readAt, isLogarithm ? '' : metric.unit, canTrend) : '';
   const hasBefore = before !== '';
-  const name = inSentence(document.display?.labels?.[metric.id] ?? metric.short ?? metric.label);
+  const name = nameMetric(document, metric);
   // "276 steps per agent" needs its unit only once.
   const unit = isLogarithm || name.split(' ')[0] === metric.unit ? '' : metric.unit;
   const words = [

@@ -2,8 +2,10 @@
 import { sum } from 'd3';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
 import { formatCount, formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
-import type { StageFigure, StageFigures } from '../../views/stage/draw/figures.ts';
-import { describePaneFigure } from '../run/paneFigure.ts';
+import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
+import type { StageFigures } from '../../views/stage/draw/figures.ts';
+import type { ShownScores } from '../result/store/shownScores.ts';
+import { describeHeader } from '../run/scoreFigure.ts';
 import {
   type ComparedRun,
   countsTasks,
@@ -43,10 +45,21 @@ function nounOf(id: string, short: string): string {
   return id === TOKENS ? 'tokens a task' : 'a task';
 }
 
-function readScore(snapshot: Snapshot, run: number, id: string): StageFigure | undefined {
+function readScore(
+  snapshot: Snapshot,
+  run: number,
+  id: string,
+  scores?: ShownScores,
+): HeaderFigure | undefined {
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
-  const figure = describePaneFigure(snapshot, run, countsTasks(id) ? { ...metric, short: 'solved' } : metric);
+  const figure = describeHeader(
+    snapshot,
+    run,
+    [countsTasks(id) ? { ...metric, short: 'solved' } : metric],
+    scores,
+  );
+  if (scores) return figure;
   const { margin, count } = snapshot.read(run, id);
   const interval =
     metric.unit === '%' && margin > 0
@@ -54,10 +67,10 @@ function readScore(snapshot: Snapshot, run: number, id: string): StageFigure | u
       : '';
   const isEarly = countsTasks(id) && count > 0 && count < FEW_TASKS && !figure.hasBefore;
   const measure = isEarly ? `${figure.measure}, of only ${count}` : figure.measure;
-  return { ...figure, measure, help: `${figure.method}.${interval}` };
+  return { ...figure, measure, method: `${figure.method}.${interval}` };
 }
 
-function readCost(snapshot: Snapshot, run: number, id: string, read: ReadMetric): StageFigure | undefined {
+function readCost(snapshot: Snapshot, run: number, id: string, read: ReadMetric): HeaderFigure | undefined {
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
   const { unit, label, short = label, help } = metric;
@@ -65,26 +78,42 @@ function readCost(snapshot: Snapshot, run: number, id: string, read: ReadMetric)
   return {
     value: formatValue(id, snapshot.runs.at(run)?.isRecomputing ? NaN : value, unit),
     measure: nounOf(id, short),
-    help: id === TOKENS && value > 0 ? `${help} ${describeTokens(read)}` : help,
+    method: id === TOKENS && value > 0 ? `${help} ${describeTokens(read)}` : help,
     isStale,
   };
 }
 
-/** The score and the cost are the first two of the given metrics. `teams` has each compared run's records. */
+interface StageInputs {
+  /** The score's and the cost's come first. */
+  metrics: readonly string[];
+  /** Each compared run's records. */
+  teams: readonly Omit<ComparedRun, 'read'>[];
+  scores?: ShownScores;
+  /** Otherwise the cost is in the score's tooltip. */
+  showsCost: boolean;
+}
+
 export function readFigures(
   snapshot: Snapshot,
   run: number,
-  [score = '', cost = '']: readonly string[],
-  teams: readonly Omit<ComparedRun, 'read'>[],
+  { metrics: [score = '', cost = ''], teams, scores, showsCost }: StageInputs,
 ): StageFigures {
   const compared = teams.map(
     (team, one): ComparedRun => ({ ...team, read: (id) => snapshot.read(one, id).value }),
   );
   const scored = readOutcomes(score, compared, run);
   const outcomes = scored ?? TASK_SCORES.map((id) => readOutcomes(id, compared, run)).find(Boolean);
+  const figure = readScore(snapshot, run, score, scores);
+  const price = readCost(snapshot, run, cost, compared[run].read);
+  const isPriceInTooltip = figure && price && !showsCost;
   return {
-    score: readScore(snapshot, run, score),
-    cost: readCost(snapshot, run, cost, compared[run].read),
+    score: isPriceInTooltip
+      ? {
+          ...figure,
+          method: `${figure.method}\n${price.value} ${price.measure} in this run. ${price.method}`,
+        }
+      : figure,
+    cost: showsCost ? price : undefined,
     branches: outcomes ? listBranches(outcomes).map((branch) => ({ ...branch, namesTasks: !scored })) : [],
   };
 }

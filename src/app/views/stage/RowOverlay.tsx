@@ -1,6 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useRunStyle } from '../drawing/useRunStyle.ts';
 import type { Rect } from '../drawing/draw/surface.ts';
+import { LargeFigure } from '../drawing/LargeFigure.tsx';
 import { type Branch, describeBranch, type Outcome, type StageFigures } from './draw/figures.ts';
 import type { Pane } from './draw/flow/pane.ts';
 import type { StageRow } from './draw/rows.ts';
@@ -51,13 +52,9 @@ export function RowOverlay({
     <section className="stage-row" style={runStyle(run.run)} aria-label={run.name}>
       <header style={toBox(row.header)} data-small={row.hasSmallHeader}>
         {run.heading}
-        {!hidesRates && (
-          <p className="playground-number" title={score?.help}>
-            <strong data-stale={score?.isStale}>{score?.value ?? '–'}</strong> <span>{score?.measure}</span>
-          </p>
-        )}
+        {!hidesRates && <LargeFigure figure={score} />}
         {cost && (
-          <p className="stage-figure" title={cost.help} data-stale={cost.isStale}>
+          <p className="stage-figure" title={cost.method} data-stale={cost.isStale}>
             <strong>{cost.value}</strong> {cost.measure}
           </p>
         )}

@@ -1,5 +1,6 @@
 /** A run's figures over all its tasks: those of its header, and the shares at the ends of its river. */
 import type { OutcomeFilter } from '../../../../engine/contract/replay.ts';
+import type { HeaderFigure } from '../../drawing/LargeFigure.tsx';
 
 /** The tasks of a run that ended in one way. */
 export interface Outcome extends OutcomeFilter {
@@ -17,17 +18,9 @@ export interface Branch {
   hidesShare?: boolean;
 }
 
-export interface StageFigure {
-  value: string;
-  /** Follows the value: "solved so far", "a task". */
-  measure: string;
-  help: string;
-  isStale: boolean;
-}
-
 export interface StageFigures {
-  score?: StageFigure;
-  cost?: StageFigure;
+  score?: HeaderFigure;
+  cost?: HeaderFigure;
   branches: readonly Branch[];
   /** The header has only the run's name. */
   hidesRates?: boolean;

@@ -1,0 +1,32 @@
+import { type ReactNode, use } from 'react';
+import { findAction } from '../../../findings/document/settle.ts';
+import { useAsync } from '../../common/useAsync.ts';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
+import { ChartOverridesContext, CurveFirstContext, usePlayground } from '../context.ts';
+import { type ScorerProps, useSource } from '../source.ts';
+import { MEASURING, useReportScores } from '../result/useScores.ts';
+
+function AwaitedScores(): null {
+  useReportScores(MEASURING);
+  return null;
+}
+
+/** The scorer of a plain scenario. If its code does not arrive, the figures stay live. */
+export function LateScorer(props: ScorerProps): ReactNode {
+  const { value: code, error } = useAsync('code', () =>
+    afterFirstPicture().then(() => import('./ScenarioScorer.tsx')),
+  );
+  if (code) return <code.ScenarioScorer {...props} />;
+  return error === undefined && <AwaitedScores />;
+}
+
+/** Has the source score the compared runs, unless the page withholds their result or an action has made them unlike it. */
+export function Scoring({ hasHeadline }: ScorerProps): ReactNode {
+  const { Scorer, needsHeadline = false, hidesCharts } = useSource();
+  const document = usePlayground('document');
+  const { hidesCurves } = use(ChartOverridesContext);
+  const hasAnswer = use(CurveFirstContext) || hasHeadline || needsHeadline;
+  const isCompared = document.pinned.length > 0 && document.view.main === 'compare';
+  if (!Scorer || !isCompared || !hasAnswer || hidesCurves || hidesCharts || findAction(document)) return null;
+  return <Scorer key={document.example} hasHeadline={hasHeadline} />;
+}

@@ -1,0 +1,63 @@
+/** Reads the score of each compared run from a scenario's curves. It is that run's dot. */
+import { findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
+import { runsOf } from '../document/designs.ts';
+import { settingsOf } from '../document/givenLabels.ts';
+import { formatPlotted } from '../format.ts';
+import type { ScalingSetup } from '../points/setup.ts';
+import { markWinner, type Score, type Scores, scoreUnfinished } from '../scores.ts';
+import { shareOneCurve } from './finding.ts';
+import { meanAt, outcomesAt, rulesOf, type SimulatedCurve } from './reading.ts';
+
+/** Where a run's dot is: on the curve of which variant, and at which value of the axis. */
+export interface Place {
+  line: number;
+  at: number;
+}
+
+/** Undefined if some run has no dot, as in a group that is too large for a study. */
+export function placeRuns(setup: ScalingSetup): Place[] | undefined {
+  const { catalog, document, axis, variants, repeats, parameter } = setup;
+  const places = runsOf(document).map((spec, run): Place => {
+    const design = repeats.find(({ index }) => index === run)?.line ?? String(run);
+    const line = shareOneCurve(setup) ? 0 : variants.findIndex((variant) => variant.design === design);
+    const own = [...variants, ...repeats].find(({ index }) => index === run) ?? spec;
+    // A design without the swept parameter has the same result at every value.
+    return { line, at: Number(settingsOf(catalog, own)(axis.path) ?? parameter.value) };
+  });
+  return places.every(({ line, at }) => line >= 0 && axis.values.includes(at)) ? places : undefined;
+}
+
+/** The experiment at only these places. */
+export const atPlaces = (setup: ScalingSetup, places: readonly Place[]): ScalingSetup => ({
+  ...setup,
+  axis: { ...setup.axis, values: setup.axis.values.filter((value) => places.some(({ at }) => at === value)) },
+});
+
+function scoreDot(curve: SimulatedCurve, at: number): Score {
+  const { measure } = curve.variant;
+  const mean = meanAt(curve, at);
+  if (mean !== undefined) return { figure: formatPlotted(mean, measure.unit) };
+  const here = curve.samples.filter((sample) => sample.at === at);
+  const { missing, failing } = findShortfalls(measure, here);
+  if (failing.length > 0)
+    return {
+      figure: formatPlotted(failing[0].percent, '%'),
+      lack: `of ${measure.failures?.label ?? 'runs'} fail`,
+    };
+  const { seeds = 0, count = 0 } = missing.at(0) ?? {};
+  return seeds > 0 ? scoreUnfinished(seeds - count, seeds) : { figure: '–', lack: 'could not be measured' };
+}
+
+/** `curves` are final at the `places`. Dots on one line are one design, so none of them wins. */
+export function scoreCurves(
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+  places: readonly Place[],
+): Scores {
+  const { label, unit, metric } = setup.measure;
+  const isContest = places.some(({ line }) => line !== places[0].line);
+  const outcomes = places.map(({ line, at }) => outcomesAt(curves[line], at));
+  const marks = isContest ? markWinner(outcomes, rulesOf(setup)) : [];
+  const runs = places.map(({ line, at }, run) => ({ ...scoreDot(curves[line], at), mark: marks[run] }));
+  return { label, unit, metric, seeds: setup.seeds, runs };
+}

@@ -1,0 +1,65 @@
+/** Reads the score of each compared run for a headline that has no curve behind it. It is the figure that it quotes. */
+import { greatest } from 'd3';
+import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import { contrastOf } from '../document/givenLabels.ts';
+import type { Catalog } from '../document/parameters.ts';
+import { chartOfRun, chartsOf, mainFigureOf } from '../document/presentation.ts';
+import { formatReading } from '../format.ts';
+import { markWinner, type Scores } from '../scores.ts';
+import type { SeedResults } from './results.ts';
+
+/** One run's final value of a metric, which a sentence has written. */
+export interface Quote {
+  run: number;
+  chart: string;
+}
+
+interface Evidence {
+  catalog: Catalog;
+  document: PlaygroundDocument;
+  results: readonly SeedResults[];
+  seeds: number;
+}
+
+/** The metric that is quoted for the most runs. Without any, or among equals, it is what the page measures. */
+function findQuotedChart(
+  { catalog, document, results }: Evidence,
+  quotes: readonly Quote[],
+): string | undefined {
+  const main = results[0].measure?.chart ?? mainFigureOf(document) ?? chartsOf(catalog, document).at(0);
+  const countRuns = (chart?: string): number =>
+    new Set(quotes.filter((quote) => quote.chart === chart).map(({ run }) => run)).size;
+  return greatest([main, ...quotes.map(({ chart }) => chart)], countRuns);
+}
+
+/** Undefined for a lone run, or unless every run has a value of that metric. */
+export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Scores | undefined {
+  const { catalog, document, seeds } = evidence;
+  const results = evidence.results.slice(0, 1 + document.pinned.length);
+  const chart = findQuotedChart(evidence, quotes);
+  const metric = chart === undefined ? undefined : results[0].describe(chart);
+  if (chart === undefined || !metric || results.length < 2) return undefined;
+  const figures = results.map((own, run) => own.read(chartOfRun(document, run, chart)));
+  if (figures.some(({ value }) => !Number.isFinite(value))) return undefined;
+
+  const { unit, better } = metric;
+  const { label, rules } =
+    results[0].measure?.chart === chart
+      ? results[0].measure
+      : {
+          label: document.display?.labels?.[chart] ?? metric.label,
+          rules: { better: better ?? 'more', isNeutral: !better, isPercent: unit === '%' },
+        };
+  const outcomes = figures.map(({ bySeed = [] }) => (bySeed.every(Number.isFinite) ? bySeed : []));
+  // Runs that differ only along the curve's axis are one design, so none of them wins.
+  const axis = document.view.scaling?.against ?? 'agents';
+  const isContest = contrastOf(catalog, document, document).some((path) => path !== axis);
+  const marks = isContest ? markWinner(outcomes, rules) : [];
+  return {
+    label,
+    unit,
+    metric: chart,
+    seeds,
+    runs: figures.map(({ value }, run) => ({ figure: formatReading(value, unit), mark: marks[run] })),
+  };
+}

@@ -1,0 +1,35 @@
+/** The results of compared runs, which their headers show in large type. Every kind of answer gives them in this form. */
+import { judgePoint, type Rules } from './judge.ts';
+
+export interface Score {
+  /** The mean of the finished runs, as the answer quotes it. Without one, how many finished: "4 of 6". */
+  figure: string;
+  /** Present if there is no mean. It follows the figure: "runs finished". */
+  lack?: string;
+  /** "Better" or "Best", for the winner. */
+  mark?: string;
+}
+
+export interface Scores {
+  /** What is measured: "Time until all know". */
+  label: string;
+  unit: string;
+  /** The metric that it is read from. */
+  metric: string;
+  /** The number of finished runs behind a mean. */
+  seeds: number;
+  /** The current run, and then each pinned run. */
+  runs: readonly Score[];
+}
+
+export const scoreUnfinished = (finished: number, runs: number): Score => ({
+  figure: `${finished} of ${runs}`,
+  lack: runs === 1 ? 'run finished' : 'runs finished',
+});
+
+/** The mark of each design, from its result in each seed. Only a clear winner has one, and only if all have a result. */
+export function markWinner(designs: readonly (readonly number[])[], rules: Rules): Score['mark'][] {
+  const verdict = rules.isNeutral ? undefined : judgePoint(designs, rules);
+  const mark = designs.length > 2 ? 'Best' : 'Better';
+  return designs.map((_, line) => (verdict?.kind === 'winner' && verdict.line === line ? mark : undefined));
+}

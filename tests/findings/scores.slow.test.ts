@@ -1,0 +1,134 @@
+/** The large figures and the mark agree with the headline, in every example, at both ends of each main slider. */
+import { describe, expect, it } from 'vitest';
+import { scenarioCurves } from '../../src/app/playground/scaling/draw/scenarioCurves.ts';
+import { examples } from '../../src/content/examples/index.ts';
+import { MAX_STUDY_AGENTS } from '../../src/engine/contract/session.ts';
+import { findingOf } from '../../src/findings/curves/facts.ts';
+import { simulatedCurves } from '../../src/findings/curves/reading.ts';
+import { atPlaces, placeRuns, scoreCurves } from '../../src/findings/curves/scores.ts';
+import { controlsOf } from '../../src/findings/document/presentation.ts';
+import { stateResults } from '../../src/findings/headline.ts';
+import { type ScalingSetup, scalingStudies, withFurtherValues } from '../../src/findings/points/setup.ts';
+import { withShownControls } from '../../src/findings/points/withControls.ts';
+import type { Scores } from '../../src/findings/scores.ts';
+import { headlineOf, runnerFor } from '../../src/node/generate/headlines.ts';
+import { catalog, findExample, otherValues, tweak } from '../app/playground/tweaks.ts';
+import { sampled } from '../helpers/sample.ts';
+
+const compared = examples.filter(({ document }) => document.pinned.length > 0);
+const cards = compared.filter(({ answer }) => answer.word);
+const others = compared.filter(({ answer }) => !answer.word && answer.source !== 'script');
+
+const show = ({ runs }: Scores) =>
+  runs.map(({ figure, lack, mark }) => [figure, lack, mark].filter(Boolean).join(' ')).join(', ');
+const numbersIn = (text: string) =>
+  (text.match(/−?\d[\d,]*(\.\d+)?/g) ?? []).map((one) => Number(one.replace('−', '-').replaceAll(',', '')));
+const DOUBT = /\b(a tie|they tie|too close|no real difference|may be chance)\b/i;
+
+/** As the page does, from the runs' own points alone. */
+async function scoreAt(setup: ScalingSetup, runner = runnerFor(setup.document)) {
+  const places = placeRuns(setup)!;
+  const here = atPlaces(setup, places);
+  return scoreCurves(
+    here,
+    simulatedCurves(here, await runner.measure(scalingStudies(here), 'point')),
+    places,
+  );
+}
+
+async function openSetup(document = findExample('gossip').document) {
+  return withFurtherValues(await runnerFor(document).setUp(document));
+}
+
+describe('a card', () => {
+  it.each(cards)('$id shows its dots, and marks the winner of its headline', async ({ document }) => {
+    const runner = runnerFor(document);
+    const opened = await openSetup(document);
+    const ends = Object.entries(opened.stops).flatMap(([path, stops]) =>
+      [stops[0], stops.at(-1)!].map((value) => ({ [path]: value })),
+    );
+    for (const values of [{}, ...ends]) {
+      const setup = withShownControls(opened, values);
+      const results = await runner.measure(scalingStudies(setup), 'curve');
+      const curves = simulatedCurves(setup, results).map((curve) => ({ ...curve, isWhole: true }));
+      const { text } = stateResults(setup, results);
+      const scores = await scoreAt(setup, runner);
+      const said = `${JSON.stringify(values)}: ${show(scores)}. ${text}`;
+
+      const [{ dots }] = scenarioCurves({ ...setup, setup, curves, hasStage: false, snapshot: undefined });
+      for (const [run, { label }] of curves.entries()) {
+        const { figure, lack } = scores.runs[run];
+        const readout = dots.find((dot) => dot.label.toLowerCase().endsWith(label.toLowerCase()))?.readout;
+        expect(numbersIn(lack ? '' : figure), said).toEqual(numbersIn(readout ?? ''));
+      }
+      const isJudged = curves.length > 1 && scores.runs.every(({ lack }) => !lack);
+      const finding = isJudged ? findingOf(setup, curves) : undefined;
+      const marked = scores.runs.findIndex(({ mark }) => mark);
+      expect(marked, said).toBe(finding?.winner ? finding.designs.indexOf(finding.winner) : -1);
+      if (DOUBT.test(text)) expect(marked, said).toBe(-1);
+    }
+  });
+
+  it.each([
+    ['small-world-gossip', '25 s Better, 60 s'],
+    ['shared-q-learning', '426 Better, 4,709'],
+    ['how-far', '69/s, 159/s Best, 98/s'],
+    ['manufacturing', '38 min, 28 min Better'],
+    ['larger-world', '28,808, 184'],
+  ])('%s opens with %s', async (id, expected) => {
+    expect(show(await scoreAt(await openSetup(findExample(id).document)))).toBe(expected);
+  });
+
+  it('says how many runs finished, and then marks nobody', async () => {
+    const { document } = findExample('gossip');
+    const scores = await scoreAt(await openSetup(tweak(tweak(document, 'agents', 16), 'network.loss', 0.5)));
+    expect(show(scores)).toMatch(/^[\d.]+ m?s, 0 of \d runs? finished$/);
+  });
+
+  it('has no score for a group that is too large to measure', async () => {
+    expect(
+      placeRuns(await openSetup(tweak(findExample('gossip').document, 'agents', 2 * MAX_STUDY_AGENTS))),
+    ).toBeUndefined();
+  });
+});
+
+describe('an example under More', () => {
+  const cases = others.flatMap((example) =>
+    controlsOf(catalog, example.document).flatMap((path) => {
+      const values = otherValues(example, path);
+      return [...new Set([values[0], values.at(-1)!])].map((value) => ({
+        name: `${example.id} ${path}=${value}`,
+        document: tweak(example.document, path, value),
+      }));
+    }),
+  );
+
+  it.each(sampled(cases, ({ name }) => name, 24))(
+    '$name shows what its headline quotes',
+    { timeout: 120_000 },
+    async ({ document }) => {
+      const { text, scores, isStop } = await headlineOf(document);
+      if (!scores) return expect(isStop || !/ against | instead of /.test(text), text).toBe(true);
+      const said = `${show(scores)}. ${text}`;
+      const figures = scores.runs.map(({ figure }) => numbersIn(figure)[0]);
+      // A sentence may round a count, and says "no" or "nothing" for 0.
+      const isQuoted = (figure: number) =>
+        figure < 0.5 || numbersIn(text).some((one) => one === figure || one === Math.round(figure));
+      if (numbersIn(text).length > 0) expect(figures.some(isQuoted), said).toBe(true);
+      if (DOUBT.test(text))
+        expect(
+          scores.runs.filter(({ mark }) => mark),
+          said,
+        ).toEqual([]);
+    },
+  );
+
+  it.each([
+    ['fedavg', '17, 7.2 Better'],
+    ['cliff', '−41 Better, −59'],
+    ['debate-or-vote', '68%, 68%'],
+    ['sir-epidemic', '32%, 9.9%'],
+  ])('%s opens with %s', async (id, expected) => {
+    expect(show((await headlineOf(findExample(id).document)).scores!)).toBe(expected);
+  });
+});
