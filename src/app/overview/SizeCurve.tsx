@@ -10,6 +10,7 @@ import {
 } from '../../content/overview/curves.ts';
 import { MAX_AGENTS, type Measure } from '../../content/overview/systems.ts';
 import { formatCount } from '../common/format.ts';
+import { describeLandmark } from '../views/charts/draw/landmark.ts';
 
 /** The y-axis extends to this multiple of the highest value, which leaves room for the dot's label. */
 const HEADROOM = 1.25;
@@ -80,7 +81,14 @@ export function SizeCurve(props: SizeCurveProps): ReactNode {
     const readings = [...new Set([1, agents, reach])].map(
       (size) => `${formatValue(valueAt(values, size), measure)} with ${formatSize(size)}`,
     );
-    return `${name}: ${readings.join(', ')}.`;
+    const landmark = describeLandmark(
+      values
+        .filter((point) => point.agents <= reach)
+        .map((point) => ({ at: point.agents, mean: point.value, noise: 0 })),
+      measure.unit === '%',
+      ({ at, mean }) => `${formatValue(mean, measure)} with ${formatSize(at)}`,
+    );
+    return `${name}: ${readings.join(', ')}${landmark ? `; ${landmark}` : ''}.`;
   };
   const descriptions = [describe(measure.label, curve)];
   if (remedied) descriptions.push(describe('With the remedy', remedied.curve));

@@ -1,10 +1,12 @@
 /** A chart's content outside its plot: the legend, the text for tooltips and screen readers, and the exported table. */
+import { range } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { mix, type Palette } from '../../drawing/draw/palette.ts';
 import type { Cell, DataTable } from '../../export/draw/figure.ts';
 import { labelWithUnit } from '../../../common/format.ts';
 import { formatOnAxis } from './axis.ts';
-import { type ChartLayout, findDefined, lastDefined } from './layout.ts';
+import { describeLandmark } from './landmark.ts';
+import { type ChartLayout, findDefined, isDefined, lastDefined } from './layout.ts';
 import { seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries, ChartSpec } from './types.ts';
 
@@ -46,6 +48,20 @@ export function describeValue(layout: ChartLayout, { series, index }: ChartPoint
   return `${value} (${formatOnAxis(layout.y, low[index])} to ${formatOnAxis(layout.y, high[index])})`;
 }
 
+function findLandmark(layout: ChartLayout, series: ChartSeries): string | undefined {
+  const { x, low, high, intervalX } = series;
+  if (series.mark === 'bar') return undefined;
+  const noiseAt = (i: number): number => (low && high && !intervalX && (high[i] - low[i]) / 2) || 0;
+  const points = range(x.length)
+    .filter((i) => isDefined(layout, series, i))
+    .map((i) => ({ at: x[i], mean: valueOf(series, i), noise: noiseAt(i) }));
+  return describeLandmark(
+    points,
+    layout.spec.y.unit === '%',
+    ({ at, mean }) => `${formatOnAxis(layout.y, mean)} at ${formatOnAxis(layout.x, at)}`,
+  );
+}
+
 function summarizeSeries(layout: ChartLayout, series: ChartSeries): string {
   const describePoint = (i: number): string =>
     `${formatOnAxis(layout.y, valueOf(series, i))} at ${formatOnAxis(layout.x, series.x[i])}`;
@@ -53,7 +69,9 @@ function summarizeSeries(layout: ChartLayout, series: ChartSeries): string {
   if (first < 0) return 'no data';
   if (series.y.length === 1) return describePoint(0);
   if (series.mark === 'points' && !series.notes) return `${series.y.length} points`;
-  const course = `from ${describePoint(first)} to ${describePoint(lastDefined(layout, series))}`;
+  const landmark = findLandmark(layout, series);
+  const through = landmark ? `, through ${landmark},` : '';
+  const course = `from ${describePoint(first)}${through} to ${describePoint(lastDefined(layout, series))}`;
   return [course, ...(series.notes ?? [])].join('; ');
 }
 
