@@ -1,5 +1,7 @@
 import { X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { focusRequestStore } from './focusRequest.ts';
 import './inspector.css';
 
 export interface InspectorRow {
@@ -41,12 +43,42 @@ export function InspectorRows({ rows = [] }: Pick<InspectorProps, 'rows'>): Reac
   );
 }
 
+/** Focuses the heading when a picture asks for that. `returnFocus` tells whether there was a picture to return to. */
+function useFocusFromPicture() {
+  const heading = useRef<HTMLHeadingElement>(null);
+  const picture = useRef<HTMLElement>(null);
+  const requester = useStore(focusRequestStore);
+  useEffect(() => {
+    if (!(requester instanceof HTMLElement)) return;
+    focusRequestStore.setState(null, true);
+    // The user may have moved on while the inspector was loading.
+    if (requester !== document.activeElement) return;
+    picture.current = requester;
+    heading.current?.focus();
+  }, [requester]);
+  function returnFocus(): boolean {
+    const target = picture.current;
+    picture.current = null;
+    target?.focus();
+    return target === document.activeElement;
+  }
+  return { heading, returnFocus };
+}
+
 /** The state of the selected agent, link or message, and what can be done to it. */
 export function Inspector({ title, rows, lead, actions = [], onClose, children }: InspectorProps): ReactNode {
+  const { heading, returnFocus } = useFocusFromPicture();
   return (
-    <section className="inspector" aria-label="Inspector">
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Escape bubbles up from its controls
+    <section
+      className="inspector"
+      aria-label="Inspector"
+      onKeyDown={(event) => event.key === 'Escape' && returnFocus() && event.stopPropagation()}
+    >
       <div className="inspector-title">
-        <h2 aria-live="polite">{title}</h2>
+        <h2 ref={heading} tabIndex={-1} aria-live="polite">
+          {title}
+        </h2>
         {onClose && (
           <button
             type="button"

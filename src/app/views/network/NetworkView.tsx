@@ -4,6 +4,7 @@ import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useAsync } from '../../common/useAsync.ts';
+import { focusInspector } from '../inspector/focusRequest.ts';
 import { describeSelection, summarizeNetwork } from './draw/describe.ts';
 import type { Callout, NetworkFrame } from './draw/frame.ts';
 import type { Gestures } from './draw/gestures.ts';
@@ -44,7 +45,8 @@ export interface EditorProps {
   select(selection: Selection | null): void;
 }
 
-const VIEWING_KEYS = 'Left and right: agents. Up and down: links. M: messages. +, − and 0: zoom.';
+const VIEWING_KEYS =
+  'Left and right: agents. Enter: inspect. Up and down: links. M: messages. +, − and 0: zoom.';
 const EDITING_KEYS =
   'Arrows: select. A: add. L at each end: link. F2: rename. Delete: remove. Shift+arrows: move. Enter: mark for a partition.';
 
@@ -148,6 +150,10 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
   };
 
   const onKey = (key: string): boolean => {
+    if (key === 'Enter' && selection && selection.kind !== 'edge' && !isEditing) {
+      focusInspector();
+      return true;
+    }
     const next = selectByKey(getFrame.current(), selection, key);
     // Null clears the selection. Undefined means that the key selects nothing, so it may be one that zooms.
     if (next === undefined) return zoomByKey(zoom, key);

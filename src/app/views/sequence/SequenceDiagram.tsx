@@ -5,6 +5,7 @@ import { LegendHistory } from '../drawing/draw/legend.ts';
 import { Memo } from '../drawing/draw/memo.ts';
 import { clamp, type Point, type Size } from '../drawing/draw/surface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
+import { focusInspector } from '../inspector/focusRequest.ts';
 import { describeMessage } from '../network/draw/describe.ts';
 import { messageStyles } from '../network/draw/messageStyles.ts';
 import { type Selection, selectedAgent } from '../network/draw/selection.ts';
@@ -116,6 +117,10 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
 
   const { until } = timeWindow.read();
   const onKey = (key: string): boolean => {
+    if (key === 'Enter' && selection) {
+      focusInspector();
+      return true;
+    }
     const next = selectInSequence(getFrame(), key);
     if (next === undefined) return timeWindow.onKey(key);
     select(next);
@@ -162,7 +167,7 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
         ref={canvas}
         size={size}
         description={summary.description}
-        keyboardHelp="Left and right: messages. Up and down: agents. +, − and 0: zoom. [ and ]: pan."
+        keyboardHelp="Left and right: messages. Up and down: agents. Enter: inspect. +, − and 0: zoom. [ and ]: pan."
         clickable={hover !== null}
         onHover={onHover}
         onPick={(at) => select(pickInSequence(getFrame(), at))}

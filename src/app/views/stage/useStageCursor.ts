@@ -4,6 +4,7 @@ import { useState } from 'react';
 import type { PlaybackClock } from '../../session/clock.ts';
 import { type Failure, findFailureOfTask } from '../../session/failures.ts';
 import type { Point } from '../drawing/draw/surface.ts';
+import { focusInspector } from '../inspector/focusRequest.ts';
 import { listMarks, type StageMark } from './draw/describe.ts';
 import type { StagePlan } from './draw/stage.ts';
 import { explainEarlierFailure, explainInRow } from './store/failures.ts';
@@ -109,10 +110,13 @@ export function useStageCursor(options: CursorOptions): StageCursor {
   const explainEarlier = (): void => {
     if (!explainEarlierFailure(data, clock, explainedRow ?? 0)) announce('No earlier task has failed.');
   };
-  const pick = (mark: RowMark): void => {
+  const pick = (mark: RowMark, isByKey = false): void => {
     const failure = findFailureAt(options, mark);
     if (failure) explain(mark.row, failure);
-    else if (mark.agent !== undefined) onSelectAgent(mark.agent, mark.row);
+    else if (mark.agent !== undefined) {
+      onSelectAgent(mark.agent, mark.row);
+      if (isByKey) focusInspector();
+    }
   };
   const moveCursor = (direction: 1 | -1): void => {
     const next = findAdjacentMark(listRowMarks(options), cursor, direction);
@@ -135,7 +139,7 @@ export function useStageCursor(options: CursorOptions): StageCursor {
       onKey(key) {
         if (key === 'ArrowRight') moveCursor(1);
         else if (key === 'ArrowLeft') moveCursor(-1);
-        else if (key === 'Enter' && cursor) pick(cursor.mark);
+        else if (key === 'Enter' && cursor) pick(cursor.mark, true);
         else if (key.toLowerCase() === 'w') explainEarlier();
         else if (key === 'Escape' && (explainedRow !== undefined || cursor)) closeExplanation();
         else return false;

@@ -47,7 +47,7 @@ export interface NodeColours {
 }
 
 /** The category of leading or working agents. Failing that, the last of a few harmless ones, or else the second. */
-function findMainCategory(categories: readonly string[]): number {
+export function findMainCategory(categories: readonly string[]): number {
   const named = categories.findIndex((name) => MAIN_CATEGORY.test(name));
   if (named >= 0) return named;
   const isHarmless = !categories.some((name) => HARMFUL_CATEGORY.test(name));

@@ -2,6 +2,7 @@
 import { range } from 'd3';
 import { degree, neighbour } from '../../../../engine/contract/graph.ts';
 import { distanceToSegment, type Point } from '../../drawing/draw/surface.ts';
+import { findMainCategory } from './encoding.ts';
 import { forEachLink, laneOffset, markSegment, type NetworkFrame, nodeRadius, usesRaster } from './frame.ts';
 import { pointOnEdge } from './projection.ts';
 import { cycle, type Selection } from './selection.ts';
@@ -72,6 +73,13 @@ function startingAgent(selection: Selection | null): number | undefined {
   return selection?.kind === 'agent' ? selection.agent : undefined;
 }
 
+/** The one running agent in the picture's main state, such as Raft's leader, unless there are none or several. */
+function findLeader({ colours: { categories, classes }, alive }: NetworkFrame): number | undefined {
+  const main = categories && findMainCategory(categories);
+  const leaders = range(classes.length).filter((agent) => alive[agent] && classes[agent] === main);
+  return leaders.length === 1 ? leaders[0] : undefined;
+}
+
 /** The selection after a key press, or undefined if the key has no meaning here. */
 export function selectByKey(
   frame: NetworkFrame,
@@ -82,8 +90,10 @@ export function selectByKey(
   const agent = startingAgent(current);
   switch (key) {
     case 'ArrowRight':
-    case 'ArrowLeft':
-      return { kind: 'agent', agent: cycle(range(n), agent, key === 'ArrowRight' ? 1 : -1) ?? 0 };
+    case 'ArrowLeft': {
+      const leader = agent === undefined ? findLeader(frame) : undefined;
+      return { kind: 'agent', agent: leader ?? cycle(range(n), agent, key === 'ArrowRight' ? 1 : -1) ?? 0 };
+    }
     case 'Home':
     case 'End':
       return { kind: 'agent', agent: key === 'Home' ? 0 : n - 1 };
