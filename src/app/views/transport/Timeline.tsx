@@ -17,6 +17,7 @@ interface TimelineProps {
   end: number;
   /** The current time as text, for screen readers. */
   clock: string;
+  playing: boolean;
   /** In ascending order of time. */
   markers: readonly TimelineMarker[];
   notes?: readonly Note[];
@@ -60,13 +61,25 @@ function Markers({ markers, end, shareOf }: MarkersProps): ReactNode {
   });
 }
 
+/**
+ * A screen reader speaks every change of the focused slider. While `isHeld`, this keeps the value that it is given, until
+ * `refresh` is called.
+ */
+function useSpokenValue(share: number, text: string, isHeld: boolean) {
+  const [held, hold] = useState<{ share: number; text: string }>();
+  if (isHeld !== (held !== undefined)) hold(isHeld ? { share, text } : undefined);
+  return { ...(held ?? { share, text }), refresh: () => hold(undefined) };
+}
+
 /** A scrubber with a labelled mark for each intervention. */
 export function Timeline(props: TimelineProps): ReactNode {
-  const { time, end: latestEnd, clock, markers, notes, renderTrack, onSeek } = props;
+  const { time, end: latestEnd, clock, playing, markers, notes, renderTrack, onSeek } = props;
   // Reaching the end extends a live timeline, which must not rescale under the pointer.
   const [heldEnd, holdEnd] = useState<number | null>(null);
   const end = heldEnd ?? latestEnd;
   const shareOf = (at: number): number => (end > 0 ? Math.min(1, at / end) : 0);
+  const [hasFocus, setHasFocus] = useState(false);
+  const spoken = useSpokenValue(shareOf(time), clock, playing && hasFocus);
   return (
     <div className="transport-timeline">
       <Markers markers={markers} end={end} shareOf={shareOf} />
@@ -74,13 +87,19 @@ export function Timeline(props: TimelineProps): ReactNode {
       <RangeInput
         className="control-range"
         aria-label="Time"
-        aria-valuetext={clock}
+        aria-valuenow={spoken.share}
+        aria-valuetext={spoken.text}
         max={1}
         step="any"
         onGrab={() => holdEnd(latestEnd)}
         onRelease={() => holdEnd(null)}
         value={shareOf(time)}
-        onSlide={(share) => onSeek(share * end)}
+        onFocus={() => setHasFocus(true)}
+        onBlurCapture={() => setHasFocus(false)}
+        onSlide={(share) => {
+          onSeek(share * end);
+          spoken.refresh();
+        }}
       />
       {renderTrack?.(end)}
     </div>

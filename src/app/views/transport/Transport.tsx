@@ -111,6 +111,7 @@ export function Transport(props: TransportProps): ReactNode {
           time={time}
           end={end}
           clock={clock}
+          playing={playing}
           markers={markers}
           notes={props.notes}
           renderTrack={props.renderTrack}
