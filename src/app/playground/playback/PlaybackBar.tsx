@@ -1,5 +1,6 @@
 import { type ReactNode, use, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { announceIfQuiet } from '../../common/store/announce.ts';
 import { showError } from '../../common/store/errors.ts';
 import { capitalize, formatNumber } from '../../common/format.ts';
 import { countedNoun } from '../../../findings/runs/chartMetric.ts';
@@ -66,7 +67,10 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
   function toggle(): void {
     if (isHolding) controller.store.setState({ isHolding: false });
     else if (awaitsReplay) controller.replay.cancel();
-    else clock.toggle();
+    else {
+      if (!playing) announceIfQuiet('Playing.');
+      clock.toggle();
+    }
   }
   return (
     <>

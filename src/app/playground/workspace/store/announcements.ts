@@ -92,14 +92,12 @@ class Announcer {
     const { playing } = clock.status.getState();
     // The status line explains a pause that the user did not ask for.
     const isAutomatic = isAtEnd || Boolean(keyEvents.callout.getState());
-    const userStarted = playing && !this.wasPlaying && !isAutomatic;
     const userPaused = !playing && this.wasPlaying && !isAutomatic;
     this.collectEvents(session, playing || this.wasPlaying);
     this.wasPlaying = playing;
 
     const result = shownResults.get(this.controller);
-    if (userStarted) announceIfQuiet('Playing.');
-    else if (userPaused && result) this.announceResult(`Paused. ${result}`);
+    if (userPaused && result) this.announceResult(`Paused. ${result}`);
     else if (userPaused) announceIfQuiet(`Paused. ${this.takeEvent(session)}`.trim());
     else if (result && Date.now() >= this.resultDueAt) this.announceResult(result);
     else if (!playing && this.unreadEvent) announceIfQuiet(this.takeEvent(session));
