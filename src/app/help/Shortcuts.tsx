@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { allowSingleKeys, allowsSingleKeys, settingsStore } from '../common/store/singleKeys.ts';
 
 /** For each group, the actions and their alternative keys. */
 const shortcuts: Record<string, Record<string, readonly string[]>> = {
@@ -36,10 +38,15 @@ const shortcuts: Record<string, Record<string, readonly string[]>> = {
 };
 
 export function Shortcuts(): ReactNode {
+  const isOn = useStore(settingsStore, allowsSingleKeys);
   return (
     <>
       <h1>Keyboard shortcuts</h1>
       <p>On macOS, use Command in place of Ctrl.</p>
+      <label>
+        <input type="checkbox" checked={isOn} onChange={({ target }) => allowSingleKeys(target.checked)} />{' '}
+        Use single-key shortcuts, such as R, / and Space
+      </label>
       {Object.entries(shortcuts).map(([group, actions]) => (
         <section key={group}>
           <h2>{group}</h2>

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import { readKey, readModifiers } from '../store/keys.ts';
+import { allowsSingleKeys } from '../store/singleKeys.ts';
 
 const TAKES_TEXT = 'textarea, input:not([type=range], [type=checkbox])';
 /**
@@ -35,11 +36,12 @@ function isNeededElsewhere(event: KeyboardEvent): boolean {
 
 /**
  * Page-wide shortcuts by lower-case key: "r", "mod+z" (Ctrl or Command), "mod+shift+z".
- * A key that the focused control or an open dialog needs is left to it.
+ * A key that the focused control or an open dialog needs is left to it. The user can switch off those of one character.
  */
 export function useShortcuts(shortcuts: Readonly<Record<string, () => void>> | null): void {
   const handleKey = useEffectEvent((event: KeyboardEvent) => {
-    const run = shortcuts?.[shortcutName(event)];
+    const name = shortcutName(event);
+    const run = name.length > 1 || allowsSingleKeys() ? shortcuts?.[name] : undefined;
     if (!run || event.defaultPrevented || readModifiers(event).hasAlt || isNeededElsewhere(event)) return;
     if (event.key !== 'Escape') event.preventDefault();
     run();
