@@ -5,7 +5,7 @@ export type Direction = 'prev' | 'next';
 const PAGE_KEYS: Partial<Record<string, Direction>> = { PageUp: 'prev', PageDown: 'next' };
 const ARROW_KEYS: Partial<Record<string, Direction>> = { ArrowLeft: 'prev', ArrowRight: 'next' };
 const TAKES_PAGE_KEYS = 'dialog, textarea, [contenteditable]';
-const TAKES_ARROWS = `${TAKES_PAGE_KEYS}, input, select, figure, [role=tablist], [role=slider]`;
+const TAKES_ARROWS = `${TAKES_PAGE_KEYS}, input, select, figure, [role=tablist], [role=toolbar], [role=slider]`;
 
 function directionOf({ key, target }: KeyboardEvent, withArrows: boolean): Direction | undefined {
   const isWithin = (selector: string): boolean =>

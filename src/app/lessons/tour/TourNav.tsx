@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
 import type { Step } from '../../../content/lessons/lesson.ts';
 import type { ActionState } from '../useStepAction.ts';
 
@@ -36,22 +36,39 @@ function useIsHeld({ index, remaining }: TourNavProps): boolean {
   return isHeld;
 }
 
-/** A dot per step, grouped by chapter, and the ways back, onward and out. */
+function moveAmongDots(event: KeyboardEvent): void {
+  const dots = [...(event.currentTarget.parentElement?.querySelectorAll('button') ?? [])];
+  const at = dots.findIndex((dot) => dot === event.target);
+  const targets: Partial<Record<string, number>> = {
+    ArrowLeft: at - 1,
+    ArrowRight: at + 1,
+    Home: 0,
+    End: -1,
+  };
+  const target = targets[event.key];
+  if (target === undefined) return;
+  event.preventDefault();
+  dots.at(target % dots.length)?.focus();
+}
+
+/** A dot per step, grouped by chapter, and the ways back, onward and out. The dots are one stop of the Tab key. */
 export function TourNav(props: TourNavProps): ReactNode {
   const { steps, index, remaining } = props;
   const isFinished = index === steps.length - 1 && !remaining;
   const isHeld = useIsHeld(props);
   return (
     <nav className="tour-nav" aria-label="Tour">
-      <div className="tour-dots">
+      <div className="tour-dots" role="toolbar" aria-label="Steps">
         {steps.map(({ title, chapter }, at) => (
           <button
             key={at}
             type="button"
             title={title}
+            tabIndex={at === index ? 0 : -1}
             aria-label={`Step ${at + 1}: ${title}`}
             aria-current={at === index && 'step'}
             data-chapter={chapter}
+            onKeyDown={moveAmongDots}
             onClick={() => props.onGoTo(at)}
           />
         ))}
