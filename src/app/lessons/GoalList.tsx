@@ -43,6 +43,7 @@ export function GoalList({ goals, result }: { goals: readonly Goal[]; result?: C
             <GoalIcon isMet={measured?.isMet} />
             <span>
               {goal.label}: {describeBounds(goal)}
+              {measured && <span className="visually-hidden">. Result: </span>}
             </span>
             {measured && <strong>{formatMeasured(measured.value, goal)}</strong>}
           </li>
