@@ -60,6 +60,7 @@ export function FindingRow(): ReactNode {
   const source = useSource();
   return (
     <div className="playground-finding">
+      <h2 className="visually-hidden">Answer</h2>
       <source.Headline />
     </div>
   );

@@ -30,6 +30,7 @@ export function Intro({ text, canFold, hasResult }: IntroProps): ReactNode {
         </button>
       )}
       {text}
+      {hasResult && <h2 className="visually-hidden">Answer</h2>}
       {hasResult && <Headline />}
       {Switch && <Switch />}
     </div>

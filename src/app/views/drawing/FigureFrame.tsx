@@ -91,7 +91,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
       <div className="viz-header">
         {Header && <Header ref={ownHeader} />}
         {heading && (
-          <span className="viz-heading">
+          <span className="viz-heading" role="heading" aria-level={2}>
             {props.lead && <b>{props.lead}: </b>}
             {heading}{' '}
             <span className="viz-subheading">
