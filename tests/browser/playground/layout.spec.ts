@@ -202,7 +202,7 @@ test('an agent’s card is beside the picture, names its last rule, and shrinks 
   await playground.seek(0.2);
   const chart = page.getByRole('region', { name: 'Details' }).getByRole('figure', { name: / against / });
   const before = await chart.boundingBox();
-  await playground.view.getByRole('toolbar').press('ArrowRight');
+  await playground.view.getByRole('toolbar').press('Home');
   await expect(playground.inspector).toContainText(/Last rule: .*AppendEntries/);
   const [picture, card] = await Promise.all([
     playground.view.boundingBox(),
