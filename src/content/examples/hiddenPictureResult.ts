@@ -178,7 +178,7 @@ function explainSharing(
     isLimited({ setting }) &&
     say` Since ${LIMIT_IN_WORDS}, ${at} agents complete ${count(near, 'round')} with their ${nameSharing(neighbours)}, and only ${all} with ${nameSharing(everyone)}.`;
   return {
-    phrase: say`An agent sees ${Number(setting('environment.clues'))} of the ${PIXEL_COUNT} pixels, and can learn the rest only from others, round by round. A round moves its guess only part of the way.${harm}${delay} Real LLM teams with split facts lost, but to one agent that was told everything.`,
+    phrase: say`An agent sees ${Number(setting('environment.clues'))} of the ${PIXEL_COUNT} pixels, and can learn the rest only from others, round by round. A round moves its guess only part of the way.${harm}${delay} Real LLM teams lost on split facts, but they faced one agent that was told everything.`,
     metric: ROUNDS,
   };
 }

@@ -24,7 +24,7 @@ it('the start page says whether the picture is found, with any switches', async 
 
 it.each<[ByPath, RegExp]>([
   [{}, /only 6 kB a second, 48 agents complete 30 rounds with their neighbours, and only \d with everyone/],
-  [{ agents: 8 }, /only part of the way\.$/],
+  [{ agents: 8 }, /only part of the way\. Real LLM teams .* one agent that was told everything\.$/],
 ])('“Why?” on hidden-picture with %o gives the cause that applies', async (values, cause) => {
   expect(await explainCard('hidden-picture', values)).toMatch(cause);
 });

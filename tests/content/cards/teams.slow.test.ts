@@ -97,8 +97,8 @@ describe('team-designs', () => {
     const owesTo = (failure: string) => (said: Said) =>
       (said.metric(1, failure) - said.metric(0, failure)) / lead(said) > 0.5;
     expectClaims(await listHeadlines('team-designs'), [
-      [/^Simulated: the team beats/, (said) => lead(said) > 0],
-      [/^Simulated: the team loses/, (said) => lead(said) < 0],
+      [/^Simulated[^:]*: the team beats/, (said) => lead(said) > 0],
+      [/^Simulated[^:]*: the team loses/, (said) => lead(said) < 0],
       [/about as well/, (said) => Math.abs(lead(said)) < 5],
       [/overlooks less/, owesTo(OVERLOOKED)],
       [/lose track/, owesTo(STATE_LOST)],

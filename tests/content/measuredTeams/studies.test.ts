@@ -1,7 +1,14 @@
 import { median } from 'd3';
-import { expect, it } from 'vitest';
-import { describeResult, tabulatePairs } from '../../../src/app/evidence/measured/draw/describe.ts';
+import { describe, expect, it } from 'vitest';
+import {
+  describeResult,
+  describeRow,
+  tabulatePairs,
+} from '../../../src/app/evidence/measured/draw/describe.ts';
+import { exportGains } from '../../../src/app/evidence/measured/draw/figure.ts';
 import { findMark, findRow, layOutGains, moveMark } from '../../../src/app/evidence/measured/draw/layout.ts';
+import type { Palette } from '../../../src/app/views/drawing/draw/palette.ts';
+import { blankSurface } from '../../../src/app/views/drawing/draw/surface.ts';
 import { pairGroups } from '../../../src/content/measuredTeams/pairs.ts';
 import {
   countGains,
@@ -9,8 +16,10 @@ import {
   selectMeans,
   studies,
   studyMeans,
+  taskKinds,
   typicalCost,
 } from '../../../src/content/measuredTeams/studies.ts';
+import { findRealTeam, teamTasks } from '../../../src/content/measuredTeams/tasks.ts';
 
 it('has 941 pairs from 28 studies, as 40 dots', () => {
   expect(tabulatePairs(pairGroups).rows).toHaveLength(941);
@@ -63,4 +72,33 @@ it.each([
     for (const text of [credit, source, note]) expect(describeResult(mark.result).join('\n')).toContain(text);
   }
   expect(moveMark(layout, 0, 'Tab')).toBeUndefined();
+});
+
+it('gives each row a verdict, and says whom the teams with split facts faced', () => {
+  const divided = 'Authors’ own designs gained; most others did not.';
+  const verdicts = taskKinds.map((_, row) => describeRow(row)[1]);
+  expect(verdicts).toEqual(['Usually gained.', 'Usually gained.', divided, divided, 'Lost.']);
+  expect(describeRow(4).join(' ')).toMatch(/one agent that was told everything.*start page/);
+});
+
+describe.each(teamTasks)('the diamond of $label', ({ label, set }) => {
+  const palette = { runs: ['teal', 'purple'] } as unknown as Palette;
+  const size = { width: 358, height: 255 };
+
+  it.each(['independent', 'centralized', 'decentralized', 'hybrid'])(
+    'fits a phone for %s teams',
+    (design) => {
+      const real = findRealTeam((path) => (path === 'architecture.id' ? design : set[path]))!;
+      const { rows, x } = layOutGains({ real }, size);
+      expect(taskKinds.filter((_, row) => rows[row].diamond).map(({ id }) => id)).toEqual([real.kind]);
+      expect(x.domain()).toEqual(layOutGains({}, size).x.domain());
+      expect(x(gainOf(real) - real.margin)).toBeGreaterThan(0);
+      expect(x(gainOf(real) + real.margin)).toBeLessThan(size.width);
+
+      const texts: string[] = [];
+      exportGains({ real }, size, palette).draw({ ...blankSurface, text: (text) => texts.push(text) });
+      const rates = `${label}: team ${Math.round(real.team)}%, one agent ${Math.round(real.single)}%`;
+      expect(texts.filter((text) => text.includes('%'))).toEqual([expect.stringContaining(rates)]);
+    },
+  );
 });

@@ -7,9 +7,10 @@ import { teamTasks } from '../../../src/content/measuredTeams/tasks.ts';
 import { benchmarks } from '../../../src/content/questions/architecture/paper.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
-import { markRealTeam, realTeamOf } from '../../../src/findings/curves/realTeams.ts';
+import { isUnfitted, markRealTeam, realTeamOf } from '../../../src/findings/curves/realTeams.ts';
 import { applySettings, headingOf } from '../../../src/findings/document/presentation.ts';
 import { reviseDocument, swapDesign } from '../../../src/findings/document/revise.ts';
+import { headlineOf as computeHeadline } from '../../../src/node/generate/headlines.ts';
 import { catalog, findExample, tweak } from '../../app/playground/tweaks.ts';
 import { drive } from '../../app/session/helpers.ts';
 import { read } from '../../helpers/source.ts';
@@ -62,6 +63,7 @@ describe.each(teamTasks)('$label', (task) => {
     expect(Math.abs(simulate(document.pinned[0].scenario) - simulated[0])).toBeLessThanOrEqual(3);
     const isCalibrated = benchmarks.some(({ label }) => label === task.benchmark);
     expect(markRealTeam(await runner.setUp(document))?.basis.includes('not fitted')).toBe(!isCalibrated);
+    expect(isUnfitted(catalog, document)).toBe(!isCalibrated);
   });
 
   it.each(designs)('opens with a picture whose share is near the long run’s for $design', (team) => {
@@ -98,6 +100,16 @@ it('misses the unfitted tasks by about 8.2 points, where no change misses by 3.1
   const results = cells.map((one) => ({ ...realTeamOf(catalog, one)!, simulated: simulate(one.scenario) }));
   expect(mean(results, ({ team, single }) => Math.abs(team - single))).toBeCloseTo(3.1, 1);
   expect(mean(results, ({ team, simulated }) => Math.abs(team - simulated))).toBeCloseTo(8.2, 0);
+});
+
+it('says first that it is simulated, also where a fault leaves only the general words', async () => {
+  const faulty = reviseDocument(catalog, card, { ...card.scenario, faults: [{ id: 'crash' }] });
+  const { text } = await computeHeadline({
+    ...faulty,
+    view: { ...card.view, scaling: { seeds: 2, seconds: 100 } },
+  });
+  expect(text).toMatch(/^Simulated: /);
+  expect(text).not.toContain('Real teams');
 });
 
 it('labels the real single agent', () => {

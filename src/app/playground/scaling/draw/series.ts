@@ -56,6 +56,7 @@ export interface CurveStyle {
 
 export interface ColouredCurve extends ScalingCurve {
   colour: Colour;
+  isDotted?: boolean;
   /** A simulation at a larger size, which the law was not fitted to. */
   tested?: CurvePoint;
   /** Says beside the curve why it has no law, for data that was given in order to find one. */
@@ -93,7 +94,7 @@ export function pointSeries(
   curve: ColouredCurve,
   { show, kind, unit, subject, hidesParameters, hidesLaws }: CurveStyle,
 ): ChartSeries {
-  const { label, colour, formula, tested } = curve;
+  const { label, colour, isDotted, formula, tested } = curve;
   const points = tested ? [...curve.points, tested] : curve.points;
   const convert = present(show, kind, points[0]);
   const max = unit === '%' && points.every(({ mean }) => mean <= 100) ? 100 : Infinity;
@@ -102,6 +103,7 @@ export function pointSeries(
   return {
     label,
     colour,
+    isDotted,
     mark: !hidesLaws && (formula || clearLaw(curve)) ? 'points' : 'line+points',
     x: points.map(({ n }) => n),
     y: points.map(({ n, mean }) => convert(n, mean)),
