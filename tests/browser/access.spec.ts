@@ -12,6 +12,7 @@ test('a screen reader hears the user’s actions, and no event during playback',
   await playground.inspect(2);
   await playground.click('Crash');
   await expect(region).toContainText('Agent 2 crashed');
+  await expect(region).toContainText(/\d ms/);
   await playground.choose('Speed', '4×');
   await playground.click('Reset');
   const heard = await region.evaluateHandle((element) => {
@@ -22,11 +23,35 @@ test('a screen reader hears the user’s actions, and no event during playback',
   });
   await playground.click('Play');
   await expect(page.locator('.transport-note')).toContainText('is elected leader');
-  await expect(region).toContainText(/An election takes/);
-  expect((await heard.jsonValue()).join()).not.toContain('is elected leader');
+  await playground.click('Pause');
+  await expect(region).toContainText(/^Paused\./);
+  expect((await heard.jsonValue()).filter((text) => text && !/^P(laying|aused)\./.test(text))).toEqual([]);
 });
 
-test('a screen reader hears the result after a change and on pause, and Ctrl+S saves a typed value', async ({
+test('the start page’s picture says what it shows, and Liars are answered by a figure and a cause', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('hidden-picture');
+  const picture = playground.view.getByRole('toolbar');
+  await expect(picture).toHaveAccessibleName(/^Network of 48 agents.* one agent’s guess at a heart$/);
+  await expect(async () => {
+    await picture.blur();
+    await picture.focus();
+    expect(await picture.getAttribute('aria-description')).toMatch(
+      /^91% match.* Sharing pools each agent’s few clues\./,
+    );
+  }).toPass();
+  await page.getByRole('switch', { name: 'Liars', exact: true }).click();
+  await expect(page.locator('.live-region')).toContainText(
+    /^\d+% match.* It was 91%\. Sharing spreads lies too\./,
+    {
+      timeout: 30_000,
+    },
+  );
+});
+
+test('a screen reader hears the result after a change, and Ctrl+S saves a typed value', async ({
   playground,
   page,
 }) => {
@@ -37,13 +62,7 @@ test('a screen reader hears the result after a change and on pause, and Ctrl+S s
   await playground.field('Agents').press('Control+s');
   expect(await readFile(await (await download).path(), 'utf8')).toMatch(/"agents": ?7/);
 
-  const sentence = page.locator('.playground-result');
-  await playground.click('Play');
-  await expect(region).toContainText(/An election takes/);
-  await playground.click('Pause');
-  await expect
-    .poll(async () => (await region.innerText()) === `Paused. ${await sentence.innerText()}`)
-    .toBe(true);
+  await expect(region).toContainText(/\d+ ms .*on average/, { timeout: 30_000 });
 
   await playground.button('Undo').press('Enter');
   await expect(playground.button('Undo')).toBeDisabled();

@@ -51,6 +51,8 @@ export interface Glyph<S = unknown, V = unknown> extends GlyphInfo {
   parts?(state: S, host: Host, values: V): readonly string[];
   /** For pixels: the picture that the agents should find. */
   target?(state: S, host: Host, values: V): Float64Array;
+  /** What that picture shows: "a heart". */
+  nameTarget?(state: S): string;
   /** Return false to leave the glyph out of the picture and the legend. */
   applies?(state: S, host: Host, values: V): boolean;
   /** Undefined draws nothing for this agent. Called every frame: it must not change state or draw random numbers. */
@@ -66,6 +68,7 @@ export interface GlyphValues extends GlyphInfo {
   pairs?: Int32Array;
   /** For pixels: the picture that the agents should find. */
   target?: Float64Array;
+  targetName?: string;
   /** For a caption: each agent's text, or an empty one. */
   texts?: readonly string[];
 }

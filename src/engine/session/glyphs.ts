@@ -48,7 +48,20 @@ function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
     else if (reading) for (let i = 0; i < width; i++) numbers[agent * width + i] = reading[i] ?? 0;
   }
   const target = glyph.target?.(state, host, values);
-  return { kind, label, colour, colours, isCounted, isNamed, parts, values: numbers, texts, target };
+  const targetName = glyph.nameTarget?.(state);
+  return {
+    kind,
+    label,
+    colour,
+    colours,
+    isCounted,
+    isNamed,
+    parts,
+    values: numbers,
+    texts,
+    target,
+    targetName,
+  };
 }
 
 /** The current glyphs of all modules: at most one of each kind, and not both a pie and a fill. */

@@ -18,8 +18,10 @@ export interface Place {
 export function placeRuns(setup: ScalingSetup): Place[] | undefined {
   const { catalog, document, axis, variants, repeats, parameter } = setup;
   const places = runsOf(document).map((spec, run): Place => {
-    const design = repeats.find(({ index }) => index === run)?.line ?? String(run);
-    const line = shareOneCurve(setup) ? 0 : variants.findIndex((variant) => variant.design === design);
+    const repeated = repeats.find(({ index }) => index === run)?.line;
+    const line = shareOneCurve(setup)
+      ? 0
+      : variants.findIndex(({ index, design }) => index === run || design === repeated);
     const own = [...variants, ...repeats].find(({ index }) => index === run) ?? spec;
     // A design without the swept parameter has the same result at every value.
     return { line, at: Number(settingsOf(catalog, own)(axis.path) ?? parameter.value) };

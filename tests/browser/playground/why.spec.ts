@@ -9,7 +9,7 @@ const remediesOf = (page: Page) => page.getByRole('region', { name: 'What would 
 const switchOf = (page: Page, name: string) => page.getByRole('switch', { name, exact: true });
 
 async function expectRows(page: Page, rows: RegExp[]): Promise<void> {
-  await expect(causesOf(page).getByRole('listitem')).toHaveText(rows, PATIENCE);
+  await expect(causesOf(page).getByRole('row')).toHaveText(rows, PATIENCE);
   await expect(causesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
 }
 
@@ -52,11 +52,11 @@ test('the panel keeps its rows during a drag, and shares the column with the tim
   page,
 }) => {
   await askAboutLiars(playground, page);
-  const rows = await causesOf(page).getByRole('listitem').allTextContents();
+  const rows = await causesOf(page).getByRole('row').allTextContents();
   await page.getByRole('slider', { name: 'Agents', exact: true }).hover({ position: { x: 90, y: 10 } });
   await page.mouse.down();
   await expect(causesOf(page)).toHaveAttribute('aria-busy', 'true');
-  await expect(causesOf(page).getByRole('listitem')).toHaveText(rows);
+  await expect(causesOf(page).getByRole('row')).toHaveText(rows);
   await page.mouse.up();
 
   const charts = page.locator('.viz-chart');
@@ -80,7 +80,7 @@ test('the panel is on a slide, and is a tab on a phone', async ({ playground, la
   await page.setViewportSize({ width: 390, height: 664 });
   const tabs = page.getByRole('group', { name: 'Chart' });
   await tabs.getByRole('button', { name: 'Why?' }).click();
-  await expect(causesOf(page).getByRole('listitem').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(causesOf(page).getByRole('row').last()).toBeInViewport({ ratio: 0.99 });
   expect(await lab.overflow()).toBe(0);
   await tabs.getByRole('button', { name: 'Scale' }).click();
   await expect(causesOf(page)).toHaveCount(0);

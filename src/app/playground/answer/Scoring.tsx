@@ -3,6 +3,7 @@ import { findAction } from '../../../findings/document/settle.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { ChartOverridesContext, CurveFirstContext, usePlayground } from '../context.ts';
+import { tabOf } from '../store/views.ts';
 import { type ScorerProps, useSource } from '../source.ts';
 import { MEASURING, useReportScores } from '../result/useScores.ts';
 
@@ -20,13 +21,13 @@ export function LateScorer(props: ScorerProps): ReactNode {
   return error === undefined && <AwaitedScores />;
 }
 
-/** Has the source score the compared runs, unless the page withholds their result or an action has made them unlike it. */
+/** Has the source score the runs, unless the page withholds their result or an action has made them unlike it. */
 export function Scoring({ hasHeadline }: ScorerProps): ReactNode {
   const { Scorer, needsHeadline = false, hidesCharts } = useSource();
   const document = usePlayground('document');
   const { hidesCurves } = use(ChartOverridesContext);
   const hasAnswer = use(CurveFirstContext) || hasHeadline || needsHeadline;
-  const isCompared = document.pinned.length > 0 && document.view.main === 'compare';
-  if (!Scorer || !isCompared || !hasAnswer || hidesCurves || hidesCharts || findAction(document)) return null;
+  const showsRuns = tabOf(document.view.main ?? 'network') === 'run';
+  if (!Scorer || !showsRuns || !hasAnswer || hidesCurves || hidesCharts || findAction(document)) return null;
   return <Scorer key={document.example} hasHeadline={hasHeadline} />;
 }

@@ -5,6 +5,7 @@ import { say } from '../../../content/examples/finding.ts';
 import { headlineScope, mapScope } from '../../../content/questions/answers.ts';
 import { designNote } from '../../../content/questions/designNotes.ts';
 import type { Question } from '../../../content/questions/question.ts';
+import { findAction } from '../../../findings/document/settle.ts';
 import { describeGuess, gradeGuess, type Guess } from '../../../findings/sweep/guess.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import { focusMainView } from '../../common/focus.ts';
@@ -118,12 +119,11 @@ function describeMissing({ measuring: { progress, isStopped } }: Results): strin
 function Answer({ experiment, results }: { experiment: Experiment; results: Results }): ReactNode {
   const { question, setting, view, mapRows } = experiment;
   const { headline, comparison, measuring, awaitsCauses } = results;
-  const { commands, pinned, view: shown } = usePlayground('document');
+  const document = usePlayground('document');
   const guess = useGuess(experiment);
   const isMeasuring = (measuring.progress < 1 && !measuring.isStopped) || awaitsCauses;
   const phrase = headline?.wording ?? say`${describeMissing(results)}`;
-  const hasActions = [commands, ...pinned.map((run) => run.commands)].flat().some((one) => one.do !== 'set');
-  const showsMap = view === 'map' && shown.main === 'scaling';
+  const showsMap = view === 'map' && document.view.main === 'scaling';
   const offered = use(OfferedControlsContext);
   const hidesCondition = question.parameters.some(
     ({ id, path }) => id === question.condition && offered?.includes(path) === false,
@@ -131,11 +131,12 @@ function Answer({ experiment, results }: { experiment: Experiment; results: Resu
   const notes = [
     (showsMap || hidesCondition) && headlineScope(question, setting),
     showsMap && mapScope(question, setting, question.parameters[mapRows]),
-    hasActions && 'Measured without your manual actions.',
+    findAction(document) && '(had you not acted)',
   ];
   return (
     <div className="question-headline" role="status" aria-label="Answer" aria-busy={isMeasuring}>
       <Headline
+        speaksItself
         headline={{
           wording: phrase,
           remark: notes.filter(Boolean).join(' '),

@@ -5,7 +5,7 @@ import { plainText } from '../../../content/examples/finding.ts';
 import type { AnswerHeadline } from '../../../findings/answer.ts';
 import { useSource } from '../source.ts';
 import { useController } from '../context.ts';
-import { shownResults } from './store/shownResults.ts';
+import { showWords } from './store/shownWords.ts';
 import { Phrase } from './Phrase.tsx';
 
 /** About as many letters as two lines hold on a laptop. A longer headline gets smaller type. */
@@ -14,6 +14,8 @@ const MAX_LARGE_LETTERS = 128;
 interface HeadlineProps {
   headline: AnswerHeadline;
   className?: string;
+  /** It is in a live region of its own, so the answer to an action leaves it out. */
+  speaksItself?: boolean;
   /** Follows the words, such as a link. */
   children?: ReactNode;
 }
@@ -29,22 +31,21 @@ function useReportNamedRuns({ wording, isStale }: AnswerHeadline): void {
 }
 
 /** The answer in words, whatever its source. It is dimmed until that of new settings is known. */
-export function Headline({ headline, className = '', children }: HeadlineProps): ReactNode {
+export function Headline({ headline, className = '', speaksItself, children }: HeadlineProps): ReactNode {
   const { wording, remark, basis, method, isStale, progress } = headline;
   const controller = useController();
-  const text = [plainText(wording), remark].filter(Boolean).join(' ');
-  const announced = isStale ? '' : text;
-  useEffect(() => {
-    if (announced) shownResults.set(controller, announced);
-    return () => void shownResults.delete(controller);
-  }, [controller, announced]);
+  const text = plainText(wording);
+  useEffect(
+    () => (speaksItself ? undefined : showWords(controller, 'headline', { text, isStale })),
+    [controller, text, isStale, speaksItself],
+  );
   useReportNamedRuns(headline);
   const updating = progress ? `being updated… ${Math.floor(100 * progress)}%` : 'being updated…';
   return (
     <p
       className={`playground-result ${className}`}
       data-stale={isStale}
-      data-long={plainText(wording).length > MAX_LARGE_LETTERS}
+      data-long={text.length > MAX_LARGE_LETTERS}
       data-basis={isStale && (text || progress) ? updating : basis}
       title={method}
     >

@@ -6,8 +6,12 @@ import { scoreStoreOf, type ShownScores } from './store/shownScores.ts';
 
 export const MEASURING = 'measuring';
 
-/** The results in the headers of compared runs. Undefined while those show live figures. */
-export const useScores = (): ShownScores | undefined => useStore(scoreStoreOf(useController()));
+/** The results in the headers of compared runs. Undefined while those show live figures, as a lone run's does. */
+export function useScores(): ShownScores | undefined {
+  const { pinned, view } = usePlayground('document');
+  const isCompared = pinned.length > 0 && view.main === 'compare';
+  return useStore(scoreStoreOf(useController()), (shown) => (isCompared ? shown : undefined));
+}
 
 /** Gives the headers their scores. While new ones are measured, they keep the last of as many runs. */
 export function useReportScores(scores: Scores | typeof MEASURING | undefined): void {

@@ -19,7 +19,7 @@ interface PaneFiguresProps {
 }
 
 /** The headline's measure, the example's main figure, and those of the charts. The first is the main one. */
-function useMetrics(): MetricInfo[] {
+export function useMetrics(): MetricInfo[] {
   const metrics = useOptionalSession()?.data.recording.metrics ?? [];
   const mainFigure = mainFigureOf(usePlayground('document'));
   const charts = useCharts();

@@ -24,45 +24,56 @@ interface ResultRowsProps {
   onTry?: (index: number) => void;
 }
 
-function Cells({ label, qualifier, bar, value }: ResultRow): ReactNode {
+/** In a table, the label and the value are cells. A button has no parts. */
+function Cells({ label, qualifier, bar, value, isInTable }: ResultRow & { isInTable?: boolean }): ReactNode {
   const [from, to] = bar ?? [0, 0];
   return (
     <>
-      <span className="result-label" title={label}>
+      <span className="result-label" title={label} role={isInTable ? 'rowheader' : undefined}>
         {label}
         {qualifier && <small> {qualifier}</small>}
       </span>{' '}
-      {bar && <i style={{ marginLeft: `${100 * from}%`, width: `${100 * (to - from)}%` }} />}
-      <b data-words={!bar}>{value}</b>{' '}
+      {bar && <i aria-hidden style={{ marginLeft: `${100 * from}%`, width: `${100 * (to - from)}%` }} />}
+      <b data-words={!bar} role={isInTable ? 'cell' : undefined}>
+        {value}
+      </b>{' '}
     </>
   );
 }
 
-/** Settings and their results, each with a bar. */
+function TableRow({ row }: { row: ResultRow }): ReactNode {
+  return (
+    <div role="row">
+      <Cells {...row} isInTable />
+      {row.isPresent && row.bar && <em role="cell">now</em>}
+      {row.detail && (
+        <small className="result-detail" role="cell">
+          {' '}
+          {row.detail}
+        </small>
+      )}
+    </div>
+  );
+}
+
+/** Settings and their results, each with a bar. They are a table, or a list of buttons if they can be tried. */
 export function ResultRows({ rows, isStale, onTry }: ResultRowsProps): ReactNode {
   return (
-    <ul className="result-rows" data-dimmed={isStale}>
-      {rows.map((row, index) => {
-        const detail = row.detail && <small className="result-detail"> {row.detail}</small>;
-        return (
-          // The rows are places, so that the one that was pressed keeps the focus.
-          <li key={index} data-tone={row.tone} data-present={row.isPresent}>
-            {onTry ? (
-              <button type="button" aria-disabled={isStale} onClick={() => isStale || onTry(index)}>
-                <Cells {...row} />
-                <u>Try</u>
-                {detail}
-              </button>
-            ) : (
-              <div>
-                <Cells {...row} />
-                {row.isPresent && row.bar && <em>now</em>}
-                {detail}
-              </div>
-            )}
-          </li>
-        );
-      })}
-    </ul>
+    <div className="result-rows" role={onTry ? 'list' : 'table'} data-dimmed={isStale}>
+      {rows.map((row, index) => (
+        // The rows are places, so that the one that was pressed keeps the focus.
+        <div key={index} role={onTry ? 'listitem' : 'none'} data-tone={row.tone} data-present={row.isPresent}>
+          {onTry ? (
+            <button type="button" aria-disabled={isStale} onClick={() => isStale || onTry(index)}>
+              <Cells {...row} />
+              <u>Try</u>
+              {row.detail && <small className="result-detail"> {row.detail}</small>}
+            </button>
+          ) : (
+            <TableRow row={row} />
+          )}
+        </div>
+      ))}
+    </div>
   );
 }

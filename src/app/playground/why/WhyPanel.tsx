@@ -1,5 +1,5 @@
 import { max } from 'd3';
-import { type CSSProperties, type ReactNode, use, useId, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, use, useRef, useState } from 'react';
 import { modulesOf } from '../../../findings/document/parameters.ts';
 import { findAction } from '../../../findings/document/settle.ts';
 import { findKeptStart } from '../../../findings/document/start.ts';
@@ -14,7 +14,6 @@ import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import { OfferedControlsContext, useController, usePlayground } from '../context.ts';
 import { type ResultRow, ResultRows } from './ResultRows.tsx';
 import {
-  describeRows,
   listCauseRows,
   listRemedyRows,
   nameBasis,
@@ -124,25 +123,19 @@ interface PartProps {
   name: string;
   subject?: ReactNode;
   isBusy: boolean;
-  /** The rows in sentences. */
-  description?: string;
   note?: string;
   children: ReactNode;
 }
 
-function Part({ name, subject, isBusy, description, note, children }: PartProps): ReactNode {
-  const id = useId();
+function Part({ name, subject, isBusy, note, children }: PartProps): ReactNode {
   const runStyle = useRunStyle();
   return (
-    <section style={runStyle(0)} aria-label={name} aria-describedby={id} aria-busy={isBusy}>
+    <section style={runStyle(0)} aria-label={name} aria-busy={isBusy}>
       <h2>
         {name} {subject}
       </h2>
       {children}
       {note && <p className="muted">{note}</p>}
-      <p id={id} hidden>
-        {description}
-      </p>
     </section>
   );
 }
@@ -199,7 +192,6 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
             )
           }
           isBusy={awaitsCauses}
-          description={causes && describeRows(causeRows, causes.setup)}
           note={causes && wasChanged ? describeCauses(causes) : 'Measuring…'}
         >
           {causes && <ResultRows rows={shownCauses} isStale={awaitsCauses} />}
@@ -217,7 +209,6 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
             )
           }
           isBusy={awaitsRemedies}
-          description={remedies && describeRows(remedyRows, remedies.setup)}
           note={remedies ? describeMissingRemedies(remedies) : 'Measuring…'}
         >
           {remedies && (

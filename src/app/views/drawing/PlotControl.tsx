@@ -1,5 +1,6 @@
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, use, useState } from 'react';
 import { readKey, readModifiers } from '../../common/store/keys.ts';
+import { SceneSummaryContext } from './sceneSummary.ts';
 
 interface PlotControlProps {
   /** What a screen reader calls it, in place of its role. */
@@ -30,21 +31,21 @@ export function PlotControl({
   onBlur,
   children,
 }: PlotControlProps): ReactNode {
-  const helpId = useId();
-  // A playing run changes the name, and a screen reader would speak each change while it has the focus.
-  const [nameAtFocus, holdName] = useState<string>();
+  const summarize = use(SceneSummaryContext);
+  // A playing run changes these words, and a screen reader would speak each change while it has the focus.
+  const [atFocus, hold] = useState<{ name: string; summary: string }>();
   return (
     <>
       <div
         className="viz-control"
         role="toolbar"
         aria-roledescription={kind}
-        aria-label={nameAtFocus ?? name}
-        aria-describedby={helpId}
+        aria-label={atFocus?.name ?? name}
+        aria-description={[atFocus?.summary, keyboardHelp].filter(Boolean).join(' ')}
         tabIndex={0}
-        onFocus={() => holdName(name)}
+        onFocus={() => hold({ name, summary: kind === 'picture' ? summarize() : '' })}
         onBlur={() => {
-          holdName(undefined);
+          hold(undefined);
           onBlur();
         }}
         onKeyDown={(event) => {
@@ -56,7 +57,7 @@ export function PlotControl({
       >
         {children}
       </div>
-      <p id={helpId} className="viz-note viz-keys">
+      <p className="viz-note viz-keys" aria-hidden>
         {keyboardHelp}
       </p>
     </>

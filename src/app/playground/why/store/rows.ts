@@ -130,16 +130,6 @@ export function nameRemedyBasis({ basis, reference }: TrialRow, setup: Measured)
   return lacksMean ? measure : `${measure}; now ${formatTrial(reference, basis, setup)}`;
 }
 
-/** The rows as sentences, for screen readers. */
-export function describeRows(rows: readonly TrialRow[], setup: Measured): string {
-  const sentences = rows.map((row) => {
-    const { value, detail } = readRow(row, setup);
-    const name = row.role === 'change' && !row.isPresent ? `${row.label} alone` : row.label;
-    return `${name}: ${value}${row.isPresent ? ', as now' : ''}${detail ? ` (${detail})` : ''}.`;
-  });
-  return rows.length > 0 ? [`${nameBasis(rows[0].basis, setup)}.`, ...sentences].join(' ') : '';
-}
-
 /** The rows with their unrounded figures. A mean is over the runs that have a result. */
 export function tabulateRows(rows: readonly TrialRow[], { measure: { label, unit } }: Measured): CsvCell[][] {
   const measure = `Simulated mean: ${label}${unit ? ` (${unit})` : ''}`;

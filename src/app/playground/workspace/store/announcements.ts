@@ -1,51 +1,48 @@
 /**
- * Tells screen readers what happens in a Playground. A change is read at once, and its result a few seconds later or
- * when the user pauses. Events of the run, such as an election, are read only while it is paused.
+ * Tells screen readers what happens in a Playground. Each action is answered once, by what it has changed in the scene's
+ * summary and the headline. Events of the run, such as an election, are read only with that answer or while paused.
  */
 import { withAgentNames } from '../../../session/agentNames.ts';
 import type { LiveSession } from '../../../session/liveSession.ts';
 import { announce, announceIfQuiet } from '../../../common/store/announce.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { commandsWithout, scenarioDifferences } from '../../../../findings/document/differences.ts';
+import { commandsWithout } from '../../../../findings/document/differences.ts';
 import { describeCommand, timelineNotes } from '../../../../findings/document/markers.ts';
 import { headingOf } from '../../../../findings/document/presentation.ts';
-import { describeSwitching, followsSwitch } from '../../../../findings/document/switches.ts';
-import { shownResults } from '../../result/store/shownResults.ts';
+import { followsSwitch } from '../../../../findings/document/switches.ts';
+import { shownWordsOf, type SummaryPart } from '../../result/store/shownWords.ts';
+import { listChanges, wordParts } from '../../run/summary.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 
 const POLL_MS = 250;
-/** A changed run plays this long before its result is read, since its first figures say little. */
-const RESULT_DELAY_MS = 4000;
-const MAX_LISTED_CHANGES = 3;
+/**
+ * The time from an action to its answer. A result waits only for a further key press. A playing run's live figure says
+ * little at first. A slow measurement is not awaited beyond `longest`, and is read by itself when it comes.
+ */
+const DELAY_MS = { result: 750, live: 4000, longest: 10_000 };
+const UNCHANGED = 'The result is the same.';
 
-/** The latest action or live change that `previous` does not have, if there is one. */
-function describeNewCommand(
+/** The latest action, such as a crash, that `previous` does not have. A control speaks its own new value. */
+function describeNewAction(
   { catalog, document }: PlaygroundState,
   previous: PlaygroundState,
   { data }: LiveSession,
 ): string | undefined {
-  const { commands, scenario } = document;
+  const { commands, scenario, display } = document;
   if (commands === previous.document.commands) return undefined;
-  const { display } = document;
   const byUser = commands.filter((command, i) => !followsSwitch(display, command, commands[i - 1]));
-  const added = commandsWithout(byUser, previous.document.commands).at(-1);
-  if (!added) return undefined;
-  const nameAgent = (agent: number): string => data.agentName(agent);
-  return describeSwitching(display, added) ?? describeCommand(catalog, scenario, added, nameAgent);
+  const added = commandsWithout(byUser, previous.document.commands).findLast((one) => one.do !== 'set');
+  return added && describeCommand(catalog, scenario, added, (agent) => data.agentName(agent));
 }
 
-/** A sentence about the largest change between two states. Empty if none is worth reading. */
-function describeChange(state: PlaygroundState, previous: PlaygroundState): string {
+/** Confirms what no control speaks by itself. Empty if there is nothing of the kind. */
+function confirmChange(state: PlaygroundState, previous: PlaygroundState): string {
   const { catalog, document, session } = state;
   const before = previous.document;
   if (!session || !previous.session) return '';
   if (state.opened !== previous.opened) return `Opened ${headingOf(catalog, document).title}.`;
-  if (session !== previous.session) {
-    const changes = scenarioDifferences(catalog, document.scenario, before.scenario);
-    return ['New run', ...changes.slice(0, MAX_LISTED_CHANGES).map(({ text }) => text)].join('. ');
-  }
-  const command = describeNewCommand(state, previous, session);
-  if (command) return command;
+  const action = describeNewAction(state, previous, session);
+  if (action) return action;
   if (document.pinned.length > before.pinned.length) return 'Run pinned.';
   if (document.pinned.length < before.pinned.length) return 'Pinned run removed.';
   const { main } = document.view;
@@ -54,9 +51,14 @@ function describeChange(state: PlaygroundState, previous: PlaygroundState): stri
 
 const changesResult = (state: PlaygroundState, previous: PlaygroundState): boolean =>
   previous.session !== null &&
+  state.opened === previous.opened &&
   (state.session !== previous.session || state.document.commands !== previous.document.commands);
 
-/** Changes are announced as they happen. The clock is polled. */
+const isActing = ({ dragged, edits }: PlaygroundState): boolean => dragged !== null || edits.length > 0;
+
+const joinSentences = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ');
+
+/** Changes are noted as they happen. The clock and the page's words are polled. */
 class Announcer {
   private readonly controller: PlaygroundController;
   /** The latest notable event that has not been read. */
@@ -65,21 +67,23 @@ class Announcer {
   private wasPlaying = false;
   /** The simulated time up to which events have been collected. */
   private collectedUntil = 0;
-  /** The wall-clock time at which the result of the latest change is read. Infinity if none is awaited. */
-  private resultDueAt = Infinity;
+  /** The latest action that still lacks its answer. `isLate` once all else has been said, but a measurement is missing. */
+  private action: { at: number; isLate?: boolean } | undefined;
+  /** The page's words before that action. */
+  private known: { parts: readonly SummaryPart[]; headline?: string } = { parts: [] };
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
     this.skipToPlayhead();
   }
 
-  announceChange(state: PlaygroundState, previous: PlaygroundState): void {
-    const text = describeChange(state, previous);
+  noteChange(state: PlaygroundState, previous: PlaygroundState): void {
+    const text = confirmChange(state, previous);
     if (text) announceIfQuiet(text);
-    if (!text && state.session === previous.session) return;
+    if (state.opened !== previous.opened) this.action = undefined;
+    else if (changesResult(state, previous)) this.action = { at: Date.now() };
+    else if (state.session === previous.session) return;
     this.unreadEvent = '';
-    if (state.opened !== previous.opened) this.resultDueAt = Infinity;
-    else if (changesResult(state, previous)) this.resultDueAt = Date.now() + RESULT_DELAY_MS;
     // A new run has its start time and plays only after this notification.
     queueMicrotask(() => this.skipToPlayhead());
   }
@@ -88,19 +92,54 @@ class Announcer {
   poll(): void {
     const { state, clock, keyEvents, isAtEnd } = this.controller;
     const { session, isHolding } = state;
-    if (!session || isHolding) return;
+    if (!session || isActing(state)) return;
     const { playing } = clock.status.getState();
     // The status line explains a pause that the user did not ask for.
-    const isAutomatic = isAtEnd || Boolean(keyEvents.callout.getState());
+    const isAutomatic = isAtEnd || isHolding || Boolean(keyEvents.callout.getState());
     const userPaused = !playing && this.wasPlaying && !isAutomatic;
     this.collectEvents(session, playing || this.wasPlaying);
     this.wasPlaying = playing;
 
-    const result = shownResults.get(this.controller);
-    if (userPaused && result) this.announceResult(`Paused. ${result}`);
-    else if (userPaused) announceIfQuiet(`Paused. ${this.takeEvent(session)}`.trim());
-    else if (result && Date.now() >= this.resultDueAt) this.announceResult(result);
-    else if (!playing && this.unreadEvent) announceIfQuiet(this.takeEvent(session));
+    const { parts, headline, isStale } = this.readWords();
+    if (this.action) return this.answerWhenDue(this.action, session, playing);
+    if (!isStale) this.known = { parts, headline };
+    const liveFigures = parts.filter(({ kind }) => kind === 'live');
+    if (userPaused) announce(joinSentences('Paused.', this.takeEvent(session), wordParts(liveFigures)));
+    else if (!playing && !isHolding && this.unreadEvent) announceIfQuiet(this.takeEvent(session));
+  }
+
+  private readWords(): Announcer['known'] & { isStale: boolean } {
+    const { headline, summarize } = shownWordsOf(this.controller);
+    const { parts = [], isStale = false } = summarize?.() ?? {};
+    return {
+      parts,
+      headline: headline?.isStale ? this.known.headline : headline?.text,
+      isStale: isStale || headline?.isStale === true,
+    };
+  }
+
+  private answerWhenDue(
+    { at, isLate }: { at: number; isLate?: boolean },
+    session: LiveSession,
+    isPlaying: boolean,
+  ): void {
+    const { parts, headline, isStale } = this.readWords();
+    const waited = Date.now() - at;
+    const isLive = parts.length > 0 && parts.every(({ kind }) => kind !== 'result');
+    if (waited < DELAY_MS[isLive && isPlaying ? 'live' : 'result']) return;
+    if (isStale && (isLate || waited < DELAY_MS.longest)) return;
+    const changes = listChanges(this.known.parts, parts).filter(({ kind }) => !(isLate && kind === 'live'));
+    const text = joinSentences(
+      // A mean of many runs has no use for an event of one.
+      isLive && !isLate ? this.takeEvent(session) : '',
+      wordParts(changes),
+      headline === this.known.headline ? '' : headline,
+    );
+    const hasAnswer = parts.length > 0 || headline !== undefined;
+    if (text || (hasAnswer && !isStale && !isLate)) announce(text || UNCHANGED);
+    this.unreadEvent = '';
+    this.action = isStale ? { at, isLate: true } : undefined;
+    this.known = { parts: isStale ? [...parts, ...this.known.parts] : parts, headline };
   }
 
   private takeEvent({ data }: LiveSession): string {
@@ -132,20 +171,12 @@ class Announcer {
     this.unreadEvent =
       timelineNotes(passed, store.getState().document.commands).at(-1)?.text ?? this.unreadEvent;
   }
-
-  private announceResult(text: string): void {
-    this.resultDueAt = Infinity;
-    this.unreadEvent = '';
-    announce(text);
-  }
 }
 
 /** Announces until the returned function is called. */
 export function announcePlayground(controller: PlaygroundController): () => void {
   const announcer = new Announcer(controller);
-  const unsubscribe = controller.store.subscribe((state, previous) =>
-    announcer.announceChange(state, previous),
-  );
+  const unsubscribe = controller.store.subscribe((state, previous) => announcer.noteChange(state, previous));
   const timer = setInterval(() => announcer.poll(), POLL_MS);
   return () => {
     unsubscribe();

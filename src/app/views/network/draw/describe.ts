@@ -28,6 +28,7 @@ import { describeStrips, findStrips, stripLegend } from './drawStrips.ts';
 import { hasByzantineCategory } from './encoding.ts';
 import { blockedTest, linkSampling, type NetworkFrame, usesRaster } from './frame.ts';
 import { describeGlyph, findGlyph, glyphLegend, summarizeGlyph } from './glyphs.ts';
+import { findLeader } from './leader.ts';
 import { hasRareLies } from './messageMarks.ts';
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import type { NetworkInputs } from './model.ts';
@@ -225,15 +226,26 @@ function describeStates(
   return [...new Set(sentences)];
 }
 
-function describeNetwork(
-  { data, traffic, alive, callout, isMesh }: NetworkFrame,
-  states: readonly string[],
-): string {
+/** What a glance at the picture takes in, as the end of its first sentence. */
+function describeGist(frame: NetworkFrame): string {
+  const { data, colours } = frame;
+  const target = data.glyphs.find(({ targetName }) => targetName)?.targetName;
+  if (target) return `, in which each tile is one agent’s guess at ${target}`;
+  const leader = findLeader(frame);
+  const role = leader === undefined ? undefined : colours.categories?.[colours.classes[leader]];
+  return leader !== undefined && role ? `, in which ${data.agentName(leader)} is ${role.toLowerCase()}` : '';
+}
+
+function describeNetwork(frame: NetworkFrame, states: readonly string[]): string {
+  const { data, traffic, alive, callout, isMesh } = frame;
   const links =
     data.graph.complete && !isMesh
       ? `${formatCount(traffic.length, 'link')} in use`
       : formatCount(edgeCount(data.graph), 'link');
-  const sentences = [`Network of ${formatCount(data.n, 'agent')} and ${links}.`, ...states];
+  const sentences = [
+    `Network of ${formatCount(data.n, 'agent')} and ${links}${describeGist(frame)}.`,
+    ...states,
+  ];
   sentences.push(...data.glyphs.flatMap((glyph) => summarizeGlyph(glyph, alive)));
   const types = messageStyles(data).used.map(({ label }) => label);
   if (types.length > 0) sentences.push(`Messages: ${types.join(', ')}.`);

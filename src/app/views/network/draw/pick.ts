@@ -2,7 +2,7 @@
 import { range } from 'd3';
 import { degree, neighbour } from '../../../../engine/contract/graph.ts';
 import { distanceToSegment, type Point } from '../../drawing/draw/surface.ts';
-import { findMainCategory } from './encoding.ts';
+import { findLeader } from './leader.ts';
 import { forEachLink, laneOffset, markSegment, type NetworkFrame, nodeRadius, usesRaster } from './frame.ts';
 import { pointOnEdge } from './projection.ts';
 import { cycle, type Selection } from './selection.ts';
@@ -71,13 +71,6 @@ export function pick(frame: NetworkFrame, point: Point): Selection | null {
 function startingAgent(selection: Selection | null): number | undefined {
   if (selection?.kind === 'edge') return selection.from;
   return selection?.kind === 'agent' ? selection.agent : undefined;
-}
-
-/** The one running agent in the picture's main state, such as Raft's leader, unless there are none or several. */
-function findLeader({ colours: { categories, classes }, alive }: NetworkFrame): number | undefined {
-  const main = categories && findMainCategory(categories);
-  const leaders = range(classes.length).filter((agent) => alive[agent] && classes[agent] === main);
-  return leaders.length === 1 ? leaders[0] : undefined;
 }
 
 /** The selection after a key press, or undefined if the key has no meaning here. */

@@ -12,6 +12,7 @@ import {
   PIXEL_STATUS,
 } from '../../../../contract/pixels.ts';
 import { readGuess } from './guesses.ts';
+import { namePicture } from './pictures.ts';
 import type { State } from './state.ts';
 
 /** An agent with at most this share of the normal speed is marked as a straggler. */
@@ -22,6 +23,7 @@ export const glyphs: readonly Glyph<State>[] = [
     kind: 'pixels',
     label: 'Picture',
     target: ({ truth }) => truth.slice(),
+    nameTarget: ({ truth }) => namePicture(truth),
     read(state, host, _values, agent) {
       if (!host.alive[agent]) return undefined;
       const { weights, status, match } = readGuess(state, host, agent);

@@ -1,13 +1,13 @@
 /** Pictures are written row by row, with # for ink and . for paper. As weights, these are 1 and −1. */
 import { PIXEL_COUNT } from '../../../../contract/pixels.ts';
 
-const PICTURES = Object.values({
-  heart: ['.##.##.', '#######', '#######', '#######', '.#####.', '..###..', '...#...'],
-  face: ['.##.##.', '.##.##.', '.......', '#.....#', '##...##', '.#####.', '..###..'],
-  house: ['...#...', '..###..', '.#####.', '#######', '.##.##.', '.##.##.', '.##.##.'],
-  notes: ['..#####', '..#####', '..#...#', '..#...#', '###.###', '###.###', '.......'],
-  arrow: ['...#...', '...##..', '######.', '#######', '######.', '...##..', '...#...'],
-}).map((rows) => rows.join(''));
+const PICTURES = Object.entries({
+  'a heart': ['.##.##.', '#######', '#######', '#######', '.#####.', '..###..', '...#...'],
+  'a face': ['.##.##.', '.##.##.', '.......', '#.....#', '##...##', '.#####.', '..###..'],
+  'a house': ['...#...', '..###..', '.#####.', '#######', '.##.##.', '.##.##.', '.##.##.'],
+  'two notes of music': ['..#####', '..#####', '..#...#', '..#...#', '###.###', '###.###', '.......'],
+  'an arrow': ['...#...', '...##..', '######.', '#######', '######.', '...##..', '...#...'],
+}).map(([name, rows]) => ({ name, pixels: rows.join('') }));
 
 const CROSS = ['##...##', '###.###', '.#####.', '..###..', '.#####.', '###.###', '##...##'].join('');
 
@@ -25,11 +25,15 @@ const toWeights = (picture: string): Float64Array =>
 
 /** The drawing, or else a built-in picture. The lie is a cross, or its negative if the truth resembles a cross. */
 export function choosePictures(drawing: string, index: number): Pictures {
-  const truth = toWeights(drawing || PICTURES[index % PICTURES.length]);
+  const truth = toWeights(drawing || PICTURES[index % PICTURES.length].pixels);
   const cross = toWeights(CROSS);
   const falsePixels = cross.filter((weight, pixel) => weight !== truth[pixel]).length;
   return { truth, lie: falsePixels >= MIN_FALSE_PIXELS ? cross : cross.map((weight) => -weight) };
 }
+
+export const namePicture = (truth: Float64Array): string =>
+  PICTURES.find(({ pixels }) => truth.every((weight, i) => weight > 0 === (pixels[i] === '#')))?.name ??
+  'your drawing';
 
 export function checkDrawing(drawing: string): string | null {
   const invalid = /[^#.]/u.exec(drawing);

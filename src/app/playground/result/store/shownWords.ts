@@ -1,0 +1,48 @@
+/** What each Playground says on screen, for screen readers. */
+import type { PlaygroundController } from '../../store/controller.ts';
+
+/** One sentence of a scene's summary. */
+export interface SummaryPart {
+  /** A run has at most one part of each kind. */
+  kind: 'result' | 'cause' | 'live';
+  run: number;
+  /** The run's name, if there are several. */
+  name?: string;
+  /** Without its full stop. */
+  text: string;
+  /** A result's figure, which a later one is compared with. */
+  figure?: string;
+}
+
+export interface SceneSummary {
+  parts: readonly SummaryPart[];
+  /** Some figures belong to earlier settings. */
+  isStale: boolean;
+}
+
+interface ShownWords {
+  /** Absent where it is hidden, as in a lesson. */
+  headline?: { text: string; isStale: boolean };
+  summarize?: () => SceneSummary;
+}
+
+const shown = new WeakMap<PlaygroundController, ShownWords>();
+
+export function shownWordsOf(controller: PlaygroundController): ShownWords {
+  const words = shown.get(controller) ?? {};
+  shown.set(controller, words);
+  return words;
+}
+
+/** Puts some words on record until the returned function is called. */
+export function showWords<Key extends keyof ShownWords>(
+  controller: PlaygroundController,
+  key: Key,
+  value: ShownWords[Key],
+): () => void {
+  const words = shownWordsOf(controller);
+  words[key] = value;
+  return () => {
+    if (words[key] === value) words[key] = undefined;
+  };
+}

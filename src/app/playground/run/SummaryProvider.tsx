@@ -1,0 +1,57 @@
+import { type ReactNode, use, useCallback, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { nameCause } from '../../../findings/runs/cause.ts';
+import { SceneSummaryContext } from '../../views/drawing/sceneSummary.ts';
+import { ChartOverridesContext, useController, usePlayground, useRunLabels } from '../context.ts';
+import { scoreStoreOf } from '../result/store/shownScores.ts';
+import { type SceneSummary, showWords, shownWordsOf } from '../result/store/shownWords.ts';
+import { useSnapshot } from '../result/useSnapshot.ts';
+import { useSource } from '../source.ts';
+import { useHasCause } from './CauseNote.tsx';
+import { useMetrics } from './PaneFigures.tsx';
+import { describeHeader } from './scoreFigure.ts';
+import { listParts, wordParts } from './summary.ts';
+
+/** Keeps the means to summarize the scene on record. Nothing is worded until it is asked for. */
+function SummaryRecord(): null {
+  const controller = useController();
+  const catalog = usePlayground('catalog');
+  const snapshot = useSnapshot();
+  const metrics = useMetrics();
+  const labels = useRunLabels();
+  const hasCause = useHasCause();
+  // A lone run's result is only a dot on its curve, but tells a listener more than the live figure.
+  const scores = useStore(scoreStoreOf(controller));
+  const { Scorer, hidesCharts } = useSource();
+  const hasFigures = !use(ChartOverridesContext).hidesCurves && !hidesCharts && Scorer !== undefined;
+
+  function summarize(): SceneSummary {
+    if (!snapshot || metrics.length === 0 || !hasFigures) return { parts: [], isStale: false };
+    const { pinned, view } = snapshot.document;
+    const names =
+      view.main === 'compare' && pinned.length > 0 ? labels.slice(0, 1 + pinned.length) : [undefined];
+    const parts = names.flatMap((name, run) => {
+      const result = scores?.isStale === false ? describeHeader(snapshot, run, metrics, scores) : undefined;
+      const cause = hasCause ? nameCause(catalog, snapshot, run)?.text : undefined;
+      return listParts({ name, result, cause, live: describeHeader(snapshot, run, metrics) }, run);
+    });
+    return { parts, isStale: scores?.isStale ?? snapshot.runs.some(({ isRecomputing }) => isRecomputing) };
+  }
+  useLayoutEffect(() => showWords(controller, 'summarize', summarize));
+  return null;
+}
+
+/** Gives the pictures inside it their description. */
+export function SummaryProvider({ children }: { children: ReactNode }): ReactNode {
+  const controller = useController();
+  const describe = useCallback(
+    () => wordParts(shownWordsOf(controller).summarize?.().parts ?? []),
+    [controller],
+  );
+  return (
+    <SceneSummaryContext value={describe}>
+      {usePlayground('session') && <SummaryRecord />}
+      {children}
+    </SceneSummaryContext>
+  );
+}

@@ -1,0 +1,10 @@
+import { range } from 'd3';
+import { findMainCategory } from './encoding.ts';
+import type { NetworkFrame } from './frame.ts';
+
+/** The one running agent in the picture's main state, such as Raft's leader, unless there are none or several. */
+export function findLeader({ colours: { categories, classes }, alive }: NetworkFrame): number | undefined {
+  const main = categories && findMainCategory(categories);
+  const leaders = range(classes.length).filter((agent) => alive[agent] && classes[agent] === main);
+  return leaders.length === 1 ? leaders[0] : undefined;
+}

@@ -1,0 +1,30 @@
+import { expect, test } from './fixture.ts';
+
+test('compared headers give the designs’ results and mark the winner, until a crash makes them live', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('small-world-gossip');
+  const panes = page.locator('.playground-pane');
+  await expect(panes.locator('.playground-number')).toHaveText([
+    '25 s until all know, on average',
+    '60 s until all know, on average',
+  ]);
+  await expect(panes.first().locator('.playground-mark')).toHaveText(/Better/);
+  await expect(page.locator('.playground-mark')).toHaveCount(1);
+  await expect(panes.first().locator('.playground-live')).toHaveText(/% of agents reached in this run$/);
+
+  await page.getByRole('slider', { name: 'Agents', exact: true }).press('End');
+  await expect(panes.last().locator('.playground-number')).not.toContainText('60 s');
+  await playground.inspect(2);
+  await playground.click('Crash');
+  await expect(panes.first().locator('.playground-number')).not.toContainText('on average');
+  await expect(page.locator('.playground-mark, .playground-live')).toHaveCount(0);
+});
+
+test('an example under More shows the figures that its headline quotes', async ({ playground, page }) => {
+  await playground.openExample('microservices');
+  const figures = page.locator('.playground-pane .playground-number strong');
+  await expect(figures).toHaveText(['923 ms', '490 ms']);
+  await expect(page.locator('.playground-result')).toContainText(/923\sms.*490\sms/);
+});
