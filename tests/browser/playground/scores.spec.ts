@@ -14,9 +14,9 @@ test('compared headers give the designs’ results and mark the winner, until a 
   await expect(page.locator('.playground-mark')).toHaveCount(1);
   await expect(panes.first().locator('.playground-live')).toHaveText(/% of agents reached in this run$/);
 
-  await page.getByRole('slider', { name: 'Agents', exact: true }).press('End');
+  await page.getByRole('slider', { name: 'Agents', exact: true }).press('Home');
   await expect(panes.last().locator('.playground-number')).not.toContainText('60 s');
-  await playground.inspect(2);
+  await panes.first().getByRole('toolbar').press('ArrowRight');
   await playground.click('Crash');
   await expect(panes.first().locator('.playground-number')).not.toContainText('on average');
   await expect(page.locator('.playground-mark, .playground-live')).toHaveCount(0);
