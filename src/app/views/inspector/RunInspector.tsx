@@ -247,7 +247,7 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
   const isAgent = selection.kind === 'agent';
   return (
     <Inspector
-      title={inspection?.title ?? 'Loading…'}
+      title={inspection?.title ?? (isAgent ? data.agentName(selection.agent) : 'Loading…')}
       lead={
         <>
           <InspectorRows rows={leadingRows} />
