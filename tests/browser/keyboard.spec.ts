@@ -31,7 +31,7 @@ test('headings lead to the answer, picture and curve, whose points the keys read
   const curve = page.getByRole('figure', { name: / against Agents/ });
   await expect(curve.getByRole('toolbar')).toHaveAccessibleName(/through a peak of/);
   await expect(page.getByRole('heading', { level: 2 })).toContainText(['Answer', 'Picture', 'Match']);
-  for (const key of ['End', 'Home', 'ArrowRight']) await curve.getByRole('toolbar').press(key);
+  for (const key of ['ArrowRight', 'ArrowRight']) await curve.getByRole('toolbar').press(key);
   await expect(curve.locator('.viz-announcement')).toHaveText(/^Agents: 2\. .*%/);
 });
 

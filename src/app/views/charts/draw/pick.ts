@@ -53,8 +53,11 @@ export function pointsInColumn(layout: ChartLayout, point: ChartPoint): ChartPoi
 export function movePoint(layout: ChartLayout, point: ChartPoint | null, key: string): ChartPoint | null {
   if (!/^(Arrow\w+|Home|End)$/.test(key)) return null;
   const at = point && positionOf(layout, point);
-  // The first key press starts at the top right of the plot.
-  if (!point || !at) return nearestPoint(layout, { x: layout.plot.x + layout.plot.width, y: layout.plot.y });
+  if (!point || !at) {
+    // The first key press takes the line at the top right. Home and Right read it from its start.
+    const end = nearestPoint(layout, { x: layout.plot.x + layout.plot.width, y: layout.plot.y });
+    return end && (key === 'Home' || key === 'ArrowRight') ? movePoint(layout, end, 'Home') : end;
+  }
   const data = layout.series[point.series];
   if (key === 'Home') return { ...point, index: findDefined(layout, data, 0, 1) };
   if (key === 'End') return { ...point, index: lastDefined(layout, data) };
