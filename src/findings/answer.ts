@@ -47,6 +47,8 @@ export interface CurveLine extends Named {
   /** The 95% confidence interval at each x. */
   low?: readonly number[];
   high?: readonly number[];
+  /** Half of that interval, for a line that is drawn without it. */
+  noise?: readonly number[];
   /** Drawn pale, because measurements contradict it. */
   isFaded?: boolean;
   /** The model was not fitted to what it simulates here. */

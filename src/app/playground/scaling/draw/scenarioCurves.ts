@@ -265,11 +265,14 @@ function buildCurve(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): An
   const curves = inputs.curves.map((curve) => nameBesideReal(curve, y));
   const { swept, x, isLog } = horizontal;
   const cutOff = x !== swept && hasStage ? largestShownCost(curves, x) : Infinity;
-  function plot(curve: SimulatedCurve): Pick<CurveLine, 'x' | 'y'> {
+  function plot(curve: SimulatedCurve): Pick<CurveLine, 'x' | 'y' | 'noise'> {
     const xs = x.ofCurve(curve);
+    const ys = y.ofCurve(curve);
+    // The points' intervals belong to the curve's own measure, and not to a second one.
+    const noise = curve.points.map(({ mean, high }, i) => (ys[i] === mean ? high - mean : NaN));
     // Written with `!` so that a NaN stays and leaves a gap.
     const isShown = (_: number, i: number): boolean => !(xs[i] > cutOff);
-    return { x: xs.filter(isShown), y: y.ofCurve(curve).filter(isShown) };
+    return { x: xs.filter(isShown), y: ys.filter(isShown), noise: noise.filter(isShown) };
   }
   const isDotted = isUnfitted(setup.catalog, setup.document);
   // The first few points of a line would show a shape that it does not have.

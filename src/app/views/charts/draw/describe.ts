@@ -49,9 +49,10 @@ export function describeValue(layout: ChartLayout, { series, index }: ChartPoint
 }
 
 function findLandmark(layout: ChartLayout, series: ChartSeries): string | undefined {
-  const { x, low, high, intervalX } = series;
+  const { x, low, high, intervalX, noise } = series;
   if (series.mark === 'bar') return undefined;
-  const noiseAt = (i: number): number => (low && high && !intervalX && (high[i] - low[i]) / 2) || 0;
+  const noiseAt = (i: number): number =>
+    (low && high && !intervalX ? (high[i] - low[i]) / 2 : noise?.[i]) || 0;
   const points = range(x.length)
     .filter((i) => isDefined(layout, series, i))
     .map((i) => ({ at: x[i], mean: valueOf(series, i), noise: noiseAt(i) }));
