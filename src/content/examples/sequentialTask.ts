@@ -51,7 +51,7 @@ export const sequentialTaskExamples = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'LLMs pass a task along. That 28% of handoffs fail is fitted to a planning test. In most coding tests, far fewer fail.',
+      'LLMs pass a task along. A failure rate of 28% is fitted to a planning test. Most coding tests show far lower rates.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. With reliable handoffs, the team wins on long tasks.',
     answer: {

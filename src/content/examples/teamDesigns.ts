@@ -63,10 +63,10 @@ export const teamDesignExamples = defineExamples([
   {
     id: 'team-designs',
     listing: { chapter: 'teams', card: 1, lesson: 'more-agents' },
-    title: 'Five team designs on a divisible task',
+    title: 'Five team designs against one agent',
     question: 'When does a team beat one agent?',
     description:
-      'Simulated LLMs split a task. One agent is assumed to overlook parts, and a team to catch them.',
+      'Simulated LLMs split a task. If one agent overlooks a part, a team is assumed to catch it.',
     summary:
       'Real LLM teams gained on financial research and lost on planning. A model fitted to that study shows a possible reason. It does not say which design suits your task.',
     answer: {
