@@ -41,10 +41,12 @@ export function ViewAction({ label, className, onSelect }: ViewActionProps): Rea
   );
 }
 
-/** The row under which every figure on the screen lists its formats. */
-export function ExportGroup({ slotRef }: { slotRef: Ref<HTMLDivElement> }): ReactNode {
+/** The row under which every figure on the screen lists its formats, after its own `children`. */
+export function ExportGroup(props: { slotRef: Ref<HTMLDivElement>; children?: ReactNode }): ReactNode {
+  const { slotRef, children } = props;
   return (
     <MenuGroup label="Export" keywords="download, image, SVG, PNG, CSV, record video">
+      {children}
       <div ref={slotRef} />
     </MenuGroup>
   );

@@ -4,7 +4,8 @@ import { type Lesson, notesLabel, toStudentCopy } from '../../content/lessons/le
 import { editorLink, lessonLink, packLesson, toStudentId } from '../../content/lessons/links.ts';
 import { draftOf } from './store/drafts.ts';
 import { findSourceDraft } from './store/openLesson.ts';
-import { MAX_QR_LENGTH, siteUrl } from '../share/store/links.ts';
+import { siteUrl } from '../common/siteUrl.ts';
+import { MAX_QR_LENGTH } from '../share/store/links.ts';
 import { presentingStore, startPresenting } from '../common/store/presentation.ts';
 import { navigate } from '../common/store/route.ts';
 import { PresenterTools, type QrTarget } from '../share/PresenterTools.tsx';

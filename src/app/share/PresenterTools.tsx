@@ -1,7 +1,7 @@
 import { type LucideIcon, Minimize, QrCode as QrIcon } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { readKey } from '../common/store/keys.ts';
-import { siteUrl } from './store/links.ts';
+import { siteUrl } from '../common/siteUrl.ts';
 import { stopPresenting } from '../common/store/presentation.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { Dialog } from '../common/Dialog.tsx';

@@ -9,6 +9,8 @@ export interface Change {
   label: string;
   /** Its name within the headline. */
   short: string;
+  /** The name of the one step that it changes. */
+  step?: string;
   process: Process;
   /** Default: the visitor's. */
   agents?: number;
@@ -17,7 +19,7 @@ export interface Change {
 export function changeStep(process: Process, index: number, values: Partial<Step>, short: string): Change {
   const step = process.steps[index];
   const steps = process.steps.with(index, { ...step, ...values });
-  return { label: `${step.name}: ${short}`, short, process: { ...process, steps } };
+  return { label: `${step.name}: ${short}`, short, step: step.name, process: { ...process, steps } };
 }
 
 export const dropSlowdown = (process: Process, index: number): Change =>

@@ -289,3 +289,12 @@ export function wordProcess(finding: ProcessFinding, hasFixLine = true): Wording
   if (finding.work === 'pile') return wordPile(finding);
   return say`${wordOutput(finding)}${wordFix(finding, colour)}`;
 }
+
+/** For a headline without the table of steps beside it: "With 2 at once in Review". */
+export function nameStepOfFix(wording: Wording, fix?: Change): Wording {
+  if (fix?.step === undefined) return wording;
+  const named = `${fix.short} in ${fix.step}`;
+  return wording.map((piece) =>
+    piece.text === fix.short && piece.colourIndex !== undefined ? { ...piece, text: named } : piece,
+  );
+}

@@ -84,7 +84,7 @@ export function GainsChart({ pairs, real, isBare }: GainsChartProps): ReactNode 
       legend={gainsLegend(palette, layout)}
       announcement={announcement}
       plotRef={plotRef}
-      getFigure={() => exportGains({ pairs, real }, exportSize(size), palette)}
+      getFigure={(room = exportSize(size)) => exportGains({ pairs, real }, room, palette)}
     >
       <PlotControl
         kind="chart"

@@ -131,15 +131,16 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
     },
   });
 
-  const getFigure = (): ExportableFigure => {
+  const getFigure = (room = exportSize(size)): ExportableFigure => {
     const comparison = measure();
     return {
       title: 'Comparison',
+      hasHeaders: true,
       caption: `State at ${formatQuantity(clock.time, 's')}.`,
       palette,
       legend: [],
-      size: exportSize(size),
-      draw: (surface) => drawRows(surface, palette, comparison, exportSize(size)),
+      size: room,
+      draw: (surface) => drawRows(surface, palette, comparison, room),
       tables: { Comparison: () => rowsTable(comparison) },
     };
   };

@@ -11,6 +11,7 @@ import { Menu } from '../../common/Menu.tsx';
 import { MenuGroup, MenuItem } from '../../common/MenuItems.tsx';
 import type { SlotRefs } from '../../common/useSlots.ts';
 import { ExportGroup, type ViewMenuSlots } from '../../common/ViewMenuItems.tsx';
+import { SlideItems, useSlideCommands } from '../../views/export/SlideItems.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import { startEditing } from '../editNetwork/store/editMode.ts';
 import { useHasEnvironment } from '../run/RunView.tsx';
@@ -132,6 +133,7 @@ function ToolsSection({ views, panels, isNarrow, slotRefs }: Omit<ViewMenuProps,
   const { exports } = slotRefs;
   const controller = useController();
   const canEdit = use(EditableContext);
+  useSlideCommands();
   const tab = tabOf(main);
   const isRun = tab === 'run';
   return (
@@ -157,7 +159,9 @@ function ToolsSection({ views, panels, isNarrow, slotRefs }: Omit<ViewMenuProps,
       {tab !== 'scaling' && !isNarrow && (
         <SwitchItem panel={panels.enlarged} label="Enlarge" help="Hide the charts and panels (F)" />
       )}
-      <ExportGroup slotRef={exports} />
+      <ExportGroup slotRef={exports}>
+        <SlideItems />
+      </ExportGroup>
     </div>
   );
 }

@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react';
+import { nameStepOfFix } from '../../../findings/process/wording.ts';
 import { usePlayground } from '../context.ts';
 import { Headline } from '../result/Headline.tsx';
+import { useSlidePart } from '../slide/parts.ts';
 import { MeasuredLink, useMeasuredOffer } from './MeasuredField.tsx';
 import { pageAnswerOf } from './store/pageAnswer.ts';
 import { useAnswer } from './useProcess.ts';
@@ -10,8 +12,10 @@ export function ProcessHeadline(): ReactNode {
   const { finding, comparison, error } = answer;
   const canMeasure = useMeasuredOffer() !== undefined && !comparison && !error;
   const { headline } = pageAnswerOf(answer, usePlayground('document'));
+  const isOnSlide = useSlidePart('footer', { settings: [`Agents: ${answer.system.agents}`] });
+  const wording = isOnSlide ? nameStepOfFix(headline.wording, finding?.fix) : headline.wording;
   return (
-    <Headline headline={headline} className="process-headline">
+    <Headline headline={{ ...headline, wording }} className="process-headline">
       {canMeasure && finding?.work === 'endless' && finding.diagnosis.shape === 'linear' && (
         <>
           {'\n'}If yours do not, <MeasuredLink>add what you measured</MeasuredLink>.

@@ -21,6 +21,7 @@ import { revealAnswer } from './store/document.ts';
 import type { Experiment } from './store/experiment.ts';
 import { findGuess, isAsAsked } from './store/guesses.ts';
 import { type Results, useResults } from './useResults.ts';
+import { useSlideFooter } from './useSlideFooter.ts';
 
 /** The reader's guess. One from an earlier visit does not belong in a lesson or on a slide. */
 export function useGuess({ question }: Experiment): Guess | undefined {
@@ -156,6 +157,7 @@ export function GuessOrAnswer(props: { experiment: Experiment; results: Results 
 
 export function QuestionHeadline({ experiment }: { experiment: Experiment }): ReactNode {
   const { hidesCurves } = use(ChartOverridesContext);
+  useSlideFooter(experiment);
   const results = useResults(experiment, hidesCurves ? 'watches' : 'runs');
   return !hidesCurves && <GuessOrAnswer {...{ experiment, results }} />;
 }

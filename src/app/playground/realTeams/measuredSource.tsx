@@ -6,6 +6,7 @@ import { COST, LIMITS, STUDY_COUNT, TITLE } from '../../evidence/measured/draw/d
 import { GainsChart, SourcesLink } from '../../evidence/measured/GainsChart.tsx';
 import { usePlayground } from '../context.ts';
 import { Headline } from '../result/Headline.tsx';
+import { useSlidePart } from '../slide/parts.ts';
 import type { AnswerSource, SourceParts } from '../source.ts';
 
 const teams = [{ text: 'teams', colourIndex: 0 }];
@@ -18,6 +19,7 @@ function Chart(): ReactNode {
   const document = usePlayground('document');
   const catalog = usePlayground('catalog');
   const real = useMemo(() => realTeamOf(catalog, document), [catalog, document]);
+  useSlidePart('footer', { method: `${COST} ${LIMITS} The studies are listed under Sources at the link.` });
   return (
     <div className="studies">
       <h2 className="studies-title">
@@ -33,9 +35,11 @@ function Chart(): ReactNode {
 
 function Tag(): ReactNode {
   const task = teamTaskOf(usePlayground('catalog'), usePlayground('document'));
+  const title = `Hypothesis${task?.isFitted ? '' : ', not fitted to this task'}`;
+  useSlidePart('tag', { title: `${title} (simulated)`, subtitle: task?.hypothesis });
   return (
     <h2 className="studies-title">
-      <b>Hypothesis{task?.isFitted ? '' : ', not fitted to this task'}</b> {task?.hypothesis}
+      <b>{title}</b> {task?.hypothesis}
     </h2>
   );
 }

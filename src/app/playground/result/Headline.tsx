@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { plainText } from '../../../content/examples/finding.ts';
 import type { AnswerHeadline } from '../../../findings/answer.ts';
+import { useSlidePart } from '../slide/parts.ts';
 import { useSource } from '../source.ts';
 import { useController } from '../context.ts';
 import { showWords } from './store/shownWords.ts';
@@ -35,9 +36,10 @@ export function Headline({ headline, className = '', speaksItself, children }: H
   const { wording, remark, basis, method, isStale, progress } = headline;
   const controller = useController();
   const text = plainText(wording);
+  const isOnSlide = useSlidePart('headline', headline);
   useEffect(
-    () => (speaksItself ? undefined : showWords(controller, 'headline', { text, isStale })),
-    [controller, text, isStale, speaksItself],
+    () => (speaksItself || isOnSlide ? undefined : showWords(controller, 'headline', { text, isStale })),
+    [controller, text, isStale, speaksItself, isOnSlide],
   );
   useReportNamedRuns(headline);
   const updating = progress ? `being updated… ${Math.floor(100 * progress)}%` : 'being updated…';

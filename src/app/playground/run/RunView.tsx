@@ -6,7 +6,7 @@ import { showError } from '../../common/store/errors.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
-import type { PictureShape } from '../../views/environment/draw/arrange.ts';
+import type { PictureShape } from '../../views/drawing/draw/pictureShape.ts';
 import { hasEnvironment, hidesLinks } from '../../views/environment/draw/availability.ts';
 import { WholeRunContext } from '../../views/drawing/wholeRun.ts';
 import { focusMainView } from '../../common/focus.ts';

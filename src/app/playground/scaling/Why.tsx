@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
-import type { Evidence } from '../../../content/examples/finding.ts';
+import { type Evidence, say } from '../../../content/examples/finding.ts';
 import { remedies } from '../../../content/overview/remedies.ts';
 import { explainCurve, type SimulatedCurve } from '../../../findings/curves/reading.ts';
 import { findRemedy } from '../../../findings/curves/remedy.ts';
 import type { ScalingSetup } from '../../../findings/points/setup.ts';
 import { Phrase } from '../result/Phrase.tsx';
+import { useSlidePart } from '../slide/parts.ts';
+
+const NO_CAUSE = 'These runs point to no single cause.';
 
 export interface WhyProps {
   scaling: ScalingSetup;
@@ -19,20 +22,16 @@ export interface WhyProps {
 
 /** Explains the chosen curve: the cause that its runs support, and what helps. */
 export function Why({ scaling, curves, chosen, evidence, isAsked }: WhyProps): ReactNode {
-  if (evidence)
-    return (
-      <p className="scaling-why">
-        <strong>Why? </strong>
-        <Phrase phrase={evidence.phrase} />
-      </p>
-    );
-  const { cause, found } = explainCurve(scaling, chosen, curves);
+  const { cause, found } = evidence ? {} : explainCurve(scaling, chosen, curves);
+  const general = cause && (curves.length > 1 ? `For “${chosen.label}”, ${inSentence(cause)}` : cause);
+  const phrase = evidence?.phrase ?? say`${general || NO_CAUSE}`;
+  useSlidePart('explanation', phrase);
+  if (!evidence && !cause) return isAsked && <p className="scaling-why">{NO_CAUSE}</p>;
   const remedy = found && findRemedy(scaling, chosen.variant, found);
-  if (!cause) return isAsked && <p className="scaling-why">These runs point to no single cause.</p>;
   return (
     <p className="scaling-why">
       <strong>Why? </strong>
-      {curves.length > 1 ? `For “${chosen.label}”, ${inSentence(cause)}` : cause}{' '}
+      <Phrase phrase={phrase} />{' '}
       {remedy && (
         <a className="link" href={`#overview?remedies=on&system=${remedy}`}>
           What helps: {remedies[remedy].action.toLowerCase()}

@@ -1,5 +1,6 @@
 import { max } from 'd3';
 import { type CSSProperties, type ReactNode, use, useRef, useState } from 'react';
+import { say } from '../../../content/examples/finding.ts';
 import { modulesOf } from '../../../findings/document/parameters.ts';
 import { findAction } from '../../../findings/document/settle.ts';
 import { findKeptStart } from '../../../findings/document/start.ts';
@@ -11,7 +12,9 @@ import { encodeCsv } from '../../../input/csv.ts';
 import { downloadFile } from '../../common/download.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
+import type { SlideCauses } from '../../views/export/draw/slide/slide.ts';
 import { OfferedControlsContext, useController, usePlayground } from '../context.ts';
+import { useSlidePart } from '../slide/parts.ts';
 import { type ResultRow, ResultRows } from './ResultRows.tsx';
 import {
   listCauseRows,
@@ -31,6 +34,7 @@ import './whyPanel.css';
 
 const CAUSES = 'What made the difference?';
 const REMEDIES = 'What would help?';
+const NOT_REAL = ' (simulated, not real LLMs)';
 const INVITATION = 'Change a setting, and this panel measures what it did.';
 
 /** A search's outcome, with the setup that it belongs to. */
@@ -79,13 +83,16 @@ const isLlmTeam = ({ catalog, present }: TrialSetup): boolean =>
     description.metrics.some(({ id }) => id === 'tokens'),
   );
 
+const describeSubject = (setup: TrialSetup, measure: string): string =>
+  `${setup.design ? `${setup.design}: ` : ''}${measure}${isLlmTeam(setup) ? NOT_REAL : ''}`;
+
 /** Says which design and which measure the rows are about. */
 function Subject({ setup, measure }: { setup: TrialSetup; measure: string }): ReactNode {
   return (
     <small>
       {setup.design && <b>{setup.design}: </b>}
       {measure}
-      {isLlmTeam(setup) && ' (simulated, not real LLMs)'}
+      {isLlmTeam(setup) && NOT_REAL}
     </small>
   );
 }
@@ -173,6 +180,23 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
   const shownRemedies = remedies ? drawRows(remedyRows, rows, remedies.setup) : [];
   const figures = [...shownCauses, ...shownRemedies].filter(({ bar }) => bar);
   const style = { '--figure-length': max(figures, ({ value }) => value.length) ?? 0 } as CSSProperties;
+
+  useSlidePart('why', {
+    // The remedies take long to measure, so a slide has them only if the panel has nothing else.
+    isBusy: awaitsCauses || (!hasCauses && !explanation && awaitsRemedies),
+    causes: chooseSlideRows(),
+  });
+
+  function chooseSlideRows(): SlideCauses | undefined {
+    if (causes && hasCauses) {
+      const subject =
+        causes.value && describeSubject(causes.setup, nameBasis(causes.value.basis, causes.setup));
+      return { title: CAUSES, subject, rows: shownCauses, note: say`${describeCauses(causes) ?? ''}` };
+    }
+    if (explanation || !remedies || !firstRemedy) return undefined;
+    const subject = describeSubject(remedies.setup, nameRemedyBasis(firstRemedy, remedies.setup));
+    return { title: REMEDIES, subject, rows: shownRemedies };
+  }
 
   function applyRemedy(index: number): void {
     if (!remedies?.value) return;

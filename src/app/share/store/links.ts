@@ -9,10 +9,6 @@ import { MAX_URL_LENGTH } from '../../../content/lessons/links.ts';
 /** A QR code holds 2,953 bytes, but beyond this its modules are too small to scan from a projector. */
 export const MAX_QR_LENGTH = 1500;
 
-/** The app's address. An exported HTML file links to the site that it came from, which other people can reach. */
-export const siteUrl = (): string =>
-  document.documentElement.dataset.site ?? location.href.split(/[?#]/, 1)[0];
-
 /** The URL fragment of a stage's state, whatever its length. */
 export function stageLink({ playground, question = '' }: Stage): string {
   if (!playground) return question;

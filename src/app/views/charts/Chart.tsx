@@ -177,7 +177,7 @@ export function Chart(props: ChartProps): ReactNode {
       announcement={announcement}
       animated={props.playhead !== undefined || props.series.some(({ live }) => live)}
       plotRef={plotRef}
-      getFigure={() => toExportableFigure(props, title, palette, exportSize(size))}
+      getFigure={(room = exportSize(size)) => toExportableFigure(props, title, palette, room)}
     >
       <PlotControl
         kind="chart"

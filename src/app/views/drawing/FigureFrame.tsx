@@ -1,10 +1,11 @@
 import { type ComponentType, type ReactNode, type Ref, use, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { GeneralNotes, LegendItem } from './draw/legend.ts';
-import type { ExportableFigure } from '../export/draw/figure.ts';
+import type { GetFigure } from '../export/draw/figure.ts';
 import type { RunHeader } from '../export/draw/header.ts';
 import { ExportMenu } from '../export/ExportMenu.tsx';
 import { FigureGroupContext } from '../export/figureGroup.ts';
+import { mountedFigures } from '../export/mountedFigures.ts';
 import { ViewLegend } from './SharedLegend.tsx';
 import { FigureCornerContext } from './ToolbarControls.tsx';
 import { ViewMenuContext } from '../../common/ViewMenuItems.tsx';
@@ -52,7 +53,7 @@ interface FigureFrameProps extends FigureProps {
   /** Read out by screen readers when it changes. */
   announcement?: string;
   plotRef: Ref<HTMLDivElement>;
-  getFigure(): ExportableFigure;
+  getFigure: GetFigure;
   /** Offers video recording. */
   animated?: boolean;
   children: ReactNode;
@@ -64,14 +65,25 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   // Figures of runs that are shown side by side register with a group, so that they can be exported together.
   const group = use(FigureGroupContext);
   const ownHeader = useRef<RunHeader>(null);
-  const figure = useLatest((): ExportableFigure => {
-    const own = props.getFigure();
+  const figure = useLatest<GetFigure>((size) => {
+    const own = props.getFigure(size);
     const captionWithFullStop = props.caption?.replace(/[^.!?]$/, '$&.');
     const remarks = [own.caption, own.note ?? note].filter(Boolean).join(' ');
     const runHeader = group && runName ? { run, runName, header: group.readHeader(run) } : ownHeader.current;
-    return { ...own, runHeader, remarks, caption: [captionWithFullStop, remarks].filter(Boolean).join(' ') };
+    return {
+      ...own,
+      heading: {
+        title: [props.lead, heading ?? name].filter(Boolean).join(': '),
+        subtitle: props.subheading,
+      },
+      note: own.note ?? note,
+      runHeader,
+      remarks,
+      caption: [captionWithFullStop, remarks].filter(Boolean).join(' '),
+    };
   });
   const joinGroup = (element: HTMLElement): (() => void) => {
+    mountedFigures.set(element, figure);
     if (runName !== undefined) group?.figures.set(element, { runName, figure });
     return () => group?.figures.delete(element);
   };

@@ -1,29 +1,14 @@
 import { type ReactNode, type RefObject, useState } from 'react';
-import { errorText } from '../../../engine/contract/values.ts';
-import { showNotice } from '../../common/store/notices.ts';
 import type { DataTable, ExportableFigure } from './draw/figure.ts';
 import { figureToPng, figureToSvg } from './draw/images.ts';
 import { recordVideo, supportedVideoType, type VideoRecording } from './draw/video.ts';
-import { downloadFile } from '../../common/download.ts';
-
-const MAX_FILE_NAME_LENGTH = 80;
+import { save } from './save.ts';
 
 export interface ExportMenuProps {
   name: string;
   /** A ref, so that a video follows the view and the menu need not render on every frame. */
   figure: RefObject<() => ExportableFigure>;
   animated?: boolean;
-}
-
-async function save(name: string, extension: string, create: () => Blob | Promise<Blob>): Promise<void> {
-  const words = name.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['figure'];
-  try {
-    const blob = await create();
-    downloadFile(`${words.join('-').slice(0, MAX_FILE_NAME_LENGTH)}.${extension}`, blob.type, blob);
-  } catch (error) {
-    const reason = errorText(error);
-    showNotice({ id: 'export', tone: 'error', text: `Could not export ${name}. ${reason}` });
-  }
 }
 
 /** Missing values become empty cells. */

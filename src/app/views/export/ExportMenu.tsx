@@ -7,6 +7,7 @@ import { MenuGroup } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { ExportMenuProps } from './ExportItems.tsx';
 import { FigureGroupContext } from './figureGroup.ts';
+import { SlideItems } from './SlideItems.tsx';
 
 const loadItems = async () => (await import('./ExportItems.tsx')).ExportItems;
 const loadGroupItems = async () => (await import('./GroupExportItems.tsx')).GroupExportItems;
@@ -47,6 +48,7 @@ export const ExportMenu = memo(function ExportMenu({
         name={`Export ${props.name}`}
         label={<Download size="1.15em" aria-hidden="true" />}
       >
+        <SlideItems />
         {items}
         <GroupExport />
       </Menu>

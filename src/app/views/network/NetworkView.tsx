@@ -162,16 +162,18 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
     return true;
   };
 
-  const getFigure = (): ExportableFigure => {
-    const fullSize = compact ? exportSize(size) : size;
+  const getFigure = (fullSize = compact ? exportSize(size) : size): ExportableFigure => {
     const frame = model.frame({ ...inputs, hovered: null }, fullSize);
+    const { note, legend } = summarizeNetwork(frame, inputs);
     return {
       title,
       caption: `State at ${formatQuantity(clock.time, 's')}.`,
-      note: summarizeNetwork(frame, inputs).note,
+      note,
       palette,
-      legend: summary.legend,
+      legend,
       size: fullSize,
+      shape: { aspect: encoding.layout === 'ring' ? 1 : 1.5, minHeight: 0 },
+      isPending: model.layout.pending,
       draw: (surface) => drawNetwork(surface, frame),
       drawFrame: (surface) => videoPainter.paintImage(surface, frame),
       tables: {

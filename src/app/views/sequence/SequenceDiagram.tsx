@@ -73,7 +73,7 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
   const focus = useFocusedAgent(selection, data.n);
 
   const getFrame = (frameSize: Size = size): SequenceFrame => {
-    const lanes = countLanes(data.n, size.height);
+    const lanes = countLanes(data.n, frameSize.height);
     // Peers are ranked again each time the number of messages has grown tenfold.
     const magnitude = Math.floor(Math.log10(data.recording.messages.count));
     const agents = cache.agents.get([data, lanes, focus, magnitude], () => chooseAgents(data, lanes, focus));
@@ -129,13 +129,13 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
     return true;
   };
 
-  const getFigure = (): ExportableFigure => ({
+  const getFigure = (room = exportSize(size)): ExportableFigure => ({
     title,
     caption: 'Each arrow runs from the sending of a message to its arrival.',
     palette,
     legend: summary.legend,
-    size: exportSize(size),
-    draw: (surface) => drawSequence(surface, getFrame(exportSize(size))),
+    size: room,
+    draw: (surface) => drawSequence(surface, getFrame(room)),
     tables: { Messages: () => messageTable(getFrame()) },
   });
 

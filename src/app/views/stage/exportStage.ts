@@ -3,7 +3,7 @@ import type { TaskReplay } from '../../../engine/contract/replay.ts';
 import type { RunData } from '../../session/runData.ts';
 import type { Size, Surface } from '../drawing/draw/surface.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
-import { drawHeader } from '../export/draw/header.ts';
+import { layOutHeaderLine } from '../export/draw/header.ts';
 import { attemptTable, outcomeTable } from './draw/describe.ts';
 import type { StageFigures } from './draw/figures.ts';
 import type { StagePlan } from './draw/stage.ts';
@@ -26,7 +26,7 @@ function listShownTasks(runs: readonly StageRun[], replays: readonly (TaskReplay
   });
 }
 
-interface ShownStage extends Pick<ExportableFigure, 'caption' | 'palette' | 'legend'> {
+interface ShownStage extends Pick<ExportableFigure, 'caption' | 'note' | 'palette' | 'legend' | 'isPending'> {
   runs: readonly StageRun[];
   figures: readonly StageFigures[];
   /** Only while one task is replayed. */
@@ -35,32 +35,26 @@ interface ShownStage extends Pick<ExportableFigure, 'caption' | 'palette' | 'leg
   paint(surface: Surface, plan: StagePlan): void;
 }
 
-export function exportStage(stage: ShownStage): ExportableFigure {
-  const { runs, figures, replays, caption, palette, legend } = stage;
-  const size = { width: EXPORT_SIZE.width, height: runs.length * EXPORT_SIZE.height };
+export function exportStage(stage: ShownStage, room?: Size): ExportableFigure {
+  const { runs, figures, replays, caption, note, palette, legend, isPending } = stage;
+  const size = room ?? { width: EXPORT_SIZE.width, height: runs.length * EXPORT_SIZE.height };
   const plan = stage.planAt(size);
   return {
     title: 'Stage',
+    hasHeaders: true,
     caption,
+    note,
     palette,
     legend,
     size,
+    isPending,
     draw(surface) {
       stage.paint(surface, plan);
       for (const [i, { header }] of plan.rows.entries()) {
         const { score, cost } = figures[i];
-        drawHeader(
-          surface,
-          palette,
-          { run: runs[i].run, runName: runs[i].name, header: score },
-          header,
-          header.width,
-        );
-        if (cost)
-          surface.text(`${cost.value} ${cost.measure}`, header.width, header.y + 18, {
-            fill: palette.soft,
-            anchor: 'end',
-          });
+        const live = [score?.live, cost && `${cost.value} ${cost.measure}`].filter(Boolean).join('; ');
+        const words = { run: runs[i].run, runName: runs[i].name, header: score && { ...score, live } };
+        layOutHeaderLine(words, palette, header.width).draw(surface, header);
       }
     },
     tables: {

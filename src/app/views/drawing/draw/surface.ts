@@ -30,6 +30,8 @@ export interface PathStyle {
 export interface Font {
   size?: number;
   bold?: boolean;
+  /** The headlines' typeface. */
+  serif?: boolean;
 }
 
 export interface TextStyle extends Font {

@@ -1,5 +1,5 @@
 import { axisBottom, axisLeft, pathRound, select } from 'd3';
-import { FONT_FAMILY } from './palette.ts';
+import { FONT_FAMILY, SERIF_FAMILY } from './palette.ts';
 import {
   type AxisTicks,
   FONT_SIZE,
@@ -78,6 +78,7 @@ class SvgSurface implements Surface {
       x,
       y: y + baselineOffset(style),
       fill: style.fill,
+      'font-family': style.serif ? SERIF_FAMILY : undefined,
       'font-size': style.size,
       'font-weight': style.bold ? 600 : undefined,
       'text-anchor': style.anchor,

@@ -1,4 +1,4 @@
-import { FONT_FAMILY } from './palette.ts';
+import { FONT_FAMILY, SERIF_FAMILY } from './palette.ts';
 import { FONT_SIZE, type Font } from './surface.ts';
 
 const MAX_CACHED_WIDTHS = 5000;
@@ -8,8 +8,8 @@ const MEAN_CHARACTER_WIDTH = 0.55;
 const widths = new Map<string, number>();
 const ruler = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
 
-export const cssFont = ({ size = FONT_SIZE, bold }: Font): string =>
-  `${bold ? 600 : 400} ${size}px ${FONT_FAMILY}`;
+export const cssFont = ({ size = FONT_SIZE, bold, serif }: Font): string =>
+  `${bold ? 600 : 400} ${size}px ${serif ? SERIF_FAMILY : FONT_FAMILY}`;
 
 /** Distance from the vertical centre of a line to its baseline. */
 export const baselineOffset = ({ size = FONT_SIZE }: Font): number => 0.35 * size;
@@ -19,7 +19,7 @@ export const clearTextWidths = (): void => widths.clear();
 
 export function textWidth(text: string, font: Font = {}): number {
   if (!ruler) return text.length * MEAN_CHARACTER_WIDTH * (font.size ?? FONT_SIZE);
-  const key = `${font.size} ${font.bold} ${text}`;
+  const key = `${font.size} ${font.bold} ${font.serif} ${text}`;
   let width = widths.get(key);
   if (width === undefined) {
     if (widths.size > MAX_CACHED_WIDTHS) widths.clear();

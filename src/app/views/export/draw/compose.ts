@@ -1,80 +1,90 @@
-import { drawSwatch, type LegendItem, swatchWidth } from '../../drawing/draw/legend.ts';
-import type { Point, Size, Surface } from '../../drawing/draw/surface.ts';
-import { textWidth, truncate, wrapText } from '../../drawing/draw/text.ts';
+/** Arranges the blocks of an exported page: a figure that stands alone, or a slide. */
+import { mix, type Palette } from '../../drawing/draw/palette.ts';
+import { segment } from '../../drawing/draw/shapes.ts';
+import type { Size, Surface } from '../../drawing/draw/surface.ts';
+import { type Block, gap, pictureBlock, stack } from './block.ts';
 import type { ExportableFigure } from './figure.ts';
-import { drawHeader, NAME_HEIGHT } from './header.ts';
+import { layOutHeaders } from './header.ts';
+import { layOutLegend } from './legend.ts';
+import { layOutParagraph } from './paragraph.ts';
+import { layOutCurve } from './slide/curve.ts';
+import { layOutPanes } from './slide/panes.ts';
+import type { Slide } from './slide/slide.ts';
+import { layOutFooter, layOutTitle } from './slide/words.ts';
 
 const MARGIN = 24;
-const LINE_HEIGHT = 20;
+const MIN_WIDTH = 360;
 const TITLE_FONT = { size: 16, bold: true };
-const LEGEND_FONT = { size: 13 };
+
+export const SLIDE_SIZE = { width: 1200, height: 675 };
+const SLIDE_MARGIN = { side: 44, top: 26, bottom: 16 };
+/** The share of the width between the margins. */
+const PANES_SHARE = { usual: 0.62, tagged: 0.44 };
+/** On each side of the line between the panes and the curve, and of that above the footer. */
+const RULE_GAP = { beside: 16, above: 8 };
 
 export interface Composition {
   size: Size;
   draw(surface: Surface): void;
 }
 
-interface LegendEntry extends Point {
-  item: LegendItem;
-  label: string;
-  /** The distance from the left of the swatch to the label. */
-  indent: number;
+function fillPaper(surface: Surface, { paper }: Palette, { width, height }: Size): void {
+  surface.path({ fill: paper }, (path) => path.rect(0, 0, width, height));
 }
 
-/** Sets the entries like words in a paragraph, starting one line below `top`. */
-function layOutLegend(items: readonly LegendItem[], width: number, top: number): LegendEntry[] {
-  const entries: LegendEntry[] = [];
-  let x = MARGIN;
-  let y = top;
-  for (const item of items) {
-    const indent = swatchWidth(item) + 5;
-    const label = truncate(item.label, width - indent, LEGEND_FONT);
-    const entryWidth = indent + textWidth(label, LEGEND_FONT);
-    const startsLine = entries.length === 0 || x + entryWidth > MARGIN + width;
-    if (startsLine) {
-      x = MARGIN;
-      y += LINE_HEIGHT;
-    }
-    entries.push({ item, label, indent, x, y });
-    x += entryWidth + 16;
-  }
-  return entries;
+function centre(block: Block, spare: number): Block {
+  return { ...block, draw: (surface, { x, y }) => block.draw(surface, { x: x + spare / 2, y }) };
 }
 
-/** Lays out a figure that stands alone: title, picture, legend and caption on an opaque background. */
+/** Title, picture, legend and caption on an opaque background. */
 export function composeFigure(figure: ExportableFigure): Composition {
   const { palette, runHeader } = figure;
-  const width = Math.max(figure.size.width, 360);
-  const title = wrapText(figure.title, width, TITLE_FONT);
-  const caption = wrapText(figure.caption, width);
-  const top = MARGIN + title.length * LINE_HEIGHT;
-  const picture = {
-    x: MARGIN + (width - figure.size.width) / 2,
-    y: top + (runHeader ? NAME_HEIGHT : 0) + 8,
-    width: figure.size.width,
-    height: figure.size.height,
-  };
-  const legendTop = picture.y + picture.height - 4;
-  const legend = layOutLegend(figure.legend, width, legendTop);
-  const captionTop = (legend.at(-1)?.y ?? legendTop) + LINE_HEIGHT + 6;
-  const size = {
-    width: Math.ceil(width + 2 * MARGIN),
-    height: Math.ceil(captionTop + (caption.length - 1) * LINE_HEIGHT + MARGIN),
-  };
+  const width = Math.max(figure.size.width, MIN_WIDTH);
+  const page = stack([
+    layOutParagraph([{ ...TITLE_FONT, text: figure.title, fill: palette.ink }], width),
+    ...layOutHeaders(runHeader ? [runHeader] : [], palette, width),
+    gap(8),
+    centre(pictureBlock(figure), width - figure.size.width),
+    gap(6),
+    layOutLegend(figure.legend, palette, width),
+    gap(6),
+    layOutParagraph([{ text: figure.caption, fill: palette.soft }], width),
+  ]);
+  const size = { width: Math.ceil(width + 2 * MARGIN), height: Math.ceil(page.height + 2 * MARGIN) };
   const draw = (surface: Surface): void => {
-    surface.path({ fill: palette.paper }, (path) => path.rect(0, 0, size.width, size.height));
-    title.forEach((line, i) =>
-      surface.text(line, MARGIN, MARGIN + 6 + i * LINE_HEIGHT, { ...TITLE_FONT, fill: palette.ink }),
-    );
-    if (runHeader) drawHeader(surface, palette, runHeader, { x: MARGIN, y: top }, width);
-    surface.clip(picture, () => figure.draw(surface), { x: 0, y: 0 });
-    for (const entry of legend) {
-      drawSwatch(surface, entry.item, entry.x, entry.y);
-      surface.text(entry.label, entry.x + entry.indent, entry.y, { ...LEGEND_FONT, fill: palette.ink });
-    }
-    caption.forEach((line, i) =>
-      surface.text(line, MARGIN, captionTop + i * LINE_HEIGHT, { fill: palette.soft }),
-    );
+    fillPaper(surface, palette, size);
+    page.draw(surface, { x: MARGIN, y: MARGIN });
   };
   return { size, draw };
+}
+
+/** The words take the height that they need, and the panes and the curve share the rest. */
+export function composeSlide(slide: Slide): Composition {
+  const { palette, curve } = slide;
+  const x = SLIDE_MARGIN.side;
+  const width = SLIDE_SIZE.width - 2 * x;
+  const title = layOutTitle(slide, width);
+  const footer = layOutFooter(slide, width);
+  const footerTop = SLIDE_SIZE.height - SLIDE_MARGIN.bottom - footer.height;
+  const footerRule = Math.round(footerTop - RULE_GAP.above);
+  const top = Math.round(SLIDE_MARGIN.top + title.height);
+  const height = footerRule - RULE_GAP.above - top;
+  const panesWidth =
+    curve || slide.causes ? Math.round(PANES_SHARE[slide.tag ? 'tagged' : 'usual'] * width) : width;
+  const panes = layOutPanes(slide, { width: panesWidth, height });
+  const sideRule = x + panesWidth + RULE_GAP.beside;
+  const sideLeft = sideRule + RULE_GAP.beside;
+  const side = panesWidth < width && layOutCurve(slide, { width: x + width - sideLeft, height });
+  const draw = (surface: Surface): void => {
+    fillPaper(surface, palette, SLIDE_SIZE);
+    title.draw(surface, { x, y: SLIDE_MARGIN.top });
+    panes.draw(surface, { x, y: top });
+    if (side) side.draw(surface, { x: sideLeft, y: top });
+    footer.draw(surface, { x, y: footerTop });
+    surface.path({ stroke: mix(palette.paper, palette.soft, 0.2) }, (path) => {
+      segment(path, x, footerRule, x + width, footerRule);
+      if (side) segment(path, sideRule, top, sideRule, top + height);
+    });
+  };
+  return { size: SLIDE_SIZE, draw };
 }

@@ -1,6 +1,7 @@
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import type { Size, Surface } from '../../drawing/draw/surface.ts';
+import type { PictureShape } from '../../drawing/draw/pictureShape.ts';
 import type { RunHeader } from './header.ts';
 
 export type Cell = string | number;
@@ -13,8 +14,12 @@ export interface DataTable {
 /** What a view supplies so that it can be exported as SVG, PNG, CSV and video. */
 export interface ExportableFigure {
   title: string;
+  /** The title in the two parts that stand above a chart on screen. */
+  heading?: { title: string; subtitle?: string };
   /** Stands between the title and the picture of one run. */
   runHeader?: RunHeader | null;
+  /** The picture draws its runs' names itself. */
+  hasHeaders?: boolean;
   caption: string;
   /** The caption without the run's name, if it has one. */
   remarks?: string;
@@ -23,12 +28,19 @@ export interface ExportableFigure {
   palette: Palette;
   legend: readonly LegendItem[];
   size: Size;
+  /** Decides whether compared pictures stand side by side on a slide, or one under another. */
+  shape?: PictureShape;
+  /** Something that it shows is still being computed. */
+  isPending?: boolean;
   draw(surface: Surface): void;
   /** A cheaper drawing for video frames. Default: `draw`. */
   drawFrame?(surface: Surface): void;
   /** The data behind the picture, by the name shown in the menu. */
   tables: Record<string, () => DataTable | Promise<DataTable>>;
 }
+
+/** Lays a view out at a size. Without one, the view chooses. */
+export type GetFigure = (size?: Size) => ExportableFigure;
 
 /** Views in side panels are laid out again at this size or more when exported. */
 export const exportSize = ({ width, height }: Size): Size => ({

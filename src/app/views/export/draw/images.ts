@@ -1,6 +1,6 @@
 import { CanvasSurface } from '../../drawing/draw/canvasSurface.ts';
 import { drawSvg, SVG_NAMESPACE } from '../../drawing/draw/svgSurface.ts';
-import { composeFigure } from './compose.ts';
+import { type Composition, composeFigure } from './compose.ts';
 import type { ExportableFigure } from './figure.ts';
 
 const PNG_RATIO = 2;
@@ -30,11 +30,14 @@ export async function figureToSvg(figure: ExportableFigure): Promise<Blob> {
   return new Blob([xml, '\n'], { type: 'image/svg+xml' });
 }
 
-export async function figureToPng(figure: ExportableFigure): Promise<Blob> {
-  const { size, draw } = composeFigure(figure);
+/** `ratio` is the number of pixels per drawing unit. */
+export async function compositionToPng({ size, draw }: Composition, ratio: number): Promise<Blob> {
   const canvas = document.createElement('canvas');
-  draw(new CanvasSurface(canvas, size, PNG_RATIO));
+  draw(new CanvasSurface(canvas, size, ratio));
   const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
   if (!blob) throw new Error('The browser could not encode the image.');
   return blob;
 }
+
+export const figureToPng = (figure: ExportableFigure): Promise<Blob> =>
+  compositionToPng(composeFigure(figure), PNG_RATIO);

@@ -1,10 +1,12 @@
 import { groups, max } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import type { Surface } from '../../drawing/draw/surface.ts';
+import type { Point, Size, Surface } from '../../drawing/draw/surface.ts';
+import { type Block, gap, pictureBlock, stack } from './block.ts';
 import type { ExportableFigure } from './figure.ts';
-import { drawHeader, NAME_HEIGHT, type RunHeader } from './header.ts';
+import { layOutHeaders, type RunHeader } from './header.ts';
 
-const GAP = 24;
+export const PANE_GAP = { width: 24, height: 10 };
+export const HEADER_GAP = 4;
 const MAX_COLUMNS = 3;
 
 export interface NamedFigure extends RunHeader {
@@ -12,8 +14,8 @@ export interface NamedFigure extends RunHeader {
 }
 
 /** The entries of all the legends, without duplicates. */
-function mergeLegends(runs: readonly NamedFigure[]): LegendItem[] {
-  const items = runs.flatMap(({ figure }) => figure.legend);
+export function mergeLegends(figures: readonly ExportableFigure[]): LegendItem[] {
+  const items = figures.flatMap(({ legend }) => legend);
   const duplicates = groups(items, ({ label, mark, colour }) => `${label} ${mark} ${colour}`);
   return duplicates.map(([, alike]) => alike[0]);
 }
@@ -25,29 +27,45 @@ function listRemarks(runs: readonly NamedFigure[]): string[] {
   return remarks.map((text, index) => text && `${runs[index].runName}: ${text}`);
 }
 
+/** Pictures under their headers, if they have any, in cells of one size. */
+export function layOutGrid(
+  figures: readonly ExportableFigure[],
+  headers: readonly Block[],
+  columns: number,
+): Block & Size {
+  const panes = figures.map((figure, i) =>
+    stack([...(headers[i] ? [headers[i], gap(HEADER_GAP)] : []), pictureBlock(figure)]),
+  );
+  const cell = {
+    width: (max(figures, ({ size }) => size.width) ?? 0) + PANE_GAP.width,
+    height: (max(panes, ({ height }) => height) ?? 0) + PANE_GAP.height,
+  };
+  return {
+    width: columns * cell.width - PANE_GAP.width,
+    height: Math.ceil(panes.length / columns) * cell.height - PANE_GAP.height,
+    draw(surface: Surface, { x, y }: Point) {
+      for (const [i, pane] of panes.entries())
+        pane.draw(surface, {
+          x: x + (i % columns) * cell.width,
+          y: y + Math.floor(i / columns) * cell.height,
+        });
+    },
+  };
+}
+
 /** The pictures of compared runs as one figure, each under its run's name and all under one legend. */
 export function joinFigures(runs: readonly NamedFigure[], caption: string): ExportableFigure {
-  const { palette } = runs[0].figure;
+  const figures = runs.map(({ figure }) => figure);
+  const [{ palette, size }] = figures;
   const columns = runs.length === 4 ? 2 : Math.min(runs.length, MAX_COLUMNS);
-  const cell = {
-    width: (max(runs, ({ figure }) => figure.size.width) ?? 0) + GAP,
-    height: (max(runs, ({ figure }) => figure.size.height) ?? 0) + NAME_HEIGHT + GAP,
-  };
-  const draw = (surface: Surface): void => {
-    for (const [index, { figure }] of runs.entries()) {
-      const x = (index % columns) * cell.width;
-      const y = Math.floor(index / columns) * cell.height;
-      drawHeader(surface, palette, runs[index], { x, y }, figure.size.width);
-      surface.clip({ x, y: y + NAME_HEIGHT, ...figure.size }, () => figure.draw(surface), { x: 0, y: 0 });
-    }
-  };
+  const grid = layOutGrid(figures, layOutHeaders(runs, palette, size.width), columns);
   return {
     title: [...new Set(runs.map(({ figure }) => figure.title))].join('; '),
     caption: [caption, ...listRemarks(runs)].filter(Boolean).join(' '),
     palette,
-    legend: mergeLegends(runs),
-    size: { width: columns * cell.width - GAP, height: Math.ceil(runs.length / columns) * cell.height - GAP },
-    draw,
+    legend: mergeLegends(figures),
+    size: { width: grid.width, height: grid.height },
+    draw: (surface) => grid.draw(surface, { x: 0, y: 0 }),
     tables: {},
   };
 }

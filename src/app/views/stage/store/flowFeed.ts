@@ -27,6 +27,8 @@ export class FlowFeed {
     flows: [],
     beat: 0,
   }));
+  /** Whether the store is behind the latest update. */
+  isLoading = false;
   private readonly clock: PlaybackClock;
   /** What the latest reading depended on. */
   private inputs: readonly unknown[] = [];
@@ -51,11 +53,14 @@ export class FlowFeed {
     const inputs = [beat, pausedAt, from, ...sources];
     if (inputs.every((input, i) => input === this.inputs[i])) return;
     this.inputs = inputs;
+    this.isLoading = true;
     const query = queryFlow(from, clock.time, beatOf(clock));
     // A run that was closed meanwhile has no tasks.
     const flows = await Promise.all(
       sources.map(async (source) => (await source?.readFlow(query).catch(() => null)) ?? undefined),
     );
-    if (inputs === this.inputs) this.store.setState({ flows, beat });
+    if (inputs !== this.inputs) return;
+    this.isLoading = false;
+    this.store.setState({ flows, beat });
   }
 }

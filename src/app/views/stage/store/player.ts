@@ -79,7 +79,8 @@ export class StagePlayer {
   private chosen: number | undefined;
   /** Counts the loads, so that the answer to an earlier one can be ignored. */
   private request = 0;
-  private isLoading = false;
+  /** Whether a task is on its way from the worker. */
+  isLoading = false;
   private sincePoll = POLL_SECONDS;
   private lastFrameAt = 0;
   /** True while a step seeks the clock. Those seeks must not select another task. */

@@ -1,0 +1,100 @@
+/**
+ * The parts of a slide, mounted out of sight while it is made. The page itself may lack any of them, as on a phone
+ * or around an enlarged picture. The pictures are the page's own, so that a paused one is exported as it stands.
+ */
+import { type ReactNode, type Ref, use, useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { ViewName } from '../../../content/documents/document.ts';
+import { hasSteps } from '../../../findings/document/presentation.ts';
+import { nameCause } from '../../../findings/runs/cause.ts';
+import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
+import { ChartList } from '../charts/ChartList.tsx';
+import { FrameCurves, useFramePlan } from '../charts/FrameCharts.tsx';
+import {
+  ChartOverridesContext,
+  EditableContext,
+  useController,
+  usePlayground,
+  useRunLabels,
+} from '../context.ts';
+import { useScores } from '../result/useScores.ts';
+import { useSnapshot } from '../result/useSnapshot.ts';
+import { useHasCause } from '../run/CauseNote.tsx';
+import { LoneHeader } from '../run/LoneHeader.tsx';
+import { useSource } from '../source.ts';
+import { firstRunView, tabOf, type Views } from '../store/views.ts';
+import { useOffersWhy, WhyPlace } from '../why/WhyPlace.tsx';
+import { useViews } from '../workspace/useViews.ts';
+import { type SlideParts, SlideReportContext, useSlidePart } from './parts.ts';
+import './hiddenPage.css';
+
+interface HiddenPageProps {
+  ref: Ref<HTMLDivElement>;
+  views?: readonly ViewName[];
+  report(parts: SlideParts): void;
+}
+
+function Headers({ report }: Pick<HiddenPageProps, 'report'>): ReactNode {
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
+  const snapshot = useSnapshot();
+  const { hidesCharts } = useSource();
+  const hasCause = useHasCause();
+  const notes = new Map(Object.entries(document.display?.runNotes ?? {}));
+  const causeNotes = useRunLabels().map((label, run) => {
+    if (hasCause) return snapshot && nameCause(catalog, snapshot, run);
+    const text = notes.get(label);
+    return text === undefined ? undefined : { text };
+  });
+  const isScoring = useScores()?.isStale;
+  useSlidePart('causeNotes', snapshot && !isScoring ? causeNotes : undefined);
+  // A table of steps has its figures in the picture.
+  if (hidesCharts || hasSteps(catalog, document.scenario)) return null;
+  return <LoneHeader ref={(header) => report({ loneHeader: header ?? undefined })} />;
+}
+
+/** A view without a picture gives way to one for as long as this is mounted. */
+function usePicture({ offered, main }: Views): void {
+  const controller = useController();
+  const { catalog, document, opened } = controller.state;
+  const lacksPicture = tabOf(main) !== 'run' || main === 'charts';
+  const [swap] = useState(
+    lacksPicture && { from: main, to: firstRunView(catalog, document, offered), opened },
+  );
+  useEffect(() => {
+    if (!swap) return undefined;
+    controller.setView({ main: swap.to });
+    return () => {
+      if (controller.state.opened === swap.opened) controller.setView({ main: swap.from });
+    };
+  }, [controller, swap]);
+}
+
+export function HiddenPage({ ref, views: allowed, report }: HiddenPageProps): ReactNode {
+  const views = useViews({ allowed, canWriteCode: use(EditableContext), shortcuts: false });
+  usePicture(views);
+  const { Headline, hidesCharts, measured } = useSource();
+  const { hidesCurves, revealsCurve } = use(ChartOverridesContext);
+  const { curves } = useFramePlan(views.offered);
+  const isAsked = usePlayground('showsWhy');
+  const showsWhy = useOffersWhy() && isAsked && curves > 0;
+  // A lesson that withholds its answer does so on its slide too.
+  const hasHeadline = !hidesCurves && !revealsCurve;
+  return createPortal(
+    <div ref={ref} className="slide-parts" inert>
+      <SlideReportContext value={report}>
+        <ErrorBoundary name="Slide">
+          {hasHeadline && <Headline />}
+          <Headers report={report} />
+          {measured && <measured.Tag />}
+          <div className="slide-curve">
+            {measured && <measured.Chart />}
+            {!hidesCharts && (curves > 0 ? <FrameCurves live={0} curves={1} /> : <ChartList limit={1} />)}
+          </div>
+          {showsWhy && <WhyPlace />}
+        </ErrorBoundary>
+      </SlideReportContext>
+    </div>,
+    document.body,
+  );
+}

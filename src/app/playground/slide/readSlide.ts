@@ -1,0 +1,89 @@
+/** Gathers a slide from the page's pictures and the hidden parts. */
+import { headingOf } from '../../../findings/document/presentation.ts';
+import { siteUrl } from '../../common/siteUrl.ts';
+import type { GetFigure } from '../../views/export/draw/figure.ts';
+import type { RunHeader } from '../../views/export/draw/header.ts';
+import type { Slide, SlideCauses } from '../../views/export/draw/slide/slide.ts';
+import { listFigures } from '../../views/export/mountedFigures.ts';
+import { arrangePanes } from '../compare/draw/arrangement.ts';
+import { acceptedSettings, isReplacingRun, type PlaygroundState } from '../store/state.ts';
+import { listAssumptions, listCaveats } from '../workspace/store/caveats.ts';
+import type { SlideParts } from './parts.ts';
+import { describeMethod, findLink } from './store/footer.ts';
+
+export interface SlideSources {
+  state: PlaygroundState;
+  parts: SlideParts;
+  page: HTMLElement;
+  hidden: HTMLElement;
+}
+
+const findView = ({ page }: SlideSources): Element => page.querySelector('.playground-view') ?? page;
+
+function findCurve({ hidden }: SlideSources): GetFigure | undefined {
+  return listFigures(hidden.querySelector('.slide-curve') ?? hidden).at(0);
+}
+
+/** Whether the headline, the curve and the causes belong to the present settings. */
+export function isMeasured({ state, parts, hidden }: SlideSources): boolean {
+  if (isReplacingRun(state) || state.edits.length > 0 || state.dragged) return false;
+  const awaitsWhy = parts.why ? parts.why.isBusy : hidden.querySelector('.why-place:empty') !== null;
+  const awaitsCurve = hidden.querySelector('.slide-curve [aria-busy=true]') !== null;
+  return parts.causeNotes !== undefined && !parts.headline?.isStale && !awaitsCurve && !awaitsWhy;
+}
+
+/** Whether every run has its picture, unless it has failed. */
+export function isDrawn(sources: SlideSources): boolean {
+  const view = findView(sources);
+  const pictures = listFigures(view);
+  const panes = [...view.querySelectorAll('.playground-pane')];
+  return (
+    pictures.length > 0 &&
+    panes.every((pane) =>
+      pane.querySelector('.playground-pane-picture:not([data-stale=true]) figure, .control-error'),
+    ) &&
+    pictures.every((getFigure) => !getFigure().isPending)
+  );
+}
+
+function listHeaders(pictures: readonly GetFigure[], { state, parts }: SlideSources): RunHeader[] {
+  const { causeNotes = [] } = parts;
+  // A tally has no name on the page either.
+  const loneHeader =
+    parts.loneHeader && state.document.display?.tally
+      ? { ...parts.loneHeader, runName: '' }
+      : parts.loneHeader;
+  const figures = pictures.map((getFigure) => getFigure());
+  const headers = figures.flatMap(({ runHeader, hasHeaders }) =>
+    hasHeaders ? [] : (runHeader ?? loneHeader ?? []),
+  );
+  return headers.map((header) => ({ ...header, cause: causeNotes[header.run] }));
+}
+
+function readCauses({ why, explanation }: SlideParts): SlideCauses | undefined {
+  return why?.causes ?? (explanation && { title: 'Why?', rows: [], note: explanation });
+}
+
+export function readSlide(sources: SlideSources): Slide {
+  const { state, parts } = sources;
+  const { catalog, document } = state;
+  const pictures = listFigures(findView(sources));
+  const { palette, shape } = pictures[0]();
+  const { title, question = title } = headingOf(catalog, document);
+  return {
+    palette,
+    question,
+    headline: parts.headline?.wording.some(({ text }) => text) ? parts.headline : undefined,
+    pictures,
+    headers: listHeaders(pictures, sources),
+    countColumns: (room) => (shape ? arrangePanes(pictures.length, shape, room).columns : 1),
+    curve: findCurve(sources),
+    causes: readCauses(parts),
+    caveat: [...listCaveats(catalog, document), ...listAssumptions(catalog, document)].join(' '),
+    tag: parts.tag,
+    method:
+      parts.footer?.method ??
+      describeMethod(catalog, document, acceptedSettings(state), parts.footer?.settings),
+    link: findLink(siteUrl(), catalog, document, parts.footer?.fragment),
+  };
+}

@@ -1,0 +1,120 @@
+/** Words a slide's footer: the settings, the model's source and the link. */
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import {
+  exampleLink,
+  offersStudies,
+  originalOf,
+  studiesLink,
+} from '../../../../content/documents/exampleLink.ts';
+import { YOUR_SYSTEM_LINK } from '../../../../content/documents/fragment.ts';
+import { findPreset } from '../../../../content/documents/presets.ts';
+import { yourSystem } from '../../../../content/process/yourSystem.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { changesBeyondControls, scenarioDifferences } from '../../../../findings/document/differences.ts';
+import {
+  type Catalog,
+  findParameter,
+  isSameValue,
+  modulesOf,
+  ownerOf,
+} from '../../../../findings/document/parameters.ts';
+import { controlsOf, hasSteps, shownFamily } from '../../../../findings/document/presentation.ts';
+import { formatParamValue } from '../../../../findings/document/quantity.ts';
+import { isSwitchedOn, switchesOf, switchPaths } from '../../../../findings/document/switches.ts';
+import moduleSources from '../../../../worker/moduleSources.ts';
+import type { SlideLink } from '../../../views/export/draw/slide/slide.ts';
+import { shortenCitation } from './citation.ts';
+
+function describeControl(
+  catalog: Catalog,
+  { display }: PlaygroundDocument,
+  settings: Scenario,
+  path: string,
+): string | undefined {
+  const { alternatives, labels } = display ?? {};
+  const parameter = findParameter(catalog, settings, path);
+  // A path that names no parameter names a family, and stands for its menu of modules.
+  if (!parameter)
+    return modulesOf(catalog, settings).find((module) => module.path === path)?.description.label;
+  const { param, value } = parameter;
+  if (alternatives?.path === path)
+    return `${alternatives.label}: ${alternatives.options[String(value)] ?? formatParamValue(param, value)}`;
+  return `${labels?.[path] ?? param.label}: ${formatParamValue(param, value)}`;
+}
+
+/** The values of the controls beside the picture, the switches that are on, and any other change of an example. */
+function listSettings(catalog: Catalog, document: PlaygroundDocument, settings: Scenario): string[] {
+  const { display } = document;
+  const { presets, alternatives, obstacles = [], conditionalControls = [] } = display ?? {};
+  const valueAt = (path: string) => findParameter(catalog, settings, path)?.value;
+  const preset = presets && findPreset(presets.options, valueAt);
+  const unnamed = [...switchPaths(display), display?.drawing];
+  const paths = new Set([...controlsOf(catalog, document), ...conditionalControls]);
+  const limit = alternatives?.limit;
+  const switches = switchesOf(display).filter((one) => isSwitchedOn(catalog, settings, one));
+  function describeSwitch({ label, path }: { label: string; path: string }): string {
+    const amount = obstacles.find((one) => one.path === path)?.amount;
+    const parameter = amount && findParameter(catalog, settings, amount.path);
+    return `${label}: ${parameter ? formatParamValue(parameter.param, parameter.value) : 'on'}`;
+  }
+  return [
+    preset && `${presets.label}: ${preset.label}`,
+    ...[...paths]
+      .filter((path) => !unnamed.includes(path))
+      .map((path) => describeControl(catalog, document, settings, path)),
+    limit && valueAt(limit.path) !== 0 ? limit.label : undefined,
+    ...switches.map(describeSwitch),
+    ...changesBeyondControls(catalog, originalOf(document), settings)
+      .filter(({ path }) => !paths.has(path))
+      .map(({ text }) => text),
+  ].filter((text) => text !== undefined);
+}
+
+/** That of the module in which the compared designs differ, or else of the one that the page is about. */
+function findSource(catalog: Catalog, document: PlaygroundDocument): string | undefined {
+  const { scenario, pinned } = document;
+  const differences = pinned.flatMap((run) => scenarioDifferences(catalog, scenario, run.scenario));
+  const paths = [...differences.flatMap(({ path }) => [path, ownerOf(path)]), shownFamily(document)];
+  const modules = modulesOf(catalog, scenario);
+  return paths
+    .flatMap((path) => modules.filter((module) => module.path === path))
+    .map(({ family, description }) => shortenCitation(moduleSources[`${family} ${description.id}`] ?? ''))
+    .find(Boolean);
+}
+
+/** "Simulated. Agents: 100; Shortcuts: 10%. Model after Watts & Strogatz (1998)." */
+export function describeMethod(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  settings: Scenario,
+  controls: readonly string[] = listSettings(catalog, document, settings),
+): string {
+  const source = findSource(catalog, document);
+  const sentences = ['Simulated', controls.join('; '), source && `Model after ${source}`];
+  return `${sentences.filter(Boolean).join('. ')}.`;
+}
+
+function findOpeningLink(catalog: Catalog, document: PlaygroundDocument): string {
+  const { example, scenario, view } = document;
+  if (view.question !== undefined) return view.question.split('?', 1)[0];
+  if (example !== undefined)
+    return (view.studies && offersStudies(document) ? studiesLink : exampleLink)(example);
+  return hasSteps(catalog, scenario) ? YOUR_SYSTEM_LINK : 'playground';
+}
+
+/** A document that differs from its example only in its view has the example's link. Any other is encoded at length. */
+export function findLink(
+  site: string,
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  ownFragment?: string,
+): SlideLink {
+  const original = originalOf(document) ?? yourSystem;
+  const hasOwnRuns = (['scenario', 'commands', 'pinned'] as const).every((key) =>
+    isSameValue(document[key], original[key]),
+  );
+  const opening = findOpeningLink(catalog, document);
+  const fragment = ownFragment ?? (hasOwnRuns ? opening : undefined);
+  const host = site.replace(/^https?:\/\//, '');
+  return { address: fragment && `${host}#${fragment}`, fallback: `${host}#${opening}` };
+}

@@ -1,0 +1,30 @@
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import { commandsWithout } from '../../../../findings/document/differences.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+
+/** The moment of a playing run's slide. An example's own moment must not come before something that the user did. */
+export function chooseMoment(document: PlaygroundDocument, now: number, horizon: number): number {
+  const { stillAt } = document.display ?? {};
+  if (stillAt === undefined || stillAt > horizon) return now;
+  const actions = commandsWithout(document.commands, originalOf(document)?.commands ?? []);
+  return actions.some(({ time }) => time >= stillAt) ? now : stillAt;
+}
+
+/** Brings playing runs to the slide's moment, and leaves paused ones alone. Returns a function that undoes this. */
+export function holdStill(controller: PlaygroundController): () => void {
+  const { clock, replay } = controller;
+  const { document, horizon, isHolding, opened } = controller.state;
+  const { time } = clock;
+  // The pause between two showings of an example is not the user's.
+  const isPlaying = clock.status.getState().playing || isHolding;
+  clock.pause();
+  if (!isPlaying) return () => undefined;
+  void clock.seek(chooseMoment(document, time, horizon));
+  return () => {
+    if (controller.state.opened !== opened) return;
+    if (isHolding) return replay.start(document.view.start ?? 0);
+    void clock.seek(time);
+    clock.play();
+  };
+}

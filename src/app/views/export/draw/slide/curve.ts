@@ -1,0 +1,33 @@
+/** A slide's right column: the curve, and the causes under it. */
+import type { Palette } from '../../../drawing/draw/palette.ts';
+import type { Size } from '../../../drawing/draw/surface.ts';
+import { type Block, gap, pictureBlock, stack } from '../block.ts';
+import type { GetFigure } from '../figure.ts';
+import { layOutLegend } from '../legend.ts';
+import { layOutCauses } from './causes.ts';
+import { fitAboveLegend } from './panes.ts';
+import type { Slide } from './slide.ts';
+import { layOutHeading } from './words.ts';
+
+/** The curve keeps the rest of the column. */
+const MAX_CAUSES_SHARE = 0.5;
+
+function layOutChart(getFigure: GetFigure, palette: Palette, { width, height }: Size): Block {
+  const { title, heading = { title } } = getFigure({ width, height });
+  const top = stack([layOutHeading(heading, palette, width), gap(4)]);
+  const chart = fitAboveLegend((available) => {
+    const figure = getFigure({ width, height: Math.floor(available) });
+    // The heading names a lone line.
+    const legend = figure.legend.length === 1 && figure.legend[0].mark === 'line' ? [] : figure.legend;
+    return [pictureBlock(figure), layOutLegend(legend, palette, width, figure.note)];
+  }, height - top.height);
+  return stack([top, chart]);
+}
+
+export function layOutCurve({ curve, causes, palette }: Slide, { width, height }: Size): Block {
+  const room = { width, height: curve ? MAX_CAUSES_SHARE * height : height };
+  const below = stack(causes ? [gap(8), layOutCauses(causes, palette, room)] : []);
+  return curve
+    ? stack([layOutChart(curve, palette, { width, height: height - below.height }), below])
+    : below;
+}

@@ -1,0 +1,48 @@
+/** A slide's pictures, with their headers and their one legend. */
+import type { Size } from '../../../drawing/draw/surface.ts';
+import { type Block, gap, stack } from '../block.ts';
+import type { ExportableFigure } from '../figure.ts';
+import { layOutHeaders } from '../header.ts';
+import { layOutLegend } from '../legend.ts';
+import { HEADER_GAP, layOutGrid, mergeLegends, PANE_GAP } from '../sideBySide.ts';
+import type { Slide } from './slide.ts';
+import { layOutHeading } from './words.ts';
+
+const LEGEND_GAP = 6;
+
+function layOutKey(figures: readonly ExportableFigure[], { palette, caveat }: Slide, width: number): Block {
+  const items = mergeLegends(figures).filter(({ minor }) => !minor);
+  const notes = new Set([...figures.map(({ note }) => note), caveat]);
+  const legend = layOutLegend(items, palette, width, [...notes].filter(Boolean).join(' '));
+  return stack([gap(legend.height > 0 ? LEGEND_GAP : 0), legend]);
+}
+
+/**
+ * Pictures above a legend, which together fill a height. What a legend lists depends on its picture's size, so the
+ * pictures are laid out again until it fits.
+ */
+export function fitAboveLegend(
+  layOut: (height: number) => [pictures: Block, legend: Block],
+  height: number,
+  reserved = 0,
+): Block {
+  const [pictures, legend] = layOut(height - reserved);
+  return legend.height > reserved ? fitAboveLegend(layOut, height, legend.height) : stack([pictures, legend]);
+}
+
+export function layOutPanes(slide: Slide, room: Size): Block {
+  const { pictures, palette } = slide;
+  const columns = slide.countColumns(room);
+  const rows = Math.ceil(pictures.length / columns);
+  const width = Math.floor((room.width - (columns - 1) * PANE_GAP.width) / columns);
+  const headers = layOutHeaders(slide.headers, palette, width);
+  const headerHeight = headers.length > 0 ? headers[0].height + HEADER_GAP : 0;
+  const tag = stack(slide.tag ? [layOutHeading(slide.tag, palette, room.width), gap(HEADER_GAP)] : []);
+  const panes = fitAboveLegend((available) => {
+    const cellHeight = (available - (rows - 1) * PANE_GAP.height) / rows;
+    const size = { width, height: Math.max(1, Math.floor(cellHeight - headerHeight)) };
+    const figures = pictures.map((getFigure) => getFigure(size));
+    return [layOutGrid(figures, headers, columns), layOutKey(figures, slide, room.width)];
+  }, room.height - tag.height);
+  return stack([tag, panes]);
+}

@@ -1,0 +1,53 @@
+import type { Wording } from '../../../../../content/examples/finding.ts';
+import type { AnswerHeadline } from '../../../../../findings/answer.ts';
+import type { Palette } from '../../../drawing/draw/palette.ts';
+import type { Size } from '../../../drawing/draw/surface.ts';
+import type { GetFigure } from '../figure.ts';
+import type { RunHeader } from '../header.ts';
+
+export interface CauseRow {
+  label: string;
+  /** Follows the label, such as "alone". */
+  qualifier?: string;
+  /** The bar's ends, as shares of its column. */
+  bar?: readonly [from: number, to: number];
+  value: string;
+  detail?: string;
+  tone?: 'reference' | 'worse' | 'better' | 'line';
+}
+
+/** What “Why?” answers: rows of results, a sentence, or both. */
+export interface SlideCauses {
+  title: string;
+  /** Which design and which measure the rows are about. */
+  subject?: string;
+  rows: readonly CauseRow[];
+  note?: Wording;
+}
+
+export interface SlideLink {
+  /** Absent if it is known to be long. */
+  address?: string;
+  /** Stands in for an address that is too long: that of the card, or of the site. */
+  fallback: string;
+}
+
+/** What a slide shows. */
+export interface Slide {
+  palette: Palette;
+  question: string;
+  headline?: Pick<AnswerHeadline, 'wording' | 'remark'>;
+  /** Stands above pictures that only illustrate a measured chart, which then has the larger share. */
+  tag?: { title: string; subtitle?: string };
+  pictures: readonly GetFigure[];
+  /** One for each picture, or none where the pictures have their own. */
+  headers: readonly RunHeader[];
+  countColumns(room: Size): number;
+  curve?: GetFigure;
+  causes?: SlideCauses;
+  /** How far the model can be trusted. It follows the legend. */
+  caveat?: string;
+  /** The footer's words before the link. */
+  method: string;
+  link: SlideLink;
+}

@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import { shortenCitation } from '../../../src/app/playground/slide/store/citation.ts';
+import { describeMethod, findLink } from '../../../src/app/playground/slide/store/footer.ts';
+import { chooseMoment } from '../../../src/app/playground/slide/store/still.ts';
+import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import { findShipped } from '../../../src/content/documents/exampleLink.ts';
+import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+
+const catalog = describeCatalog();
+
+function open(link: string): PlaygroundDocument {
+  const document = findShipped(link);
+  if (!document) throw new Error(`Nothing ships under ${link}.`);
+  return document;
+}
+
+const CARD = 'playground?example=small-world-gossip';
+const card = open(CARD);
+
+describe('a slide’s footer', () => {
+  it('gives the controls’ values, and the source of the module that the designs differ in', () => {
+    expect(describeMethod(catalog, card, { ...card.scenario, agents: 20 })).toBe(
+      'Simulated. Agents: 20; Shortcuts: 10%; Peers told per round: 1. Model after Watts & Strogatz (1998).',
+    );
+  });
+
+  it.each([CARD, 'your-system', 'playground?example=team-designs&view=studies'])(
+    'links to %s until its runs are changed',
+    (link) => {
+      const document = open(link);
+      const address = `a.org/#${link}`;
+      const viewed = { ...document, view: { ...document.view, title: 'Mine' } };
+      expect(findLink('https://a.org/', catalog, viewed).address).toBe(address);
+      const changed = { ...document, scenario: { ...document.scenario, seed: 99 } };
+      expect(findLink('https://a.org/', catalog, changed)).toEqual({ address: undefined, fallback: address });
+    },
+  );
+
+  it.each([
+    ['Watts & Strogatz, Nature 393 (1998) 440, figure 1.', 'Watts & Strogatz (1998)'],
+    ['Lamport, Shostak & Pease, The Byzantine generals problem, 1982; Lee, 2024.', 'Lamport et al. (1982)'],
+    ['Hierarchical teams; Malone, Management Science 33(10), 1987.', 'Malone (1987)'],
+    ['Steps as in LangGraph, after Malewicz et al., Pregel, 2010.', 'Malewicz et al. (2010)'],
+    ['Abbey 1952 (Reed & Frost 1928).', 'Abbey (1952)'],
+    ['van Hasselt, NIPS 2010.', 'van Hasselt (2010)'],
+    ['Hybrid multi-agent system of arXiv:2512.08296.', 'arXiv:2512.08296'],
+    ['Uniform distribution.', undefined],
+  ])('shortens “%s”', (source, short) => expect(shortenCitation(source)).toBe(short));
+});
+
+describe('the slide of a playing run', () => {
+  const crashAt = (time: number): PlaygroundDocument => ({
+    ...card,
+    commands: [{ time, do: 'crash', agent: 0 }],
+  });
+
+  it('shows the example’s own moment', () => {
+    expect(chooseMoment(card, 40, 75)).toBe(card.display?.stillAt);
+    expect(chooseMoment(crashAt(1), 40, 75)).toBe(card.display?.stillAt);
+  });
+
+  it('shows the present if that moment is before the user’s action, beyond the timeline or absent', () => {
+    expect(chooseMoment(crashAt(30), 40, 75)).toBe(40);
+    expect(chooseMoment(card, 3, 5)).toBe(3);
+    expect(chooseMoment({ ...card, display: undefined }, 40, 75)).toBe(40);
+  });
+});

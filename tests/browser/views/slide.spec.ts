@@ -1,0 +1,68 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { expect, type PlaygroundDriver, test } from '../playground/fixture.ts';
+
+declare global {
+  interface Window {
+    slideTexts: string[];
+  }
+}
+
+/** Notes the texts that are drawn on a canvas of a slide's size. */
+async function watchSlide(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    window.slideTexts = [];
+    const { prototype } = CanvasRenderingContext2D;
+    prototype.fillText = new Proxy(Reflect.get(prototype, 'fillText'), {
+      apply(fillText, context: CanvasRenderingContext2D, parameters: [string, number, number]) {
+        if (context.canvas.width === 1920) window.slideTexts.push(parameters[0]);
+        fillText.apply(context, parameters);
+      },
+    });
+  });
+}
+
+const readSlide = (page: Page): Promise<string> => page.evaluate(() => window.slideTexts.join(' '));
+
+async function choose(playground: PlaygroundDriver, item: string): Promise<void> {
+  await playground.click('Export');
+  await playground.button(item).click();
+}
+
+test('a phone’s page downloads as a whole slide, and plays on', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await watchSlide(page);
+  await playground.open('playground?example=small-world-gossip');
+  const saved = page.waitForEvent('download');
+  await choose(playground, 'Slide');
+  const png = await readFile(await (await saved).path());
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1920, 1080]);
+  expect(await readSlide(page)).toMatch(
+    /^Do a few shortcuts.*plain ring.*Small world Better 25.s.*jump across.*in this run.*No shortcuts.*Informed.*Time until all know.*Simulated\. Agents: 100.*example=small-world-gossip$/,
+  );
+  await expect(page.getByRole('button', { name: 'Pause', includeHidden: true })).toBeAttached();
+});
+
+test('Your system’s slide is copied from another tab, and names the step of its fix', async ({
+  playground,
+  page,
+  context,
+  browserName,
+}) => {
+  test.skip(browserName !== 'chromium', 'Only Chromium lets a test read the clipboard.');
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await watchSlide(page);
+  await playground.open('your-system');
+  await playground.show('Scaling');
+  await choose(playground, 'Copy slide');
+  await expect(page.getByText('The slide is on the clipboard.').first()).toBeVisible();
+  const size = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read();
+    const { width, height } = await createImageBitmap(await item.getType('image/png'));
+    return [width, height];
+  });
+  expect(size).toEqual([1920, 1080]);
+  expect(await readSlide(page)).toMatch(/2 at once in Run tests.*Write code.*Tasks an hour.*#your-system$/);
+  await expect(page.getByRole('tab', { name: 'Scaling' })).toHaveAttribute('aria-selected', 'true');
+});
