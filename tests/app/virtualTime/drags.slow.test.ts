@@ -149,7 +149,7 @@ describe('the replay', () => {
     expect(controller.replay.phase.getState()).toBe('due');
     expect(clock.time).toBeGreaterThan(2);
     await wait(200);
-    expect(controller.replay.phase.getState()).toBe('started');
+    expect(controller.replay.phase.getState()).toBeNull();
     expect(clock.time).toBeLessThan(0.1);
   });
 
@@ -193,7 +193,7 @@ describe('the replay', () => {
     await wait(HOLD_MS / 2);
     expect(clock.time).toBe(horizon);
     await wait(HOLD_MS);
-    expect(controller.replay.phase.getState()).toBe('started');
+    expect(clock.time).toBeLessThan(horizon);
   });
 });
 

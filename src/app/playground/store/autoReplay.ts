@@ -4,7 +4,7 @@ import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { PlaygroundState } from './state.ts';
 
-/** How long a result stays before its run plays again, and how long the page then says so. */
+/** How long a result stays before its run plays again. */
 export const HOLD_MS = 3000;
 
 /** Whether the point of a run is how it gets to its result, as in learning, so that a later moment misses it. */
@@ -16,7 +16,7 @@ export function hasEarlyEvent({ display = {}, scenario }: PlaygroundDocument): b
 
 /** Plays a run again by itself, shortly after a slider has swapped it in past its event or at its end. */
 export class AutoReplay {
-  readonly phase = createStore<'due' | 'started' | null>(() => null);
+  readonly phase = createStore<'due' | null>(() => null);
   /** False where the finished picture must stay until the user asks for a replay. */
   isAutomatic = true;
   private readonly clock: PlaybackClock;
@@ -48,7 +48,7 @@ export class AutoReplay {
     this.planned = null;
     void this.clock.seek(from);
     this.clock.play();
-    this.enter('started', () => this.enter(null));
+    this.enter(null);
   }
 
   cancel(): void {
@@ -56,7 +56,7 @@ export class AutoReplay {
     this.enter(null);
   }
 
-  private enter(phase: 'due' | 'started' | null, afterHold?: () => void): void {
+  private enter(phase: 'due' | null, afterHold?: () => void): void {
     clearTimeout(this.timer);
     this.timer = afterHold && setTimeout(afterHold, HOLD_MS);
     this.phase.setState(phase, true);

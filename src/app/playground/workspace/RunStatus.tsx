@@ -88,14 +88,10 @@ function Caveats(): ReactNode {
   ];
 }
 
-/** That the run starts again by itself. Otherwise empty. */
-function useReplayText(): string {
-  const { clock, replay } = useController();
-  const phase = useStore(replay.phase);
-  const playing = useStore(clock.status, (status) => status.playing);
-  const isHolding = usePlayground('isHolding');
-  if (isHolding || phase === 'due') return 'Replays in a moment.';
-  return playing && phase === 'started' ? 'Replaying the run.' : '';
+/** Whether the run waits to start again by itself. */
+function useAwaitsReplay(): boolean {
+  const isDue = useStore(useController().replay.phase) === 'due';
+  return usePlayground('isHolding') || isDue;
 }
 
 /** What is being computed, or that playback cannot keep up. Otherwise empty. */
@@ -134,7 +130,7 @@ function describeEnd({ verdict, notes, names }: LiveSession['data']['recording']
 
 /** Why the run is not playing, or else which messages arrive at the instant that the user has stepped to. */
 function useOutcomeText(): string {
-  const { clock, keyEvents, store, replay } = useController();
+  const { clock, keyEvents, store } = useController();
   // The key event at which playback has paused, if any.
   const callout = useStore(keyEvents.callout);
   const { data, error } = useSession();
@@ -145,9 +141,7 @@ function useOutcomeText(): string {
     ({ document: { view } }) => (view.main === 'compare' ? view.compared : view.main) === 'stage',
   );
   const suffix = useRunSuffix();
-  const isHolding = usePlayground('isHolding');
-  const isReplayDue = useStore(replay.phase) === 'due';
-  if (isHolding || isReplayDue) return '';
+  if (useAwaitsReplay()) return '';
   if (ended && !error) return describeEnd(data.recording, suffix);
   if (reachedDuration) return 'Paused at the end of the timeline. Press Play to continue.';
   if (callout) return `Paused: ${withAgentNames(callout.text, data.recording.names)}`;
@@ -170,7 +164,7 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const { runs } = useStore(background.store);
   const labels = useRunLabels();
   const progress = useProgressText(hasCharts);
-  const replay = useReplayText();
+  const replay = useAwaitsReplay() ? 'Replays in a moment.' : '';
   const outcome = useOutcomeText();
   const isOutdated = useIsOutdated();
 
