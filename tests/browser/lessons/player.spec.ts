@@ -147,6 +147,31 @@ test('a lesson keeps its picture, curve and Play in view on small screens', asyn
   }
 });
 
+test('on a low phone, a lesson’s controls follow its chart and do not cover it', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  async function expectChartAboveControls(): Promise<void> {
+    const plot = page.locator('.viz-chart .viz-plot:visible').first();
+    await expect(plot).toBeVisible();
+    const [chart, controls] = await Promise.all([
+      plot.boundingBox(),
+      page.locator('.playground-dock').boundingBox(),
+    ]);
+    expect(chart!.y + chart!.height).toBeLessThanOrEqual(controls!.y);
+  }
+  await lab.open('lessons/gossip/3');
+  await expect(app.picture).toBeVisible();
+  await app.press('Reveal without answering');
+  await app.press('Skip to the result');
+  await expectChartAboveControls();
+  await app.press('Next');
+  await expect(app.stepTitle).toHaveText(/broadcast/);
+  await expectChartAboveControls();
+});
+
 test('a term that appears under a resting pointer is defined only once the pointer moves', async ({
   app,
   lab,
