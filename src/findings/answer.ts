@@ -60,6 +60,8 @@ export interface CurveDot extends Named {
   x: number;
   y: number;
   readout?: string;
+  /** Its run's header has the readout, so the curve writes only its name. */
+  isInHeader?: boolean;
 }
 
 export interface LayerPoint {

@@ -42,6 +42,14 @@ describe('chart', () => {
     expect(second.y - first.y).toBeGreaterThanOrEqual(15);
   });
 
+  it('gives a y-axis from zero between two and four ticks', () => {
+    const ticksUpTo = (top: number) => layOut([line([0, top])], { y: { label: 'Count' } }).y.values;
+    expect(ticksUpTo(80)).toEqual([0, 40, 80]);
+    expect(ticksUpTo(100)).toEqual([0, 50, 100]);
+    expect(ticksUpTo(300)).toEqual([0, 100, 200, 300]);
+    for (const top of range(1, 120)) expect([2, 3, 4]).toContain(ticksUpTo(top).length);
+  });
+
   it('writes the setting on the axis, unless it lies outside', () => {
     expect(draw([line([1, 2, 3])], { setting: 1.25 }).words).toContain('1.25');
     expect(draw([line([1, 2, 3])], { setting: 7 }).words).not.toContain('7');
@@ -122,7 +130,7 @@ describe('chart', () => {
   it('writes ticks in the unit of the axis title', () => {
     const { y } = layOut([line([0.01, 0.38])]);
     expect(y.title).toBe('Latency (ms)');
-    expect(y.labels).toEqual(['0', '100', '200', '300', '400']);
+    expect(y.labels).toEqual(['0', '200', '400']);
   });
 
   it('breaks a line at a missing value, and at zero on a log axis', () => {

@@ -94,6 +94,14 @@ it('lines that run close together are named on their own sides', () => {
   expect(lower.box.y).toBeGreaterThan(layout.y.scale(48));
 });
 
+it('a line whose value stands beside the chart has only its name, at its dot', () => {
+  const layout = layOut([SIZES.map(() => 80), SIZES.map(() => 20)], 1, LAPTOP);
+  const series = layout.series.map((one) => ({ ...one, hidesReadout: one.label === NAMES[0] }));
+  const [upper, lower] = readLabels({ ...layout, series });
+  expect([upper.text, lower.text]).toEqual(['Neighbours', 'Talk to everyone 20%']);
+  expect(upper.anchor.x).toBe(layout.x.scale(SIZES[1]));
+});
+
 it('a curve keeps the size of its plot whatever its values, and with a ghost', () => {
   const means = [[10, 20, 30, 40, 50], SIZES.map(() => 90)];
   const ghost = { label: 'Before', lines: [{ label: NAMES[0], x: SIZES, y: SIZES, successor: 0 }] };

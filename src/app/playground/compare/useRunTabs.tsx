@@ -33,6 +33,12 @@ export function useRunTabs(runs: readonly number[], isTabbed: boolean): { shown?
     runs.length,
     use(TakesTurnsContext) && isTabbed && chosen === undefined && !hasSelection,
   );
+  const { store } = useController();
+  useEffect(() => {
+    if (!isTabbed) return undefined;
+    store.setState({ hasRunTabs: true });
+    return () => store.setState({ hasRunTabs: false });
+  }, [store, isTabbed]);
   if (!isTabbed) return {};
   const shown = chosen ?? runs[turn];
   const tabs = (

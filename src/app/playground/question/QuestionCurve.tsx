@@ -9,6 +9,7 @@ import { curveOf } from '../../../findings/sweep/question.ts';
 import { describeSeeds } from '../../../findings/sweep/summary.ts';
 import type { AnswerCurve, CurveAxis, CurveDot, CurveLayer, CurveLine } from '../../../findings/answer.ts';
 import { showError } from '../../common/store/errors.ts';
+import { LOWER_IS_BETTER } from '../../views/charts/draw/types.ts';
 import { OfferedControlsContext, useController, usePlayground, useRunLabels } from '../context.ts';
 import { CurveTile, useMinorRuns } from '../scaling/CurveTile.tsx';
 import { dotOf, formatMean, withoutRuns } from '../scaling/draw/curveMarks.ts';
@@ -140,7 +141,7 @@ export function QuestionCurve({ isSmall = false, ...props }: PlotProps & { isSma
     setting: at,
     named: namedSize(results.headline?.wording),
     better: metric.better,
-    basis: metric.better === 'less' ? 'Simulated; lower is better' : 'Simulated',
+    basis: metric.better === 'less' ? `Simulated; ${LOWER_IS_BETTER}` : 'Simulated',
     isStale: results.measuring.progress < 1 && !results.measuring.isStopped,
   };
   const apply = (next: number): Promise<void> =>

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
-import type { AnswerCurve } from '../../../findings/answer.ts';
+import type { AnswerCurve, CurveDot } from '../../../findings/answer.ts';
+import { comparedPicture } from '../../../findings/document/presentation.ts';
 import { Chart, type ChartProps } from '../../views/charts/Chart.tsx';
 import { usePlayground } from '../context.ts';
+import { useScores } from '../result/useScores.ts';
 import { curveChart } from './draw/curveChart.ts';
 import { withoutRuns } from './draw/curveMarks.ts';
 import { useIsDragging } from './useAxisScrub.ts';
@@ -28,6 +30,18 @@ export function useMinorRuns(): number[] {
   return usePlayground('hiddenRuns').filter((run) => named.length > 0 && !named.includes(run));
 }
 
+/** Tells whether a header in sight shows a dot's value as its large figure, or will once that is measured. */
+function useIsInHeader(measure: string): (dot: CurveDot) => boolean {
+  const shown = useScores();
+  const hiddenRuns = usePlayground('hiddenRuns');
+  const hasRunTabs = usePlayground('hasRunTabs');
+  const isTable = comparedPicture(usePlayground('catalog'), usePlayground('document')) === 'rows';
+  const { label = measure, runs = [] } = shown?.scores ?? {};
+  const hasHeaders = shown !== undefined && label === measure && !hasRunTabs && !isTable;
+  return ({ colour }) =>
+    hasHeaders && colour !== 'muted' && !hiddenRuns.includes(colour.run) && !runs[colour.run]?.lack;
+}
+
 /** An answer's curve, whatever its source. */
 export function CurveTile({
   curve,
@@ -38,7 +52,11 @@ export function CurveTile({
   ...handling
 }: CurveTileProps): ReactNode {
   const { x, y, basis, isStale = false } = curve;
-  const dots = withoutRuns(curve.dots, useMinorRuns());
+  const isInHeader = useIsInHeader(y.label);
+  const dots = withoutRuns(curve.dots, useMinorRuns()).map((dot) => ({
+    ...dot,
+    isInHeader: isInHeader(dot),
+  }));
   return (
     <div
       className="playground-tile small-curve"

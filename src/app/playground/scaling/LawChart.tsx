@@ -3,7 +3,12 @@ import type { FormulaLine } from '../../../analysis/studies/scaling/curve.ts';
 import type { Presentation } from '../../../analysis/studies/scaling/presentation.ts';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { formatRoughly } from '../../common/format.ts';
-import type { ChartAxis, ChartSeries, ChartSpec } from '../../views/charts/draw/types.ts';
+import {
+  type ChartAxis,
+  type ChartSeries,
+  type ChartSpec,
+  LOWER_IS_BETTER,
+} from '../../views/charts/draw/types.ts';
 import type { Colour } from '../../views/drawing/draw/palette.ts';
 import { Chart, type ChartProps } from '../../views/charts/Chart.tsx';
 import { adjustLimits, limitForPeak } from './draw/axisShape.ts';
@@ -188,7 +193,7 @@ export function LawChart(props: LawChartProps): ReactNode {
     setting,
     named,
     better: subject.better,
-    basis: props.hidesLaws && subject.better === 'less' ? 'lower is better' : props.basis,
+    basis: props.hidesLaws && subject.better === 'less' ? LOWER_IS_BETTER : props.basis,
   });
   // The selected size is a point of its curve, or else the first landmark.
   const ringed = selected

@@ -11,7 +11,7 @@ interface StyledCurve extends Omit<AnswerCurve, 'lines' | 'layers'> {
 }
 
 const dotSeries = (
-  { label, colour, x, y, readout }: CurveDot,
+  { label, colour, x, y, readout, isInHeader }: CurveDot,
   lines: readonly ChartSeries[],
 ): ChartSeries => ({
   label,
@@ -19,6 +19,7 @@ const dotSeries = (
   x: [x],
   y: [y],
   readout,
+  hidesReadout: isInHeader,
   decoration: true,
   live: true,
   isRepeat: lines.some((line) => line.label === label && line.y[Array.from(line.x).indexOf(x)] === y),

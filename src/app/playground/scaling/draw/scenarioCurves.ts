@@ -10,6 +10,7 @@ import type { FormulaLine } from '../../../../analysis/studies/scaling/curve.ts'
 import { formatTick, inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import { capitalize, formatQuantity } from '../../../common/format.ts';
+import { LOWER_IS_BETTER } from '../../../views/charts/draw/types.ts';
 import type { AnswerCurve, CurveAxis, CurveDot, CurveLayer, CurveLine } from '../../../../findings/answer.ts';
 import { isKept } from '../../../../findings/curves/quoted.ts';
 import { isUnfitted, markRealTeam } from '../../../../findings/curves/realTeams.ts';
@@ -70,7 +71,6 @@ interface Plotted extends Quantity {
   /** What the line would be under the textbook's assumption. */
   textbook?: FormulaLine;
   better?: 'more' | 'less';
-  isLowerBetter: boolean;
   real?: ReturnType<typeof markRealTeam>;
 }
 
@@ -183,7 +183,6 @@ function costQuantity(inputs: ChartInputs, { id, label, unit }: SweepMetric): Pl
     },
     ofRun: (run) => readLive(inputs, run, id),
     references: [],
-    isLowerBetter: false,
   };
 }
 
@@ -221,7 +220,6 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
     ofRun,
     references,
     better: isNeutral ? undefined : better,
-    isLowerBetter: better === 'less' && kind !== 'time',
     // A kept run takes the real team's place as the thing to compare with.
     real:
       isAgainstCost(setup) || inputs.curves.some((curve) => isKept(setup, curve))
@@ -367,13 +365,13 @@ function promptOf({ axis: { path, label } }: ScalingSetup, isLog: boolean): stri
   return `${isCount ? `More ${inSentence(label)}` : label}${isLog ? ' (log)' : ''} →`;
 }
 
-function describeBasis(inputs: ChartInputs, { isLowerBetter, real, ofRun }: Plotted): string | undefined {
+function describeBasis(inputs: ChartInputs, { better, real, ofRun }: Plotted): string | undefined {
   const { document, setup } = inputs;
   const remarks: string[] = [];
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
   if (hasManualActions(inputs)) remarks.push('without your actions');
   if (isBeyond && Number.isFinite(ofRun(0))) remarks.push('last point: one run');
-  if (isLowerBetter) remarks.push('lower is better');
+  if (better === 'less') remarks.push(LOWER_IS_BETTER);
   if (real) remarks.unshift(real.basis);
   // This explains why a point can differ from the live figure. A line holds two remarks.
   else if (setup.seeds > 1 && remarks.length < 2) remarks.unshift(`mean of ${setup.seeds} simulations`);

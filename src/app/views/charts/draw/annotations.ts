@@ -12,7 +12,7 @@ import {
   type TextStyle,
 } from '../../drawing/draw/surface.ts';
 import { isPlottable } from './axis.ts';
-import { type ChartLayout, lastDefined, positionOf } from './layout.ts';
+import { type ChartLayout, lastDefined, NOTE_FONT, positionOf } from './layout.ts';
 import { createLineTest, crossesMarker } from './lineTest.ts';
 import { drawMarkerLabels, LANE } from './markerLabels.ts';
 import type { SeriesStyle } from './series.ts';
@@ -73,7 +73,12 @@ function drawPointLabels(surface: Surface, palette: Palette, layout: ChartLayout
     const sides = nearest.x > x ? [-1, 1] : [1, -1];
     const dyAway = nearest.y > y ? -POINT_LABEL_DY : POINT_LABEL_DY;
     for (const [side, dy] of cartesianProduct(sides, [0, dyAway, -dyAway])) {
-      const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
+      const style = {
+        ...NOTE_FONT,
+        fill: palette.soft,
+        halo: palette.paper,
+        anchor: side > 0 ? 'start' : 'end',
+      } as const;
       if (!labels.place(text, x + POINT_LABEL_DX * side, y + dy, style)) continue;
       surface.path({ stroke: palette.muted }, (path) =>
         segment(path, x + POINT_RADIUS * side, y + dy / 3, x + LEADER_END * side, y + dy),
@@ -103,7 +108,7 @@ function drawReferenceLabel(
   labels: LabelPlacer,
   crossesLine: (area: Rect) => boolean,
 ): void {
-  const look = { fill: palette.soft, halo: palette.paper };
+  const look = { ...NOTE_FONT, fill: palette.soft, halo: palette.paper };
   const sides = [
     { x: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
     { x: plot.x + 4, style: { ...look, anchor: 'start' } as const },

@@ -34,6 +34,8 @@ const MAX_MAGNITUDE = 1e300;
 /** An axis aims for one tick per `spacing` pixels, and for between `min` and `max` ticks in all. */
 const X_TICKS = { spacing: 65, min: 3, max: 10 };
 const Y_TICKS = { spacing: 40, min: 2, max: 4 };
+/** A y-axis from zero needs few ticks, since heights on it are read as ratios. */
+const MAX_TICKS_FROM_ZERO = 4;
 const TICK_LABEL_HEIGHT = 13;
 const TICK_LABEL_GAP = 7;
 /** A logarithmic axis that spans fewer decades gets linear ticks. */
@@ -150,6 +152,15 @@ function listTickValues(axis: FittedAxis, count: number): number[] {
     .filter((value) => !axis.integer || Number.isInteger(value));
 }
 
+/** A y-axis from zero keeps every other tick if that keeps the highest, and otherwise takes a larger step. */
+function listYTickValues(axis: FittedAxis, count: number): number[] {
+  const values = listTickValues(axis, count);
+  if (axis.ticks || axis.domain[0] !== 0 || values.length <= MAX_TICKS_FROM_ZERO) return values;
+  const everyOther = values.filter((_, i) => i % 2 === 0);
+  const keepsHighest = values.length % 2 === 1 && everyOther.length <= MAX_TICKS_FROM_ZERO;
+  return keepsHighest ? everyOther : listYTickValues(axis, count - 1);
+}
+
 /** One format for all the ticks: if any is written like "20k", then 5,000 is written "5k" to match. */
 function chooseTickFormat(values: readonly number[]): (value: number) => string {
   const countsThousands = values.some(isInThousands);
@@ -168,7 +179,7 @@ export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x'
     side === 'y'
       ? clamp(Math.round(length / Y_TICKS.spacing), Y_TICKS.min, Y_TICKS.max)
       : clamp(length / X_TICKS.spacing, X_TICKS.min, X_TICKS.max);
-  const candidates = listTickValues(axis, count);
+  const candidates = side === 'y' ? listYTickValues(axis, count) : listTickValues(axis, count);
   const formatTick = chooseTickFormat(candidates.map((value) => value / factor));
   const result: Ticks = { scale, values: [], labels: [] };
   // A tick's extent is the room that its label needs along the axis.

@@ -8,7 +8,7 @@ import { formatOnAxis } from './axis.ts';
 import { describeLandmark } from './landmark.ts';
 import { type ChartLayout, findDefined, isDefined, lastDefined } from './layout.ts';
 import { seriesStyle } from './series.ts';
-import type { ChartPoint, ChartSeries, ChartSpec } from './types.ts';
+import { type ChartPoint, type ChartSeries, type ChartSpec, LOWER_IS_BETTER } from './types.ts';
 
 const intervalLabel = (spec: ChartSpec): string => spec.intervalLabel ?? '95% confidence interval';
 
@@ -88,7 +88,7 @@ export function describeChart(layout: ChartLayout): string {
   const markers = (spec.markers ?? [])
     .slice(-5)
     .map((marker) => `${marker.label} at ${formatOnAxis(x, marker.x)}.`);
-  const subtitle = spec.subtitle ? ` (${spec.subtitle})` : '';
+  const subtitle = spec.subtitle ? ` (${spec.subtitle.replace(LOWER_IS_BETTER, 'lower is better')})` : '';
   return [`${y.label} against ${x.label}${subtitle}.`, ...sentences, ...readouts, ...markers].join(' ');
 }
 

@@ -10,14 +10,15 @@ import {
   DIRECT_LABEL_FONT,
   DIRECT_LABEL_GAP,
   lastDefined,
+  NOTE_FONT,
   positionOf,
   spreadPositions,
 } from './layout.ts';
 import type { SeriesStyle } from './series.ts';
 
 const LABEL_HEIGHT = 16;
-/** A note is a smaller line of text under a label. */
-const NOTE_HEIGHT = 14;
+/** A note is a plain line of text under a label. */
+const NOTE_HEIGHT = 15;
 const GAP_AFTER_NOTES = 2;
 const BOTTOM_MARGIN = 4;
 /** The dotted leader line keeps these distances from the end of its series and from its label. */
@@ -44,7 +45,7 @@ export function findEnds(layout: ChartLayout): { series: number; x: number; y: n
 
 /** Breaks a note that is too wide before its parenthesis or after its colon. */
 const wrapNote = (note: string, room: number): string[] =>
-  textWidth(note) > room ? note.split(/ (?=\()|(?<=:) /) : [note];
+  textWidth(note, NOTE_FONT) > room ? note.split(/ (?=\()|(?<=:) /) : [note];
 
 interface DirectLabel {
   series: number;
@@ -119,6 +120,9 @@ export function drawDirectLabels(
     const fill = colour === palette.muted || colour === palette.grid ? palette.soft : colour;
     writeWithin(surface, room, layout.series[series].label, left, labelY, { ...DIRECT_LABEL_FONT, fill });
     for (const [line, note] of notes.entries())
-      writeWithin(surface, room, note, left, labelY + 1 + (line + 1) * NOTE_HEIGHT, { fill: palette.soft });
+      writeWithin(surface, room, note, left, labelY + 1 + (line + 1) * NOTE_HEIGHT, {
+        ...NOTE_FONT,
+        fill: palette.soft,
+      });
   }
 }

@@ -18,6 +18,7 @@ import {
   isDefined,
   lastDefined,
   MAX_BAR_WIDTH,
+  NOTE_FONT,
   positionOf,
   shortTitleOf,
   spreadPositions,
@@ -309,7 +310,8 @@ export function drawChart(
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x - 5, height: plot.height + 8 };
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
   for (const { box } of placeGaps(layout)) labels.reserve(box);
-  for (const { text, box } of lane) labels.write(text, box.x, box.y + box.height / 2, { fill: palette.soft });
+  for (const { text, box } of lane)
+    labels.write(text, box.x, box.y + box.height / 2, { ...NOTE_FONT, fill: palette.soft });
   drawLineLabels(surface, palette, layout, styles, lineLabels, labels);
   drawAnnotations(surface, palette, layout, labels);
   drawValueLabels(surface, palette, layout, styles, labels);

@@ -7,7 +7,7 @@ import { circle, segment } from '../../drawing/draw/shapes.ts';
 import type { PathStyle, Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { isPlottable } from './axis.ts';
-import { type ChartLayout, isDefined } from './layout.ts';
+import { type ChartLayout, isDefined, NOTE_FONT } from './layout.ts';
 import { createLineTest } from './lineTest.ts';
 import type { GhostLine } from './types.ts';
 
@@ -38,7 +38,7 @@ export function drawGhosts(surface: Surface, palette: Palette, layout: ChartLayo
 }
 
 export const ghostKeyWidth = ({ spec, ghosts }: ChartLayout): number =>
-  spec.ghost && ghosts.length > 0 ? SWATCH.width + SWATCH.gap + textWidth(spec.ghost.label) : 0;
+  spec.ghost && ghosts.length > 0 ? SWATCH.width + SWATCH.gap + textWidth(spec.ghost.label, NOTE_FONT) : 0;
 
 /** Says what the ghosts are, in a row that starts at the chart's left edge. */
 export function drawGhostKey(
@@ -55,7 +55,7 @@ export function drawGhostKey(
     surface.path(styleOf(palette, ghost), (path) => segment(path, 0, row, SWATCH.width, row));
   }
   const left = SWATCH.width + SWATCH.gap;
-  writeWithin(surface, width - left, spec.ghost.label, left, y, { fill: palette.soft });
+  writeWithin(surface, width - left, spec.ghost.label, left, y, { ...NOTE_FONT, fill: palette.soft });
 }
 
 /** Gives the value of a ghost that lies beyond the axis, at that edge of the plot. */
@@ -70,7 +70,11 @@ export function pointToGhost(
   if (!isPlottable(value, y.log) || (value >= y.domain[0] && value <= y.domain[1])) return;
   const isAbove = value > y.domain[1];
   const text = `${isAbove ? '↑' : '↓'} before: ${formatReading(value, y.unit)}`;
-  const style = { fill: resolveColour(palette, ghost.colour ?? 'soft'), anchor: 'middle' } as const;
+  const style = {
+    ...NOTE_FONT,
+    fill: resolveColour(palette, ghost.colour ?? 'soft'),
+    anchor: 'middle',
+  } as const;
   const rows = range(0, 3).map((row) =>
     isAbove ? plot.y + row * ROW_HEIGHT : plot.y + plot.height - (row + 1) * ROW_HEIGHT,
   );

@@ -31,14 +31,12 @@ import type { SeriesStyle } from './series.ts';
 const VALUE_FONT = { min: 13, max: 20, perHeight: 0.09 };
 /** Among more lines than this, it stays at its least. */
 const MAX_LINES_FOR_LARGE_VALUES = 3;
-/** The font of a label that has no room otherwise. */
-const SMALL_SIZE = 11;
 const WORD_GAP = 5;
 /** Drawn text can be this share wider than measured, since a browser rounds each letter's width. */
 const WIDTH_ERROR = 0.08;
 const DOT_RADIUS = 5.5;
 /** What a shape costs, in pixels of further distance from the line. */
-const SHAPE_COST = { stacked: 1, wrapped: 7, plain: 20, small: 75 };
+const SHAPE_COST = { stacked: 1, wrapped: 7, plain: 20 };
 /** What a name costs for standing along its line, and for each pixel back from the end. */
 const ALONG_COST = { base: 6, perPixel: 0.08 };
 /** The room that later labels keep from these, or they would read as part of them. */
@@ -75,34 +73,30 @@ const toShape = (rows: Word[][], cost: number): Shape => ({
 
 /** The ways to set a name and a value, either of which may be missing. */
 function listShapes(name: string | undefined, value: string | undefined, valueSize: number): Shape[] {
-  function shapesAt(nameSize: number, lastSize: number, cost: number): Shape[] {
+  const { size } = DIRECT_LABEL_FONT;
+  function shapesAt(lastSize: number, cost: number): Shape[] {
     const last = value ? [{ text: value, size: lastSize }] : [];
     if (!name) return [toShape([last], cost)];
     // A number in the name would run into the value.
     const lead = value && /\d/.test(name) ? `${name}:` : name;
-    const [whole, ...parts] = [lead, ...wrapName(lead)].map((text) => ({ text, size: nameSize }));
+    const [whole, ...parts] = [lead, ...wrapName(lead)].map((text) => ({ text, size }));
     const shapes = [toShape([[whole, ...last]], cost)];
     if (value) shapes.push(toShape([[whole], last], cost + SHAPE_COST.stacked));
     if (parts.length > 1) shapes.push(toShape([[parts[0]], [parts[1], ...last]], cost + SHAPE_COST.wrapped));
     return shapes;
   }
-  const { size } = DIRECT_LABEL_FONT;
-  return [
-    ...shapesAt(size, valueSize, 0),
-    ...(value && valueSize > size ? shapesAt(size, size, SHAPE_COST.plain) : []),
-    ...shapesAt(SMALL_SIZE, SMALL_SIZE, SHAPE_COST.small),
-  ];
+  return [...shapesAt(valueSize, 0), ...(value && valueSize > size ? shapesAt(size, SHAPE_COST.plain) : [])];
 }
 
 /** The dots that have a readout. One beyond the axis is taken to its edge, and its value gets an arrow. */
-function listReadouts(layout: ChartLayout): { series: number; anchor: Anchor; value: string }[] {
+function listReadouts(layout: ChartLayout): { series: number; anchor: Anchor; value?: string }[] {
   const { plot } = layout;
-  return layout.series.flatMap(({ readout }, series) => {
+  return layout.series.flatMap(({ readout, hidesReadout }, series) => {
     const at = readout && positionOf(layout, { series, index: 0 });
     if (!at) return [];
     const y = clamp(at.y, plot.y, plot.y + plot.height);
     const arrow = Math.abs(y - at.y) < 1 ? '' : `${at.y < y ? '↑' : '↓'} `;
-    return { series, anchor: { x: at.x, y, cost: 0 }, value: arrow + readout };
+    return { series, anchor: { x: at.x, y, cost: 0 }, value: hidesReadout ? undefined : arrow + readout };
   });
 }
 
@@ -124,7 +118,7 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
   const namesLines = layout.hasDirectLabels && spec.labels === 'ends';
   // A margin holds the notes on the lines, such as their laws. A value is still named where it stands.
   const namesDots = namesLines || (spec.labels === 'direct' && countDataSeries(spec) > 1);
-  const dots = listReadouts(layout).map(({ series, anchor, value }): LineLabel => {
+  const dots = listReadouts(layout).flatMap(({ series, anchor, value }): LineLabel | [] => {
     const line = all.findIndex(
       ({ label, decoration }, i) =>
         !decoration && label === all[series].label && styles[i].colour === styles[series].colour,
@@ -132,6 +126,7 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
     // A kept run can have a dot without a line of its own.
     const ownName = namesLines && line < 0 ? all[series].label : names[line];
     const name = namesDots ? ownName : undefined;
+    if (!name && !value) return [];
     return { series, own: [series, line], anchors: [anchor], shapes: listShapes(name, value, valueSize) };
   });
   const lines = (namesLines ? findEnds(layout) : [])

@@ -5,7 +5,7 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import { overlaps, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import type { ChartLayout } from './layout.ts';
+import { type ChartLayout, NOTE_FONT } from './layout.ts';
 import { createLineTest, crossesMarker } from './lineTest.ts';
 import type { ChartSpec } from './types.ts';
 
@@ -53,7 +53,11 @@ export function fillMarkerLane(layout: ChartLayout): { marker: ChartMarker; text
       return {
         marker,
         text,
-        box: textBox(text, start, plot.y - LANE.offset, { fill: '', anchor: side > 0 ? 'start' : 'end' }),
+        box: textBox(text, start, plot.y - LANE.offset, {
+          ...NOTE_FONT,
+          fill: '',
+          anchor: side > 0 ? 'start' : 'end',
+        }),
       };
     });
     const place = places.find(
@@ -110,10 +114,16 @@ export function drawMarkerLabels(
     const more = describeOthers(marker);
     const candidates = cartesianProduct(listShorterForms(marker.label), listPlaces(layout, marker));
     for (const [mayPass, [text, { edge, side, distance }]] of cartesianProduct([false, true], candidates)) {
-      const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
+      const style = {
+        ...NOTE_FONT,
+        fill: palette.soft,
+        halo: palette.paper,
+        anchor: side > 0 ? 'start' : 'end',
+      } as const;
       const start = edge + side * distance;
       // A label is read as that of a marker at its start, so one on the left passes an earlier marker only as a last resort.
-      if (!mayPass && side < 0 && start - textWidth(text + more) < previous + 2 * DISTANCES[0]) continue;
+      if (!mayPass && side < 0 && start - textWidth(text + more, NOTE_FONT) < previous + 2 * DISTANCES[0])
+        continue;
       const row = rows.find((y) => placer.fits(text + more, start, y, style, crossesLine));
       if (row === undefined) continue;
       if (distance > DISTANCES[0])

@@ -277,11 +277,11 @@ export function placeLabels(
   const guides = listStraightLines(layout).map((line) => padRect(line, AIR));
   const around = { layout, ghosts: ghostLayout(layout), guides, room, dots };
   const strips = requests.map((request) => listStrips(request, room));
-  function placeInOrder(order: readonly number[]): Places {
+  function placeInOrder(order: readonly number[], among = strips): Places {
     const chosen: Places = requests.map(() => undefined);
     for (const label of order) {
       const choose = (avoidsLines: boolean): LabelPlace | undefined =>
-        choosePlace(around, requests[label], strips[label], { label, chosen, avoidsLines });
+        choosePlace(around, requests[label], among[label], { label, chosen, avoidsLines });
       // Where the lines leave no room at all, a name on a line is better than none.
       chosen[label] = choose(true) ?? choose(false);
     }
@@ -298,5 +298,12 @@ export function placeLabels(
     downwards.toReversed(),
     ...(requests.length > 2 ? [sort(downwards, (i) => -costs[i])] : []),
   ];
-  return least([first, ...orders.map(placeInOrder)], (places) => sum(costsOf(places))) ?? first;
+  const cheapest = (all: Places[]): Places => least(all, (places) => sum(costsOf(places))) ?? first;
+  const best = cheapest([first, ...orders.map((order) => placeInOrder(order))]);
+  if (costsOf(best).every((cost) => cost < COST.coversLine)) return best;
+  // A label across its anchor can shut in another with the same anchor, so all try the sides.
+  const atSides = strips.map((all) =>
+    all.filter(({ x, width, anchor }) => x > anchor.x || x + width < anchor.x),
+  );
+  return cheapest([best, ...[downwards, ...orders].map((order) => placeInOrder(order, atSides))]);
 }
