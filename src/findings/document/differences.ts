@@ -64,10 +64,11 @@ function ownCounterpart(
 
 /** The parameters of `module` that `base` has too, with another value. */
 function changedParameters(module: ScenarioModule, base: ScenarioModule): Parameter[] {
-  const baseParameters = parametersOf({ ...base, path: module.path });
+  if (module.description === base.description && isSameValue(module.choice, base.choice)) return [];
+  const baseParameters = new Map(parametersOf({ ...base, path: module.path }).map((one) => [one.path, one]));
   const isDefault = ({ param, value }: Parameter): boolean => isSameValue(value, param.default);
   return parametersOf(module).filter((parameter) => {
-    const old = baseParameters.find(({ path }) => path === parameter.path);
+    const old = baseParameters.get(parameter.path);
     if (!old || !isSameParam(old.param, parameter.param)) return false;
     // Where two modules each leave a parameter at their own default, naming the module is enough.
     if (isDefault(parameter) && isDefault(old)) return false;

@@ -2,7 +2,8 @@ import { type ReactNode, useEffect, useMemo } from 'react';
 import { isSwitchedOn, switchPaths } from '../../../findings/document/switches.ts';
 import { setUpTrials } from '../../../findings/why/scenarioTrials.ts';
 import type { TrialSetup } from '../../../findings/why/trials.ts';
-import { useController, usePlayground } from '../context.ts';
+import { useController } from '../context.ts';
+import { useIsDragging } from '../scaling/useAxisScrub.ts';
 import { type Scaling, useScaling } from '../scaling/useScaling.ts';
 import { useSmallCurves } from '../scaling/useSmallCurves.ts';
 import { tryRemedy } from './store/tryRemedy.ts';
@@ -31,24 +32,20 @@ function leavesExample({ catalog, controls: { display }, present, changes, axisP
 function Search({ scaling, onFound }: BestRemedyProps & { scaling: Scaling }): ReactNode {
   const controller = useController();
   const { setup, isMeasuring } = useSmallCurves(scaling);
-  const isDragging = usePlayground('dragged') !== null;
-  const trials = useMemo(
-    () => (isMeasuring || isDragging ? undefined : setUpTrials(setup)),
-    [setup, isMeasuring, isDragging],
-  );
+  const trials = useMemo(() => (isMeasuring ? undefined : setUpTrials(setup)), [setup, isMeasuring]);
   const due = trials && leavesExample(trials) ? trials : undefined;
   const best = useRemedies(due, 'unasked')?.value?.offered.at(0);
   useEffect(() => {
-    // Another text could move the sliders below it from under the finger.
-    if (isDragging) return;
     onFound(due && best && { label: best.label, apply: () => tryRemedy(controller, due, best) });
-  }, [controller, due, best, isDragging, onFound]);
+  }, [controller, due, best, onFound]);
   return null;
 }
 
 /** Reports the best remedy once a change has done harm. It draws nothing, so that Try stays one button and keeps the focus. */
 export function BestRemedy({ onFound }: BestRemedyProps): ReactNode {
   const { scaling } = useScaling();
+  // Another text could move the sliders below it from under the finger.
+  const isDragging = useIsDragging();
   useEffect(() => () => onFound(undefined), [onFound]);
-  return scaling && <Search scaling={scaling} onFound={onFound} />;
+  return scaling && !isDragging && <Search scaling={scaling} onFound={onFound} />;
 }

@@ -27,7 +27,7 @@ export function useMeasurements(
   enabled = true,
   priority: Priority = 'view',
 ): Measuring {
-  const request = resultKey(studies);
+  const request = useMemo(() => resultKey(studies), [studies]);
   // oxlint-disable-next-line react/exhaustive-deps -- the key identifies the studies
   const parts = useMemo(() => studies.map(splitStudy), [request]);
   const [stoppedRequest, setStoppedRequest] = useState<string | null>(null);
