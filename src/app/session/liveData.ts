@@ -38,6 +38,13 @@ function spliceSeries(old: Series, { start, rows }: Splice<Series>, width: numbe
   };
 }
 
+/** Histograms only grow, so the latest sample bounds the others. Percentiles of one quantity share their pairs. */
+function estimateSeriesBytes({ times, values, totals }: Series): number {
+  const latest = new Set(Object.values(totals?.histograms.at(-1) ?? {}).map((one) => one?.pairs));
+  const columnBytes = sum([values, totals?.counts, totals?.weights], (column) => column?.byteLength);
+  return columnBytes + times.length * sum(latest, (pairs) => pairs?.byteLength);
+}
+
 /** Keeps the old array if nothing changed, so that views can cache by identity. */
 const reuseIfEqual = <T extends Float32Array | Int32Array | Uint8Array>(old: T | undefined, fresh: T): T =>
   old && haveSameBytes(old, fresh) ? old : fresh;
@@ -82,9 +89,10 @@ export class LiveData extends RunData {
     this.windows = new Map(tableNames.map((name) => [name, new TableWindow(empty[name])]));
   }
 
-  /** The larger part of the memory that the run holds: its tables in the page, and its saved states in the worker. */
+  /** The larger part of the memory that the run holds: its tables in the page, its saved states in the worker, and its samples in both. */
   get bytes(): number {
-    return this.checkpointBytes + sum(this.windows.values(), ({ bytes }) => bytes);
+    const tableBytes = sum(this.windows.values(), ({ bytes }) => bytes);
+    return tableBytes + this.checkpointBytes + 2 * estimateSeriesBytes(this.recording.series);
   }
 
   /** Merges an update from the worker. Each of its lists replaces the rows from its `start` on. */

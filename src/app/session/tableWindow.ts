@@ -3,8 +3,9 @@ import { type Splice, TABLE_WINDOW } from '../../engine/contract/session.ts';
 /** The window overshoots by this factor before old rows go, so that they are not moved on every update. */
 const SLACK = 1.25;
 
-/** Buffers grow in large steps, because copying into new memory is slow. */
-const GROWTH_FACTOR = 6;
+/** Long buffers grow in large steps, because copying into new memory is slow. */
+const GROWTH_FACTOR = { short: 1.5, long: 6 };
+const MIN_LONG_ROWS = 10_000;
 
 /** Part of a table. Every property other than `count` is a column, as a `Float64Array`. */
 type Rows = { count: number };
@@ -14,7 +15,7 @@ const columnOf = (rows: Rows, name: string): Float64Array => Reflect.get(rows, n
 /** The new length of a buffer that has become too short for `needed` rows. */
 function capacityFor(needed: number): number {
   const fullWindow = TABLE_WINDOW * SLACK;
-  const grown = Math.min(GROWTH_FACTOR * needed, fullWindow);
+  const grown = Math.min(GROWTH_FACTOR[needed < MIN_LONG_ROWS ? 'short' : 'long'] * needed, fullWindow);
   return Math.ceil(SLACK * Math.max(needed, grown));
 }
 
@@ -39,7 +40,7 @@ export class TableWindow {
     for (const name of Object.keys(empty)) if (name !== 'count') this.buffers.set(name, new Float64Array(0));
   }
 
-  /** Of the rows held. The rest of a buffer takes no memory until it is written to. */
+  /** Of the rows held. The rest of a long buffer takes no memory until it is written to. */
   get bytes(): number {
     return this.stored * this.buffers.size * Float64Array.BYTES_PER_ELEMENT;
   }

@@ -12,11 +12,11 @@ const MAX_FIELDS = 12;
 /** Remembers the contents of recent messages in a ring buffer, and describes them for the inspector. */
 export class MessageContents {
   private readonly world: World;
-  private readonly serials = new Float64Array(CAPACITY).fill(NaN);
+  private readonly serials: number[] = [];
   /** Each packs a message's layer and kind into one integer. */
-  private readonly metas = new Int32Array(CAPACITY);
-  private readonly values = new Float64Array(CAPACITY);
-  private readonly sizes = new Float64Array(CAPACITY);
+  private readonly metas: number[] = [];
+  private readonly values: number[] = [];
+  private readonly sizes: number[] = [];
   private readonly payloads: unknown[] = [];
   /** These count all entries ever added. An entry's index in the arrays is its count modulo `CAPACITY`. */
   private oldest = 0;

@@ -19,7 +19,7 @@ const NEIGHBOURS = 3;
 const MAX_AGENTS = 1000;
 const MAX_RUNS = 36;
 /** As `LiveData.bytes` counts them. The page and its worker together need about twice as much. */
-const MAX_BYTES = 24e6;
+const MAX_BYTES = 30e6;
 /** The worker's time for one request, and how many requests of a run may end short of the clock. */
 const SLICE_MS = 100;
 const MAX_SLOW_SLICES = 30;
