@@ -18,8 +18,8 @@ import type { DragStart, Gesture, Grab, Revision } from './turn.ts';
 
 /** A slider's run that takes longer to open says so, and gives way to the next value. */
 const SLOW_OPENING_MS = 800;
-/** Where ready runs take longer to paint, a key moves the thumb one frame before them. */
-const SLOW_FRAME_MS = 80;
+/** Where ready runs take longer to appear, the thumb and the curve are painted one frame before them. */
+const SLOW_SWAP_MS = 50;
 
 /** The parts of the controller that a swap shares with a restart. */
 interface SwapHost {
@@ -44,8 +44,8 @@ interface SwapHost {
 /** Replaces the runs on screen with those of a slider's new value, without rewinding. */
 export class RunSwapper {
   private readonly host: SwapHost;
-  /** How long the latest ready runs took to be painted. */
-  private swapFrameMs = 0;
+  /** How long the latest ready runs took to appear, including any frame for the thumb. */
+  private swapMs = 0;
 
   constructor(host: SwapHost) {
     this.host = host;
@@ -98,7 +98,7 @@ export class RunSwapper {
       revise({ ...start.state, document: { ...start.state.document, view: this.state.document.view } });
     const revision = reviseInView();
     const horizon = revision.document.view.duration;
-    // Ready runs meet no `await`, so they are rendered together with the slider's new value.
+    // Ready runs that are quick to paint meet no `await`, so they are rendered with the slider's new value.
     const prepared = ready.take(revision.document, horizon);
     const session = prepared ?? (await this.openQuietly(revision.document, signal));
     const { document, report } = keepValidCommands(start.state, revision, session);
@@ -116,7 +116,7 @@ export class RunSwapper {
     const areNear = sessions.every((one) => ready.isNear(one, findTime()));
     if (!areNear && !clock.status.getState().isSuspended && !signal.aborted)
       await catchUp(sessions, findTime(), performance.now() - beganAt);
-    else if (prepared && !gesture.grab && this.swapFrameMs > SLOW_FRAME_MS) await afterPaint();
+    else if (prepared && this.swapMs > SLOW_SWAP_MS) await afterPaint();
     if (signal.aborted) for (const one of sessions) one.close();
     signal.throwIfAborted();
 
@@ -125,7 +125,7 @@ export class RunSwapper {
     const previousRun = isFirst ? this.host.keepOutgoingRun(document) : this.state.previousRun;
     if (isFirst) this.host.recordUndoStep(gesture, gesture.grab ? undefined : control);
     grab.shown = { ...document, view };
-    if (prepared) void this.timeFrame();
+    if (prepared && areNear) void this.timeSwap(beganAt);
     this.takeOver(session, pins, findTime(), { document: grab.shown, report, previousRun });
     if (!play) return;
     if (!this.host.isAtEnd()) clock.play();
@@ -135,10 +135,9 @@ export class RunSwapper {
     );
   }
 
-  private async timeFrame(): Promise<void> {
-    const beganAt = performance.now();
+  private async timeSwap(beganAt: number): Promise<void> {
     await afterPaint();
-    this.swapFrameMs = performance.now() - beganAt;
+    this.swapMs = performance.now() - beganAt;
   }
 
   /** Sets no `draft` unless it is slow, so that the next value of a drag waits for this one instead of cancelling it. */
