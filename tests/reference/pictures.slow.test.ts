@@ -14,6 +14,12 @@ const ACCEPTED_LOSSES: Record<string, string[]> = {
   // Both timelines share the screen, so nine lanes are too low for text. The legend names the bar.
   // The minority's caption, "no majority", takes the only room.
   'partition.phone': ['dropped: blocked'],
+  // Half of a phone's width is too narrow for these in the smallest type.
+  'workflow-patterns.phone': ['dropped: slowest: mean 4.7 s', 'dropped: All wait for the slowest'],
+  'raft-figure-8.phone': [
+    'dropped: timed out first; won 3 of 5 votes',
+    'dropped: timed out first; has 2 of 5 votes',
+  ],
 };
 
 const { drawStill, runExample } = await importWithFixedFont(() => import('./pictures/draw.ts'));

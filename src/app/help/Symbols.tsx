@@ -91,10 +91,11 @@ function symbolGroups(palette: Palette): Record<string, ExplainedSymbol[]> {
       },
       {
         label: 'Wrong or malicious message',
-        mark: 'arrow',
+        mark: 'comet',
         head: 'burst',
         colour: series[ORANGE],
-        meaning: 'It is forged, carries an error or comes from an agent that lies.',
+        meaning:
+          'It is forged, carries an error or comes from an agent that lies. As an arrow, it has a star for its head.',
       },
       {
         label: 'Dropped message',

@@ -256,13 +256,11 @@ it.each([
   expect(hidesLinks(data, scene.label)).toBe(expected);
 });
 
-it('a pile’s key follows its scale', () => {
+it('a square of a pile stands for more once the pile is full', () => {
   const marks = new Marks(blankSurface, palette, { width: 630, height: 135 });
   const room = { x: 0, y: 0, width: 90, height: 40 };
-  const keys = [10, 35].map(
-    (count) => marks.pileKey(marks.planPile(room, count, count).perPiece, 'task').label,
-  );
-  expect(keys).toEqual(['= 1 task', '= 4 tasks']);
+  const scales = [10, 35].map((count) => marks.planPile(room, count, count).perPiece);
+  expect(scales).toEqual([1, 4]);
 });
 
 function drawFlow(layout: 'funnel' | 'machines', time: number, width: number, setting?: Setting) {

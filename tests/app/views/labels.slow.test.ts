@@ -24,9 +24,9 @@ describe('a label that is too wide', () => {
   });
 
   it('is set smaller, then shortened, and only then cut', () => {
-    expect(fitLabel(label, textWidth(label))).toEqual({ text: label, size: 12 });
-    expect(fitLabel(label, textWidth(label, { size: 11 }))).toEqual({ text: label, size: 11 });
-    expect(fitLabel(label, textWidth('Shared reward'))).toEqual({ text: 'Shared reward', size: 12 });
+    expect(fitLabel(label, textWidth(label))).toEqual({ text: label, size: 13 });
+    expect(fitLabel(label, textWidth(label, { size: 14 }), { size: 16 })).toEqual({ text: label, size: 14 });
+    expect(fitLabel(label, textWidth('Shared reward'))).toEqual({ text: 'Shared reward', size: 13 });
     expect(fitLabel(label, 40).text).toMatch(/^S.*…$/);
   });
 });
@@ -126,10 +126,12 @@ it('a small network names its types of message in the picture, and a large one u
   expect(labelsOf(5).toSorted()).toEqual([
     'End of log (pale: uncommitted)',
     'From the leader',
-    'Message',
+    'Message (a sample)',
     'Time to timeout',
   ]);
-  expect(labelsOf(40)).toEqual(expect.arrayContaining(['RequestVote', 'AppendEntries', 'Hollow: reply']));
+  expect(labelsOf(40)).toEqual(
+    expect.arrayContaining(['RequestVote (a sample)', 'AppendEntries', 'Hollow: reply']),
+  );
   const { sentAt, kind } = show(raft, 2).data.recording.messages;
   const { frame } = show(raft, sentAt[kind.indexOf(REQUEST_VOTE)] + 0.002);
   expect(capture((surface) => drawNetwork(surface, frame)).words).toContain('RequestVote');

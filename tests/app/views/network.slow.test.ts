@@ -41,7 +41,7 @@ describe('network view', () => {
     const { words } = capture((surface) => drawNetwork(surface, frame));
     expect(words).toEqual(expect.arrayContaining(['Agent 0 · crashed', 'dropped']));
     const crowded = show({ ...raft, agents: 40 }, 2, faults(40), { layout: 'grid' }).summary;
-    const expected = ['Follower', 'Crashed', 'Dropped', 'Partition 2', 'RequestVote'];
+    const expected = ['Follower', 'Crashed', 'Dropped', 'Partition 2', 'RequestVote (a sample)'];
     expect(crowded.legend.map(({ label }) => label)).toEqual(expect.arrayContaining(expected));
     expect(summary.description).toContain('Crashed: 1 agent.');
   });
@@ -74,7 +74,8 @@ describe('network view', () => {
     );
     expect(frame.marks.length).toBeGreaterThan(100);
     expect(frame.marks.length).toBeLessThan(400);
-    expect(summary.note).toMatch(/^Showing 1 in \d+ messages/);
+    const entry = summary.legend.find(({ label }) => label.endsWith('(a sample)'));
+    expect(entry?.help).toMatch(/^Showing 1 in \d+ messages/);
   });
 
   it('leaves out an arrow that would cover another on its link, and does not bring it back', () => {

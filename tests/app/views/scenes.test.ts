@@ -191,9 +191,9 @@ describe('scenes', () => {
   it('writes all cells of a matrix in one size, clear of their edges', () => {
     const cells = [{ text: '−30, −30' }, { text: '7, 7' }];
     const scene = { ...payoffs('True', 8), rows: [{ label: 'A', cells }] };
-    const { texts, result } = draw([scene], [], { width: 155, height: 200 });
+    const { texts, result } = draw([scene], [], { width: 170, height: 200 });
     const [long, short] = cells.map((cell) => texts.find(({ text }) => text === cell.text));
-    expect([long?.size, short?.size]).toEqual([12, 12]);
+    expect([long?.size, short?.size]).toEqual([14, 14]);
     expect(textWidth(cells[0].text, long)).toBeLessThan(result.areas[0].rect.width - 10);
   });
 
@@ -226,9 +226,10 @@ describe('scenes', () => {
     expect(legend.map(({ label }) => label)).toEqual(['Chosen', 'Payoff: 0 to 8']);
   });
 
-  it('says how far a finished schedule is ahead of a compared one, or behind it', () => {
-    expect(draw([schedule(6)], [schedule(8)]).words).toContain('2 s ahead');
-    expect(draw([schedule(8)], [schedule(6)]).words).toContain('2 s behind');
+  it('names the finish of a schedule, unless a band leads to that of a compared one', () => {
+    const { words, paths } = draw([schedule(8)], [schedule(6)]);
+    expect(words).not.toContain('Finished at 8 s');
+    expect(paths.some(({ fill, opacity }) => fill === 'orange' && opacity)).toBe(true);
     expect(draw([schedule(8)], [schedule(8)]).words).toContain('Finished at 8 s');
   });
 

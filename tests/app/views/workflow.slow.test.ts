@@ -73,7 +73,7 @@ it('wraps long names, and turns downwards where even that would cut them', () =>
     Object.fromEntries(names.map((name, i) => [name, { next: to(names[i + 1] ?? 'end') }])),
   );
   const wordsIn = (size: Size) => draw(scenarioOf(chain, 1), 0, size).words;
-  expect(wordsIn({ width: 620, height: 200 })).toEqual(expect.arrayContaining(['retrieve', 'documents']));
+  expect(wordsIn({ width: 780, height: 200 })).toEqual(expect.arrayContaining(['retrieve', 'documents']));
   expect(wordsIn(PHONE)).toEqual(expect.arrayContaining(names));
 });
 

@@ -125,7 +125,7 @@ test('Raft’s panels and all questions fit a slide', async ({ app, page }) => {
   await expect(slide.getByRole('img', { name: /Latest at Agent 0: .*Latest at Agent 4: / })).toBeInViewport({
     ratio: 1,
   });
-  await expect(slide.getByText('Log (pale: uncommitted)')).toBeInViewport({ ratio: 1 });
+  await expect(slide.getByText('End of log')).toBeInViewport({ ratio: 1 });
   await expect(slide.locator('.viz-chart')).toHaveCount(2);
   for (const { title, link } of sample) {
     await goTo(page, link);

@@ -233,7 +233,7 @@ describe('a job shop, with local dispatching or a plan', () => {
       const [{ bars, finish, route = [] }] = sceneAt('schedule', 6000).schedules;
       const [work, wait] = bars.filter(({ lane }) => lane === MACHINES);
       expect([work.from, wait.from, wait.to]).toEqual([0, work.to, finish]);
-      expect(wait.text).toBe(`queues ${Math.round(data.metricAt('environment.last-wait', 6000))} min`);
+      expect((wait.to - wait.from) / 60).toBeCloseTo(data.metricAt('environment.last-wait', 6000));
       expect(sum(route, ({ from, to }) => to - from)).toBeCloseTo(wait.to - wait.from);
       // The operations of ft06 take 197 minutes in all.
       const operations = bars.filter(({ lane, style }) => lane < MACHINES && style.label !== HELD);

@@ -190,7 +190,7 @@ it('stops the results of quarantined agents at a fence, and lets those of the ot
   expect(many).toBeGreaterThan(2 * few);
   expect(open.landmarks?.map(({ text }) => text)).toContain('6 still at work');
   expect(guarded.caption).toBe('an answer key grades every vote');
-  expect(guarded.points.map(({ text }) => text)).toContain('Key');
+  expect(guarded.caption).toBe('an answer key grades every vote');
 });
 
 describe('the pull of the poison', () => {

@@ -56,7 +56,7 @@ const palette: Palette = {
   muted: '#bbb',
   grid: '#eee',
   live: '#d16',
-  series: ['#24d', '#961', '#076', '#83c', '#18c', '#c40', '#112'],
+  series: ['#24d', '#961', '#371', '#83c', '#18c', '#c40', '#112'],
   runs: ['#077', '#83c', '#112', '#860', '#935', '#369', '#571'],
 };
 const catalog = describe();

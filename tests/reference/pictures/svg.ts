@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { color, rollup, sum } from 'd3';
 import { textBox } from '../../../src/app/views/drawing/draw/labels.ts';
 import {
+  AXIS_FONT,
   type AxisTicks,
   contains,
   FONT_SIZE,
@@ -14,7 +15,7 @@ import {
   type TextStyle,
   TICK_PADDING,
 } from '../../../src/app/views/drawing/draw/surface.ts';
-import { baselineOffset } from '../../../src/app/views/drawing/draw/text.ts';
+import { baselineOffset, typeSize } from '../../../src/app/views/drawing/draw/text.ts';
 
 /** Of more shapes in one style, an even sample is stored, with a hash of all. */
 const MAX_SHAPES = 400;
@@ -135,11 +136,12 @@ export class SvgWriter implements Surface {
     if (/\S…|…\S/.test(text) || !corners.every((corner) => contains(this.bounds, corner)))
       this.clipped.add(text);
     this.written.add(text);
+    const size = typeSize(text, style);
     const attributes = writeAttributes({
       x: round(x),
-      y: round(y + baselineOffset(style)),
+      y: round(y + baselineOffset({ size })),
       fill: hex(style.fill),
-      'font-size': style.size && round(style.size, 10),
+      'font-size': size === FONT_SIZE ? undefined : round(size, 10),
       'font-weight': style.bold ? 600 : undefined,
       'text-anchor': style.anchor === 'middle' ? undefined : (style.anchor ?? 'start'),
     });
@@ -167,9 +169,14 @@ export class SvgWriter implements Surface {
   axis({ side, scale, values, labels, position, colour: fill }: AxisTicks): void {
     for (const [index, value] of values.entries())
       if (side === 'left')
-        this.text(labels[index], position - TICK_PADDING, scale(value), { fill, anchor: 'end' });
+        this.text(labels[index], position - TICK_PADDING, scale(value), {
+          ...AXIS_FONT,
+          fill,
+          anchor: 'end',
+        });
       else
-        this.text(labels[index], scale(value), position + TICK_PADDING + 0.36 * FONT_SIZE, {
+        this.text(labels[index], scale(value), position + TICK_PADDING + 0.36 * AXIS_FONT.size, {
+          ...AXIS_FONT,
           fill,
           anchor: 'middle',
         });

@@ -55,7 +55,6 @@ function drawFolds(surface: Surface, { replay, plot, scale, range }: TimelineFra
     );
     placer.place(formatDuration(end - start), left + width / 2, plot.y / 2, {
       fill: palette.soft,
-      size: 11,
       anchor: 'middle',
     });
   }

@@ -148,7 +148,7 @@ function drawRow(
   for (const { bar, ...extent } of labelled) {
     const { left, right } = widestGap(extent, crosses);
     if (right - left < MIN_LABELLED_WIDTH) continue;
-    const style = { fill: styles[replay.bars.kind[bar]].secondColour ?? marks.palette.ink, size: 11 };
+    const style = { fill: styles[replay.bars.kind[bar]].secondColour ?? marks.palette.ink, size: 13 };
     const label = replay.recording.activityLabels?.[bar] ?? '';
     const room = right - left - LABEL_PADDING.left - LABEL_PADDING.right;
     surface.text(truncate(label, room, style), left + LABEL_PADDING.left, y + height / 2, style);

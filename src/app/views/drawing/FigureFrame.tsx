@@ -1,6 +1,6 @@
 import { type ComponentType, type ReactNode, type Ref, use, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { GeneralNotes, LegendItem } from './draw/legend.ts';
+import type { LegendItem } from './draw/legend.ts';
 import type { GetFigure } from '../export/draw/figure.ts';
 import type { RunHeader } from '../export/draw/header.ts';
 import { ExportMenu } from '../export/ExportMenu.tsx';
@@ -47,7 +47,6 @@ interface FigureFrameProps extends FigureProps {
   legend: readonly LegendItem[];
   /** A caveat about the picture, such as sampling. */
   note?: string;
-  generalNotes?: GeneralNotes;
   /** For pictures too small to have a free corner. */
   noteInLegend?: boolean;
   /** Read out by screen readers when it changes. */
@@ -129,11 +128,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
         )}
         {note && !noteInLegend && <p className="viz-note">{note}</p>}
       </div>
-      <ViewLegend
-        items={props.legend}
-        note={noteInLegend ? note : undefined}
-        generalNotes={props.generalNotes}
-      />
+      <ViewLegend items={props.legend} note={noteInLegend ? note : undefined} />
       <span className="viz-announcement" aria-live="polite">
         {props.announcement}
       </span>

@@ -1,6 +1,8 @@
 import { memo, type ReactNode } from 'react';
 import { drawSwatch, type LegendItem, SWATCH_HEIGHT, swatchWidth } from './draw/legend.ts';
+import { agentLook } from './draw/palette.ts';
 import { drawSvg } from './draw/svgSurface.ts';
+import { usePalette } from './usePalette.ts';
 import { Menu } from '../../common/Menu.tsx';
 import './drawing.css';
 
@@ -9,8 +11,9 @@ const equalByValue = (a: object, b: object): boolean => JSON.stringify(a) === JS
 
 export const Swatch = memo(function Swatch({ item }: { item: LegendItem }): ReactNode {
   const size = { width: swatchWidth(item), height: SWATCH_HEIGHT };
+  const outline = agentLook(usePalette(), item.colour).stroke;
   const draw = (svg: SVGSVGElement | null): void => {
-    if (svg) drawSvg(svg, size, (surface) => drawSwatch(surface, item, 0, SWATCH_HEIGHT / 2));
+    if (svg) drawSvg(svg, size, (surface) => drawSwatch(surface, { ...item, outline }, 0, SWATCH_HEIGHT / 2));
   };
   return <svg ref={draw} className="viz-swatch" aria-hidden="true" />;
 }, equalByValue);

@@ -6,14 +6,13 @@ import { groups } from 'd3';
 import { createContext, type ReactNode, use, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { GeneralNotes, LegendItem } from './draw/legend.ts';
+import { type LegendItem, SAMPLE_REMARK } from './draw/legend.ts';
 import { fitLegend } from './draw/slideLegend.ts';
 import { Legend } from './Legend.tsx';
 
 interface LegendProps {
   items: readonly LegendItem[];
   note?: string;
-  generalNotes?: GeneralNotes;
 }
 
 /** The legends of some views, as JSON by view. Views rebuild theirs on every frame, so they are compared as text. */
@@ -39,13 +38,8 @@ export function ViewLegend(props: LegendProps): ReactNode {
 
 const splitSentences = (text: string): string[] => text.split(/(?<=\.) /);
 
-/** Joins the distinct sentences. "Showing 1 in 10 …" and "Showing 1 in 50 …" become "Showing a sample of the …". */
-function mergeNotes(notes: readonly string[], generalNotes: GeneralNotes): string {
-  const sentences = new Set(notes.flatMap(splitSentences));
-  return groups(sentences, (sentence) => generalNotes[sentence] ?? sentence)
-    .map(([general, alike]) => (alike.length > 1 ? general : alike[0]))
-    .join(' ');
-}
+const joinDistinct = (texts: readonly (string | undefined)[]): string =>
+  [...new Set(texts.flatMap((text) => (text ? splitSentences(text) : [])))].join(' ');
 
 /** Items with the same key share an entry: message types that look the same, and other marks with the same label. */
 function mergeKeyOf({ label, quantity = label, mark, colour, secondColour, head }: LegendItem): string {
@@ -54,19 +48,24 @@ function mergeKeyOf({ label, quantity = label, mark, colour, secondColour, head 
   return `${mark} ${quantity}`;
 }
 
-function listLabels(alike: readonly LegendItem[]): string[] {
-  // The views publish their legends at different moments, so one may still name an earlier range.
-  if (alike[0].mark === 'ramp') return [alike[0].label];
-  return [...new Set(alike.map(({ label }) => label))];
-}
+/** One label for each quantity. If any view draws only a sample of it, its entry says so. */
+const listLabels = (alike: readonly LegendItem[]): string[] =>
+  groups(alike, ({ label, quantity = label }) => quantity).map(
+    ([, items]) => (items.find(({ help }) => help) ?? items[0]).label,
+  );
+
+const nameMessages = (alike: readonly LegendItem[]): string =>
+  alike.some(({ label }) => label.endsWith(SAMPLE_REMARK)) ? `Message${SAMPLE_REMARK}` : 'Message';
 
 /** An entry with several labels reads "A or B". If the only such entry is a comet (a message dot), it reads "Message". */
 function mergeItems(all: readonly LegendItem[]): LegendItem[] {
-  const entries = groups(all, mergeKeyOf).map(([, alike]) => ({ item: alike[0], labels: listLabels(alike) }));
+  const entries = groups(all, mergeKeyOf).map(([, alike]) => ({ alike, labels: listLabels(alike) }));
   const withSeveralLabels = entries.filter(({ labels }) => labels.length > 1);
-  return entries.map(({ item, labels }) => {
+  return entries.map(({ alike, labels }) => {
+    const [item] = alike;
+    const help = joinDistinct(alike.map((one) => one.help)) || undefined;
     const isGenericMessage = item.mark === 'comet' && labels.length > 1 && withSeveralLabels.length === 1;
-    return { ...item, label: isGenericMessage ? 'Message' : labels.join(' or ') };
+    return { ...item, help, label: isGenericMessage ? nameMessages(alike) : labels.join(' or ') };
   });
 }
 
@@ -76,9 +75,7 @@ export function useMergedLegend(store: LegendStore): LegendProps {
     json ? [JSON.parse(json)] : [],
   );
   const items = mergeItems(legends.flatMap((legend) => legend.items));
-  const notes = legends.flatMap((legend) => legend.note || []);
-  const generalNotes: GeneralNotes = Object.assign({}, ...legends.map((legend) => legend.generalNotes));
-  return { items, note: mergeNotes(notes, generalNotes), generalNotes };
+  return { items, note: joinDistinct(legends.map(({ note }) => note)) };
 }
 
 /** The merged legend, unless it is itself part of a larger one. */

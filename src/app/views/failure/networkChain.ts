@@ -12,7 +12,7 @@ import { roleStyles } from './roles.ts';
 /** With more agents involved, only the agent of the first cause has its part named. */
 const MAX_TAGGED_AGENTS = 12;
 const RING_GAP = 4;
-const TAG_FONT = { size: 12, bold: true };
+const TAG_FONT = { size: 13, bold: true };
 const TAG_HEIGHT = 17;
 const TAG_OVERLAP = 4;
 

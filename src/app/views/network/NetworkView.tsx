@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../drawing/draw/surface.ts';
+import { shortenLegend } from '../drawing/draw/legend.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { showError } from '../../common/store/errors.ts';
@@ -206,9 +207,8 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
           select,
         })
       }
-      legend={summary.legend}
+      legend={shortenLegend(summary.legend)}
       note={summary.note}
-      generalNotes={summary.generalNotes}
       noteInLegend={compact || isTiled(data)}
       announcement={announcement}
       plotRef={plotRef}

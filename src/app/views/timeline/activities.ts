@@ -24,8 +24,8 @@ import {
   resolveColour,
 } from '../drawing/draw/palette.ts';
 import { roundedRect } from '../drawing/draw/shapes.ts';
-import type { Rect, Surface } from '../drawing/draw/surface.ts';
-import { textWidth } from '../drawing/draw/text.ts';
+import { FONT_SIZE, type Rect, type Surface } from '../drawing/draw/surface.ts';
+import { isType, textWidth } from '../drawing/draw/text.ts';
 import type { Interval, Lanes } from './lanes.ts';
 import { TRACE_STYLES } from './traceStyles.ts';
 
@@ -87,8 +87,8 @@ export class TilePainter {
     this.items.set(style, item);
     const width = rect.width > 3 ? rect.width - 1 : rect.width;
     this.surface.path({ fill: item.colour }, (path) => roundedRect(path, { ...rect, width }, 2));
-    const font = { size: rect.height < 18 ? 10 : 12, bold: text === style.glyph };
-    if (!text || rect.height < 8 || textWidth(text, font) > width - 1) return;
+    const font = { size: rect.height < 18 ? 10 : FONT_SIZE, bold: text === style.glyph };
+    if (!text || rect.height < (isType(text) ? 11 : 8) || textWidth(text, font) > width - 1) return;
     const fill = item.secondColour ?? this.palette.paper;
     this.surface.text(text, rect.x + width / 2, rect.y + rect.height / 2, {
       ...font,

@@ -220,7 +220,7 @@ export const quarantine = defineRemedy<typeof params, State>({
     },
   ],
 
-  scenes: (state, host, { most, checked }) => [
+  scenes: (state, host, { checked }) => [
     trustScene(
       Array.from({ length: host.n }, (_, agent) => ({
         agent,
@@ -232,7 +232,6 @@ export const quarantine = defineRemedy<typeof params, State>({
         isQuarantined: isQuarantined(state, agent),
       })),
       state.latest,
-      isFull(state, host, most),
       checked,
     ),
   ],
@@ -281,7 +280,7 @@ export const quarantine = defineRemedy<typeof params, State>({
       state.wrong[agent] = decay * state.wrong[agent] + wrong;
       grade(state, judged, hasKey, decay);
       host.log?.followed(agent, RULES.score);
-      if (host.log) recordJudged(state.latest, { ...judged, hasKey, at: host.now });
+      if (host.log) recordJudged(state.latest, { ...judged, at: host.now });
     }
     // Each quarantine raises the mean score, which can put another agent below the threshold.
     while (quarantineWorst(state, host, values));

@@ -1,7 +1,6 @@
 /**
  * The quarantine mitigation's picture. Agents stand in a row with their trust scores, the honest ones first. Their
- * recent results flow down into one bar, unless a fence stops them. Both axes run from 0 to 1. To the left of 0 are
- * the names of the rows, and between them what turns votes into trust: an answer key, or the vote itself.
+ * recent results flow down into one bar, unless a fence stops them. Both axes run from 0 to 1.
  */
 import { formatFixed, formatShare } from '../../contract/format.ts';
 import { curveBetween, ribbonBetween } from '../../contract/plotLayout.ts';
@@ -25,21 +24,15 @@ const RIBBON_SHARE = 0.68;
 /** The middle and the height of each row. */
 const AGENTS = { y: 0.8, height: 0.2 };
 const RESULTS = { y: 0.08, height: 0.16 };
-const GRADER = { y: 0.44, height: 0.18 };
 const FENCE = { bottom: 0.58, top: 0.92 };
 /** A narrower part of the bar is not named. */
 const MIN_WORD_WIDTH = 0.13;
-const NAMES_WIDTH = 0.17;
-const NAMES_X = -0.58 * NAMES_WIDTH;
 /** The middle of a note stays this far from the columns' ends. */
-const NOTE_MARGIN = 0.2;
-const LONG_NOTE_MARGIN = 0.32;
+const NOTE_MARGIN = 0.14;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong' };
-const QUARANTINE: SceneStyle = { label: 'Quarantine', colour: 'ink' };
-const KEY: SceneStyle = { label: 'Answer key', colour: 'ochre' };
-const VOTE: SceneStyle = { label: '', colour: 'ink' };
+const QUARANTINE: SceneStyle = { label: '', colour: 'ink' };
 /** The parts of the bar. Honest mistakes stand apart, because they seldom agree and so seldom win a vote. */
 const PARTS: readonly { text: string; verdict: 'right' | 'wrong'; isHonest?: boolean; style: SceneStyle }[] =
   [
@@ -64,7 +57,7 @@ export interface Standing {
 
 type Column = Standing & { x: number };
 
-export type JudgedAt = Judged & { at: number; hasKey: boolean };
+export type JudgedAt = Judged & { at: number };
 
 export function recordJudged(latest: JudgedAt[], result: JudgedAt): void {
   if (result.agent < MAX_AGENTS_SHOWN) latest.push(result);
@@ -148,50 +141,20 @@ function drawFences(columns: readonly Column[]): PlotLine[] {
   });
 }
 
-/** Says above the dishonest agents how many are in quarantine and at work. */
-function noteDishonest(columns: readonly Column[], isFull: boolean): Landmark[] {
-  const dishonest = columns.filter(({ isHonest, isDown }) => !isHonest && !isDown);
-  if (dishonest.length === 0) return [];
-  const atWork = dishonest.filter(({ isQuarantined }) => !isQuarantined).length;
-  const held = dishonest.length - atWork;
-  const isSplit = held > 0 && atWork > 0;
-  let text = atWork > 0 ? `${atWork} still at work` : `${held} in quarantine`;
-  if (isSplit) text = `${held} held, ${isFull ? `no room for ${atWork}` : `${atWork} still at work`}`;
-  const middle = sum(dishonest.map(({ x }) => x)) / dishonest.length;
+/** Names the fence, or without one says how many dishonest agents are at work. */
+function noteQuarantine(columns: readonly Column[]): Landmark[] {
+  const held = columns.filter(({ isQuarantined }) => isQuarantined);
+  const noted = held.length > 0 ? held : columns.filter(({ isHonest, isDown }) => !isHonest && !isDown);
+  if (noted.length === 0) return [];
+  const middle = sum(noted.map(({ x }) => x)) / noted.length;
   return [
     {
-      at: [Math.min(middle, 1 - (isSplit ? LONG_NOTE_MARGIN : NOTE_MARGIN)), 0.99],
-      text,
-      colour: atWork >= held ? DISHONEST.colour : 'ink',
+      at: [Math.max(NOTE_MARGIN, Math.min(middle, 1 - NOTE_MARGIN)), 0.99],
+      text: `${noted.length} ${held.length > 0 ? 'in quarantine' : 'still at work'}`,
+      colour: held.length > 0 ? 'ink' : DISHONEST.colour,
       isLarge: true,
     },
   ];
-}
-
-/** What graded the latest task, on the way from the votes up to the scores. */
-function drawGrader(hasKey: boolean): { tile: PlotPoint; arrows: PlotLine[] } {
-  const style = hasKey ? KEY : VOTE;
-  const arrow = (from: number, to: number): PlotLine => ({
-    positions: [
-      [NAMES_X, from],
-      [NAMES_X, to],
-    ],
-    style: { ...style, label: '' },
-    isArrow: true,
-  });
-  const tile: PlotPoint = {
-    name: `The latest task was graded by ${hasKey ? 'an answer key' : 'the vote'}`,
-    text: hasKey ? 'Key' : 'Vote',
-    style,
-    at: [NAMES_X, GRADER.y],
-    size: 'tile',
-    room: [0.8 * NAMES_WIDTH, GRADER.height],
-  };
-  const half = GRADER.height / 2;
-  return {
-    tile,
-    arrows: [arrow(RESULTS.y + half, GRADER.y - half), arrow(GRADER.y + half, AGENTS.y - half)],
-  };
 }
 
 function describeGrading(checked: number): string {
@@ -200,14 +163,9 @@ function describeGrading(checked: number): string {
   return `an answer key grades ${formatShare(checked)} of tasks, and the vote the rest`;
 }
 
-const ROW_NAMES = Object.entries({ Trust: AGENTS, Votes: RESULTS }).map(
-  ([text, { y }]): Landmark => ({ at: [NAMES_X, y], text, colour: 'ink' }),
-);
-
 export function trustScene(
   standings: readonly Standing[],
   latest: readonly JudgedAt[] = [],
-  isFull = false,
   checked = 1,
 ): PlotScene {
   const columns = standings
@@ -217,12 +175,11 @@ export function trustScene(
   const sources = columns.map((column) => (column.isDown ? { ...column, right: 0, wrong: 0 } : column));
   const { ribbons, flows, bar } = drawResults(sources, latest);
   // A call to a service is judged by its success, with no key or vote.
-  const last = latest.at(-1);
-  const grader = last?.agreed === undefined ? undefined : drawGrader(last.hasKey);
+  const isGraded = latest.at(-1)?.agreed !== undefined;
   return {
     kind: 'plot',
     label: 'Trust',
-    caption: grader && describeGrading(checked),
+    caption: isGraded ? describeGrading(checked) : undefined,
     isLabelled: true,
     data: columns.map(({ agent, score, right, wrong, isHonest, isQuarantined }) => ({
       Agent: agent,
@@ -232,11 +189,11 @@ export function trustScene(
       'Right results (discounted)': right,
       'Wrong results (discounted)': wrong,
     })),
-    x: { range: [-NAMES_WIDTH, 1] },
+    x: { range: [0, 1] },
     y: { range: [0, 1] },
-    lines: [...ribbons, ...drawFences(columns), ...(grader?.arrows ?? [])],
+    lines: [...ribbons, ...drawFences(columns)],
     flows,
-    points: [...drawAgents(columns), ...bar, ...(grader ? [grader.tile] : [])],
-    landmarks: [...ROW_NAMES, ...(columns.length < standings.length ? [] : noteDishonest(columns, isFull))],
+    points: [...drawAgents(columns), ...bar],
+    landmarks: columns.length < standings.length ? [] : noteQuarantine(columns),
   };
 }

@@ -86,7 +86,7 @@ it.each<[string, Settings, RegExp, RegExp]>([
   ['team-designs', {}, /saved by a teammate.*One missed it.*overlook a part/, /handoff/],
   ['team-designs', { 'architecture.overlook': 0 }, /get a part wrong/, /teammate|caught|overlook/],
   ['team-designs', planningTask.set, /lost at a handoff/, /teammate|overlook/],
-  ['sequential-task', {}, /Lost track after part 2.*after part 4.*lost at a handoff/, /teammate/],
+  ['sequential-task', {}, /Lost after part 2.*after part 4.*lost at a handoff/, /teammate/],
   ['sequential-task', { 'architecture.stateLoss': 0 }, /Handoff/, /lost/i],
   ['specialists', {}, /met its expert.*fail at a generalist/, /astray/],
   ['specialists', { 'architecture.misrouting': 0.5 }, /wrong expert.*went astray/, /met its expert/],

@@ -34,7 +34,7 @@ const onePart = (agents: number): TaskReplay =>
 it('a pipeline shows the agents that have no part, and says why', () => {
   const { discs, labels } = scriptOf(onePart(6));
   expect(new Set(discs.map(({ agent }) => agent))).toEqual(new Set(range(6)));
-  expect(labels.map(({ text }) => text)).toContain('5 idle: the task has only 1 part');
+  expect(labels.map(({ text }) => text)).toContain('5 idle: the task has 1 part');
 });
 
 it.each([DESKTOP, PHONE])('a sample of idle agents has the one that crashed, at %j', (size) => {

@@ -12,7 +12,7 @@ import {
 await withBrowser(async (bench) => {
   const { page, openedMs, laidOutMs } = await openGossip(bench, 100_000);
   const rate = await framesPerSecond(page, NETWORK_CANVAS, 2000);
-  const notices = await page.getByText(/Showing 1 in|below real time/).allTextContents();
+  const notices = await page.getByText(/a sample|below real time/).allTextContents();
   const results = [
     `opens in ${(openedMs / 1000).toFixed(1)} s`,
     `laid out in ${(laidOutMs / 1000).toFixed(1)} s`,

@@ -20,7 +20,7 @@ const MAX_SAG = 26;
 /** The agents' area is this much shorter and higher than would fit, which leaves room for the curved links below it. */
 const ROOM_FOR_LINKS = { shorter: 8, higher: 2 };
 /** The top agent's name starts `gap` to the right of its circle, and may be `overhang` wider than half of the area. */
-const NAME = { size: 11, gap: 5, raise: 2, overhang: 24 };
+const NAME = { size: 13, gap: 5, raise: 2, overhang: 36 };
 
 /** The leader, or else the agent that takes part in every exchange; -1 if there is none. */
 function findTop({ recording: { leads }, n }: RunData, edges: readonly WeightedEdge[]): number {

@@ -33,7 +33,7 @@ const NARROW_GAP = 10;
 const NARROW_ROW = { name: 11, description: 25, bar: 35, marginBelow: 5 };
 const MAX_ROW_HEIGHT = 110;
 const BAR_HEIGHT = { min: 8, max: 28, shareOfRow: 0.42 };
-const KEY_FONT = { size: 12 };
+const KEY_FONT = { size: 13 };
 const KEY_LINE_HEIGHT = 16;
 /** An item of the key is a square swatch, with its label `indent` from its left edge. */
 const KEY_ITEM = { swatch: 10, indent: 14, gap: 10 };
@@ -74,7 +74,7 @@ const formatParts = ({ parts }: Measurement, unit: string): string[] =>
 
 /** Draws a column's title, method and key. Returns the height that they take. */
 function drawHeading(surface: Surface, palette: Palette, column: Column, x: number, width: number): number {
-  const style = { fill: palette.ink, size: width > ROOMY_COLUMN ? 15 : 12, bold: true };
+  const style = { fill: palette.ink, size: width > ROOMY_COLUMN ? 15 : 13, bold: true };
   let y = 10;
   for (const line of wrapText(column.title, width, style)) {
     surface.text(line, x, y, style);

@@ -1,6 +1,6 @@
 /** Chooses an axis's limits and display unit from its data (`fitAxis`), and then its ticks (`layOutTicks`). */
 import { nice, scaleLinear, scaleLog, ticks } from 'd3';
-import { clamp, type Scale } from '../../drawing/draw/surface.ts';
+import { AXIS_FONT, clamp, type Scale } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import {
   displayUnit,
@@ -186,7 +186,7 @@ export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x'
   let previous = { position: -Infinity, extent: 0 };
   for (const value of candidates) {
     const label = axis.format?.(value) ?? formatTick(value / factor);
-    const extent = side === 'y' ? TICK_LABEL_HEIGHT : textWidth(label) + TICK_LABEL_GAP;
+    const extent = side === 'y' ? TICK_LABEL_HEIGHT : textWidth(label, AXIS_FONT) + TICK_LABEL_GAP;
     const tick = { position: scale(value), extent };
     if (Math.abs(tick.position - previous.position) < (tick.extent + previous.extent) / 2) continue;
     result.values.push(value);

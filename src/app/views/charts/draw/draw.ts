@@ -2,7 +2,14 @@
 import { area, curveLinear, curveStepAfter, line, range, sort, sum } from 'd3';
 import { isRunColour, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
-import { clamp, padRect, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import {
+  AXIS_FONT,
+  clamp,
+  padRect,
+  type Rect,
+  type Surface,
+  TICK_PADDING,
+} from '../../drawing/draw/surface.ts';
 import { formatNumber } from '../../../common/format.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -79,7 +86,7 @@ function drawMarkedTicks(surface: Surface, palette: Palette, layout: ChartLayout
   const ticks = values.map((value) => {
     const isSetting = value === spec.setting;
     const label = x.format?.(value) ?? formatNumber(value / x.factor);
-    const font = isSetting ? SETTING_FONT : {};
+    const font = isSetting ? SETTING_FONT : AXIS_FONT;
     return { label, font, half: textWidth(label, font) / 2 };
   });
   if (ticks.length === 0) return [];
@@ -116,7 +123,7 @@ function drawChartXAxis(surface: Surface, palette: Palette, layout: ChartLayout)
   const { x, plot, width } = layout;
   const marked = drawMarkedTicks(surface, palette, layout);
   const edgeOf = (i: number, side: -1 | 1): number =>
-    x.scale(x.values[i]) + (side * textWidth(x.labels[i])) / 2;
+    x.scale(x.values[i]) + (side * textWidth(x.labels[i], AXIS_FONT)) / 2;
   const kept = range(x.values.length).filter((i) =>
     marked.every(([from, to]) => edgeOf(i, 1) < from - SETTING_GAP || edgeOf(i, -1) > to + SETTING_GAP),
   );

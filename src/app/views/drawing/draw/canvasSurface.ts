@@ -1,6 +1,6 @@
 import {
+  AXIS_FONT,
   type AxisTicks,
-  FONT_SIZE,
   type PathBuilder,
   type PathStyle,
   type Point,
@@ -10,7 +10,7 @@ import {
   type TextStyle,
   TICK_PADDING,
 } from './surface.ts';
-import { baselineOffset, cssFont } from './text.ts';
+import { baselineOffset, cssFont, typeSize } from './text.ts';
 
 function contextOf(canvas: HTMLCanvasElement): CanvasRenderingContext2D {
   const ctx = canvas.getContext('2d');
@@ -58,25 +58,27 @@ export class CanvasSurface implements Surface {
 
   text(text: string, x: number, y: number, style: TextStyle): void {
     const { ctx } = this;
-    const font = cssFont(style);
+    const size = typeSize(text, style);
+    const font = cssFont({ ...style, size });
     if (font !== this.font) ctx.font = font;
     this.font = font;
     ctx.textAlign = style.anchor === 'middle' ? 'center' : (style.anchor ?? 'start');
     if (style.halo) {
       ctx.strokeStyle = style.halo;
       ctx.lineWidth = 3;
-      ctx.strokeText(text, x, y + baselineOffset(style));
+      ctx.strokeText(text, x, y + baselineOffset({ size }));
     }
     ctx.fillStyle = style.fill;
-    ctx.fillText(text, x, y + baselineOffset(style));
+    ctx.fillText(text, x, y + baselineOffset({ size }));
   }
 
   axis({ side, scale, values, labels, position, colour: fill }: AxisTicks): void {
     values.forEach((value, i) => {
       if (side === 'left')
-        this.text(labels[i], position - TICK_PADDING, scale(value), { fill, anchor: 'end' });
+        this.text(labels[i], position - TICK_PADDING, scale(value), { ...AXIS_FONT, fill, anchor: 'end' });
       else
-        this.text(labels[i], scale(value), position + TICK_PADDING + 0.36 * FONT_SIZE, {
+        this.text(labels[i], scale(value), position + TICK_PADDING + 0.36 * AXIS_FONT.size, {
+          ...AXIS_FONT,
           fill,
           anchor: 'middle',
         });

@@ -10,12 +10,11 @@ import {
   type Surface,
   type TextStyle,
 } from './surface.ts';
-import { textWidth, truncate } from './text.ts';
+import { textWidth, truncate, typeSize } from './text.ts';
 
 const LABEL_PADDING = 2;
 /** Lines of text may be this much closer than their boxes are high. */
 const LEADING = 2;
-const MIN_FONT_SIZE = 10;
 /** A label that is set smaller than this share of its size no longer matches its neighbours. */
 const MIN_FONT_SHARE = 0.75;
 /** The text from the last colon, semicolon, comma or opening parenthesis on. */
@@ -27,10 +26,10 @@ export function listShorterForms(text: string): string[] {
   return shorter === text || shorter === '' ? [text] : [text, ...listShorterForms(shorter)];
 }
 
-/** The longest form of a text that fits, in a smaller font if need be. Only if none does is it cut with an ellipsis. */
+/** The longest form of a text that fits, in a smaller font if that is a large one. Only if none does is it cut with an ellipsis. */
 export function fitLabel(text: string, width: number, font: Font = {}): { text: string; size: number } {
-  const { size: fullSize = FONT_SIZE } = font;
-  const minSize = Math.min(fullSize, Math.max(MIN_FONT_SIZE, Math.ceil(MIN_FONT_SHARE * fullSize)));
+  const fullSize = typeSize(text, font);
+  const minSize = Math.min(fullSize, Math.max(FONT_SIZE, Math.ceil(MIN_FONT_SHARE * fullSize)));
   const forms = textWidth(text, font) <= width ? [text] : listShorterForms(text);
   for (const form of forms)
     for (let size = fullSize; size >= minSize; size--)
@@ -54,7 +53,7 @@ export function writeWithin(
 
 export function textBox(text: string, x: number, y: number, style: TextStyle): Rect {
   const width = textWidth(text, style);
-  const height = (style.size ?? FONT_SIZE) + 1;
+  const height = typeSize(text, style) + 1;
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[style.anchor ?? 'start'];
   return { x: left, y: y - height / 2, width, height };
 }

@@ -1,4 +1,5 @@
 import type { GlyphKind } from '../../../../engine/contract/explanation.ts';
+import { formatNumber } from '../../../common/format.ts';
 import { mix } from './palette.ts';
 import { drawPixels } from './pixels.ts';
 import {
@@ -22,7 +23,7 @@ export interface LegendItem {
   label: string;
   /** Explains the label, as a tooltip. */
   help?: string;
-  /** What a ramp measures. It identifies the entry while the range in its label changes. */
+  /** Identifies the entry while its label changes, as with the range of a ramp. */
   quantity?: string;
   mark:
     | 'line'
@@ -41,6 +42,8 @@ export interface LegendItem {
   colour: string;
   /** The low end of a ramp, the inside of an arrowhead, or the colour of a box's glyph. */
   secondColour?: string;
+  /** The outline of a symbol. */
+  outline?: string;
   dash?: readonly number[];
   symbol?: SymbolName;
   head?: ArrowHead;
@@ -66,8 +69,7 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
   const width = swatchWidth(item);
   const centre = x + width / 2;
   const drawGlyph = (): void => {
-    if (item.glyph)
-      surface.text(item.glyph, centre, y, { fill: secondColour, size: 10, bold: true, anchor: 'middle' });
+    if (item.glyph) surface.text(item.glyph, centre, y, { fill: secondColour, bold: true, anchor: 'middle' });
   };
   switch (item.mark) {
     case 'band':
@@ -79,7 +81,9 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
       if (item.symbol) surface.path({ fill: colour }, (path) => symbol(path, shape, centre, y, 3.5));
       return;
     case 'symbol':
-      surface.path({ fill: colour }, (path) => symbol(path, shape, centre, y, item.glyph ? 6.5 : 4.5));
+      surface.path({ fill: colour, stroke: item.outline }, (path) =>
+        symbol(path, shape, centre, y, item.glyph ? 7 : 4.5),
+      );
       return drawGlyph();
     case 'outline':
       return surface.path({ stroke: colour, width: 1.5, dash }, (path) =>
@@ -99,12 +103,13 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
         arrow(path, x + 1, y, x + width - 2, y, 7.5, item.head),
       );
     case 'comet':
-      drawComet(surface, colour, { x, y }, { x: x + width - 1, y }, 3);
-      return;
+      return drawComet(surface, colour, { x, y }, { x: x + width - 3, y }, 3, {
+        isWrong: item.head === 'burst',
+      });
     case 'cross':
       return surface.path({ stroke: colour, width: 1.5 }, (path) => cross(path, centre, y, 3.2));
     case 'box':
-      surface.path({ fill: colour }, (path) => roundedRect(path, { x, y: y - 6, width, height: 12 }, 2));
+      surface.path({ fill: colour }, (path) => roundedRect(path, { x, y: y - 7, width, height: 14 }, 2));
       return drawGlyph();
     case 'sizes':
       return surface.path({ fill: colour }, (path) => {
@@ -113,12 +118,12 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
       });
     case 'number':
       surface.path({ stroke: colour }, (path) => circle(path, centre, y, 6.4));
-      return surface.text('1', centre, y, { fill: colour, size: 10, bold: true, anchor: 'middle' });
+      return surface.text('1', centre, y, { fill: colour, anchor: 'middle' });
     case 'badge':
       surface.path({ stroke: colour }, (path) =>
-        roundedRect(path, { x: x + 1, y: y - 5.5, width: 12, height: 11 }, 3),
+        roundedRect(path, { x: x + 1, y: y - 6.5, width: 12, height: 13 }, 3),
       );
-      return surface.text('1', centre, y, { fill: colour, size: 9, anchor: 'middle' });
+      return surface.text('1', centre, y, { fill: colour, anchor: 'middle' });
     case 'arc':
       return surface.path({ stroke: colour, width: 2.2 }, (path) => arcFromTop(path, centre, y, 5, 0.7));
     case 'fill':
@@ -143,8 +148,34 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
   }
 }
 
-/** By sentence of a note: its wording without figures, for views that share a legend and differ in them. */
-export type GeneralNotes = Record<string, string>;
+export const SAMPLE_REMARK = ' (a sample)';
+
+export const samplingNote = (sampling: number, things: string): string =>
+  sampling > 1 ? `Showing 1 in ${formatNumber(sampling)} ${things}.` : '';
+
+/** Says that only one in `sampling` of an entry's marks is drawn, with the ratio in its tooltip. */
+export function asSample(item: LegendItem, sampling: number, things: string): LegendItem {
+  if (sampling <= 1) return item;
+  return {
+    ...item,
+    label: `${item.label}${SAMPLE_REMARK}`,
+    quantity: item.label,
+    help: samplingNote(sampling, things),
+  };
+}
+
+/** Moves the remarks in brackets and the ends of scales into tooltips, unless they tell two entries apart. */
+export function shortenLegend(items: readonly LegendItem[]): LegendItem[] {
+  const labels = items.map(({ label, mark }) => {
+    const isScale = mark === 'ramp' || mark === 'sizes';
+    return (isScale ? label.replace(/: [−\d].*/, '') : label).replace(/ \(.*\)$/, '');
+  });
+  return items.map((item, i) => {
+    const label = labels[i];
+    const isAmbiguous = labels.indexOf(label) !== labels.lastIndexOf(label);
+    return item.help || isAmbiguous || label === item.label ? item : { ...item, label, help: item.label };
+  });
+}
 
 /** The text that accompanies a canvas. */
 export interface PictureSummary {
@@ -153,7 +184,6 @@ export interface PictureSummary {
   description: string;
   /** A caveat, such as sampling. */
   note?: string;
-  generalNotes?: GeneralNotes;
 }
 
 /** Groups the entries by mark. Boxes are in alphabetical order, since that of their appearance changes. */

@@ -1,13 +1,12 @@
 /** The marks that pictures of flowing work share: the river, its end, the piece of work, the pile and the note. */
 import { bisectLeft, cumsum, interpolateNumber, range } from 'd3';
 import type { FlowNote } from '../../../../engine/contract/flowPicture.ts';
-import { formatCount } from '../../../common/format.ts';
 import { fitLabel } from './labels.ts';
-import type { LegendItem } from './legend.ts';
 import { BLUE, mix, ORANGE, type Palette } from './palette.ts';
 import { cross, roundedRect } from './shapes.ts';
 import {
   clamp,
+  FONT_SIZE,
   type PathBuilder,
   type Point,
   type Rect,
@@ -66,8 +65,8 @@ export class Marks {
     this.surface = surface;
     this.palette = palette;
     this.pieceSize = Math.round(clamp(16 * scale, 8, 24));
-    this.wordSize = Math.round(clamp(14 * scale, 11, 15));
-    this.noteSize = Math.round(clamp(17 * scale, 12, 18));
+    this.wordSize = Math.round(clamp(14 * scale, FONT_SIZE, 15));
+    this.noteSize = Math.round(clamp(17 * scale, FONT_SIZE, 18));
   }
 
   tint(hue: number, share: number): string {
@@ -139,18 +138,6 @@ export class Marks {
       };
     });
     return { places, top: floor - pitch * Math.ceil(pieces / columns), perPiece };
-  }
-
-  /** The legend's entry for a pile, such as "= 8 late requests". */
-  pileKey(perPiece: number, noun: string): LegendItem {
-    return {
-      label: `= ${formatCount(perPiece, noun)}`,
-      quantity: noun,
-      mark: 'box',
-      glyph: '×',
-      colour: this.pieceColour('lost'),
-      secondColour: this.palette.paper,
-    };
   }
 
   /** Names a mark, in place of a legend's entry. */

@@ -118,7 +118,7 @@ export function arrow(
 
 /**
  * A dot with a faint tail. Many of them stay apart where arrowheads would merge. A `core` colour
- * makes it a ring. Returns the centre of the dot.
+ * makes it a ring. A wrong or malicious message has a triangle in place of the dot, as a Byzantine agent has.
  */
 export function drawComet(
   surface: Surface,
@@ -126,9 +126,8 @@ export function drawComet(
   tail: Point,
   tip: Point,
   radius: number,
-  opacity = 1,
-  core?: string,
-): Point {
+  { opacity = 1, core, isWrong }: { opacity?: number; core?: string; isWrong?: boolean } = {},
+): void {
   // (dx, dy) points from the tail to the tip and is `radius` long. The tail is a triangle a little narrower than the dot.
   const scale = radius / (Math.hypot(tip.x - tail.x, tip.y - tail.y) || 1);
   const [dx, dy] = [(tip.x - tail.x) * scale, (tip.y - tail.y) * scale];
@@ -138,9 +137,10 @@ export function drawComet(
     path.lineTo(x - 0.8 * dy, y + 0.8 * dx);
     path.lineTo(x + 0.8 * dy, y - 0.8 * dx);
   });
-  surface.path({ fill, opacity }, (path) => circle(path, x, y, radius));
+  surface.path({ fill, opacity }, (path) =>
+    isWrong ? symbol(path, 'triangle', x, y, radius + 1.2) : circle(path, x, y, radius),
+  );
   if (core) surface.path({ fill: core }, (path) => circle(path, x, y, 0.6 * radius));
-  return { x, y };
 }
 
 /** The canvas angle after a share of a clockwise turn from the top. */

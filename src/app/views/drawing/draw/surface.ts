@@ -32,6 +32,8 @@ export interface Font {
   bold?: boolean;
   /** The headlines' typeface. */
   serif?: boolean;
+  /** The ticks of an axis are the only type that may be smaller than `FONT_SIZE`. */
+  isAxis?: boolean;
 }
 
 export interface TextStyle extends Font {
@@ -51,7 +53,9 @@ export interface AxisTicks {
   colour: string;
 }
 
-export const FONT_SIZE = 12;
+/** The usual size of type, and also the smallest. */
+export const FONT_SIZE = 13;
+export const AXIS_FONT = { size: 12, isAxis: true };
 export const TICK_PADDING = 7;
 
 /** What views draw on. The same drawing code serves the screen, SVG files, PNG files and video. */

@@ -1,6 +1,7 @@
 import { axisBottom, axisLeft, pathRound, select } from 'd3';
 import { FONT_FAMILY, SERIF_FAMILY } from './palette.ts';
 import {
+  AXIS_FONT,
   type AxisTicks,
   FONT_SIZE,
   type PathBuilder,
@@ -12,7 +13,7 @@ import {
   type TextStyle,
   TICK_PADDING,
 } from './surface.ts';
-import { baselineOffset } from './text.ts';
+import { baselineOffset, typeSize } from './text.ts';
 
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
@@ -74,12 +75,13 @@ class SvgSurface implements Surface {
   }
 
   text(text: string, x: number, y: number, style: TextStyle): void {
+    const size = typeSize(text, style);
     const element = this.next('text', {
       x,
-      y: y + baselineOffset(style),
+      y: y + baselineOffset({ size }),
       fill: style.fill,
       'font-family': style.serif ? SERIF_FAMILY : undefined,
-      'font-size': style.size,
+      'font-size': size,
       'font-weight': style.bold ? 600 : undefined,
       'text-anchor': style.anchor,
       stroke: style.halo,
@@ -110,7 +112,7 @@ class SvgSurface implements Surface {
     select(group as SVGGElement)
       .call(axis)
       .attr('font-family', null)
-      .attr('font-size', null)
+      .attr('font-size', AXIS_FONT.size)
       .attr('text-anchor', side === 'left' ? 'end' : 'middle')
       .selectAll('.domain, line')
       .remove();

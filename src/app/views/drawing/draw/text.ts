@@ -8,6 +8,13 @@ const MEAN_CHARACTER_WIDTH = 0.55;
 const widths = new Map<string, number>();
 const ruler = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
 
+/** A glyph such as "×" or "✓" is a mark, which shrinks with its tile. Letters and digits are type. */
+export const isType = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
+
+/** The size at which a text is measured and drawn, on every surface. Type that is asked to be smaller is not. */
+export const typeSize = (text: string, { size = FONT_SIZE, isAxis }: Font): number =>
+  size < FONT_SIZE && !isAxis && isType(text) ? FONT_SIZE : size;
+
 export const cssFont = ({ size = FONT_SIZE, bold, serif }: Font): string =>
   `${bold ? 600 : 400} ${size}px ${serif ? SERIF_FAMILY : FONT_FAMILY}`;
 
@@ -18,12 +25,13 @@ export const baselineOffset = ({ size = FONT_SIZE }: Font): number => 0.35 * siz
 export const clearTextWidths = (): void => widths.clear();
 
 export function textWidth(text: string, font: Font = {}): number {
-  if (!ruler) return text.length * MEAN_CHARACTER_WIDTH * (font.size ?? FONT_SIZE);
-  const key = `${font.size} ${font.bold} ${font.serif} ${text}`;
+  const size = typeSize(text, font);
+  if (!ruler) return text.length * MEAN_CHARACTER_WIDTH * size;
+  const key = `${size} ${font.bold} ${font.serif} ${text}`;
   let width = widths.get(key);
   if (width === undefined) {
     if (widths.size > MAX_CACHED_WIDTHS) widths.clear();
-    ruler.font = cssFont(font);
+    ruler.font = cssFont({ ...font, size });
     width = ruler.measureText(text).width;
     widths.set(key, width);
   }

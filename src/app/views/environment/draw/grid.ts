@@ -20,7 +20,7 @@ import {
   TITLES_HEIGHT,
 } from './gridPaths.ts';
 import { drawValueCaption } from './gridValues.ts';
-import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
+import { type DrawnPanel, isCompared, type Panel, type PanelContext } from './panel.ts';
 import { ScenePainter } from './scenePainter.ts';
 
 const MAX_CELL_SIZE = 112;
@@ -113,7 +113,7 @@ function measureMinHeight(scene: GridScene): number {
   return measureTexts(scene) + Math.min(REQUESTED.maxHeight, rowHeight * countRows(scene));
 }
 
-export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
+const createPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   isUntitled: scene.titles !== undefined,
   minHeight: measureMinHeight(scene),
@@ -136,3 +136,10 @@ export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
     ]),
   }),
 });
+
+/** A captioned grid explains how one agent learns. Beside other runs it keeps only the result, which is its last title. */
+export function gridPanel(context: PanelContext, scene: GridScene): Panel {
+  if (!scene.valueCaption || !isCompared(context)) return createPanel(context, scene);
+  const result = { ...scene, titles: scene.titles?.slice(-1), valueCaption: undefined, policy: undefined };
+  return { ...createPanel(context, result), table: createPanel(context, scene).table };
+}

@@ -90,12 +90,11 @@ export function drawAgents(
     const radius = Math.max(2, (boxes[cell].width * radiusShare) / Math.sqrt(count));
     const shift = (index - (count - 1) / 2) * Math.SQRT2 * radius;
     const [x, y] = [place.x + shift, place.y + shift];
-    const outline = { stroke: palette.paper, width: 1.5 };
+    // The edge in the paper's colour sets a disc apart from a route under it.
+    surface.path({ stroke: palette.paper, width: 2.5 }, (path) => circle(path, x, y, radius));
     if (style)
       painter.drawDisc({ x, y }, radius, style, agents.length > 1 ? String(agents.length) : style.glyph);
-    surface.path({ ...outline, fill: style ? undefined : palette.series[BLUE] }, (path) =>
-      circle(path, x, y, radius),
-    );
+    else surface.path({ fill: palette.series[BLUE] }, (path) => circle(path, x, y, radius));
     if (!style && agents.length > 1 && radius >= MIN_COUNTED_RADIUS)
       surface.text(String(agents.length), x, y, {
         fill: palette.paper,

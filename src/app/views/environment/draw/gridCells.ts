@@ -8,7 +8,7 @@ import { capitalize } from '../../../common/format.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { GREEN, hueColours, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Font, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Font, FONT_SIZE, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawRoutes } from './gridLines.ts';
@@ -19,7 +19,8 @@ import type { PanelContext } from './panel.ts';
 import { MAX_GLYPH_SIZE, MAX_TEXT_SIZE } from './scenePainter.ts';
 
 const MIN_ARROW_CELL = 12;
-const MIN_WORD_SIZE = 10;
+/** The width of the word "Goal". */
+const MIN_WORD_CELL = 30;
 /** The kinds of cell that are labelled with their name where it fits, in place of a legend entry. */
 export const NAMED_KINDS = ['start', 'goal', 'prey'];
 const OFF_ROUTE_OPACITY = 0.35;
@@ -47,7 +48,7 @@ function cellStyle({ styles }: GridScene, kind: string): TileStyle | null {
 /** The font in which a cell can be labelled with a word, such as "Goal", or null if it is too small. */
 function fitWord(size: number): Font | null {
   const fontSize = Math.min(MAX_TEXT_SIZE, Math.floor(FONT_SHARE * size));
-  return fontSize >= MIN_WORD_SIZE ? { size: fontSize, bold: true } : null;
+  return size >= MIN_WORD_CELL ? { size: fontSize, bold: true } : null;
 }
 
 /** The values of the cells that have no colour of their own. */
@@ -57,11 +58,13 @@ function shadedValues(scene: GridScene): number[] {
   return [...(values ?? [])].filter((value, cell) => Number.isFinite(value) && !styles[cells[cell]]);
 }
 
+const listGrids = ({ peers = [], time }: PanelContext): GridScene[] =>
+  peers.flatMap((peer) => peer.scenesAt(time)).filter((other) => other.kind === 'grid');
+
 /** The values that share a colour scale: those of this grid and of the compared runs' grids. */
-function listComparedValues({ peers = [], time }: PanelContext, scene: GridScene): number[] {
+function listComparedValues(context: PanelContext, scene: GridScene): number[] {
   if (!scene.values) return [];
-  const grids = peers.flatMap((peer) => peer.scenesAt(time)).filter((other) => other.kind === 'grid');
-  return [scene, ...grids].flatMap(shadedValues);
+  return [scene, ...listGrids(context)].flatMap(shadedValues);
 }
 
 /** The look of each of `cellKinds`, as a legend item. Null for kinds that are shaded by value. */
@@ -124,10 +127,12 @@ function drawCellGlyphs(
     const fontSize = text.length > 2 ? Math.min(font.size, MAX_TEXT_SIZE) : font.size;
     surface.text(text, x, y, { ...font, size: fontSize, fill: look.secondColour ?? palette.paper });
   }
+  // In a small cell, the corner would be outside it.
+  const shift = size < MIN_WORD_CELL ? 0 : size;
   if (kindOf(scene, cell) === 'start')
-    surface.text('S', x - START_GLYPH.left * size, y - START_GLYPH.up * size, {
+    surface.text('S', x - START_GLYPH.left * shift, y - START_GLYPH.up * shift, {
       ...font,
-      size: clamp(START_GLYPH.font * size, 9, 16),
+      size: clamp(START_GLYPH.font * size, FONT_SIZE, MAX_TEXT_SIZE),
       fill: ink,
     });
 }
@@ -212,12 +217,15 @@ export function drawCells(
     onRoute,
   });
 
-  const wordFont = fitWord(size);
-  const isNamed = (kind: string): boolean => wordFont !== null && NAMED_KINDS.includes(kind);
+  // A large world that is compared with a small one has the same start and goal, which that one names.
+  const hasNames = fitWord(size) !== null || listGrids(context).some(({ width }) => width < scene.width);
+  const isNamed = (kind: string): boolean => hasNames && NAMED_KINDS.includes(kind);
   const legend = listKindLegend(scene, looks, isNamed);
-  if (!wordFont && scene.cells.includes(scene.cellKinds.indexOf('start')))
+  if (!hasNames && scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
   legend.push(...valueScale.legend);
+  if (scene.trail?.length && scene.titles?.length === 1 && scene.places.length === 1)
+    legend.push({ label: 'Path taken', mark: 'line', colour: palette.muted });
   // The arrows get their entry before any is learned, unless marks may stand in their place.
   const expectsArrows = drewGreedyArrow || !scene.marks?.length;
   // A captioned grid has arrows only in the moments without a route, and their entry would outlast them.

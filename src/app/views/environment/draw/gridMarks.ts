@@ -6,7 +6,7 @@ import type { GridMark, GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, roundedRect, segment } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 
 /** The share of its own colour in a highlight and in a pale arrow. The rest is the paper's. */
 const HIGHLIGHT_TINT = 0.38;
@@ -83,7 +83,7 @@ export function drawMarks(
     if (mark.text && !places.includes(mark.cell) && box.width >= MIN_TEXT_CELL)
       surface.text(mark.text, box.x + 0.95 * box.width, box.y + 0.2 * box.height, {
         fill: palette.ink,
-        size: clamp(0.16 * box.width, 10, 14),
+        size: clamp(0.16 * box.width, FONT_SIZE, 14),
         bold: true,
         anchor: 'end',
       });

@@ -3,7 +3,7 @@ import { capitalize } from '../../../common/format.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import type { Rect, Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
-import { fitLabel, listShorterForms, writeWithin } from '../../drawing/draw/labels.ts';
+import { listShorterForms, writeWithin } from '../../drawing/draw/labels.ts';
 import type { Panel } from './panel.ts';
 
 const TITLE_HEIGHT = 24;
@@ -11,7 +11,6 @@ const CAPTION_HEIGHT = 15;
 /** Sets a caption apart from the column names under it. */
 const CAPTION_GAP = 4;
 const TITLE_FONT = { size: 13, bold: true };
-const CAPTION_FONT = { size: 12 };
 const MAX_CAPTION_LINES = 2;
 /** In narrower panels, the caption has a line of its own. */
 const MIN_INLINE_WIDTH = 420;
@@ -21,9 +20,7 @@ export const CORNER_WIDTH = 26;
 /** The lines of a caption under its title. One that would need too many loses its last clauses. */
 function wrapCaption({ caption }: Panel, width: number): string[] {
   if (!caption || width >= MIN_INLINE_WIDTH) return [];
-  // A smaller font is better than a second line, which would move the picture whenever the caption changes.
-  if (fitLabel(caption, width, CAPTION_FONT).text === caption) return [caption];
-  const forms = listShorterForms(caption).map((form) => wrapText(form, width, CAPTION_FONT));
+  const forms = listShorterForms(caption).map((form) => wrapText(form, width));
   return forms.find(({ length }) => length <= MAX_CAPTION_LINES) ?? [];
 }
 
@@ -49,10 +46,10 @@ export function drawHeading(surface: Surface, { ink: fill }: Palette, panel: Pan
   if (!isCaptionOnly) writeWithin(surface, box.width, title, box.x, y, { ...TITLE_FONT, fill });
   const indent = isCaptionOnly ? 0 : textWidth(title, TITLE_FONT) + 8;
   if (caption && box.width >= MIN_INLINE_WIDTH)
-    writeWithin(surface, box.width - indent - CORNER_WIDTH, caption, box.x + indent, y, { fill, size: 13 });
+    writeWithin(surface, box.width - indent - CORNER_WIDTH, caption, box.x + indent, y, { fill });
   const top = isCaptionOnly ? y : y + 1 + CAPTION_HEIGHT;
   const lines = wrapCaption(panel, box.width);
   if (caption && box.width < MIN_INLINE_WIDTH && lines.length === 0) surface.omit?.(caption);
   for (const [line, text] of lines.entries())
-    writeWithin(surface, box.width, text, box.x, top + line * CAPTION_HEIGHT, { ...CAPTION_FONT, fill });
+    writeWithin(surface, box.width, text, box.x, top + line * CAPTION_HEIGHT, { fill });
 }

@@ -2,14 +2,14 @@
  * Draws a matrix scene: a table of coloured cells, each with a style of its own or shaded by its value. Rows have a
  * label on the left and may have a note on the right. A summary row, such as a total, is set apart and always shown.
  */
-import { extent, max, min, nice } from 'd3';
+import { extent, max, mean, nice } from 'd3';
 import type { MatrixCell, MatrixRow, MatrixScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { fitLabel, writeWithin } from '../../drawing/draw/labels.ts';
+import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber, formatRangeEnd } from '../../../common/format.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
@@ -34,7 +34,7 @@ const LABEL_WIDTH = 60;
 const SUMMARY_GAP = 5;
 const GROUP_GAP = 10;
 const HEADER_LINE = 18;
-const MIN_LABEL_HEIGHT = 11;
+const MIN_LABEL_HEIGHT = 13;
 const LABEL_GAP = 8;
 const NOTE_GAP = 5;
 const COLUMN_NAME_GAP = 3;
@@ -74,6 +74,9 @@ const measureGroupGaps = ({ rows }: MatrixScene): number =>
 /** An environment does not know the names that other modules give to agents, such as "Student 3". */
 const nameRow = ({ data }: PanelContext, { label, agent }: MatrixRow): string =>
   agent !== undefined && label === `Agent ${agent}` ? data.agentName(agent) : label;
+
+const isNumbered = (context: PanelContext, row: MatrixRow): boolean =>
+  row.note === undefined && nameRow(context, row) === `Agent ${row.agent}`;
 
 /** The greatest height of a row. It is only a little more than the width of a cell, so that cells stay about square. */
 const limitRowHeight = ({ columns, isDense }: MatrixScene, width: number): number =>
@@ -152,8 +155,7 @@ function drawLabels(
       anchor: 'end',
     });
   if (showsColumns) {
-    const size = min(scene.columns, (name) => fitLabel(name, cellWidth - COLUMN_NAME_GAP).size);
-    const style = { ...heading, fill: palette.ink, size };
+    const style = { ...heading, fill: palette.ink };
     for (const [column, name] of scene.columns.entries())
       writeWithin(
         surface,
@@ -164,15 +166,25 @@ function drawLabels(
         style,
       );
   }
+  // Rows that are only numbered have one name, unless the picture needs its title.
+  const ordinary = rows.filter(({ row }) => !row.isSummary);
+  const hasOneName =
+    scene.isLabelled && ordinary.length > 1 && ordinary.every(({ row }) => isNumbered(context, row));
+  if (hasOneName) {
+    const middle = mean(ordinary, ({ box }) => box.y + box.height / 2) ?? 0;
+    writeWithin(surface, labelWidth, 'Agents', left - LABEL_GAP, middle, {
+      fill: palette.ink,
+      anchor: 'end',
+    });
+  }
   // Where rows are lower than their labels, labels are skipped until there is room for the next.
   let nextFreeY = -Infinity;
   for (const { row, box } of rows) {
     const y = box.y + box.height / 2;
-    if (!row.isSummary && y < nextFreeY) continue;
+    if (!row.isSummary && (hasOneName || y < nextFreeY)) continue;
     nextFreeY = y + MIN_LABEL_HEIGHT - 0.01;
     const style = {
       fill: palette.ink,
-      size: clamp(Math.floor(box.height - 2), 11, FONT.size),
       bold: row.isSummary || row.agent === agent,
     };
     writeWithin(surface, labelWidth - LABEL_GAP + 1, nameRow(context, row), left - LABEL_GAP, y, {

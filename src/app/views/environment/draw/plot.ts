@@ -23,11 +23,18 @@ import { textWidth } from '../../drawing/draw/text.ts';
 import type { DataTable } from '../../export/draw/figure.ts';
 import { measureShifts, shiftOf, type Shifts } from './live/plotMotion.ts';
 import { drawFlow } from './live/traffic.ts';
-import { boxAround, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
+import {
+  boxAround,
+  type DrawnPanel,
+  type HitArea,
+  isCompared,
+  type Panel,
+  type PanelContext,
+} from './panel.ts';
 import { drawLine } from './plotLines.ts';
 import { MARGIN, measureRadius, measureRoom, type PlotLayout } from './plotSizes.ts';
 import { stacksPanel } from './plotStacks.ts';
-import { countStyles, ScenePainter } from './scenePainter.ts';
+import { counterparts, countStyles, ScenePainter } from './scenePainter.ts';
 
 const Y_TITLE_HEIGHT = 24;
 const X_AXIS_HEIGHT = 38;
@@ -265,6 +272,26 @@ function drawPoints(
 const isClear = (box: Rect, taken: readonly Rect[]): boolean =>
   !taken.some((other) => overlaps(padRect(box, LANDMARK_GAP), other));
 
+/** Beside other runs, a labelled picture leaves an agent's figure to its tooltip, if the note there repeats it. */
+function calmPoints(context: PanelContext, scene: PlotScene): PlotScene {
+  if (!scene.isLabelled || !isCompared(context)) return scene;
+  const points = scene.points.map((point) =>
+    point.agent !== undefined && point.note ? { ...point, text: undefined } : point,
+  );
+  return { ...scene, points };
+}
+
+type Landmarks = NonNullable<PlotScene['landmarks']>;
+
+/** Of runs in one column, only the lowest has the plain labels that all share, as it has their axis. */
+function listOwnLandmarks(context: PanelContext, scene: PlotScene): Landmarks {
+  const { landmarks = [] } = scene;
+  if (!context.neighbours?.below) return landmarks;
+  const isShared = (text: string): boolean =>
+    counterparts(context, scene).every((other) => other.landmarks?.some((one) => one.text === text));
+  return landmarks.filter(({ text, note, colour, isLarge }) => note || colour || isLarge || !isShared(text));
+}
+
 /**
  * Landmarks are texts at fixed places in the plot, each with an optional note under it. A text steps aside from the
  * `marks` next to it, and a note that would touch a mark or a text is left out. Returns the texts' boxes.
@@ -272,19 +299,18 @@ const isClear = (box: Rect, taken: readonly Rect[]): boolean =>
 function drawLandmarks(
   surface: Surface,
   palette: Palette,
-  { landmarks = [] }: PlotScene,
+  landmarks: Landmarks,
   { plot, x, y }: PlotLayout,
   marks: readonly Rect[],
 ): Rect[] {
-  const size = clamp(Math.floor(plot.width / 32), 11, 13);
-  const largeSize = clamp(Math.floor(plot.width / 25), 12, 18);
-  const font = { size, fill: palette.ink, halo: palette.paper } as const;
+  const largeSize = clamp(Math.floor(plot.width / 25), FONT_SIZE, 18);
+  const font = { fill: palette.ink, halo: palette.paper } as const;
   const taken = [...marks];
   const placed = landmarks.map((landmark) => {
     const { at, text, note, colour, isLarge } = landmark;
     const anchor: TextStyle['anchor'] = landmark.anchor ?? 'middle';
     const [left, wanted] = [x.scale(at[0]), y.scale(at[1])];
-    const plainSize = note ? size + 2 : size;
+    const plainSize = note ? FONT_SIZE + 2 : FONT_SIZE;
     const style: TextStyle = {
       ...font,
       anchor,
@@ -334,11 +360,16 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
     lineLegend.set(item.label, item);
   }
   lineLegend.delete('');
-  const { areas, legend } = drawPoints(surface, palette, scene, layout, shifts);
+  const { areas, legend } = drawPoints(surface, palette, calmPoints(context, scene), layout, shifts);
   const marks = areas.map((area) => area.rect);
   drawTicks(surface, palette, scene, layout, marks);
-  const labels = drawLandmarks(surface, palette, scene, layout, marks);
-  return { areas, labels, legend: [...legend, ...lineLegend.values()], description: describePlot(scene) };
+  const labels = drawLandmarks(surface, palette, listOwnLandmarks(context, scene), layout, marks);
+  return {
+    areas,
+    labels,
+    legend: scene.hidesLegend ? [] : [...legend, ...lineLegend.values()],
+    description: describePlot(scene),
+  };
 }
 
 function tabulate({ data, x, y, points }: PlotScene): DataTable {

@@ -9,7 +9,7 @@ import { formatCount, formatReading } from '../../../common/format.ts';
 import { haveSameBytes } from '../../../session/bytes.ts';
 import { CanvasSurface } from '../../drawing/draw/canvasSurface.ts';
 import { Memo } from '../../drawing/draw/memo.ts';
-import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
+import { BLUE, outlineColour, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -118,7 +118,7 @@ function drawMilestones(
   let labelledRadius = Infinity;
   for (const [index, { informed, seconds }] of milestones.toReversed().entries()) {
     const radius = seconds * dial.pixelsPerSecond;
-    surface.path({ stroke: palette.muted }, (path) => circle(path, x, y, radius));
+    surface.path({ stroke: outlineColour(palette) }, (path) => circle(path, x, y, radius));
     const count = formatNumber(informed);
     const share = informed < agents ? `${count} of ${formatNumber(agents)}` : `All ${count}`;
     const text = `${index === 0 && width >= MIN_DETAILED_WIDTH ? share : count} know`;

@@ -7,7 +7,7 @@ import type { PlotScene, PlotStack } from '../../../../engine/contract/scene.ts'
 import { formatCount } from '../../../common/format.ts';
 import { numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { agentLook, hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
 import { contains, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
@@ -23,7 +23,6 @@ const [MIN_PITCH, MAX_PITCH] = [5, 46];
 const MIN_LABELLED_HEIGHT = 100;
 /** A dot's radius as a share of the pitch. */
 const RADIUS_SHARE = 0.44;
-const MIN_WIDE_COLUMN = 80;
 const BRACKET_TICK = 5;
 
 type Group = PlotStack['groups'][number];
@@ -80,7 +79,9 @@ function drawPile(
     const colour = colourGroup(palette, group);
     const outlineWidth = group.isHollow ? Math.min(1.5, pitch / 8) : 0;
     surface.path(
-      outlineWidth ? { fill: palette.paper, stroke: colour, width: outlineWidth } : { fill: colour },
+      outlineWidth
+        ? { fill: palette.paper, stroke: colour, width: outlineWidth }
+        : agentLook(palette, colour),
       (path) => {
         for (const { x, y } of centres) circle(path, x, y, radius - outlineWidth / 2);
       },
@@ -94,7 +95,7 @@ function drawPile(
 function drawLabel(surface: Surface, palette: Palette, stack: PlotStack, box: Rect, top: number): void {
   const { label, note, colour } = stack;
   const fill = colour ? resolveColour(palette, hueColours[colour]) : palette.ink;
-  const font = { size: box.width < MIN_WIDE_COLUMN ? 12 : 13, bold: colour !== undefined };
+  const font = { bold: colour !== undefined };
   const [x, y] = [box.x + box.width / 2, top + LINE_HEIGHT / 2];
   writeWithin(surface, box.width, numberIfCut(label, box.width - GAP), x, y, {
     ...font,
@@ -115,7 +116,7 @@ function drawBracket(surface: Surface, palette: Palette, text: string, span: Rec
     path.lineTo(right, y + BRACKET_TICK);
   });
   const style = { fill: palette.ink, size: 13, bold: true, anchor: 'middle' } as const;
-  writeWithin(surface, span.width, text, (left + right) / 2, y - LINE_HEIGHT / 2 - 2, style);
+  surface.text(text, (left + right) / 2, y - LINE_HEIGHT / 2 - 2, style);
 }
 
 /** Every labelled group has an entry even while it is empty, so that the legend stays the same. */

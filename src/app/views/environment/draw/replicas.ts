@@ -26,8 +26,8 @@ const DISC_PITCH = 15;
 const QUEUE_WIDTH = QUEUE_PLACES * DISC_PITCH;
 /** A lower box has no room for text. */
 const MIN_TEXT_HEIGHT = 11;
-/** A narrower process has no room for the word “Crashed”, even in the smallest type. */
-const MIN_CRASHED_WIDTH = 38;
+/** A narrower process has no room for the word “Crashed”. */
+const MIN_CRASHED_WIDTH = 50;
 /** A corner radius of almost half the height gives a box round ends. */
 const ROUND_END = 0.499;
 /** A link is drawn as this many straight segments. */
@@ -64,7 +64,7 @@ function drawQueue(surface: Surface, { palette }: PanelContext, { replica, proce
       for (let place = 0; place < replica.queue; place++)
         circle(path, x - 1 - (place + 0.5) * pitch, y, height / 2);
   });
-  const style = { fill: palette.paper, size: 12, bold: true, anchor: 'middle' } as const;
+  const style = { fill: palette.paper, bold: true, anchor: 'middle' } as const;
   if (isLong && barHeight >= MIN_TEXT_HEIGHT)
     surface.text(formatNumber(replica.queue), x - 1 - width / 2, y, style);
 }

@@ -1,10 +1,17 @@
 /** What the panels of scenes share: finding a scene in the compared runs, fitting text, and painting tiles and discs. */
 import type { Scene, SceneStyle } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { hueColours, outlineColour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Point, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
-import { textWidth } from '../../drawing/draw/text.ts';
+import {
+  clamp,
+  FONT_SIZE,
+  type Point,
+  type Rect,
+  type Size,
+  type Surface,
+} from '../../drawing/draw/surface.ts';
+import { isType, textWidth } from '../../drawing/draw/text.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { tileLegendItem } from '../../timeline/activities.ts';
 import type { PanelContext } from './panel.ts';
@@ -12,8 +19,10 @@ import type { PanelContext } from './panel.ts';
 const MISSING_DASH = [3, 2];
 /** Smaller discs come in hundreds, and their edges would cost more to paint than they do. */
 const MIN_EDGED_RADIUS = 6;
-const MIN_TEXT_SIZE = 9;
-const NOTE_SIZE = 13;
+/** Of a glyph that is not type. */
+const MIN_MARK_SIZE = 9;
+/** Letters are lower than their font's size by about this much. */
+const SPARE_HEIGHT = 2;
 const MIN_NOTED_HEIGHT = 28;
 export const MAX_TEXT_SIZE = 16;
 /** A single character is a mark, which may be larger than text. */
@@ -29,22 +38,24 @@ export function relatedScenes<S extends Scene>({ data, peers = [], time }: Panel
 export const counterparts = <S extends Scene>(context: PanelContext, scene: S): S[] =>
   relatedScenes(context, scene).filter(({ label }) => label === scene.label);
 
+const minSizeOf = (text: string): number => (isType(text) ? FONT_SIZE : MIN_MARK_SIZE);
+
 /** The largest font in which a text fits a box. It keeps a margin, unless that would make it small. */
 function fitTextSize(text: string, { width, height }: Size): number {
   const widthAtSizeOne = textWidth(text, { size: 100, bold: true }) / 100;
   const sizeForWidth = (room: number): number => room / widthAtSizeOne;
   const maxSize = text.length > 1 ? MAX_TEXT_SIZE : MAX_GLYPH_SIZE;
   const margin = Math.min(12, 0.25 * width);
-  const byHeightWithMargin = clamp(0.6 * height, 11, maxSize);
-  const byWidthWithMargin = Math.max(MIN_TEXT_SIZE + 1, sizeForWidth(width - margin));
-  const withoutMargin = Math.min(height, sizeForWidth(width - 1));
+  const byHeightWithMargin = clamp(0.6 * height, Math.max(11, minSizeOf(text)), maxSize);
+  const byWidthWithMargin = Math.max(10, minSizeOf(text), sizeForWidth(width - margin));
+  const withoutMargin = Math.min(height + (isType(text) ? SPARE_HEIGHT : 0), sizeForWidth(width - 1));
   return Math.floor(Math.min(byHeightWithMargin, byWidthWithMargin, withoutMargin));
 }
 
 /** One font size for texts in boxes of the same size: that of the longest one that is legible. */
 export function findCommonTextSize(texts: readonly (string | undefined)[], box: Size): number {
   const sizes = Array.from(new Set(texts), (text) => (text ? fitTextSize(text, box) : 0));
-  return Math.min(MAX_TEXT_SIZE, ...sizes.filter((size) => size >= MIN_TEXT_SIZE));
+  return Math.min(MAX_TEXT_SIZE, ...sizes.filter((size) => size >= FONT_SIZE));
 }
 
 /** "12" for "Task 12", and "33 min" for "queues 33 min". */
@@ -53,7 +64,7 @@ export const keepNumber = (text: string): string =>
 
 /** "55" for "55.1", if its decimals would squeeze it. Numbers below ten need theirs. */
 export const roundIfTight = (text: string, box: Size): string =>
-  fitTextSize(text, box) > MIN_TEXT_SIZE + 1
+  fitTextSize(text, box) >= FONT_SIZE
     ? text
     : text.replace(
         /^([−-]?)(\d{2,}\.\d+)$/,
@@ -70,9 +81,9 @@ export function drawFittedText(
 ): void {
   if (text === '') return;
   const size = Math.min(maxSize, fitTextSize(text, box));
-  if (size < MIN_TEXT_SIZE && keepNumber(text) !== text)
+  if (size < minSizeOf(text) && keepNumber(text) !== text)
     return drawFittedText(surface, keepNumber(text), box, fill, maxSize);
-  if (size < MIN_TEXT_SIZE) return surface.omit?.(text);
+  if (size < minSizeOf(text)) return surface.omit?.(text);
   const style = { fill, size, bold: true, anchor: 'middle' } as const;
   surface.text(text, box.x + box.width / 2, box.y + box.height / 2, style);
 }
@@ -115,7 +126,7 @@ export class ScenePainter {
     const upper = { ...box, height: 0.66 * box.height };
     const lower = { ...box, y: box.y + box.height / 2, height: box.height / 2 };
     drawFittedText(this.surface, text, upper, fill);
-    drawFittedText(this.surface, note, lower, fill, NOTE_SIZE);
+    drawFittedText(this.surface, note, lower, fill, FONT_SIZE);
   }
 
   /** Without a style, the disc is an empty outline. */
@@ -125,7 +136,10 @@ export class ScenePainter {
     // A pale disc needs an edge to stand out from its row. A strong one needs a gap from those that it covers.
     const edge = style?.pale ? resolveColour(palette, hueColours[style.colour]) : palette.paper;
     const stroke = style?.pale || radius >= MIN_EDGED_RADIUS ? edge : undefined;
-    const look = item ? { fill: item.colour, stroke, width: 0.75 } : { stroke: palette.muted };
+    const isGrey = !style || style.colour === 'grey' || style.colour === 'paleGrey';
+    const look = isGrey
+      ? { fill: item?.colour, stroke: outlineColour(palette) }
+      : { fill: item?.colour, stroke, width: 0.75 };
     this.surface.path(look, (path) => circle(path, x, y, radius));
     if (!item || text === '') return;
     const half = 0.9 * radius;

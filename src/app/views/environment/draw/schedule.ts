@@ -8,10 +8,10 @@ import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
 import { BLUE, hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, roundedRect, segment } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
-import { capitalize, formatCount, formatQuantity, formatTime } from '../../../common/format.ts';
+import { capitalize, formatCount, formatQuantity } from '../../../common/format.ts';
 import { barOf, type Lanes, timeTicks } from '../../timeline/lanes.ts';
 import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
 import { counterparts, keepNumber, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
@@ -23,10 +23,9 @@ const MAX_LANE_HEIGHT = 64;
 const SUMMARY_LANES = 3.5;
 const MIN_NAME_HEIGHT = 13;
 /** The width that the lanes' names may take even in a narrow picture. */
-const MIN_NAME_ROOM = 56;
+const MIN_NAME_ROOM = 68;
 const HEADER_FONT = { size: 13, bold: true };
-const GAP_FONT = { size: 18, bold: true };
-const BAR_FONT = { size: 12, bold: true };
+const BAR_FONT = { size: 13, bold: true };
 const FLIGHT_FONT = { size: 15, bold: true };
 
 /** The height of a bar, as a share of its lane. */
@@ -194,7 +193,7 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
   }
   const style = {
     ...FLIGHT_FONT,
-    size: clamp(Math.floor(gap), 11, FLIGHT_FONT.size),
+    size: clamp(Math.floor(gap), FONT_SIZE, FLIGHT_FONT.size),
     fill: colour,
     halo: palette.paper,
   };
@@ -230,7 +229,7 @@ function drawGap(
   surface.path({ fill, opacity: 0.45 }, (path) => path.rect(x, top, scale(rival) - x, bottom - top));
 }
 
-/** A line at the finish, and a label with the time from there to the rival's. */
+/** A line at the finish. It has a label, unless a band already leads to the rival's. */
 function drawFinish(
   surface: Surface,
   palette: Palette,
@@ -238,16 +237,12 @@ function drawFinish(
   { finish, rival = finish, top, bottom }: Finish,
 ): void {
   const x = scale(finish);
-  const gap = scale(rival) - x;
-  const fill = resolveColour(palette, hueColours.wrong);
   surface.path({ stroke: palette.ink, width: 3 }, (path) => segment(path, x, top - 2, x, bottom));
-  const difference = `${formatTime(Math.abs(rival - finish), finish, 2)} ${gap > 0 ? 'ahead' : 'behind'}`;
-  const [text, style] =
-    Math.abs(gap) < 1
-      ? [`Finished at ${formatMoment(finish)}`, { ...HEADER_FONT, fill: palette.ink }]
-      : [difference, { ...GAP_FONT, fill: gap > 0 ? palette.ink : fill }];
+  if (Math.abs(scale(rival) - x) >= 1) return;
+  const text = `Finished at ${formatMoment(finish)}`;
+  const style = { ...HEADER_FONT, fill: palette.ink };
   const half = textWidth(text, style) / 2;
-  const centre = clamp(x + gap / 2, rect.x + half, rect.x + rect.width - half - 1);
+  const centre = clamp(x, rect.x + half, rect.x + rect.width - half - 1);
   surface.text(text, centre, top - HEADER_HEIGHT / 2 - 1, { ...style, anchor: 'middle' });
 }
 
@@ -282,7 +277,7 @@ function drawSchedules(
   const laneCount = sum(schedules, countLanes);
   const laneHeight = Math.max(0.5, (plot.height - HEADER_HEIGHT * schedules.length) / laneCount);
   const painter = new ScenePainter(surface, palette);
-  drawXAxis(surface, palette, plot, ticks, ticks.title);
+  if (!context.neighbours?.below) drawXAxis(surface, palette, plot, ticks, ticks.title);
 
   const areas: HitArea[][] = [];
   let top = rect.y + HEADER_HEIGHT;

@@ -72,8 +72,8 @@ function drawService(surface: Surface, context: PanelContext, service: Service, 
   const lines = hasReplicas ? clamp(Math.floor(box.height / LINE_HEIGHT), 1, 3) : 1;
   const lineY = (line: number): number => box.y + (box.height * (line + 0.75)) / (lines + 0.5);
   const isSmall = box.width < 90;
-  const heading = { fill: palette.ink, size: isSmall ? 11 : 14, bold: true, anchor: 'middle' } as const;
-  const detail = { fill: palette.soft, size: isSmall ? 10 : 12, anchor: 'middle' } as const;
+  const heading = { fill: palette.ink, size: isSmall ? 13 : 14, bold: true, anchor: 'middle' } as const;
+  const detail = { fill: palette.soft, anchor: 'middle' } as const;
 
   const boxStyle = hasReplicas ? { fill: palette.paper, stroke: palette.soft } : { fill: palette.grid };
   surface.path(boxStyle, (path) => roundedRect(path, box, 8));

@@ -92,7 +92,7 @@ function drawTask(
   const { left, pitch } = columns;
   const middle = middleOfRow(y);
   const width = pitch > 10 ? pitch - 1 : pitch;
-  surface.text(`Task ${task.serial + 1}`, left - LABEL_WIDTH, middle, { fill: palette.soft, size: 11 });
+  surface.text(`Task ${task.serial + 1}`, left - LABEL_WIDTH, middle, { fill: palette.soft });
   const areas = task.steps.map((style, step): HitArea => {
     const hasArrow = pitch >= MIN_HANDOFF_PITCH && isHandoff(data, task, step);
     const inset = hasArrow ? HANDOFF_WIDTH : 0;
@@ -165,7 +165,7 @@ function drawColumnHeadings(
 ): void {
   if (pitch < 16) return;
   const prefix = pitch > 44 ? 'Step ' : '';
-  const style = { fill, size: 11, anchor: 'middle' } as const;
+  const style = { fill, anchor: 'middle' } as const;
   for (const step of range(count))
     surface.text(`${prefix}${step + 1}`, left + (step + 0.5) * pitch, y, style);
 }

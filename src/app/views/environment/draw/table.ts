@@ -1,7 +1,7 @@
 /** Draws a table scene as text: a header, and under it as many rows as fit. The first column names the rows. */
 import type { TableScene } from '../../../../engine/contract/scene.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
-import type { Rect, Surface } from '../../drawing/draw/surface.ts';
+import { FONT_SIZE, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
@@ -20,7 +20,7 @@ function drawTable(surface: Surface, rect: Rect, { palette }: PanelContext, scen
   const rows = [scene.columns, ...body].slice(0, Math.max(2, Math.floor(rect.height / MIN_ROW_HEIGHT)));
   const height = Math.min(MAX_ROW_HEIGHT, rect.height / rows.length);
   const width = Math.min(MAX_COLUMN_WIDTH, rect.width / scene.columns.length);
-  const fontSize = width > ROOMY_CELL.width && height > ROOMY_CELL.height ? 15 : 12;
+  const fontSize = width > ROOMY_CELL.width && height > ROOMY_CELL.height ? 15 : FONT_SIZE;
   const [, ...bodyAreas] = rows.map((cells, row) => {
     const isHeader = row === 0;
     const box = { x: rect.x, y: rect.y + row * height, width: width * cells.length, height };

@@ -8,7 +8,7 @@ import { formatReading } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext, RunFigures } from './panel.ts';
@@ -24,8 +24,7 @@ const HEIGHT_SHARE = 0.38;
 const GAP = 3;
 const PADDING = 5;
 const STALE_OPACITY = 0.4;
-const SMALL_SIZE = 12;
-const FONT_SIZES = [18, 16, 14, SMALL_SIZE];
+const FONT_SIZES = [18, 16, 14, FONT_SIZE];
 const TITLE_FONT = { size: 13, bold: true };
 /** A part below this share of its bar is left from rounding. */
 const NEGLIGIBLE_SHARE = 1e-6;
@@ -76,7 +75,7 @@ function writeInside(surface: Surface, forms: string[][], box: Rect, fill: strin
       const font = { size, bold: true };
       const width = max(lines, (line) => textWidth(line, font)) ?? 0;
       const lineHeight = size + 3;
-      const margin = size > SMALL_SIZE ? 3 * PADDING : GAP;
+      const margin = size > FONT_SIZE ? 3 * PADDING : GAP;
       if (width + margin > box.width || lines.length * lineHeight + GAP > box.height) continue;
       for (const [index, line] of lines.entries()) {
         const y = box.y + box.height / 2 + (index - (lines.length - 1) / 2) * lineHeight;
@@ -104,7 +103,7 @@ function labelPlainBar(surface: Surface, palette: Palette, part: Reading, row: R
   const inside = { left: row.x, room: length, fill: textColourOn(colourOf(palette, part), palette) };
   const beside = { left: row.x + length, room: row.width - length, fill: palette.ink };
   const { left, room, fill } = length > row.width / 2 ? inside : beside;
-  const size = clamp(Math.floor(row.height) - 2 * GAP, SMALL_SIZE, FONT_SIZES[0]);
+  const size = clamp(Math.floor(row.height) - 2 * GAP, FONT_SIZE, FONT_SIZES[0]);
   const [x, y] = [left + 2 * PADDING, row.y + row.height / 2];
   writeWithin(surface, room - 3 * PADDING, `${part.label} ${part.text}`, x, y, { size, bold: true, fill });
 }

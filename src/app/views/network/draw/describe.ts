@@ -7,7 +7,7 @@ import { MAX_CAPTIONED_AGENTS } from '../../../../engine/contract/explanation.ts
 import type { Hue } from '../../../../engine/contract/frame.ts';
 import { degree, edgeCount } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
-import type { LegendItem, PictureSummary } from '../../drawing/draw/legend.ts';
+import { asSample, type LegendItem, type PictureSummary, samplingNote } from '../../drawing/draw/legend.ts';
 import { hueColours, ORANGE, resolveColour } from '../../drawing/draw/palette.ts';
 import { capitalize, formatCount, formatNumber, formatQuantity } from '../../../common/format.ts';
 import {
@@ -45,9 +45,6 @@ const MIN_RADIUS_FOR_ALL_MESSAGES = 4;
 const MAX_MESSAGES_WHEN_TIGHT = 2;
 /** With more agents, the picture does not show how many are crashed. */
 const MAX_COUNTABLE_AGENTS = 1000;
-
-export const samplingNote = (sampling: number, things: string): string =>
-  sampling > 1 ? `Showing 1 in ${formatNumber(sampling)} ${things}.` : '';
 
 function countEqual(values: Uint8Array, wanted: number): number {
   let count = 0;
@@ -185,6 +182,8 @@ function listTileLegend(frame: NetworkFrame, inputs: NetworkInputs): LegendItem[
   if (inputs.sizeScale) legend.push({ label: inputs.sizeScale.label, mark: 'sizes', colour: palette.muted });
   if (data.recording.messages.count > 0)
     legend.push({ label: 'Message', mark: 'comet', colour: palette.live });
+  if (messageStyles(data).used.some(({ head }) => head === 'burst'))
+    legend.push({ label: 'Lie', mark: 'comet', head: 'burst', colour: palette.series[ORANGE] });
   if (frame.losses.length > 0 || marks.some(({ state }) => state === 'dropped'))
     legend.push({ label: 'Lost message', mark: 'cross', colour: palette.series[ORANGE] });
   return [...legend, ...linkLegend(frame, inputs)];
@@ -206,6 +205,26 @@ function listLegend(frame: NetworkFrame, inputs: NetworkInputs, byzantine: numbe
     legend.push({ label: 'Dropped', mark: 'cross', colour: palette.series[ORANGE] });
   legend.push(...linkLegend(frame, inputs));
   return dropTints(dropEvident(makeRoomForStrips(legend, frame), frame, inputs), frame);
+}
+
+/** If messages or links are sampled, the first entry for messages says so, and links get an entry. Without one, a note does. */
+function markSamples(
+  listed: readonly LegendItem[],
+  frame: NetworkFrame,
+  { run }: NetworkInputs,
+): { legend: LegendItem[]; note: string } {
+  const { data, palette } = frame;
+  const sampling = run.sampling * data.messageSampling;
+  const things = hasRareLies(data, frame.time) ? 'honest messages' : 'messages';
+  // An arrow without a head of its own is a link that a module reports.
+  const first = listed.find(({ mark, head }) => (mark === 'comet' || head !== undefined) && head !== 'burst');
+  const legend = listed.map((item) =>
+    item === first && sampling > 1 ? asSample({ ...item, minor: false }, sampling, things) : item,
+  );
+  const links = frame.showsLinks ? (frame.isMesh ? meshSampling : linkSampling)(frame) : 1;
+  if (links > 1)
+    legend.push(asSample({ label: 'Link', mark: 'line', colour: palette.muted }, links, 'links'));
+  return { legend, note: first ? '' : samplingNote(sampling, things) };
 }
 
 /** A sentence for each state that some agents are in, such as "Leader: 1 agent." */
@@ -260,31 +279,20 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const crashed = countEqual(frame.alive, 0);
   const byzantine = data.n - countEqual(frame.byzantine, 0);
   run.seen.crashes ||= crashed > 0;
-  const generalNotes: PictureSummary['generalNotes'] = {};
-  const noteSample = (sampling: number, things: string, sampled = things): string => {
-    const note = samplingNote(sampling, sampled);
-    if (note) generalNotes[note] = `Showing a sample of the ${things}.`;
-    return note;
-  };
+  const listed = frame.pixels ? listTileLegend(frame, inputs) : listLegend(frame, inputs, byzantine);
+  const { legend, note } = markSamples(listed, frame, inputs);
   const notes = [
-    frame.showsLinks
-      ? noteSample((frame.isMesh ? meshSampling : linkSampling)(frame), 'links')
-      : 'Computing the layout…',
-    noteSample(
-      run.sampling * data.messageSampling,
-      'messages',
-      hasRareLies(data, frame.time) ? 'honest messages' : 'messages',
-    ),
+    note,
+    frame.showsLinks ? '' : 'Computing the layout…',
     run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',
   ];
   return {
-    legend: frame.pixels ? listTileLegend(frame, inputs) : listLegend(frame, inputs, byzantine),
+    legend,
     description: describeNetwork(frame, [
       ...describeStates(frame, inputs, crashed, byzantine),
       ...describeStrips(frame),
     ]),
     note: notes.filter(Boolean).join(' '),
-    generalNotes,
   };
 }
 

@@ -4,9 +4,16 @@
  */
 import type { GlyphValues } from '../../../../engine/contract/explanation.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
-import { mix } from '../../drawing/draw/palette.ts';
+import { agentLook, mix } from '../../drawing/draw/palette.ts';
 import { arcFromTop, circle, discBelow, roundedRect, slice } from '../../drawing/draw/shapes.ts';
-import { clamp, type Font, type Rect, type Surface, type TextStyle } from '../../drawing/draw/surface.ts';
+import {
+  clamp,
+  type Font,
+  FONT_SIZE,
+  type Rect,
+  type Surface,
+  type TextStyle,
+} from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { textColourOn } from './encoding.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
@@ -19,7 +26,6 @@ import {
   pipSpacing,
 } from './glyphs.ts';
 
-const MIN_FONT_SIZE = 8;
 /** From this node radius, a number can have its name before it, as in "Term 3". */
 const MIN_NAMED_RADIUS = 26;
 
@@ -56,7 +62,7 @@ export function layOutBadge(frame: NetworkFrame, agent: number): Badge | undefin
   if (!reading) return undefined;
   const radius = nodeRadius(frame, agent);
   const text = formatGlyphNumber(reading[0]);
-  const font = { size: Math.round(clamp(0.42 * radius, 10, 15)), bold: true };
+  const font = { size: Math.round(clamp(0.42 * radius, FONT_SIZE, 15)), bold: true };
   const height = font.size + 5;
   const width = Math.max(height, textWidth(text, font) + 8);
   const [x, y] = [frame.projection.x[agent], frame.projection.y[agent]];
@@ -140,13 +146,14 @@ export class GlyphPainter {
   }
 
   private cover({ x, y, radius }: Node, fill: string): void {
-    this.surface.path({ fill }, (path) => circle(path, x, y, radius + 0.5));
+    this.surface.path(agentLook(this.frame.palette, fill), (path) => circle(path, x, y, radius + 0.5));
   }
 
   /** Fills the node from the bottom up to a level between 0 and 1. */
   private drawFill({ x, y, radius }: Node, level: number, colour: string): void {
     const empty = mix(this.frame.palette.paper, colour, 0.1);
-    this.surface.path({ fill: empty, stroke: colour, width: radius > 10 ? 1.5 : 1 }, (path) =>
+    const { stroke = colour } = agentLook(this.frame.palette, colour);
+    this.surface.path({ fill: empty, stroke, width: radius > 10 ? 1.5 : 1 }, (path) =>
       circle(path, x, y, radius),
     );
     if (level > 0)
@@ -175,17 +182,21 @@ export class GlyphPainter {
 
   /** Shrinks the number to fit the node, and rounds it to two digits if it would be too small to read. */
   private drawNumber({ x, y, radius }: Node, value: number, ink: TextStyle): void {
-    const font = { size: Math.round(clamp(0.8 * radius, 10, 28)), bold: true };
+    const font = { size: Math.round(clamp(0.8 * radius, FONT_SIZE, 28)), bold: true };
     const fittedSize = (text: string): number =>
-      Math.floor(font.size * Math.min(1, (1.7 * radius) / textWidth(text, font)));
+      Math.floor(font.size * Math.min(1, (1.9 * radius) / textWidth(text, font)));
     const texts = [formatGlyphNumber(value), formatGlyphNumber(Number(value.toPrecision(2)))];
-    const text = texts.find((candidate) => fittedSize(candidate) >= MIN_FONT_SIZE);
+    const text = texts.find((candidate) => fittedSize(candidate) >= FONT_SIZE);
     if (text) this.surface.text(text, x, y, { ...ink, size: fittedSize(text), bold: true, anchor: 'middle' });
   }
 
   /** Writes a text such as "Term 3". */
   private drawNamedNumber({ x, y, radius }: Node, text: string, ink: TextStyle): void {
-    const style = { ...ink, size: Math.round(clamp(0.44 * radius, 12, 18)), anchor: 'middle' } as const;
+    const style = {
+      ...ink,
+      size: Math.round(clamp(0.44 * radius, FONT_SIZE, 18)),
+      anchor: 'middle',
+    } as const;
     writeWithin(this.surface, 1.9 * radius, text, x, y, style);
   }
 
@@ -194,8 +205,7 @@ export class GlyphPainter {
     const row = y + 0.5 * radius;
     const spacing = pipSpacing(radius, total);
     if (spacing === undefined) {
-      const size = Math.round(clamp(0.4 * radius, 9, 13));
-      return surface.text(`${filled}/${total}`, x, row, { ...ink, size, anchor: 'middle' });
+      return surface.text(`${filled}/${total}`, x, row, { ...ink, anchor: 'middle' });
     }
     for (let pip = 0; pip < total; pip++)
       surface.path({ fill: pip < filled ? ink.fill : ink.halo, stroke: ink.fill }, (path) =>

@@ -124,7 +124,7 @@ function drawVersion(
   fill: string,
 ): void {
   const { palette, projection } = frame;
-  const size = clamp(0.6 * projection.radius, 13, 22);
+  const size = clamp(0.6 * projection.radius, 15, 22);
   surface.path({ fill, stroke: palette.paper }, (path) =>
     roundedRect(path, { x: x - size / 2, y: y - size / 2, width: size, height: size }, 4),
   );
@@ -156,10 +156,8 @@ function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): 
   }
 
   const radius = clamp(1.2 + 0.15 * projection.radius, 1.8, 6);
-  const head = drawComet(surface, colour, tail, tip, radius, opacity, hollowFill);
-  // A wrong message also gets a cross, so that colour is not the only cue.
-  if (!version && style.networkHead === 'burst')
-    surface.path({ stroke: palette.paper, width: 1.2 }, (path) => cross(path, head.x, head.y, 0.45 * radius));
+  const isTriangle = !version && style.networkHead === 'burst';
+  drawComet(surface, colour, tail, tip, radius, { opacity, core: hollowFill, isWrong: isTriangle });
   if (version && mark.state === 'moving') {
     const isWrong = data.recording.messages.wrong[mark.row];
     drawVersion(surface, frame, tip, version, palette.series[isWrong ? PURPLE : BLUE]);
@@ -172,8 +170,11 @@ function drawTileMessage(surface: Surface, frame: NetworkFrame, mark: MessageMar
   const radius = clamp(1 + 0.085 * projection.radius, 2, 5);
   const { from, to } = data.recording.messages;
   if (mark.state === 'dropped') return drawTileLoss(surface, frame, from[mark.row], to[mark.row]);
-  const colour = networkColour(messageStyles(data).of(mark.row), palette);
-  drawComet(surface, colour, ...markSegment(frame, mark), radius, mark.state === 'arrived' ? 0.35 : 1);
+  const style = messageStyles(data).of(mark.row);
+  drawComet(surface, networkColour(style, palette), ...markSegment(frame, mark), radius, {
+    opacity: mark.state === 'arrived' ? 0.35 : 1,
+    isWrong: style.networkHead === 'burst',
+  });
 }
 
 export function drawMessages(surface: Surface, frame: NetworkFrame): void {

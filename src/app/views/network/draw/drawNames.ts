@@ -7,7 +7,7 @@ import { MAX_CAPTIONED_AGENTS } from '../../../../engine/contract/explanation.ts
 import type { RunData } from '../../../session/runData.ts';
 import { withAgentNames } from '../../../session/agentNames.ts';
 import { distinctShortNames, NUMBERED_NAME, shortName, truncateName } from '../../drawing/draw/names.ts';
-import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { findNumberName, layOutBadge, outerRadius } from './drawGlyphs.ts';
@@ -108,7 +108,7 @@ const isLikeCount = ({ glyphs, isBesideCounts }: NetworkFrame, short: string): b
 function writeInside(surface: Surface, frame: NetworkFrame, agent: number, text: string): boolean {
   const { colours, projection } = frame;
   const radius = nodeRadius(frame, agent);
-  const font = { size: Math.round(clamp(0.8 * radius, 10, 15)) };
+  const font = { size: Math.round(clamp(0.8 * radius, FONT_SIZE, 15)) };
   if (!frame.alive[agent] || radius < MIN_LABELLED_RADIUS || textWidth(text, font) >= 1.9 * radius)
     return false;
   if (isOccupied(frame, agent)) return false;
@@ -281,7 +281,7 @@ export function drawNames(
   taken: readonly Rect[],
 ): readonly Rect[] {
   if (agents.length > MAX_LABELLED_AGENTS) return [];
-  const { data, palette, projection } = frame;
+  const { data, palette } = frame;
   const placer = createPlacer(surface, frame, agents);
   for (const area of taken) placer.reserve(area);
   // In a small run, labels do not depend on which agents are in view.
@@ -289,8 +289,7 @@ export function drawNames(
     data.agentName(agent),
   );
   const shortNames = distinctShortNames(names);
-  const isRoomy = projection.radius >= MIN_CAPTIONED_RADIUS && projection.width >= MIN_STATE_NAMING_WIDTH;
-  const style = { fill: palette.ink, halo: palette.paper, size: isRoomy ? 13 : 11 };
+  const style = { fill: palette.ink, halo: palette.paper };
   const isCaptioned = hasCaptions(frame);
   const captions = isCaptioned ? listCaptions(frame) : undefined;
   const priority = (agent: number): number =>
@@ -302,7 +301,7 @@ export function drawNames(
       agent,
       name,
       short: shortNames.get(name) ?? name,
-      truncated: (room) => truncateName(name, names, room, style),
+      truncated: (room) => truncateName(name, names, room, {}),
       beside: (...lines) => placeBeside(placer, node, lines, style),
       emphasize: (...lines) => placeBeside(placer, node, lines, { ...style, size: FOCAL_SIZE }),
       inCorner: (caption) => placeInCorner(placer, node, caption, style),

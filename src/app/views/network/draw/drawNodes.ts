@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { drawLeaving } from '../../drawing/draw/glide.ts';
-import { ORANGE } from '../../drawing/draw/palette.ts';
+import { agentLook, ORANGE } from '../../drawing/draw/palette.ts';
 import { circle, cross, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { GlyphPainter } from './drawGlyphs.ts';
@@ -23,7 +23,10 @@ function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: 
   const radius = nodeRadius(frame, agent);
   const { fill, shape, appliesWhenCrashed } = colours.styles[colours.classes[agent]];
   if (frame.alive[agent]) {
-    surface.path({ fill }, (path) => symbol(path, shape, x, y, radius));
+    const look = agentLook(palette, fill);
+    // A small grey agent is mostly outline, so it gets a lighter inside to stay fainter than the others.
+    if (look.stroke && radius < MIN_ENCLOSING_RADIUS) look.fill = palette.grid;
+    surface.path(look, (path) => symbol(path, shape, x, y, radius));
     if (frame.glyphs.length > 0) glyphs.draw(agent);
   } else {
     const look = appliesWhenCrashed

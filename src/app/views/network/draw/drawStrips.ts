@@ -4,7 +4,7 @@ import type { MatrixScene, SceneStyle } from '../../../../engine/contract/scene.
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, type Palette } from '../../drawing/draw/palette.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { tileLegendItem } from '../../timeline/activities.ts';
 import { outerRadius } from './drawGlyphs.ts';
 import { textColourOn } from './encoding.ts';
@@ -49,7 +49,8 @@ function drawTile(surface: Surface, palette: Palette, box: Rect, style: SceneSty
   const side = box.width;
   surface.path({ fill: item?.colour ?? palette.grid }, (path) => roundedRect(path, box, side / 7));
   if (!item?.glyph || side < MIN_GLYPH_SIDE) return;
-  const size = Math.round(Math.min(clamp(0.6 * side, 10, 16), (1.6 * side) / item.glyph.length));
+  const size = Math.round(Math.min(clamp(0.6 * side, FONT_SIZE, 16), (1.6 * side) / item.glyph.length));
+  if (size < FONT_SIZE) return;
   const font = { fill: item.secondColour, size, bold: true };
   surface.text(item.glyph, box.x + side / 2, box.y + side / 2, { ...font, anchor: 'middle' });
 }

@@ -5,8 +5,8 @@ import { textWidth } from '../../drawing/draw/text.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 import { isLiar } from './tiles/drawTiles.ts';
 
-const FONT = { size: 11, bold: true };
-const HEIGHT = 16;
+const FONT = { bold: true };
+const HEIGHT = 18;
 const PADDING = 5;
 /** How far a tag reaches into its node, so that it is clear whose it is. */
 const OVERLAP = 3;

@@ -1,10 +1,13 @@
 import { range, rgb } from 'd3';
 import { Memo } from '../../drawing/draw/memo.ts';
-import { mix, ORANGE } from '../../drawing/draw/palette.ts';
+import { agentLook, mix, ORANGE } from '../../drawing/draw/palette.ts';
 import { clamp } from '../../drawing/draw/surface.ts';
 import { partitionColour } from './drawSides.ts';
 import { blockedTest, forEachLink, type NetworkFrame, nodeRadius } from './frame.ts';
 import { type MessageStyle, messageStyles, networkColour } from './messageStyles.ts';
+
+/** A smaller agent would be all outline, and as dark as the informed ones. */
+const MIN_OUTLINED_RADIUS = 3;
 
 /** Colours as they lie in an ImageData buffer on a little-endian machine. */
 function pack(colour: string): number {
@@ -107,14 +110,20 @@ export class RasterRenderer {
     const { palette, alive, byzantine, colours } = frame;
     const { x, y, onScreen } = frame.projection;
     const fills = colours.styles.map(({ fill }) => pack(fill));
+    const outlines = colours.styles
+      .map(({ fill }) => agentLook(palette, fill).stroke)
+      .map((stroke) => (stroke ? pack(stroke) : undefined));
     const [rim, hollow, warning] = [palette.soft, palette.paper, palette.series[ORANGE]].map(pack);
     this.nodeLayer.set(this.edgeLayer);
     for (let agent = 0; agent < x.length; agent++) {
       if (!onScreen[agent]) continue;
       const radius = nodeRadius(frame, agent);
       const fill = byzantine[agent] ? warning : fills[colours.classes[agent]];
-      this.fillDisc(this.nodeLayer, x[agent], y[agent], radius, alive[agent] ? fill : rim);
-      if (!alive[agent]) this.fillDisc(this.nodeLayer, x[agent], y[agent], radius - 1, hollow);
+      const outline = radius >= MIN_OUTLINED_RADIUS ? outlines[colours.classes[agent]] : undefined;
+      const edge = alive[agent] ? outline : rim;
+      this.fillDisc(this.nodeLayer, x[agent], y[agent], radius, edge ?? fill);
+      if (edge !== undefined)
+        this.fillDisc(this.nodeLayer, x[agent], y[agent], radius - 1, alive[agent] ? fill : hollow);
     }
   }
 

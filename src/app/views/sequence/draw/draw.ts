@@ -1,13 +1,12 @@
 /** Draws the sequence diagram: one horizontal lane for each agent, with time running right and messages as arrows. */
 import { rollups } from 'd3';
-import type { LegendItem, PictureSummary } from '../../drawing/draw/legend.ts';
+import { type LegendItem, type PictureSummary, samplingNote } from '../../drawing/draw/legend.ts';
 import { ORANGE, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, cross, segment, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { truncate } from '../../drawing/draw/text.ts';
 import { formatCount, formatQuantity } from '../../../common/format.ts';
-import { samplingNote } from '../../network/draw/describe.ts';
 import { messageLegendItem, messageStyles } from '../../network/draw/messageStyles.ts';
 import { selectedAgent } from '../../network/draw/selection.ts';
 import { TilePainter, visibleActivities } from '../../timeline/activities.ts';
@@ -119,9 +118,9 @@ function drawMessageNames(placer: LabelPlacer, { lanes, palette, arrows }: Seque
     // The name stands about halfway between the sender's lane and the next, at this share of the arrow.
     const share = (0.55 * lanes.laneHeight) / Math.abs(tip.y - tail.y);
     if (share > 1 || named.has(style.label) || style.hollow) continue;
-    const font = { fill: resolveColour(palette, style.colour), size: 11, anchor: 'middle' } as const;
+    const font = { fill: resolveColour(palette, style.colour), anchor: 'middle' } as const;
     const [x, y] = [tail.x + share * (tip.x - tail.x), tail.y + share * (tip.y - tail.y)];
-    if (placer.place(truncate(style.label, 140, font), x, y, font)) named.add(style.label);
+    if (placer.place(truncate(style.label, 140), x, y, font)) named.add(style.label);
   }
 }
 
@@ -191,7 +190,7 @@ export function drawSequence(
     for (const activity of activities) {
       const bar = barOf(lanes, activity, clamp(0.3 * lanes.laneHeight, 6, 16));
       const label = bar.width > 40 ? data.recording.activityLabels?.[activity.row] : undefined;
-      tiles.draw(bar, activity.style, label && truncate(label, bar.width - 6, { size: 10 }));
+      tiles.draw(bar, activity.style, label && truncate(label, bar.width - 6));
     }
     drawArrows(surface, frame, hoveredSerial);
   });

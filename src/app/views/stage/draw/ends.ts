@@ -2,7 +2,7 @@
 import { sum } from 'd3';
 import { type Marks, traceCourse } from '../../drawing/draw/marks.ts';
 import { BLUE, GREEN, ORANGE } from '../../drawing/draw/palette.ts';
-import { clamp, type Rect } from '../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, type Rect } from '../../drawing/draw/surface.ts';
 import { wrapText } from '../../drawing/draw/text.ts';
 import { type Branch, describeBranch, namesCause } from './figures.ts';
 import { curve, type Route, shift } from './routes.ts';
@@ -11,7 +11,6 @@ import type { StageRow } from './rows.ts';
 export const HUES = { right: BLUE, saved: GREEN, lost: ORANGE, other: ORANGE };
 const TINTS = { right: 0.16, saved: 0.28, lost: 0.26, other: 0.12 };
 const LEADING = 1.15;
-const MIN_FONT_SIZE = 10;
 const CASE_HEIGHT = { usual: 62, least: 20 };
 /** In multiples of the row's unit. */
 const MAX_GAP = 64;
@@ -29,7 +28,7 @@ export interface End extends Branch {
 }
 
 export const noteSizeOf = ({ unit, bounds }: StageRow): number =>
-  Math.round(clamp(Math.min(22 * unit, bounds.width / 42), 11, 18));
+  Math.round(clamp(Math.min(22 * unit, bounds.width / 42), FONT_SIZE, 18));
 
 /** The header has the share of solved tasks, so only a cause gets a number. */
 function nameBranch(branch: Branch, hasLoss: boolean): string {
@@ -51,11 +50,12 @@ export function layOutEnds(
   const x = shore.x + 1.45 * barWidth;
   const width = shore.x + shore.width - x;
   const hasLoss = branches.some(({ kind }) => kind === 'lost');
-  const measure = (size: number) =>
+  const measure = (size: number, namesOthers = true) =>
     branches
       .filter((branch) => branch !== drained)
       .map((branch) => {
-        const lines = wrapText(nameBranch(branch, hasLoss), width, { size, bold: branch.kind !== 'other' });
+        const name = namesOthers || branch.kind !== 'other' ? nameBranch(branch, hasLoss) : '';
+        const lines = wrapText(name, width, { size, bold: branch.kind !== 'other' });
         const [thickness, text] = [
           (riverWidth * branch.outcome.percent) / 100,
           lines.length * LEADING * size,
@@ -64,8 +64,9 @@ export function layOutEnds(
       });
   const spareAt = (size: number): number => shore.height - sum(measure(size), ({ height }) => height);
   let size = noteSizeOf(row);
-  while (size > MIN_FONT_SIZE && spareAt(size) < 0) size--;
-  const blocks = measure(size);
+  while (size > FONT_SIZE && spareAt(size) < 0) size--;
+  // If even the smallest type does not fit, the remaining failures lose their name.
+  const blocks = measure(size, spareAt(size) >= 0);
   const caseHeight = Math.min(CASE_HEIGHT.usual * Math.max(unit, 0.55), spareAt(size) - 2);
   const keeper = blocks.find(({ branch }) => branch === kept && caseHeight >= CASE_HEIGHT.least);
   if (keeper) keeper.height = Math.max(keeper.thickness, keeper.text + caseHeight);

@@ -1,7 +1,8 @@
 /** Draws one moment of a task's animation on the stage, from the marks of its `Script`. */
 import { easeSinInOut, range, sort } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
+import { agentLook, BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect } from '../../drawing/draw/shapes.ts';
 import { padRect, type PathBuilder, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import { capitalize, formatNumber } from '../../../common/format.ts';
@@ -152,6 +153,7 @@ function drawTileText(
       ]),
     );
   const fontSize = Math.min(Math.max(13, size * 0.58), size * fontShare(text));
+  if (textWidth(text, { size: fontSize, bold: true }) > size) return surface.omit?.(text);
   const lowerCaseLift = names === 'mistake' ? 0.8 : 0;
   surface.text(text, x, y - lowerCaseLift, {
     fill: ink,
@@ -181,7 +183,7 @@ function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number, 
   const isBusy = state === 'working';
   // A busy disc has the full blue of a right tile. A dot keeps that colour for its result.
   const fill = decides ? palette.ink : tileColour(palette, isBusy && !isDot ? 'right' : state);
-  surface.path({ fill }, (path) => circle(path, x, y, radius));
+  surface.path(agentLook(palette, fill), (path) => circle(path, x, y, radius));
   if (decides && isBusy && !isDot) ring(palette.series[BLUE], 3);
   if (isDishonest) ring(palette.series[ORANGE], isDot ? 0.8 : 1.8);
   if (text) {
@@ -284,7 +286,7 @@ export function stageLegend(
     { label: 'At work or right', mark: 'symbol', colour: palette.series[BLUE] },
     { label: 'Waiting', mark: 'symbol', colour: palette.muted },
     {
-      label: explainsLetters ? 'Wrong (same letter, same mistake)' : 'Wrong',
+      label: explainsLetters ? 'Same letter, same mistake' : 'Wrong',
       mark: 'box',
       colour: orange,
       secondColour: palette.paper,

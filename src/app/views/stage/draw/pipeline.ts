@@ -292,7 +292,7 @@ function addIdleAgents(draft: Draft, ends: Ends, stepCount: number): Map<number,
   // In a low row, they would print over the captions.
   if (replay.agents <= stepCount || y - captionY < IDLE.pitch) return new Map();
   const idle = range(stepCount, replay.agents);
-  const reason = `${formatNumber(idle.length)} idle: the task has only ${formatCount(stepCount, 'part')}`;
+  const reason = `${formatNumber(idle.length)} idle: the task has ${formatCount(stepCount, 'part')}`;
   // The captions of the task and the answer can be on the same line, and wider than their trays.
   const room = ends.end.x - ends.start.x - 2 * IDLE.pitch;
   const { text } = fitLabel(reason, room - IDLE.gap - IDLE.pitch);

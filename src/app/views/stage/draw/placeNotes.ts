@@ -13,7 +13,7 @@ const MAX_NOTES = 2;
 /** In a lower scene, a note on a plate would hide much of the team. It gets one small note, in clear space only. */
 const MIN_TALL_SCENE = 100;
 const LINE_HEIGHT = 14;
-const [LABEL_SIZE, NOTE_SIZE] = [12, 14];
+const [LABEL_SIZE, NOTE_SIZE] = [13, 14];
 /** A shorter leader would not be seen, and a longer one not be followed. */
 const [MIN_LEADER, MAX_LEADER] = [6, 130];
 /** The cost of each pixel by which a note's centre is to the left or right of its mark. */

@@ -12,7 +12,7 @@ const TOP_MARGIN = 22;
 const BOTTOM_MARGIN = 36;
 const GAP = 3;
 const LINE_HEIGHT = 14;
-const DETAIL_FONT = { size: 12 };
+const DETAIL_FONT = { size: 13 };
 
 export interface MapRow {
   label: string;

@@ -47,7 +47,7 @@ it('the vote row has the accuracy of the submitted answers, and agents that alwa
   // A percentage here would cover another window than the result above the grid.
   expect(independent.rows.filter(({ note }) => note)).toEqual([]);
   expect(countPatterns(independent)).toBeGreaterThan(3);
-  expect(vote(1).rows.map(({ label }) => label)).toEqual([expect.stringMatching(/^All \d+ alike$/)]);
+  expect(vote(1).rows.map(({ label }) => label)).toEqual(['Answer']);
   // A mistake is pale exactly if the group was right in spite of it.
   const mistakes = independent.rows[0].cells.flatMap((cell, task) =>
     cell?.style?.colour === 'wrong'

@@ -3,7 +3,7 @@ import { max, min, range, sort } from 'd3';
 import { capitalize, formatCount, formatNumber } from '../../../../common/format.ts';
 import type { Place } from '../../../drawing/draw/glide.ts';
 import { type Marks, traceCourse } from '../../../drawing/draw/marks.ts';
-import { BLUE, ORANGE } from '../../../drawing/draw/palette.ts';
+import { agentLook, BLUE, ORANGE } from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
 import type { Rect } from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
@@ -121,7 +121,7 @@ function drawRequests(
 /** One agent of each notable state, as far as their names stay apart. */
 function chooseNamed({ wordSize }: Marks, members: readonly Member[]): Member[] {
   const named: Member[] = [];
-  for (const state of ['down', 'leader', 'spare'] as const) {
+  for (const state of ['down', 'spare'] as const) {
     const member = members.findLast(
       (one) => one.state === state && named.every(({ x }) => Math.abs(x - one.x) > 3.6 * wordSize),
     );
@@ -134,14 +134,14 @@ function drawMembers(marks: Marks, members: readonly Member[], named: readonly M
   const { surface, palette, wordSize } = marks;
   const blue = palette.series[BLUE];
   const fills = {
-    leader: palette.ink,
+    leader: blue,
     needed: blue,
     running: blue,
     spare: palette.muted,
     down: palette.series[ORANGE],
   };
   for (const { x, y, radius, state } of members)
-    surface.path({ fill: fills[state] }, (path) => circle(path, x, y, radius));
+    surface.path(agentLook(palette, fills[state]), (path) => circle(path, x, y, radius));
   for (const { x, y, radius, state } of named) {
     const style = {
       fill: state === 'spare' ? palette.soft : fills[state],
@@ -220,26 +220,26 @@ export const bridgeLayout: FlowLayout<Scene> = {
     const isCatchingUp = !context.data.finished && context.data.end < context.time - scene.timeout;
     const late = isCatchingUp ? 'too late' : `${formatNumber(scene.late)} too late`;
     marks.note(
-      { text: late, isBad: scene.late > 0 },
+      { text: 'too late', isBad: scene.late > 0 },
       { x: deck.x - 6, y: bottom - 0.75 * noteSize },
       deck.x - rect.x - 8,
       { anchor: 'end' },
     );
-    marks.word('Requests →', { x: rect.x + 6, y: deck.y + 0.9 * wordSize }, { fill: palette.ink });
-    if (textWidth('in time', { size: wordSize }) + 8 < right - deck.x - deck.width)
+    const namesBanks = !context.neighbours?.above;
+    if (namesBanks)
+      marks.word('Requests →', { x: rect.x + 6, y: deck.y + 0.9 * wordSize }, { fill: palette.ink });
+    if (namesBanks && textWidth('in time', { size: wordSize }) + 8 < right - deck.x - deck.width)
       marks.word(
         'in time',
         { x: right - 6, y: deck.y + 0.9 * wordSize },
         { fill: palette.series[BLUE], anchor: 'end' },
       );
-    const legend = [marks.pileKey(pile.perPiece, 'late request')];
-    if (scene.quorum) legend.push({ label: 'A vote that is needed', mark: 'box', colour: palette.ink });
     return {
       areas: [
         ...members.flatMap((one) => agentArea(context, one.agent, one, capitalize(one.state))),
         { rect: gorge, describe: () => [late, `A square stands for up to ${formatNumber(pile.perPiece)}`] },
       ],
-      legend,
+      legend: scene.quorum ? [{ label: 'A vote that is needed', mark: 'box', colour: palette.ink }] : [],
       description: `Agents: ${countStates(members)}. ${formatCount(scene.late, 'request')} too late so far.`,
     };
   },

@@ -3,7 +3,7 @@ import { easeSinInOut, max, range, scaleLinear } from 'd3';
 import { capitalize, formatReading } from '../../../../common/format.ts';
 import type { Place } from '../../../drawing/draw/glide.ts';
 import { type Course, type Marks, traceCourse } from '../../../drawing/draw/marks.ts';
-import { BLUE } from '../../../drawing/draw/palette.ts';
+import { agentLook, BLUE } from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Rect } from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
@@ -63,7 +63,7 @@ function drawWorkers(marks: Marks, workers: readonly Worker[]): void {
     holding: palette.ink,
   };
   for (const { x, y, radius, state } of workers)
-    surface.path({ fill: fills[state] }, (path) => circle(path, x, y, radius));
+    surface.path(agentLook(palette, fills[state]), (path) => circle(path, x, y, radius));
   for (const holder of holders)
     drawPadlock(marks, { ...holder, radius: Math.max(1.15 * holder.radius, 0.55 * marks.pieceSize) });
 }

@@ -1,7 +1,7 @@
 /** Machines take their share of a river of requests. What they cannot take spills onto a pile. */
 import { max, mean, range, sum } from 'd3';
 import { formatCount, formatNumber } from '../../../../common/format.ts';
-import type { LegendItem } from '../../../drawing/draw/legend.ts';
+import { type LegendItem, samplingNote } from '../../../drawing/draw/legend.ts';
 import { bend, type Course, type Marks, pointAlong, traceCourse } from '../../../drawing/draw/marks.ts';
 import { BLUE, OCHRE, ORANGE } from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
@@ -161,7 +161,7 @@ function drawCalls(
   }
 }
 
-function drawMemoryAxis(marks: Marks, { x, y, height }: Rect, memory: number): void {
+function drawMemoryAxis(marks: Marks, { x, y, height }: Rect): void {
   const [spine, bottom] = [x - 6, y + height];
   const bracket = [
     { x: x - 2, y },
@@ -170,12 +170,7 @@ function drawMemoryAxis(marks: Marks, { x, y, height }: Rect, memory: number): v
     { x: x - 2, y: bottom },
   ];
   marks.surface.path({ stroke: marks.palette.soft }, (path) => traceCourse(path, bracket));
-  for (const [line, text] of ['Memory', `${formatNumber(memory)} GB`].entries())
-    marks.word(
-      text,
-      { x: spine - 5, y: y + height / 2 + 1.2 * (line - 0.5) * marks.wordSize },
-      { anchor: 'end' },
-    );
+  marks.word('Memory', { x: spine - 5, y: y + height / 2 }, { anchor: 'end' });
 }
 
 function describeMachine({ runs, service, state, copies, copySize, queue }: Machine): string[] {
@@ -260,16 +255,9 @@ export const machinesLayout: FlowLayout<Scene> = {
       { x: rect.x + 6, y: bed.y + Math.max(wordSize, bed.height) / 2 },
       { fill: palette.ink },
     );
-    drawMemoryAxis(marks, row, scene.memory);
+    drawMemoryAxis(marks, row);
 
-    const legend: LegendItem[] = [
-      marks.pileKey(pile.perPiece, 'missed request'),
-      {
-        label: `1 request in ${formatNumber(sample.stride)}`,
-        mark: 'box',
-        colour: marks.pieceColour('moving'),
-      },
-    ];
+    const legend: LegendItem[] = [];
     if (others.length > 0) legend.push({ label: 'Call', mark: 'symbol', colour: palette.live });
     if (machines.some(({ runs }) => runs === 'nothing'))
       legend.push({
@@ -301,6 +289,7 @@ export const machinesLayout: FlowLayout<Scene> = {
               : '',
           ),
         ),
+        { rect: bed, describe: () => ['Requests', samplingNote(sample.stride, 'requests')] },
         {
           rect: pileRoom,
           describe: () => [losses, `A square stands for up to ${formatNumber(pile.perPiece)}`],

@@ -4,7 +4,7 @@ import { formatNumber } from '../../../../common/format.ts';
 import type { Place } from '../../../drawing/draw/glide.ts';
 import { LabelPlacer } from '../../../drawing/draw/labels.ts';
 import { type Course, type Marks, pointAlong, traceCourse } from '../../../drawing/draw/marks.ts';
-import { BLUE, ORANGE } from '../../../drawing/draw/palette.ts';
+import { agentLook, BLUE, ORANGE } from '../../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect } from '../../../drawing/draw/shapes.ts';
 import type { Point, Rect } from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
@@ -100,7 +100,7 @@ function drawGroups(
 function drawLearner({ surface, palette }: Marks, seat: Seat): void {
   const { x, y, radius, guess } = seat;
   const fill = guess < 0 ? palette.muted : palette.series[isWrong(seat) ? ORANGE : BLUE];
-  surface.path({ fill }, (path) => circle(path, x, y, radius));
+  surface.path(agentLook(palette, fill), (path) => circle(path, x, y, radius));
   if (guess < 0) return;
   const arm = 0.32 * radius;
   const tick = [

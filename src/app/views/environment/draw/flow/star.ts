@@ -1,10 +1,11 @@
 /** Workers around their server, beside the slope that its model descends. */
 import { greatest } from 'd3';
 import type { FlowNote } from '../../../../../engine/contract/flowPicture.ts';
+import { FONT_SIZE } from '../../../drawing/draw/surface.ts';
 import { formatCount, formatNumber } from '../../../../common/format.ts';
 import type { Place } from '../../../drawing/draw/glide.ts';
 import { type Marks, pointAlong, traceCourse } from '../../../drawing/draw/marks.ts';
-import { BLUE, ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
+import { agentLook, BLUE, ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
 import { circle } from '../../../drawing/draw/shapes.ts';
 import { agentArea, type PanelContext } from '../panel.ts';
 import {
@@ -82,22 +83,25 @@ export const starLayout: FlowLayout<Scene> = {
   minHeight: 72,
   draw(marks, rect, scene, context) {
     const { surface, palette, wordSize, noteSize } = marks;
+    // A narrow picture needs more of its width for the note.
+    const ringShare = rect.width < 32 * wordSize ? 0.145 : 0.19;
     const margin = 2.8 * wordSize;
-    const radius = Math.max(1, Math.min(rect.height / 2 - 2, 0.19 * rect.width));
+    const radius = Math.max(1, Math.min(rect.height / 2 - 2, ringShare * rect.width));
     const ring = { x: rect.x + margin + radius, y: rect.y + rect.height / 2, radius };
     const server = { ...ring, radius: 0.28 * radius };
     const workers = glideTo(marks, context, scene, placeOnRing(scene.workers, ring));
     for (const worker of workers) drawSpoke(marks, worker, server, scene.hasBarrier, context.time);
     for (const worker of workers) {
-      surface.path({ fill: colourOf(palette, worker) }, (path) =>
+      surface.path(agentLook(palette, colourOf(palette, worker)), (path) =>
         circle(path, worker.x, worker.y, worker.radius),
       );
       if (worker.isBuffered)
         marks.piece(towards(server, worker, 1.4 * server.radius), 'moving', 0.75 * worker.radius);
     }
     surface.path({ fill: palette.ink }, (path) => circle(path, server.x, server.y, server.radius));
-    const size = Math.min(wordSize, Math.floor(0.54 * server.radius));
-    if (size >= 10) marks.word('Server', server, { fill: palette.paper, bold: true, anchor: 'middle', size });
+    const size = Math.min(wordSize, Math.floor(0.6 * server.radius));
+    if (size >= FONT_SIZE)
+      marks.word('Server', server, { fill: palette.paper, bold: true, anchor: 'middle', size });
 
     const left = ring.x + radius + 4 * wordSize;
     const width = rect.x + rect.width - left;

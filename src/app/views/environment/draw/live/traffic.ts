@@ -2,7 +2,7 @@
 import { cumsum, max, range, scaleLinear } from 'd3';
 import type { PlotFlow } from '../../../../../engine/contract/scene.ts';
 import { LabelPlacer } from '../../../drawing/draw/labels.ts';
-import type { LegendItem } from '../../../drawing/draw/legend.ts';
+import { asSample, type LegendItem } from '../../../drawing/draw/legend.ts';
 import { hueColours, ORANGE, resolveColour } from '../../../drawing/draw/palette.ts';
 import { circle, cross, drawComet } from '../../../drawing/draw/shapes.ts';
 import {
@@ -96,16 +96,17 @@ export function drawMessages(
     const name = messageStyles(data).of(row).label;
     if (state === 'dropped') surface.path({ stroke: fill, width: 2 }, (path) => cross(path, tip.x, tip.y, 4));
     else
-      drawComet(surface, fill, route(Math.max(0, progress - TAIL_LENGTH / distance(from, to))), tip, radius);
-    if (isFaulty && state !== 'dropped') legend.set(name, { label: name, mark: 'comet', colour: fill });
+      drawComet(surface, fill, route(Math.max(0, progress - TAIL_LENGTH / distance(from, to))), tip, radius, {
+        isWrong: Boolean(isFaulty),
+      });
+    if (state === 'dropped') legend.set('Dropped', { label: 'Dropped', mark: 'cross', colour: fill });
+    else if (isFaulty) legend.set(name, { label: name, mark: 'comet', colour: fill, head: 'burst' });
     const font = { fill, halo: palette.paper, anchor: 'middle' } as const;
     if (hasNames && !isFaulty && !named.has(name) && placer.place(name, tip.x, tip.y - NAME_OFFSET, font))
       named.add(name);
   }
-  return [
-    { label: 'Message (sampled; × if dropped)', mark: 'comet', colour: palette.live },
-    ...legend.values(),
-  ];
+  const entry: LegendItem = { label: 'Message', mark: 'comet', colour: palette.live };
+  return [asSample(entry, playback.sampler.sampling * data.messageSampling, 'messages'), ...legend.values()];
 }
 
 /** A dot for each recent departure, with an edge that sets it off from a ribbon of its own colour. */

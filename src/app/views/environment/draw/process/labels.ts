@@ -13,7 +13,7 @@ import { formatCount } from '../../../../common/format.ts';
 import { fitLabel, writeWithin } from '../../../drawing/draw/labels.ts';
 import { GREEN, ORANGE } from '../../../drawing/draw/palette.ts';
 import { segment } from '../../../drawing/draw/shapes.ts';
-import type { TextStyle } from '../../../drawing/draw/surface.ts';
+import { FONT_SIZE, type TextStyle } from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
 import type { HitArea } from '../panel.ts';
 import { type Glass, isBottleneck, placeBucket } from './glass.ts';
@@ -31,7 +31,7 @@ interface Label {
 
 const FONTS = {
   large: { name: 16, note: 13, line: 18, gap: 7 },
-  small: { name: 12, note: 11, line: 13, gap: 2 },
+  small: { name: 13, note: 13, line: 14, gap: 2 },
 };
 /** A queue at a step that is no bottleneck is counted from this length on. */
 const MIN_COUNTED = 3;
@@ -215,7 +215,7 @@ function describeTop({ picture }: Glass): string {
 export function drawCounts(glass: Glass): void {
   const { surface, palette, picture, layout } = glass;
   const { sections, tray, centre, margin, isSmall } = layout;
-  const size = isSmall ? 11 : 13;
+  const size = FONT_SIZE;
   const style = { fill: palette.soft, size, halo: palette.paper };
   const beside: TextStyle = { ...style, anchor: 'end' };
   const x = centre - 12;

@@ -3,7 +3,16 @@ import { group } from 'd3';
 import { formatNumber } from '../../../../../engine/contract/format.ts';
 import type { ProcessScene } from '../../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../../drawing/draw/legend.ts';
-import { BLUE, GREEN, mix, OCHRE, ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
+import {
+  agentLook,
+  BLUE,
+  GREEN,
+  mix,
+  OCHRE,
+  ORANGE,
+  outlineColour,
+  type Palette,
+} from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
 import type { PathStyle } from '../../../drawing/draw/surface.ts';
 import type { DataTable } from '../../../export/draw/figure.ts';
@@ -28,14 +37,14 @@ const TICK = [
   { x: 0.42, y: -0.32 },
 ];
 
-const stylesOf = ({ series, muted, paper }: Palette): Record<Look, PathStyle> => ({
-  working: { fill: series[BLUE] },
-  waiting: { fill: muted },
-  idle: { fill: paper, stroke: muted, width: 1.25 },
-  back: { fill: series[ORANGE] },
-  done: { fill: series[GREEN] },
+const stylesOf = (palette: Palette): Record<Look, PathStyle> => ({
+  working: { fill: palette.series[BLUE] },
+  waiting: agentLook(palette, palette.muted),
+  idle: { fill: palette.paper, stroke: outlineColour(palette), width: 1.25 },
+  back: { fill: palette.series[ORANGE] },
+  done: { fill: palette.series[GREEN] },
   // The live layer crosses it out.
-  down: { fill: paper },
+  down: { fill: palette.paper },
 });
 
 function drawMarks(

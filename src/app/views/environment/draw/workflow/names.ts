@@ -1,10 +1,10 @@
 /** Fits a node's name into its box, on one line or two. */
 import { least, range } from 'd3';
 import { textWidth } from '../../../drawing/draw/text.ts';
+import { FONT_SIZE } from '../../../drawing/draw/surface.ts';
 
 export const NAME_MARGIN = 6;
-const ONE_LINE_SIZES = [14, 13, 12, 11];
-const TWO_LINE_SIZES = [11, 10];
+const ONE_LINE_SIZES = [14, FONT_SIZE];
 /** Before the next word of "plan research", "plan_research" or "planResearch". */
 const WORD_START = /[ _.-][^ _.-]|[a-z][A-Z]/;
 
@@ -15,7 +15,7 @@ function splitEvenly(name: string): string[] {
   const splits = range(1, name.length)
     .filter((at) => WORD_START.test(name.slice(at - 1, at + 1)))
     .map((at) => [name.slice(0, at).trimEnd(), name.slice(at)]);
-  return least(splits, (lines) => widthOf(lines, TWO_LINE_SIZES[0])) ?? [name];
+  return least(splits, (lines) => widthOf(lines, FONT_SIZE)) ?? [name];
 }
 
 /** The largest form in bold that fits a box of this width, if any does. */
@@ -28,5 +28,5 @@ export function fitName(
     const size = sizes.find((one) => widthOf(lines, one) <= width - NAME_MARGIN);
     return size === undefined ? undefined : { lines, size };
   };
-  return fit([name], ONE_LINE_SIZES) ?? fit(maxLines > 1 ? splitEvenly(name) : [name], TWO_LINE_SIZES);
+  return fit([name], ONE_LINE_SIZES) ?? fit(maxLines > 1 ? splitEvenly(name) : [name], [FONT_SIZE]);
 }

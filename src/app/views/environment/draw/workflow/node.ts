@@ -14,7 +14,7 @@ import { formatQuantity } from '../../../../common/format.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect, segment } from '../../../drawing/draw/shapes.ts';
-import { clamp, overlaps, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, overlaps, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
 import { drawFittedText, type ScenePainter } from '../scenePainter.ts';
 import { BOX_PADDING, HEADER_HEIGHT, NOTE_HEIGHT } from './geometry.ts';
 import { fitName, NAME_MARGIN } from './names.ts';
@@ -26,8 +26,7 @@ const MIN_COPY_HEIGHT = 3;
 const MIN_NOTED_HEIGHT = 26;
 const MIN_WRAPPED_HEIGHT = 36;
 const WRAPPED_HEADER_HEIGHT = 28;
-const MIN_TEXT_HEIGHT = 9;
-const LOW_NAME_SIZE = 11;
+const MIN_TEXT_HEIGHT = 11;
 /** In a cell at least this high, a copy is a disc followed by a slimmer bar. */
 const MIN_LANE_HEIGHT = 18;
 const MIN_LANE_ASPECT = 4.5;
@@ -194,14 +193,14 @@ function fitHeading(
     const fitted = fitName(form, box.width, maxLines);
     if (fitted) return fitted;
   }
-  return { lines: [name], size: LOW_NAME_SIZE };
+  return { lines: [name], size: FONT_SIZE };
 }
 
 /** Writes the name at the top of the box, and returns the height that it takes. */
 function drawHeader(surface: Surface, palette: Palette, node: PicturedNode, box: Rect): number {
   const { lines, size } = fitHeading(node, box);
   const height = lines.length > 1 ? WRAPPED_HEADER_HEIGHT : Math.min(HEADER_HEIGHT, 0.66 * box.height);
-  const fontSize = height < 18 ? Math.min(size, LOW_NAME_SIZE) : size;
+  const fontSize = height < 18 ? FONT_SIZE : size;
   const style = { fill: palette.ink, size: fontSize, bold: true, anchor: 'middle' } as const;
   for (const [i, line] of lines.entries()) {
     const linesFromMiddle = i - (lines.length - 1) / 2;
@@ -241,7 +240,7 @@ export function drawNode(
   const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
   const noteHeight = isAssumed && box.height - headerHeight >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const room = box.width - NAME_MARGIN;
-  const noteStyle = { fill: palette.soft, size: 11, anchor: 'middle' } as const;
+  const noteStyle = { fill: palette.soft, anchor: 'middle' } as const;
   if (noteHeight > 0)
     writeWithin(surface, room, 'Assumed', centre, box.y + box.height - noteHeight / 2 - 3, noteStyle);
   const inner = {

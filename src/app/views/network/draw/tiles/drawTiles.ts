@@ -3,6 +3,7 @@ import { groups, lab } from 'd3';
 import { GUESS, PIXEL_COUNT, PIXEL_IS_SLOW, PIXEL_STATUS } from '../../../../../engine/contract/pixels.ts';
 import { NUMBERED_NAME } from '../../../drawing/draw/names.ts';
 import {
+  agentLook,
   hueColours,
   mix,
   OCHRE,
@@ -14,6 +15,7 @@ import { drawPixels } from '../../../drawing/draw/pixels.ts';
 import { circle, clockFace, cross, roundedRect, symbol } from '../../../drawing/draw/shapes.ts';
 import {
   clamp,
+  FONT_SIZE,
   overlaps,
   padRect,
   type PathBuilder,
@@ -53,7 +55,9 @@ function mixColours({ palette, colours }: NetworkFrame) {
   return {
     ground,
     inks,
-    borders: inks.map((ink) => mix(ground, ink, 0.34)),
+    borders: colours.styles.map(
+      ({ fill }, i) => agentLook(palette, fill).stroke ?? mix(ground, inks[i], 0.34),
+    ),
     crashed: inkOf(palette.muted, palette),
   };
 }
@@ -123,8 +127,8 @@ function labelOf(frame: NetworkFrame, agent: number): string | undefined {
 function layOutLabel(frame: NetworkFrame, agent: number, text: string) {
   const { projection } = frame;
   const radius = nodeRadius(frame, agent);
-  const font = { size: Math.round(clamp(0.46 * radius, 10, 14)), bold: true };
-  const height = 2 * font.size - 7;
+  const font = { size: Math.round(clamp(0.46 * radius, FONT_SIZE, 14)), bold: true };
+  const height = font.size + 5;
   const width = textWidth(text, font) + 0.8 * height;
   const x = clamp(projection.x[agent] - width / 2, 0, projection.width - width);
   const y = Math.min(projection.y[agent] + 0.88 * radius, projection.height - height);

@@ -20,7 +20,7 @@ const CAPTION_SIZE = 13;
 const LINE = 15;
 
 export const describeLoss = (task: TaskReplay): string =>
-  `Lost track after part ${Math.max(1, findLostStep(task))}`;
+  `Lost after part ${Math.max(1, findLostStep(task))}`;
 
 function describeCase(task: TaskReplay): string {
   if (hasOutcome(task, { has: 'caught' })) return 'One missed it, another saw it';
@@ -50,8 +50,7 @@ function drawRouting(marks: Marks, room: Rect, task: TaskReplay, stroke: string)
   drawSkill(marks, task.steps[event.step].skill, part, size);
   surface.path({ fill: marks.pieceColour('done') }, (path) => circle(path, worker.x, worker.y, 0.56 * size));
   if (skill >= 0) drawSkill(marks, skill, worker, size);
-  else if (size > 20)
-    marks.word('any', worker, { fill: palette.paper, size: 12, bold: true, anchor: 'middle' });
+  else if (size > 20) marks.word('any', worker, { fill: palette.paper, bold: true, anchor: 'middle' });
   drawPart(marks, result, isSolved ? 'done' : 'lost', size);
   surface.path({ stroke: palette.soft, fill: palette.soft }, (path) => {
     for (const { x, y } of [part, worker]) arrow(path, x + 0.5 * height, y, x + 0.9 * height, y, height / 7);
@@ -73,7 +72,7 @@ export function drawCase(marks: Marks, { caseRoom: room, kind, outcome }: End, t
   const at = shift(room, width / 2, room.height / 2);
   if (isBroken) drawBrokenTask(marks, at, task, tray);
   else drawTask(marks, at, listFinalStates(task), tray, stroke);
-  const style = { fill: marks.palette.ink, size: room.height < 2.5 * LINE ? 11 : CAPTION_SIZE };
+  const style = { fill: marks.palette.ink, size: CAPTION_SIZE };
   const [free, leading] = [room.width - width - 6, style.size + 2];
   const lines = wrapText(describeCase(task), free, style);
   if (lines.length * leading > room.height + 4 || lines.some((line) => textWidth(line, style) > free)) return;

@@ -149,7 +149,7 @@ function drawLanes(marks: Marks, row: StageRow, layout: Lanes, { flow }: Pane): 
     fill: ink,
     bold: true,
     anchor: 'middle',
-    size: Math.max(11, noteSizeOf(row) - 2),
+    size: noteSizeOf(row) - 2,
   } as const;
   if (!isRouted && row.unit >= MIN_WORDY_UNIT)
     marks.word('Task', { x: entry.x, y: below }, { anchor: 'middle' });

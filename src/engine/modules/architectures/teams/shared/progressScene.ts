@@ -87,6 +87,7 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
     label: 'Task in progress',
     aspect: ASPECT,
     isLabelled: true,
+    hidesLegend: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: inOrder.length > 1 ? [drawOrderArrow(inOrder.length)] : [],
@@ -105,14 +106,8 @@ export function progressScene(run: TaskRun, { n, now, alive }: Host, reportSecon
         anchor: 'start',
       },
       {
-        at: [LEFT, 0.92],
-        text: `This task: ${formatQuantity(steps.length, 'steps')}`,
-        colour: 'blue',
-        anchor: 'start',
-      },
-      {
         at: [1, 0.92],
-        text: `${inOrder.length} must go in order`,
+        text: `${formatQuantity(inOrder.length, 'steps')} must go in order`,
         colour: 'ink',
         isLarge: true,
         anchor: 'end',

@@ -16,7 +16,7 @@ const WRONG: SceneStyle = { label: 'Wrong', colour: 'wrong', glyph: '×' };
 const LETTERED: SceneStyle = { ...WRONG, label: 'Wrong (same letter, same answer)', glyph: 'a' };
 /** Pale, so that only the mistakes that cost a task stand out. */
 const OVERRULED: SceneStyle = { ...WRONG, label: 'Wrong, but overruled', pale: true };
-const SUBMITTED_CORRECT: SceneStyle = { label: 'Group correct', colour: 'blue', glyph: '✓' };
+const SUBMITTED_CORRECT: SceneStyle = { label: 'Correct', colour: 'blue', glyph: '✓' };
 const MISSING: SceneStyle = { label: 'No answer', colour: 'grey', pale: true, glyph: '–' };
 const NOT_ASKED: SceneStyle = { label: 'Not asked', colour: 'grey', pale: true, glyph: '·' };
 const HARD: SceneStyle = {
@@ -46,7 +46,7 @@ export function teamScenes(
   );
   // Agents that always think alike give one answer, however many they are.
   if (correlation === 1 && host.n > 1 && !isBenchmark(latest) && ballots.every(isUnanimous)) {
-    const rows = [{ ...createSubmittedRow(ballots, false), label: `All ${host.n} alike`, agent: 0 }];
+    const rows = [{ ...createSubmittedRow(ballots, false), label: 'Answer', agent: 0 }];
     return [
       {
         kind: 'matrix',

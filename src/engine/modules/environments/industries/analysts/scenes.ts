@@ -94,11 +94,11 @@ function bracketCascade(state: AnalystsState): RowScene['spans'] {
   return [{ from: cascadeStart, to, label, colour: isCorrect ? 'ink' : 'wrong' }];
 }
 
-/** A bracket under all analysts, when they report independently. */
+/** A bracket under all analysts, when they report independently and some misreport. */
 function bracketReports(state: AnalystsState): RowScene['spans'] {
-  const { speakers, overruled } = findSpeakers(state, 0);
-  if (speakers.length === 0) return [];
-  const label = overruled > 0 ? `${overruled} misreported their clue` : 'Each follows its own clue';
+  const { overruled } = findSpeakers(state, 0);
+  if (overruled === 0) return [];
+  const label = `${overruled} misreported their clue`;
   return [{ from: 0, to: state.sequence.length - 1, label }];
 }
 

@@ -112,13 +112,13 @@ function listJobBars(state: JobShopState, operations: readonly Operation[], end:
   const work = sum(counted.map(({ from, to }) => to - from)) / (lastJob < 0 ? shop.jobs.length : 1);
   const total = lastJob < 0 ? sum(leftAt) / shop.jobs.length : end;
   return [
-    { lane, from: 0, to: work, style: lastJob < 0 ? WORKING : LAST_JOB, text: `works ${formatWork(work)}` },
+    { lane, from: 0, to: work, style: lastJob < 0 ? WORKING : LAST_JOB, text: 'works' },
     {
       lane,
       from: work,
       to: total,
       style: lastJob < 0 ? QUEUEING : TIME_LOST,
-      text: `queues ${formatWork(total - work)}`,
+      text: 'queues',
     },
   ].filter(({ from, to }) => to - from > ROUNDING_SECONDS);
 }
@@ -150,8 +150,11 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
   const finish = state.jobsDone === shop.jobs.length ? state.finishedAt : undefined;
   const end = finish ?? host.now;
   const operations = listOperations(state, host.now);
+  const middle = Math.floor((shop.machines - 1) / 2);
   const lanes = state.queues.map((_, machine) => ({
     name: `Machine ${machine + 1}`,
+    label: machine === middle ? 'Machines' : '',
+    isNamed: machine === middle,
     agent: machineAgent(host, machine),
   }));
   const schedule = {
