@@ -51,6 +51,8 @@ const movedSections: Readonly<Record<string, string>> = {
   'upgrading#questions': 'upgrading#the-page',
   'upgrading#choosing-a-module': 'upgrading#the-page',
   'views#charts': 'playground#read-a-chart',
+  'views#state-in-the-node': 'views#network',
+  'views#how-the-network-is-drawn': 'views#network',
 };
 
 /** Where a location of any release is in today's manual. */
