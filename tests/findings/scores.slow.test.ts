@@ -107,8 +107,11 @@ describe('an example under More', () => {
     '$name shows what its headline quotes',
     { timeout: 120_000 },
     async ({ document }) => {
-      const { text, scores, isStop } = await headlineOf(document);
-      if (!scores) return expect(isStop || !/ against | instead of /.test(text), text).toBe(true);
+      const { text, phrase, seeds, scores: quoted } = await headlineOf(document);
+      // Runs that are no longer the example's have a general headline, which is read from the curve.
+      const scores = phrase ? await scoreAt(await openSetup(document)) : quoted;
+      // The figures stay live beside a sentence about one run, or about runs without a result.
+      if (!scores) return expect(seeds === 1 || !/ against | instead of /.test(text), text).toBe(true);
       const said = `${show(scores)}. ${text}`;
       const figures = scores.runs.map(({ figure }) => numbersIn(figure)[0]);
       // A sentence may round a count, and says "no" or "nothing" for 0.
