@@ -88,7 +88,7 @@ function listShapes(name: string | undefined, value: string | undefined, valueSi
   return [...shapesAt(valueSize, 0), ...(value && valueSize > size ? shapesAt(size, SHAPE_COST.plain) : [])];
 }
 
-/** The dots that have a readout. One beyond the axis is taken to its edge, and its value gets an arrow. */
+/** The dots that have a readout. One beyond the axis is taken to its edge, and always shows its value, with an arrow. */
 function listReadouts(layout: ChartLayout): { series: number; anchor: Anchor; value?: string }[] {
   const { plot } = layout;
   return layout.series.flatMap(({ readout, hidesReadout }, series) => {
@@ -96,7 +96,7 @@ function listReadouts(layout: ChartLayout): { series: number; anchor: Anchor; va
     if (!at) return [];
     const y = clamp(at.y, plot.y, plot.y + plot.height);
     const arrow = Math.abs(y - at.y) < 1 ? '' : `${at.y < y ? '↑' : '↓'} `;
-    return { series, anchor: { x: at.x, y, cost: 0 }, value: hidesReadout ? undefined : arrow + readout };
+    return { series, anchor: { x: at.x, y, cost: 0 }, value: hidesReadout && !arrow ? undefined : arrow + readout };
   });
 }
 
