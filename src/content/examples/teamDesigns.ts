@@ -65,8 +65,7 @@ export const teamDesignExamples = defineExamples([
     listing: { chapter: 'teams', card: 1, lesson: 'more-agents' },
     title: 'Five team designs against one agent',
     question: 'When does a team beat one agent?',
-    description:
-      'Simulated LLMs split a task. If one agent overlooks a part, a team is assumed to catch it.',
+    description: 'Simulated LLMs split a task. A team is assumed to catch oversights.',
     summary:
       'Real LLM teams gained on financial research and lost on planning. A model fitted to that study shows a possible reason. It does not say which design suits your task.',
     answer: {

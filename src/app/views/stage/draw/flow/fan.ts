@@ -28,6 +28,8 @@ import {
   stateOfPart,
 } from './parts.ts';
 
+/** A narrow scene of this height has small marks, but still room to name its orchestrator. */
+const MIN_HEIGHT_FOR_NAME = 150;
 const LEGS = 4;
 /** A task shrinks on its way out, so that the rivers show beside it. */
 const sizeAt = scaleLinear(range(LEGS + 1), [1, 1, 1, 0.8, 0]);
@@ -153,10 +155,12 @@ function drawLanes(marks: Marks, row: StageRow, layout: Lanes, { flow }: Pane): 
   } as const;
   if (!isRouted && row.unit >= MIN_WORDY_UNIT)
     marks.word('Task', { x: entry.x, y: below }, { anchor: 'middle' });
-  if (orchestrator && row.unit >= MIN_WORDY_UNIT)
+  // Among small marks, the name would be as wide as the lanes that meet there.
+  const nameY = row.unit >= MIN_WORDY_UNIT ? below : lanes[lanes.length - 1].y + 22;
+  if (orchestrator && (row.unit >= MIN_WORDY_UNIT || row.area.height >= MIN_HEIGHT_FOR_NAME))
     marks.word(
       'Orchestrator',
-      { x: isRouted ? 0 : orchestrator.x - 4, y: below },
+      { x: isRouted ? 0 : orchestrator.x - 4, y: nameY },
       { ...strong, anchor: isRouted ? 'start' : 'middle' },
     );
   if (!isRouted || !flow || Number.isNaN(flow.matchedShare)) return;
