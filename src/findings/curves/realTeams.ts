@@ -56,7 +56,7 @@ export function markRealTeam({
   const look = { kind: 'measured', symbol: 'diamond' } as const;
   return {
     design,
-    basis: `Lines: a simulation ${task.isFitted ? 'fitted' : 'not fitted'} to this task`,
+    basis: `Lines: ${task.isFitted ? 'fitted' : 'not fitted'} to this task`,
     layers: [
       {
         ...look,

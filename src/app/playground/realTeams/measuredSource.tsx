@@ -19,7 +19,8 @@ function Chart(): ReactNode {
   const document = usePlayground('document');
   const catalog = usePlayground('catalog');
   const real = useMemo(() => realTeamOf(catalog, document), [catalog, document]);
-  useSlidePart('footer', { method: `${COST} ${LIMITS} The studies are listed under Sources at the link.` });
+  const design = real ? ` Diamond: ${real.design} teams.` : '';
+  useSlidePart('footer', { method: `${COST} ${LIMITS}${design} Sources are at the link.` });
   return (
     <div className="studies">
       <h2 className="studies-title">

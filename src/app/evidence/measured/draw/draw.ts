@@ -56,11 +56,7 @@ function drawAxis(surface: Surface, palette: Palette, { plot, rows, x, hasCounts
 }
 
 /** The chosen task: a diamond with its interval, and the longest of its labels that fits. */
-function drawRealTeam(
-  surface: Surface,
-  palette: Palette,
-  { real, rows, x, size, radius }: GainsLayout,
-): void {
+function drawRealTeam(surface: Surface, palette: Palette, { real, rows, x, size }: GainsLayout): void {
   const diamond = rows.find((row) => row.diamond)?.diamond;
   if (!real || !diamond) return;
   const { y, labelY } = diamond;
@@ -69,7 +65,7 @@ function drawRealTeam(
     segment(path, low, y, high, y);
     for (const end of [low, high]) segment(path, end, y - 4, end, y + 4);
   });
-  surface.path({ fill: palette.ink }, (path) => symbol(path, 'diamond', middle, y, radius + 1));
+  surface.path({ fill: palette.ink }, (path) => symbol(path, 'diamond', middle, y, 5));
   const labels = labelRealTeam(real);
   const room = size.width - 2 * INSET;
   const label = labels.find((text) => textWidth(text, TEXT) <= room) ?? labels[labels.length - 1];
