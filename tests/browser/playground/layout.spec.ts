@@ -97,7 +97,7 @@ test('a phone shows the picture, its curves and a slider, with the rest behind M
   const curve = playground.chart('Match with the picture');
   await expect(curve).toBeInViewport(whole);
   await playground.click('More');
-  await expect(playground.view.getByText('Match with the picture').first()).toBeVisible();
+  await expect(playground.view.locator('.playground-number:visible').first()).toContainText(/\d+%.*match/i);
   await expect(page.getByText('Browse examples')).toBeInViewport(whole);
   await expect(page.getByRole('tab', { name: 'Code' })).toBeInViewport(whole);
   await playground.showAlone();
@@ -158,7 +158,7 @@ test('a phone and a tablet show all compared pictures at once, with their figure
   }
   await expect(page.locator('.playground-pane header')).toHaveText(
     ['ε-greedy', 'Greedy', 'UCB1', 'Thompson'].map(
-      (name) => new RegExp(`^${name}.*\\d+% optimal action rate (now|in the last)`),
+      (name) => new RegExp(`^${name}.*\\d+% optimal action rate, on average`),
     ),
   );
 });
