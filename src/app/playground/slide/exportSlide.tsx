@@ -51,13 +51,18 @@ export async function makeSlide({ controller, page, views, mount, request }: Sli
   showNotice({ id: NOTICE_ID, text: 'The slide is waiting for its results…', action, onDismiss: cancel });
   mount(<HiddenPage ref={hidden} views={views} report={(part) => Object.assign(parts, part)} />);
   let playOn: (() => void) | undefined;
+  function isStill(): boolean {
+    const { playing, caughtUp } = controller.clock.status.getState();
+    // Runs that start to play meanwhile would be drawn ahead of their figures.
+    if (playing) playOn = holdStill(controller);
+    return !playing && caughtUp === null;
+  }
   try {
     // Without the headline's typeface, the slide has the same substitute as the page.
     await document.fonts.load(cssFont({ serif: true })).catch(() => null);
     await waitUntil(isMeasured);
     playOn = holdStill(controller);
-    const hasArrived = (): boolean => controller.clock.status.getState().caughtUp === null;
-    const sources = await waitUntil((now) => hasArrived() && isMeasured(now) && isDrawn(now));
+    const sources = await waitUntil((now) => isStill() && isMeasured(now) && isDrawn(now));
     return await compositionToPng(composeSlide(readSlide(sources)), SLIDE_PIXELS / SLIDE_SIZE.width);
   } finally {
     mount(null);

@@ -73,7 +73,10 @@ function listSettings(catalog: Catalog, document: PlaygroundDocument, settings: 
 /** That of the module in which the compared designs differ, or else of the one that the page is about. */
 function findSource(catalog: Catalog, document: PlaygroundDocument): string | undefined {
   const { scenario, pinned } = document;
-  const differences = pinned.flatMap((run) => scenarioDifferences(catalog, scenario, run.scenario));
+  // Learners that differ in their links are about sharing, and not about the graph's own paper.
+  const differences = pinned
+    .flatMap((run) => scenarioDifferences(catalog, scenario, run.scenario))
+    .filter(({ path }) => !scenario.learner || !path.startsWith('topology'));
   const paths = [...differences.flatMap(({ path }) => [path, ownerOf(path)]), shownFamily(document)];
   const modules = modulesOf(catalog, scenario);
   return paths

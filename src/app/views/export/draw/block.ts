@@ -1,6 +1,5 @@
 import { sum } from 'd3';
-import type { Point, Surface } from '../../drawing/draw/surface.ts';
-import type { ExportableFigure } from './figure.ts';
+import type { Point, Size, Surface } from '../../drawing/draw/surface.ts';
 
 /** A part of an exported page that has been laid out for some width. */
 export interface Block {
@@ -25,7 +24,7 @@ export function stack(blocks: readonly Block[]): Block {
   };
 }
 
-export function pictureBlock(figure: ExportableFigure): Block {
+export function pictureBlock(figure: { size: Size; draw(surface: Surface): void }): Block {
   return {
     height: figure.size.height,
     draw: (surface, at) =>
