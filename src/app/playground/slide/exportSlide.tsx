@@ -13,7 +13,7 @@ import type { PlaygroundController } from '../store/controller.ts';
 import { HiddenPage } from './HiddenPage.tsx';
 import type { SlideParts } from './parts.ts';
 import { isDrawn, isMeasured, readSlide, type SlideSources } from './readSlide.ts';
-import { holdStill } from './store/still.ts';
+import { holdStill, type Still } from './store/still.ts';
 
 const SLIDE_PIXELS = 1920;
 const NOTICE_ID = 'slide';
@@ -50,24 +50,24 @@ export async function makeSlide({ controller, page, views, mount, request }: Sli
   const action = { label: 'Cancel', run: cancel };
   showNotice({ id: NOTICE_ID, text: 'The slide is waiting for its results…', action, onDismiss: cancel });
   mount(<HiddenPage ref={hidden} views={views} report={(part) => Object.assign(parts, part)} />);
-  let playOn: (() => void) | undefined;
+  let still: Still | undefined;
   function isStill(): boolean {
     const { playing, caughtUp } = controller.clock.status.getState();
     // Runs that start to play meanwhile would be drawn ahead of their figures.
-    if (playing) playOn = holdStill(controller);
-    return !playing && caughtUp === null;
+    if (playing) still = holdStill(controller);
+    return still?.hasArrived === true && caughtUp === null;
   }
   try {
     // Without the headline's typeface, the slide has the same substitute as the page.
     await document.fonts.load(cssFont({ serif: true })).catch(() => null);
     await waitUntil(isMeasured);
-    playOn = holdStill(controller);
+    still = holdStill(controller);
     const sources = await waitUntil((now) => isStill() && isMeasured(now) && isDrawn(now));
     return await compositionToPng(composeSlide(readSlide(sources)), SLIDE_PIXELS / SLIDE_SIZE.width);
   } finally {
     mount(null);
     dismissNotice(NOTICE_ID);
-    playOn?.();
+    still?.playOn();
   }
 }
 

@@ -11,20 +11,29 @@ export function chooseMoment(document: PlaygroundDocument, now: number, horizon:
   return actions.some(({ time }) => time >= stillAt) ? now : stillAt;
 }
 
-/** Brings playing runs to the slide's moment, and leaves paused ones alone. Returns a function that undoes this. */
-export function holdStill(controller: PlaygroundController): () => void {
+export interface Still {
+  /** Whether every run has its state at the moment. The clock's status does not tell that after a rewind. */
+  hasArrived: boolean;
+  playOn(): void;
+}
+
+/** Brings playing runs to the slide's moment, and leaves paused ones where they are. */
+export function holdStill(controller: PlaygroundController): Still {
   const { clock, replay } = controller;
   const { document, horizon, isHolding, opened } = controller.state;
   const { time } = clock;
   // The pause between two showings of an example is not the user's.
   const isPlaying = clock.status.getState().playing || isHolding;
-  clock.pause();
-  if (!isPlaying) return () => undefined;
-  void clock.seek(chooseMoment(document, time, horizon));
-  return () => {
-    if (controller.state.opened !== opened) return;
+  function playOn(): void {
+    if (!isPlaying || controller.state.opened !== opened) return;
     if (isHolding) return replay.start(document.view.start ?? 0);
     void clock.seek(time);
     clock.play();
-  };
+  }
+  const still = { hasArrived: false, playOn };
+  clock.pause();
+  void clock.seek(isPlaying ? chooseMoment(document, time, horizon) : time).finally(() => {
+    still.hasArrived = true;
+  });
+  return still;
 }
