@@ -1,4 +1,5 @@
 /** A slide's pictures, with their headers and their one legend. */
+import { shortenLegend } from '../../../drawing/draw/legend.ts';
 import type { Size } from '../../../drawing/draw/surface.ts';
 import { type Block, gap, stack } from '../block.ts';
 import type { ExportableFigure } from '../figure.ts';
@@ -11,7 +12,7 @@ import { layOutHeading } from './words.ts';
 const LEGEND_GAP = 6;
 
 function layOutKey(figures: readonly ExportableFigure[], { palette, caveat }: Slide, width: number): Block {
-  const items = mergeLegends(figures).filter(({ minor }) => !minor);
+  const items = shortenLegend(mergeLegends(figures).filter(({ minor }) => !minor));
   const notes = new Set([...figures.map(({ note }) => note), caveat]);
   const legend = layOutLegend(items, palette, width, [...notes].filter(Boolean).join(' '));
   return stack([gap(legend.height > 0 ? LEGEND_GAP : 0), legend]);
