@@ -1,5 +1,6 @@
 import type { Page } from 'playwright';
 import { applySettings } from '../../../findings/document/presentation.ts';
+import { findTealRun } from '../../../findings/document/runColour.ts';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
 import { timeAfter } from '../../../content/documents/pacing.ts';
@@ -53,6 +54,9 @@ function frameDocument({ document, action = {} }: Example, framing: Framing): Pl
   const showsAllRuns =
     main === 'scaling' || compared === 'rows' || (compared === 'stage' && !framing.isAlone);
   const scenario = framing.isTried ? applySettings(document.scenario, action) : document.scenario;
+  // Without the teal run, the first would take its colour.
+  if (!showsAllRuns && findTealRun(document) > 0)
+    return { ...document, scenario, view: { ...view, main: compared, compared: undefined } };
   return { ...document, scenario, pinned: showsAllRuns ? document.pinned : [], view };
 }
 
