@@ -270,6 +270,7 @@ export const consensusExamples: Example[] = defineExamples([
     },
     label: 'The coordinator crashes',
     pinned: { 'A participant crashes': { faults: [{ ...crashAfterPrepare, named: '2', atSeconds: 0.4 }] } },
+    winner: 'A participant crashes',
     view: {
       main: 'environment',
       panel: 'Votes and decision',

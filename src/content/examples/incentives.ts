@@ -43,6 +43,7 @@ export const incentiveExamples: Example[] = defineExamples([
     pinned: {
       'Own reward': { architecture: { ...paidTeam, incentive: 'difference' } },
     },
+    winner: 'Own reward',
     view: {
       main: 'environment',
       charts: ['architecture.effort', 'environment.stepsRight'],

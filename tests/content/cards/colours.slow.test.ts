@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
+import headlines from '../../../src/content/examples/headlines.json';
 import { examples } from '../../../src/content/examples/index.ts';
 import { judgeCurves, rulesOf, simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { findTealRun, placeOfColour } from '../../../src/findings/document/runColour.ts';
 import { readCurves } from '../../../src/node/generate/exampleCurves.ts';
+import { findExample } from '../../app/playground/tweaks.ts';
 import { openCard } from './shipped.ts';
 
 it('the design that wins as an example opens is teal', async () => {
@@ -22,4 +24,13 @@ it('the design that wins as an example opens is teal', async () => {
   // The two grids of `larger-world` are points of one curve.
   expect(cards.filter((card) => !winners.some(({ id }) => id === card))).toEqual(['larger-world']);
   expect(winners.filter(({ place }) => place !== 0)).toEqual([]);
+});
+
+it('the design that a shipped headline marks as the better one is teal', () => {
+  const marked = Object.entries(headlines).flatMap(([id, headline]) => {
+    const run = 'scores' in headline ? headline.scores.runs.findIndex((score) => score && 'mark' in score) : -1;
+    return run < 0 ? [] : { id, run };
+  });
+  expect(marked.length).toBeGreaterThan(0);
+  expect(marked.filter(({ id, run }) => run !== findTealRun(findExample(id).document))).toEqual([]);
 });
