@@ -292,7 +292,7 @@ test('the first step keeps its finished picture after a drag, and offers to repl
   await controlOf(page).getByRole('slider', { name: 'Agents' }).press('End');
   const offer = page.getByRole('button', { name: 'Watch again' });
   await expect(offer).toBeVisible();
-  await expect(page.getByText('Replays in a moment.')).toBeHidden();
+  await expect(timeline).toHaveValue('1');
   await offer.click();
-  await expect(page.getByText('Replaying the run.')).toBeVisible();
+  await expect(timeline).not.toHaveValue('1');
 });

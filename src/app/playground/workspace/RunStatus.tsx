@@ -178,7 +178,7 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   return (
     <div className="playground-status">
       <Caveats />
-      <p data-replays={replay !== ''}>
+      <p>
         <span role="status" aria-label="Run status" aria-busy={isOutdated}>
           {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
           {outcome}
