@@ -28,7 +28,8 @@ it('the design that wins as an example opens is teal', async () => {
 
 it('the design that a shipped headline marks as the better one is teal', () => {
   const marked = Object.entries(headlines).flatMap(([id, headline]) => {
-    const run = 'scores' in headline ? headline.scores.runs.findIndex((score) => score && 'mark' in score) : -1;
+    const run =
+      'scores' in headline ? headline.scores.runs.findIndex((score) => score && 'mark' in score) : -1;
     return run < 0 ? [] : { id, run };
   });
   expect(marked.length).toBeGreaterThan(0);
