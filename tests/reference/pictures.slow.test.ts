@@ -14,7 +14,8 @@ const ACCEPTED_LOSSES: Record<string, string[]> = {
   // Both timelines share the screen, so nine lanes are too low for text. The legend names the bar.
   // The minority's caption, "no majority", takes the only room.
   'partition.phone': ['dropped: blocked'],
-  // Half of a phone's width is too narrow for these in the smallest type.
+  // On a phone, these do not fit in the smallest type.
+  'model-poisoning.phone': ['dropped: Server', 'dropped: Server'],
   'workflow-patterns.phone': ['dropped: slowest: mean 4.7 s', 'dropped: All wait for the slowest'],
   'raft-figure-8.phone': [
     'dropped: timed out first; won 3 of 5 votes',

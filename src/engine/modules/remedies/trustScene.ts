@@ -181,6 +181,7 @@ export function trustScene(
     label: 'Trust',
     caption: isGraded ? describeGrading(checked) : undefined,
     isLabelled: true,
+    hasMinorTexts: true,
     data: columns.map(({ agent, score, right, wrong, isHonest, isQuarantined }) => ({
       Agent: agent,
       Honest: isHonest ? 'yes' : 'no',

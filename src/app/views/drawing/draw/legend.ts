@@ -160,7 +160,7 @@ export function asSample(item: LegendItem, sampling: number, things: string): Le
     ...item,
     label: `${item.label}${SAMPLE_REMARK}`,
     quantity: item.label,
-    help: samplingNote(sampling, things),
+    help: [samplingNote(sampling, things), item.help].filter(Boolean).join(' '),
   };
 }
 

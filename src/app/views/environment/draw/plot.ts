@@ -272,11 +272,11 @@ function drawPoints(
 const isClear = (box: Rect, taken: readonly Rect[]): boolean =>
   !taken.some((other) => overlaps(padRect(box, LANDMARK_GAP), other));
 
-/** Beside other runs, a labelled picture leaves an agent's figure to its tooltip, if the note there repeats it. */
+/** Beside other runs, minor texts are left to the tooltips. */
 function calmPoints(context: PanelContext, scene: PlotScene): PlotScene {
-  if (!scene.isLabelled || !isCompared(context)) return scene;
+  if (!scene.hasMinorTexts || !isCompared(context)) return scene;
   const points = scene.points.map((point) =>
-    point.agent !== undefined && point.note ? { ...point, text: undefined } : point,
+    point.agent !== undefined ? { ...point, text: undefined } : point,
   );
   return { ...scene, points };
 }

@@ -99,13 +99,18 @@ export function drawMessages(
       drawComet(surface, fill, route(Math.max(0, progress - TAIL_LENGTH / distance(from, to))), tip, radius, {
         isWrong: Boolean(isFaulty),
       });
-    if (state === 'dropped') legend.set('Dropped', { label: 'Dropped', mark: 'cross', colour: fill });
-    else if (isFaulty) legend.set(name, { label: name, mark: 'comet', colour: fill, head: 'burst' });
+    if (isFaulty && state !== 'dropped')
+      legend.set(name, { label: name, mark: 'comet', colour: fill, head: 'burst' });
     const font = { fill, halo: palette.paper, anchor: 'middle' } as const;
     if (hasNames && !isFaulty && !named.has(name) && placer.place(name, tip.x, tip.y - NAME_OFFSET, font))
       named.add(name);
   }
-  const entry: LegendItem = { label: 'Message', mark: 'comet', colour: palette.live };
+  const entry: LegendItem = {
+    label: 'Message',
+    help: 'A cross marks a dropped one.',
+    mark: 'comet',
+    colour: palette.live,
+  };
   return [asSample(entry, playback.sampler.sampling * data.messageSampling, 'messages'), ...legend.values()];
 }
 
