@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listExamplePictures } from '../../../src/app/playground/workspace/store/examplePictures.ts';
+import { listExamplePictures } from '../../../src/app/playground/store/examplePictures.ts';
 import { blankDocument, fewControls } from '../../../src/findings/document/presentation.ts';
 import { firstRunView, mainView, viewForChoice } from '../../../src/app/playground/store/views.ts';
 import {

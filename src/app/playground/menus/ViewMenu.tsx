@@ -25,7 +25,7 @@ import {
   type Views,
 } from '../store/views.ts';
 import type { Panels, Switch } from '../usePanels.ts';
-import { listExamplePictures } from '../workspace/store/examplePictures.ts';
+import { listExamplePictures } from '../store/examplePictures.ts';
 import { CompareItems, loadPinnedRuns } from './CompareMenu.tsx';
 
 const loadAgentPicker = async () => (await import('./AgentPicker.tsx')).AgentPicker;

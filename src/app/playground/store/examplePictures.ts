@@ -1,7 +1,7 @@
-import type { PlaygroundDocument, ViewName, ViewSettings } from '../../../../content/documents/document.ts';
-import type { Catalog } from '../../../../findings/document/parameters.ts';
-import { comparedPicture } from '../../../../findings/document/presentation.ts';
-import { mainView, viewForChoice } from '../../store/views.ts';
+import type { PlaygroundDocument, ViewName, ViewSettings } from '../../../content/documents/document.ts';
+import type { Catalog } from '../../../findings/document/parameters.ts';
+import { comparedPicture } from '../../../findings/document/presentation.ts';
+import { mainView, viewForChoice } from './views.ts';
 
 interface ExamplePicture {
   label: string;
