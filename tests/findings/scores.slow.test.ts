@@ -92,7 +92,7 @@ describe('a card', () => {
   });
 });
 
-describe('an example under More', () => {
+describe('an example under More', { timeout: 120_000 }, () => {
   const cases = others.flatMap((example) =>
     controlsOf(catalog, example.document).flatMap((path) => {
       const values = otherValues(example, path);
@@ -105,7 +105,6 @@ describe('an example under More', () => {
 
   it.each(sampled(cases, ({ name }) => name, 24))(
     '$name shows what its headline quotes',
-    { timeout: 120_000 },
     async ({ document }) => {
       const { text, phrase, seeds, scores: quoted } = await headlineOf(document);
       // Runs that are no longer the example's have a general headline, which is read from the curve.

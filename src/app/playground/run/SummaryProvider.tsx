@@ -1,10 +1,10 @@
-import { type ReactNode, use, useCallback, useLayoutEffect } from 'react';
-import { useStore } from 'zustand';
+import { type ReactNode, use, useEffect, useState } from 'react';
+import { createStore, useStore } from 'zustand';
 import { nameCause } from '../../../findings/runs/cause.ts';
 import { SceneSummaryContext } from '../../views/drawing/sceneSummary.ts';
 import { ChartOverridesContext, useController, usePlayground, useRunLabels } from '../context.ts';
 import { scoreStoreOf } from '../result/store/shownScores.ts';
-import { type SceneSummary, showWords, shownWordsOf } from '../result/store/shownWords.ts';
+import { type SceneSummary, showWords } from '../result/store/shownWords.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { useSource } from '../source.ts';
 import { useHasCause } from './CauseNote.tsx';
@@ -12,9 +12,10 @@ import { useMetrics } from './PaneFigures.tsx';
 import { describeHeader } from './scoreFigure.ts';
 import { listParts, wordParts } from './summary.ts';
 
-/** Keeps the means to summarize the scene on record. Nothing is worded until it is asked for. */
+/** Summarizes the scene after each paint of its headers, for the pictures and for announcements. */
 function SummaryRecord(): null {
   const controller = useController();
+  const description = use(SceneSummaryContext);
   const catalog = usePlayground('catalog');
   const snapshot = useSnapshot();
   const metrics = useMetrics();
@@ -37,19 +38,19 @@ function SummaryRecord(): null {
     });
     return { parts, isStale: scores?.isStale ?? snapshot.runs.some(({ isRecomputing }) => isRecomputing) };
   }
-  useLayoutEffect(() => showWords(controller, 'summarize', summarize));
+  useEffect(() => {
+    const summary = summarize();
+    description.setState(wordParts(summary.parts), true);
+    return showWords(controller, 'summary', summary);
+  });
   return null;
 }
 
 /** Gives the pictures inside it their description. */
 export function SummaryProvider({ children }: { children: ReactNode }): ReactNode {
-  const controller = useController();
-  const describe = useCallback(
-    () => wordParts(shownWordsOf(controller).summarize?.().parts ?? []),
-    [controller],
-  );
+  const [description] = useState(() => createStore(() => ''));
   return (
-    <SceneSummaryContext value={describe}>
+    <SceneSummaryContext value={description}>
       {usePlayground('session') && <SummaryRecord />}
       {children}
     </SceneSummaryContext>

@@ -206,7 +206,8 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
   }
 
   return (
-    <div ref={panel} className="why-panel" style={style} role="group" aria-label="Why?" tabIndex={-1}>
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Tab would skip the table, which has no button
+    <div ref={panel} className="why-panel" style={style} role="group" aria-label="Why?" tabIndex={0}>
       {hasCauses ? (
         <Part
           name={CAUSES}

@@ -1,4 +1,5 @@
 import { type ReactNode, use, useState } from 'react';
+import { useStore } from 'zustand';
 import { readKey, readModifiers } from '../../common/store/keys.ts';
 import { SceneSummaryContext } from './sceneSummary.ts';
 
@@ -31,7 +32,7 @@ export function PlotControl({
   onBlur,
   children,
 }: PlotControlProps): ReactNode {
-  const summarize = use(SceneSummaryContext);
+  const summary = useStore(use(SceneSummaryContext), (text) => (kind === 'picture' ? text : ''));
   // A playing run changes these words, and a screen reader would speak each change while it has the focus.
   const [atFocus, hold] = useState<{ name: string; summary: string }>();
   return (
@@ -41,9 +42,10 @@ export function PlotControl({
         role="toolbar"
         aria-roledescription={kind}
         aria-label={atFocus?.name ?? name}
-        aria-description={[atFocus?.summary, keyboardHelp].filter(Boolean).join(' ')}
+        // oxlint-disable-next-line jsx-a11y/role-supports-aria-props -- every role has it since ARIA 1.3
+        aria-description={[atFocus?.summary ?? summary, keyboardHelp].filter(Boolean).join(' ')}
         tabIndex={0}
-        onFocus={() => hold({ name, summary: kind === 'picture' ? summarize() : '' })}
+        onFocus={() => hold({ name, summary })}
         onBlur={() => {
           hold(undefined);
           onBlur();

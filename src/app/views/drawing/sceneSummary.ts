@@ -1,4 +1,5 @@
 import { createContext } from 'react';
+import { createStore } from 'zustand';
 
-/** Words what the page's pictures show at this moment, in a few sentences. */
-export const SceneSummaryContext = createContext<() => string>(() => '');
+/** Holds what the page's pictures show at this moment, in a few sentences. */
+export const SceneSummaryContext = createContext(createStore(() => ''));

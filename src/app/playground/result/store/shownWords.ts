@@ -23,7 +23,7 @@ export interface SceneSummary {
 interface ShownWords {
   /** Absent where it is hidden, as in a lesson. */
   headline?: { text: string; isStale: boolean };
-  summarize?: () => SceneSummary;
+  summary?: SceneSummary;
 }
 
 const shown = new WeakMap<PlaygroundController, ShownWords>();

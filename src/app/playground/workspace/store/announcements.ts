@@ -1,7 +1,8 @@
 /**
  * Tells screen readers what happens in a Playground. Each action is answered once, by what it has changed in the scene's
- * summary and the headline. Events of the run, such as an election, are read only with that answer or while paused.
+ * summary and the headline. Events of the run, such as an election, are read only around that answer or while paused.
  */
+import type { Note } from '../../../../engine/contract/frame.ts';
 import { withAgentNames } from '../../../session/agentNames.ts';
 import type { LiveSession } from '../../../session/liveSession.ts';
 import { announce, announceIfQuiet } from '../../../common/store/announce.ts';
@@ -62,7 +63,9 @@ const joinSentences = (...sentences: (string | undefined)[]): string => sentence
 class Announcer {
   private readonly controller: PlaygroundController;
   /** The latest notable event that has not been read. */
-  private unreadEvent = '';
+  private unreadEvent: Note | undefined;
+  /** Until this wall-clock time, the first good event is read even during playback: how the run recovers from an action. */
+  private awaitsRecoveryUntil = 0;
   /** Whether the clock was playing at the last poll. */
   private wasPlaying = false;
   /** The simulated time up to which events have been collected. */
@@ -83,7 +86,7 @@ class Announcer {
     if (state.opened !== previous.opened) this.action = undefined;
     else if (changesResult(state, previous)) this.action = { at: Date.now() };
     else if (state.session === previous.session) return;
-    this.unreadEvent = '';
+    this.unreadEvent = undefined;
     // A new run has its start time and plays only after this notification.
     queueMicrotask(() => this.skipToPlayhead());
   }
@@ -105,12 +108,14 @@ class Announcer {
     if (!isStale) this.known = { parts, headline };
     const liveFigures = parts.filter(({ kind }) => kind === 'live');
     if (userPaused) announce(joinSentences('Paused.', this.takeEvent(session), wordParts(liveFigures)));
+    else if (this.unreadEvent?.tone === 'good' && Date.now() < this.awaitsRecoveryUntil)
+      announce(this.takeEvent(session));
     else if (!playing && !isHolding && this.unreadEvent) announceIfQuiet(this.takeEvent(session));
   }
 
   private readWords(): Announcer['known'] & { isStale: boolean } {
-    const { headline, summarize } = shownWordsOf(this.controller);
-    const { parts = [], isStale = false } = summarize?.() ?? {};
+    const { headline, summary } = shownWordsOf(this.controller);
+    const { parts = [], isStale = false } = summary ?? {};
     return {
       parts,
       headline: headline?.isStale ? this.known.headline : headline?.text,
@@ -128,23 +133,29 @@ class Announcer {
     const isLive = parts.length > 0 && parts.every(({ kind }) => kind !== 'result');
     if (waited < DELAY_MS[isLive && isPlaying ? 'live' : 'result']) return;
     if (isStale && (isLate || waited < DELAY_MS.longest)) return;
-    const changes = listChanges(this.known.parts, parts).filter(({ kind }) => !(isLate && kind === 'live'));
+    const newHeadline = headline === this.known.headline ? '' : (headline ?? '');
+    const changes = listChanges(this.known.parts, parts).filter(
+      ({ kind, text }) =>
+        !(isLate && kind === 'live') && !newHeadline.toLowerCase().includes(text.toLowerCase()),
+    );
+    if (isLive && !isLate) this.awaitsRecoveryUntil = Date.now() + DELAY_MS.longest;
     const text = joinSentences(
       // A mean of many runs has no use for an event of one.
       isLive && !isLate ? this.takeEvent(session) : '',
       wordParts(changes),
-      headline === this.known.headline ? '' : headline,
+      newHeadline,
     );
     const hasAnswer = parts.length > 0 || headline !== undefined;
     if (text || (hasAnswer && !isStale && !isLate)) announce(text || UNCHANGED);
-    this.unreadEvent = '';
+    this.unreadEvent = undefined;
     this.action = isStale ? { at, isLate: true } : undefined;
     this.known = { parts: isStale ? [...parts, ...this.known.parts] : parts, headline };
   }
 
   private takeEvent({ data }: LiveSession): string {
-    const text = withAgentNames(this.unreadEvent, data.recording.names);
-    this.unreadEvent = '';
+    if (this.unreadEvent?.tone === 'good') this.awaitsRecoveryUntil = 0;
+    const text = withAgentNames(this.unreadEvent?.text ?? '', data.recording.names);
+    this.unreadEvent = undefined;
     return text;
   }
 
@@ -160,7 +171,7 @@ class Announcer {
     const from = this.collectedUntil;
     const until = Math.min(clock.time, readyUntil);
     this.collectedUntil = until;
-    if (until < from) this.unreadEvent = '';
+    if (until < from) this.unreadEvent = undefined;
     if (until <= from) return;
     // A seek or step while paused reads only the events at its target.
     const isPassed = (time: number): boolean => (hasPlayed ? time > from && time <= until : time === until);
@@ -168,8 +179,7 @@ class Announcer {
     const passed = data.recording.notes.filter(
       (note) => isPassed(note.time) && note.tone !== 'neutral' && note !== callout,
     );
-    this.unreadEvent =
-      timelineNotes(passed, store.getState().document.commands).at(-1)?.text ?? this.unreadEvent;
+    this.unreadEvent = timelineNotes(passed, store.getState().document.commands).at(-1) ?? this.unreadEvent;
   }
 }
 
