@@ -7,7 +7,7 @@ interface PlotControlProps {
   /** What a screen reader calls it, in place of its role. */
   kind: 'picture' | 'chart';
   name: string;
-  /** Shown and spoken while it has the keyboard's focus. */
+  /** Spoken on focus. A picture also shows it. */
   keyboardHelp: string;
   /** Returns whether the key was handled. */
   onKey(key: string): boolean;
