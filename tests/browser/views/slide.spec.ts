@@ -48,9 +48,7 @@ test('Your system’s slide is copied from another tab, and names the step of it
   playground,
   page,
   context,
-  browserName,
 }) => {
-  test.skip(browserName !== 'chromium', 'Only Chromium lets a test read the clipboard.');
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await watchSlide(page);
   await playground.open('your-system');
