@@ -94,7 +94,7 @@ function describeLoneAgent(
 
 function describeGroup(map: GridMap, host: Host, routes: readonly (number[] | null)[]): Partial<GridScene> {
   const knowing = routes.filter(Boolean).length;
-  const text = `${knowing} of ${host.n > MAX_AGENTS_SHOWN ? 'the first ' : ''}${routes.length} agents know the way`;
+  const text = `${knowing} of ${host.n > MAX_AGENTS_SHOWN ? 'the first ' : ''}${routes.length} know the way`;
   return {
     titles: [{ text, colour: knowing > 0 ? 'blue' : 'grey' }],
     values: describePolicy(map, host).values,

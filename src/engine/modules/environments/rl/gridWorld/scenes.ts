@@ -35,7 +35,7 @@ function describeRoutes(
   const isGroupInMaze = !hasCliff && host.n > 2;
   // A learner without action scores has no greedy routes to count.
   if (isGroupInMaze && host.actionScores(0, map.start))
-    return `${routes.length} of ${shown < host.n ? 'the first ' : ''}${shown} agents know the way`;
+    return `${routes.length} of ${shown < host.n ? 'the first ' : ''}${shown} know the way`;
   if (routes.length === 0) return describeRewards(map, values);
   const steps = Math.round(routes.reduce((sum, route) => sum + route.length - 1, 0) / routes.length);
   const route = `learned a route of ${steps} ${steps === 1 ? 'step' : 'steps'}`;
