@@ -62,6 +62,7 @@ export const talkExamples = defineExamples([
     suggestion: 'let the hub wait only 1 ms.',
     action: { set: { [BUNDLING]: 0.001 } },
     mainFigure: SENT,
+    figures: [BYTES],
     labels: {
       [BUNDLING]: 'Hub’s waiting time',
       [SOURCES]: 'Agents with news',

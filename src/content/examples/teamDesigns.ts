@@ -76,6 +76,7 @@ export const teamDesignExamples = defineExamples([
     suggestion: 'set Task to Planning.',
     action: { set: planningTask.set },
     labels: { [OVERLOOK]: 'Parts overlooked' },
+    figures: ['environment.tokens'],
     runNotes: {
       Centralized: 'one check, by the orchestrator',
       'Single agent': 'one pass; a second would miss less',

@@ -8,7 +8,7 @@ import { useCharts, useOptionalSession, usePlayground, useRunLabels, useSession 
 import { useHeadlineMetric } from '../result/useHeadlineMetric.ts';
 import { useScores } from '../result/useScores.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
-import { CauseNote, useHasCause } from './CauseNote.tsx';
+import { CauseNote } from './CauseNote.tsx';
 import type { PaneFigure } from './paneFigure.ts';
 import { describeHeader } from './scoreFigure.ts';
 import './header.css';
@@ -43,14 +43,15 @@ export function useRunNote(run: number): string | undefined {
   return Object.hasOwn(runNotes, label) ? runNotes[label] : undefined;
 }
 
-/** A compared run's header after its name: the large figure, one note, and the figures that decide the comparison too. */
+/** A compared run's header after its name: the large figure, its notes, and the figures that decide the comparison too. */
 export function PaneFigures({ run }: PaneFiguresProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const header = useHeaders()(run);
-  const { figures = [], labels = {} } = usePlayground('document').display ?? {};
+  const { figures = [], labels = {}, runNotes = {} } = usePlayground('document').display ?? {};
   const note = useRunNote(run);
-  const hasCause = useHasCause();
+  // Notes that contrast the designs state the rule that decides. One on a single design stays in its tooltip.
+  const areContrasted = Object.keys(runNotes).length > 1;
   const isCatchingUp = snapshot?.runs.at(run)?.isRecomputing;
   const lines = figures
     .flatMap((figure) => metrics.filter(({ id }) => id === figure && id !== header?.liveMetric))
@@ -68,7 +69,7 @@ export function PaneFigures({ run }: PaneFiguresProps): ReactNode {
       <LargeFigure figure={header} />
       <div className="playground-figures">
         <CauseNote run={run} />
-        {note && !hasCause && <p>{note}</p>}
+        {note && areContrasted && <p>{note}</p>}
         {lines}
       </div>
     </>
