@@ -57,13 +57,13 @@ export interface NamedPicture {
 export interface DisplaySettings {
   /** The heading of an earlier version of the document's example, with other runs. The present one then does not apply. */
   formerExample?: { question: string; description: string };
-  /** The metric in each pane's large number. Default: that of the first chart. */
+  /** The metric of each pane's live figure. Default: that of the first chart. */
   mainFigure?: string;
   /** Metrics that each pane of a comparison states under its large number. */
   figures?: readonly string[];
   /** The subject's own words, such as "Boats" for agents, by parameter path, metric id or "message." and a type's id. */
   labels?: Readonly<Record<string, string>>;
-  /** How each compared run works, in a few words, by its label. It is shown under the name. */
+  /** How each compared run works, in a few words, by its label. Several are shown in the headers, and a lone one is a tooltip. */
   runNotes?: Readonly<Record<string, string>>;
   /** A large figure beside the picture, "41 of 46 …", from two metrics. A `score` in percent goes before it, or without `text` stands alone. */
   tally?: { count: string; of: string; text?: string; score?: string };
