@@ -103,27 +103,25 @@ describe('an example under More', { timeout: 120_000 }, () => {
     }),
   );
 
-  it.each(sampled(cases, ({ name }) => name, 24))(
-    '$name shows what its headline quotes',
-    async ({ document }) => {
-      const { text, phrase, seeds, scores: quoted } = await headlineOf(document);
-      // Runs that are no longer the example's have a general headline, which is read from the curve.
-      const scores = phrase ? await scoreAt(await openSetup(document)) : quoted;
-      // The figures stay live beside a sentence about one run, or about runs without a result.
-      if (!scores) return expect(seeds === 1 || !/ against | instead of /.test(text), text).toBe(true);
-      const said = `${show(scores)}. ${text}`;
-      const figures = scores.runs.map(({ figure }) => numbersIn(figure)[0]);
-      // A sentence may round a count, and says "no" or "nothing" for 0.
-      const isQuoted = (figure: number) =>
-        figure < 0.5 || numbersIn(text).some((one) => one === figure || one === Math.round(figure));
-      if (numbersIn(text).length > 0) expect(figures.some(isQuoted), said).toBe(true);
-      if (DOUBT.test(text))
-        expect(
-          scores.runs.filter(({ mark }) => mark),
-          said,
-        ).toEqual([]);
-    },
-  );
+  const sample = sampled(cases, ({ name }) => name, 24);
+
+  it.each(sample)('$name shows what its headline quotes', async ({ document }) => {
+    const { text, phrase, seeds, scores: quoted } = await headlineOf(document);
+    // Runs that are no longer the example's have a general headline, which is read from the curve.
+    const scores = phrase ? await scoreAt(await openSetup(document)) : quoted;
+    // The figures stay live beside a sentence about one run, or about runs without a result.
+    if (!scores) {
+      expect(seeds === 1 || !/ against | instead of /.test(text), text).toBe(true);
+      return;
+    }
+    const said = `${show(scores)}. ${text}`;
+    const figures = scores.runs.map(({ figure }) => numbersIn(figure)[0]);
+    // A sentence may round a count, and says "no" or "nothing" for 0.
+    const isQuoted = (figure: number) =>
+      figure < 0.5 || numbersIn(text).some((one) => one === figure || one === Math.round(figure));
+    expect(numbersIn(text).length === 0 || figures.some(isQuoted), said).toBe(true);
+    expect(DOUBT.test(text) && scores.runs.some(({ mark }) => mark), said).toBe(false);
+  });
 
   it.each([
     ['fedavg', '17, 7.2 Better'],

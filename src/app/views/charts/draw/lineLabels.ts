@@ -96,7 +96,11 @@ function listReadouts(layout: ChartLayout): { series: number; anchor: Anchor; va
     if (!at) return [];
     const y = clamp(at.y, plot.y, plot.y + plot.height);
     const arrow = Math.abs(y - at.y) < 1 ? '' : `${at.y < y ? '↑' : '↓'} `;
-    return { series, anchor: { x: at.x, y, cost: 0 }, value: hidesReadout && !arrow ? undefined : arrow + readout };
+    return {
+      series,
+      anchor: { x: at.x, y, cost: 0 },
+      value: hidesReadout && !arrow ? undefined : arrow + readout,
+    };
   });
 }
 

@@ -1,5 +1,6 @@
-import { groups, max } from 'd3';
+import { max } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
+import { mergeItems } from '../../drawing/draw/mergedLegend.ts';
 import type { Point, Size, Surface } from '../../drawing/draw/surface.ts';
 import { type Block, gap, pictureBlock, stack } from './block.ts';
 import type { ExportableFigure } from './figure.ts';
@@ -14,11 +15,8 @@ export interface NamedFigure extends RunHeader {
 }
 
 /** The entries of all the legends, without duplicates. */
-export function mergeLegends(figures: readonly ExportableFigure[]): LegendItem[] {
-  const items = figures.flatMap(({ legend }) => legend);
-  const duplicates = groups(items, ({ label, mark, colour }) => `${label} ${mark} ${colour}`);
-  return duplicates.map(([, alike]) => alike[0]);
-}
+export const mergeLegends = (figures: readonly ExportableFigure[]): LegendItem[] =>
+  mergeItems(figures.flatMap(({ legend }) => legend));
 
 /** What the figures' captions say after their runs' names: once if they all agree, or else for each run. */
 function listRemarks(runs: readonly NamedFigure[]): string[] {
