@@ -1,5 +1,5 @@
 import { max } from 'd3';
-import { type CSSProperties, type ReactNode, use, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { say } from '../../../content/examples/finding.ts';
 import { modulesOf } from '../../../findings/document/parameters.ts';
 import { findAction } from '../../../findings/document/settle.ts';
@@ -152,6 +152,11 @@ export function WhyPanel({ setup, isReady, explain, children }: WhyPanelProps): 
   const controller = useController();
   const document = usePlayground('document');
   const panel = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // The curve's controls lie between the button and the panel, so a screen reader would not find what has opened.
+    if (globalThis.document.activeElement?.matches('.why-button'))
+      panel.current?.focus({ preventScroll: true });
+  }, []);
   // A lesson or an embed that offers only some controls shows the remedies, but cannot apply them.
   const canTry = use(OfferedControlsContext) === undefined;
   const isDragging = usePlayground('dragged') !== null;
