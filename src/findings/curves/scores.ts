@@ -5,7 +5,6 @@ import { settingsOf } from '../document/givenLabels.ts';
 import { formatPlotted } from '../format.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import { markWinner, type Score, type Scores, scoreUnfinished } from '../scores.ts';
-import { shareOneCurve } from './finding.ts';
 import { meanAt, outcomesAt, rulesOf, type SimulatedCurve } from './reading.ts';
 
 /** Where a run's dot is: on the curve of which variant, and at which value of the axis. */
@@ -16,10 +15,12 @@ export interface Place {
 
 /** Undefined if some run has no dot, as in a group that is too large for a study. */
 export function placeRuns(setup: ScalingSetup): Place[] | undefined {
-  const { catalog, document, axis, variants, repeats, parameter } = setup;
+  const { catalog, document, axis, variants, repeats, omitted, parameter } = setup;
+  // Runs that the experiment cannot tell apart share a curve.
+  const hasOneCurve = variants.length === 1 && omitted === 0;
   const places = runsOf(document).map((spec, run): Place => {
     const repeated = repeats.find(({ index }) => index === run)?.line;
-    const line = shareOneCurve(setup)
+    const line = hasOneCurve
       ? 0
       : variants.findIndex(({ index, design }) => index === run || design === repeated);
     const own = [...variants, ...repeats].find(({ index }) => index === run) ?? spec;
