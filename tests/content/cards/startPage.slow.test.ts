@@ -9,7 +9,7 @@ it('the start page says whether the picture is found, with any switches', async 
       /^Just (\d+) agents can find the picture/,
       (said, from) => holdsFor(said, 0, [from, 128], (mean) => mean >= 80),
     ],
-    [/everyone hits a sending limit/, (said) => finalGap(said) > 0],
+    [/everyone it hits a sending limit/, (said) => finalGap(said) > 0],
     [/ finds the picture/, ({ mean }) => mean(0) >= 80],
     [/ (?:misses|only part of) the picture/, ({ mean }) => mean(0) < 80],
     [/A group of (\d+) finds/, ({ mean }, size) => mean(0, size) >= 80],
