@@ -114,7 +114,12 @@ describe('compared pictures', () => {
 
   it('fill two rows if there are three or four, and leave a spare cell to the legend or a chart', () => {
     expect(arrange(4, 1.2)).toMatchObject({ columns: 2, legend: 'below' });
-    expect(arrange(3, 1)).toMatchObject({ columns: 2, legend: 'cell' });
+    expect(arrange(3, 1, { ...laptop, height: laptop.height + 100 })).toMatchObject({
+      columns: 2,
+      legend: 'cell',
+    });
+    // In a lower room, a second row of headers would leave the pictures smaller.
+    expect(arrange(3, 1).columns).toBe(3);
     expect(arrangePanes(3, { aspect: 1, minHeight: 0 }, { ...laptop, width: 960 }, true)).toMatchObject({
       columns: 2,
       legend: 'below',

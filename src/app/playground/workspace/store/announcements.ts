@@ -87,6 +87,7 @@ class Announcer {
     else if (changesResult(state, previous)) this.action = { at: Date.now() };
     else if (state.session === previous.session) return;
     this.unreadEvent = undefined;
+    this.awaitsRecoveryUntil = 0;
     // A new run has its start time and plays only after this notification.
     queueMicrotask(() => this.skipToPlayhead());
   }
