@@ -107,6 +107,6 @@ test('the start page keeps its picture, tally and switches in a lesson', async (
   );
   await expect(playground.title).toHaveText('One');
   await expect(playground.button('Draw the hidden picture')).toBeVisible();
-  await expect(page.getByText('are above 80%')).toBeVisible();
+  await expect(page.getByText('match now')).toBeVisible();
   await page.getByRole('switch', { name: 'Liars' }).check();
 });
