@@ -3,8 +3,10 @@ import { loadLink } from '../../../src/content/documents/load.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-const tallyOf = (page: Page) => page.locator('.playground-tally b');
-const countOf = async (page: Page) => Number.parseInt(await tallyOf(page).innerText(), 10);
+/** The tally's tooltip ends with the agents that have the picture: "41 of 46". */
+const tallyOf = async (page: Page) =>
+  (await page.locator('.playground-tally').getAttribute('title'))?.split(': ').at(-1);
+const countOf = async (page: Page) => Number.parseInt(String(await tallyOf(page)), 10);
 const switchOf = (page: Page, name: string) => page.getByRole('switch', { name });
 
 test('Try lets the liars in and defeats them, and rewind, Undo and the link keep the switches', async ({
@@ -14,14 +16,14 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   await playground.open();
   await expect(playground.clock).toHaveText('19.00 s');
   await playground.seek(0.4);
-  await expect(tallyOf(page)).toHaveText('48 of 48');
+  await expect.poll(() => tallyOf(page)).toBe('48 of 48');
   await expect(playground.button('Why?')).toBeVisible();
   await expect(page.getByText(/^Sent from Agent/)).toHaveCount(0);
   await playground.click('Try: switch on Liars');
   await expect(playground.button('Why?')).toBeVisible();
   await expect(page.getByRole('slider', { name: 'Number of liars' })).toBeVisible();
   await playground.seek(0.7);
-  await expect(tallyOf(page)).toHaveText(/ of 46$/);
+  await expect.poll(() => tallyOf(page)).toMatch(/ of 46$/);
   await expect.poll(() => countOf(page)).toBeLessThan(23);
   await playground.click('Try: switch on Drop outliers');
   await playground.seek(0.99);
@@ -32,7 +34,7 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   await expect(switchOf(page, 'Drop outliers')).not.toBeChecked();
   await playground.seek(0.99);
   await switchOf(page, 'Crashes').check();
-  await expect(tallyOf(page)).toHaveText(/^0 of 2\d$/);
+  await expect.poll(() => tallyOf(page)).toMatch(/^0 of 2\d$/);
   await expect(page.getByText('a new start, to show crashes')).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(switchOf(page, 'Crashes')).not.toBeChecked();
@@ -82,13 +84,13 @@ test('a picture drawn by pointer and keyboard is learned, and outlasts an obstac
   await expect(target).toHaveAttribute('d', drawing);
   expect(await findings(page)).toEqual([]);
   await playground.click('Done');
-  await expect(tallyOf(page)).toHaveText('0 of 48');
+  await expect.poll(() => tallyOf(page)).toBe('0 of 48');
   await playground.seek(0.8);
-  await expect(tallyOf(page)).toHaveText('48 of 48');
+  await expect.poll(() => tallyOf(page)).toBe('48 of 48');
   await switchOf(page, 'Stragglers').check();
-  await expect(tallyOf(page)).toHaveText('0 of 48');
+  await expect.poll(() => tallyOf(page)).toBe('0 of 48');
   await playground.type('Agents', '16');
-  await expect(tallyOf(page)).toHaveText(/ of 16$/);
+  await expect.poll(() => tallyOf(page)).toMatch(/ of 16$/);
   await expect(target).toHaveAttribute('d', drawing);
 });
 
@@ -103,7 +105,7 @@ test.describe('on a phone', () => {
     await expect(playground.chart('Match with the picture')).toBeInViewport({ ratio: 0.99 });
     expect((await playground.view.boundingBox())?.height).toBeGreaterThanOrEqual(280);
     await switchOf(page, 'Liars').tap();
-    await expect(tallyOf(page)).toHaveText(/ of 46$/);
+    await expect.poll(() => tallyOf(page)).toMatch(/ of 46$/);
     expect(await findings(page)).toEqual([]);
     await playground.button('Draw the hidden picture').tap();
     await playground.button('Row 2, column 3').tap();

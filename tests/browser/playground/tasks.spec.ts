@@ -268,7 +268,9 @@ test('the curves of an epidemic are marked at the peaks that its panes state', {
       .filter({ hasText: /^[\d.]+%$/ })
       .allTextContents();
     const panes = playground.view.getByRole('region');
-    expect(await panes.locator('strong').allTextContents()).toEqual([full, half]);
+    expect(await panes.locator('.playground-live').allTextContents()).toEqual(
+      [full, half].map((peak) => `${peak} in this run`),
+    );
   }).toPass({ timeout: 10_000 });
 });
 

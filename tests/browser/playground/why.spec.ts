@@ -29,7 +29,10 @@ test('Why? ranks the changes, and Try applies a remedy as one undo step', async 
   await switchOf(page, 'Crashes').click();
   await expectRows(page, [/^Before/, /^Liars alone \d+%/, /^Crashes alone \d+%/, /^Together \d+% now$/]);
   await expect(causesOf(page).getByRole('heading')).toContainText('Neighbours');
-  await expect(causesOf(page)).toHaveAccessibleDescription(/Liars alone: \d+%\. Crashes alone: \d+%\./);
+  await expect(causesOf(page).getByRole('table').getByRole('rowheader')).toContainText([
+    'Liars alone',
+    'Crashes alone',
+  ]);
 
   await expect(remediesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
   expect(await findings(page)).toEqual([]);

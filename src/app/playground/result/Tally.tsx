@@ -42,14 +42,16 @@ export function Tally(): ReactNode {
         <CauseNote run={0} />
       </p>
     );
-  const described = session?.data.recording.metrics.find(
-    ({ id }) => id === (tally.text ? tally.of : tally.score),
-  );
+  const describe = (metric: string) => session?.data.recording.metrics.find(({ id }) => id === metric);
+  // A count without words of its own is only a tooltip.
+  const help = tally.text
+    ? describe(tally.of)?.help
+    : `${describe(tally.count)?.label}: ${isBehind ? '–' : figure}`;
   const action = applied.length > 0 ? findAction(document, applied[applied.length - 1].time) : undefined;
   const scoreAt = (time: number): number => session?.data.metricAt(tally.score ?? '', time) ?? NaN;
   const before = action && describeBefore(action, scoreAt, '%');
   return (
-    <p className="playground-tally" title={described?.help}>
+    <p className="playground-tally" title={session ? help : undefined}>
       {Number.isFinite(score) ? (
         <>
           <strong>{isBehind ? '–' : `${score}%`}</strong> <em>match now{tally.text && ';'}</em>{' '}

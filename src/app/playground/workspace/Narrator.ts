@@ -1,5 +1,5 @@
-import { type ReactNode, use, useEffect, useState } from 'react';
-import { createStore, useStore } from 'zustand';
+import { use, useEffect } from 'react';
+import { useStore } from 'zustand';
 import { nameCause } from '../../../findings/runs/cause.ts';
 import { SceneSummaryContext } from '../../views/drawing/sceneSummary.ts';
 import { ChartOverridesContext, useController, usePlayground, useRunLabels } from '../context.ts';
@@ -7,13 +7,14 @@ import { scoreStoreOf } from '../result/store/shownScores.ts';
 import { type SceneSummary, showWords } from '../result/store/shownWords.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { useSource } from '../source.ts';
-import { useHasCause } from './CauseNote.tsx';
-import { useMetrics } from './PaneFigures.tsx';
-import { describeHeader } from './scoreFigure.ts';
-import { listParts, wordParts } from './summary.ts';
+import { useHasCause } from '../run/CauseNote.tsx';
+import { useMetrics } from '../run/PaneFigures.tsx';
+import { describeHeader } from '../run/scoreFigure.ts';
+import { listParts, wordParts } from '../run/summary.ts';
+import { announcePlayground } from './store/announcements.ts';
 
-/** Summarizes the scene after each paint of its headers, for the pictures and for announcements. */
-function SummaryRecord(): null {
+/** Summarizes the scene after each paint of its headers, for the pictures, and announces what actions change. */
+export function Narrator({ isSilent }: { isSilent: boolean }): null {
   const controller = useController();
   const description = use(SceneSummaryContext);
   const catalog = usePlayground('catalog');
@@ -43,16 +44,6 @@ function SummaryRecord(): null {
     description.setState(wordParts(summary.parts), true);
     return showWords(controller, 'summary', summary);
   });
+  useEffect(() => (isSilent ? undefined : announcePlayground(controller)), [controller, isSilent]);
   return null;
-}
-
-/** Gives the pictures inside it their description. */
-export function SummaryProvider({ children }: { children: ReactNode }): ReactNode {
-  const [description] = useState(() => createStore(() => ''));
-  return (
-    <SceneSummaryContext value={description}>
-      {usePlayground('session') && <SummaryRecord />}
-      {children}
-    </SceneSummaryContext>
-  );
 }
