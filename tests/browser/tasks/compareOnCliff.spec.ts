@@ -15,9 +15,9 @@ test('searching for the cliff opens SARSA beside Q-learning, and SARSA falls les
   await playground.seek(0.45);
 
   const readFallRate = async (run: RegExp): Promise<number> => {
-    const number = page.getByRole('region', { name: run }).locator('.playground-number strong');
-    await expect(number).toHaveText(/\d%/);
-    return Number.parseFloat(await number.innerText());
+    const number = page.getByRole('region', { name: run }).locator('.playground-live');
+    await expect(number).toHaveText(/^[\d.]+%/);
+    return Number.parseFloat(String(await number.textContent()));
   };
   await expect
     .poll(async () => (await readFallRate(/^Q-learning/)) - (await readFallRate(/^SARSA/)))

@@ -18,8 +18,9 @@ test('a message is picked in the sequence diagram and dropped, and its card stay
   // Near the bottom edge, the card's height decides on which side of the arrow it goes.
   const plot = await canvas.boundingBox();
   if (!plot) throw new Error('The diagram is not shown.');
-  const y = plot.y + 0.72 * plot.height;
-  let x = plot.x + 0.2 * plot.width;
+  // A click has whole coordinates, so at an arrow's edge it could miss what a move between pixels has found.
+  const y = Math.round(plot.y + 0.72 * plot.height);
+  let x = Math.round(plot.x + 0.2 * plot.width);
   while ((await playground.view.getByRole('tooltip').count()) === 0 && x < plot.x + plot.width) {
     x += 6;
     await page.mouse.move(x, y);
