@@ -40,21 +40,26 @@ for (const [name, hash, kilobytes, curve] of [
     page,
     server,
   }) => {
-    const requested = new Set<string>();
-    server.intercept = ({ url = '' }) => !requested.add(url);
+    const requestedAt = new Map<string, number>();
+    server.intercept = ({ url = '' }) => {
+      if (!requestedAt.has(url)) requestedAt.set(url, Date.now());
+      return false;
+    };
     await hold(page, curve);
-    const drawn = new Promise<string[]>((resolve) => {
-      page.on('console', (message) => message.text() === 'picture' && resolve([...requested]));
-    });
+    // The page notes the time itself, because it asks for more files before a message about its picture could arrive.
     await page.addInitScript(() => {
-      const { fill } = CanvasRenderingContext2D.prototype;
-      CanvasRenderingContext2D.prototype.fill = function (...values: unknown[]) {
-        if (this.canvas.isConnected) console.log('picture');
-        Reflect.apply(fill, this, values);
-      };
+      const { prototype } = CanvasRenderingContext2D;
+      for (const method of ['fill', 'drawImage', 'putImageData'] as const) {
+        const draw = prototype[method];
+        prototype[method] = function (this: CanvasRenderingContext2D, ...values: unknown[]) {
+          if (this.canvas.isConnected) document.documentElement.dataset.drawnAt ??= String(Date.now());
+          Reflect.apply(draw, this, values);
+        };
+      }
     });
     await page.goto(`${lab.address}#${hash}`);
-    const files = await drawn;
+    const drawnAt = Number(await page.locator('html[data-drawn-at]').getAttribute('data-drawn-at'));
+    const files = [...requestedAt].filter(([, at]) => at <= drawnAt).map(([url]) => url);
     expect(files.join()).toContain('enginePart-core');
     expect(files.reduce((sum, url) => sum + transferSize(url), 0)).toBeLessThan(1000 * kilobytes);
   });

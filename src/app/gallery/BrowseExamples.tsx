@@ -2,9 +2,7 @@ import { ChevronRight, LayoutGrid } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { useCommand } from '../common/commands.ts';
 import { navigate } from '../common/store/route.ts';
-
-/** A touch screen has no hover, so the page also loads once the example has settled. */
-const PRELOAD_DELAY_MS = 3000;
+import { afterPageSettles } from '../views/drawing/firstPicture.ts';
 
 /** A failure is reported when the page opens. */
 const preload = (): void => void import('./Gallery.tsx').catch(() => null);
@@ -13,10 +11,8 @@ const preload = (): void => void import('./Gallery.tsx').catch(() => null);
 export function BrowseExamples({ current }: { current?: string }): ReactNode {
   const hash = current ? `#examples?from=${encodeURIComponent(current)}` : '#examples';
   useCommand({ label: 'Browse examples', keywords: 'gallery, related', run: () => navigate(hash) });
-  useEffect(() => {
-    const timer = setTimeout(preload, PRELOAD_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, []);
+  // A touch screen has no hover.
+  useEffect(() => void afterPageSettles().then(preload), []);
   return (
     <a
       className="button browse-examples"

@@ -10,9 +10,8 @@ import { pendingFileStore } from '../common/store/handover.ts';
 import type { Route } from '../common/store/route.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
-import { afterQuietNetwork } from '../common/idle.ts';
 import { Lazy } from '../common/Lazy.tsx';
-import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
+import { afterPageSettles } from '../views/drawing/firstPicture.ts';
 import { EditableContext } from './context.ts';
 import { importFile, pickFile, saveDocument } from './files/files.ts';
 import { Playground } from './Playground.tsx';
@@ -20,10 +19,7 @@ import { Heading, Suggestion } from './workspace/Heading.tsx';
 import { DocumentItems } from './menus/DocumentItems.tsx';
 import { useReplay } from './playback/useReplay.ts';
 
-const loadWayOn = () =>
-  afterFirstPicture()
-    .then(() => afterQuietNetwork(1000))
-    .then(async () => (await import('../gallery/WayOn.tsx')).WayOn);
+const loadWayOn = () => afterPageSettles().then(async () => (await import('../gallery/WayOn.tsx')).WayOn);
 
 // These outlive the component, so that the document and its undo history survive a visit to another section.
 const controller = new PlaygroundController();
