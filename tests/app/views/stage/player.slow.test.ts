@@ -227,3 +227,16 @@ it('shows the tasks that swapped runs have fetched ahead without asking again, u
   await swap();
   expect(readReplay).toHaveBeenCalled();
 });
+
+it('shows a swapped run’s fetched task at once beside a run that has stayed, and then the task that both share', async () => {
+  const { sessions, player, serials } = await open();
+  const before = serials().map(Number);
+  const [session, stayed] = sessions;
+  await session.fetchReplay(before[0] - 2);
+  const { data, fetchedReplays } = session;
+  const readReplay = (serial: number) => session.readReplay(serial);
+  const swapping = player.setSources([{ data, fetchedReplays, readReplay }, stayed]);
+  expect(serials()).toEqual([before[0] - 2, before[1]]);
+  await swapping;
+  expect(serials()).toEqual(before);
+});

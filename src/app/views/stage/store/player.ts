@@ -98,11 +98,16 @@ export class StagePlayer {
   async setSources(sources: readonly (ReplaySource | undefined)[]): Promise<void> {
     const isSame =
       sources.length === this.sources.length && sources.every((one, i) => one === this.sources[i]);
-    const isSwap = sources.some((one, row) => one && one !== (this.sources[row] ?? one));
+    const swapped = sources.map((one, row) => one !== undefined && one !== (this.sources[row] ?? one));
+    const isSwap = swapped.includes(true);
     this.sources = sources;
     if (isSame) return;
-    const fetched = isSwap && this.chosen === undefined && this.findFetched();
-    if (fetched) return this.load(async () => ({ replays: fetched }), Infinity);
+    if (isSwap && this.chosen === undefined) {
+      const fetched = this.listFetched();
+      const shared = this.findShared(fetched);
+      if (shared) return this.load(async () => ({ replays: shared }), Infinity);
+      this.showNewTeams(fetched.map((replays, row) => (swapped[row] ? replays.at(0) : undefined)));
+    }
     const { isOpening } = this.store.getState();
     const isBehind =
       isSwap &&
@@ -113,18 +118,29 @@ export class StagePlayer {
     await this.select(isSwap ? Infinity : undefined);
   }
 
-  /** What `readLatest` would have found a moment ago, if every run came with it. */
-  private findFetched(): Staged['replays'] | undefined {
+  /** By row: the tasks that were fetched a moment ago, while the run was off screen. */
+  private listFetched(): (readonly TaskReplay[])[] {
     const { playing, pace, speed } = this.clock.status.getState();
     const now = this.clock.time;
     const earliest = playing ? now - MAX_FETCHED_AGE * pace * speed : now;
-    const rows = this.sources.map((source) => {
+    return this.sources.map((source) => {
       const { time = NaN, replays = [] } = source?.fetchedReplays ?? {};
       return time >= earliest && time <= now ? replays : [];
     });
+  }
+
+  /** What `readLatest` would have found, if every run came with it. */
+  private findShared(rows: readonly (readonly TaskReplay[])[]): Staged['replays'] | undefined {
     const serial = min(rows, (replays) => max(replays, (replay) => replay.serial));
     const shared = rows.map((replays) => replays.find((replay) => replay.serial === serial) ?? null);
     return !shared.includes(null) && this.reflectsLastChange(shared) ? shared : undefined;
+  }
+
+  /** A row that a slider leaves as it is has fetched nothing. The others show their teams until a shared task is found. */
+  private showNewTeams(tasks: readonly (TaskReplay | undefined)[]): void {
+    const { replays } = this.store.getState();
+    if (tasks.some(Boolean))
+      this.show({ replays: tasks.map((task, row) => task ?? replays[row] ?? null) }, Infinity);
   }
 
   /** An early task gives a row the shape of its team, while the run simulates up to its opening time. */
