@@ -88,19 +88,20 @@ it('shows each stop within the move itself, there and back, and opens no run for
   await expectAllClosed(tab.visit);
 });
 
-it('moves the thumb a frame before the runs where swaps are slow', async () => {
+it('moves a key’s thumb a frame before the runs where swaps are slow, and a dragged one with them', async () => {
   const tab = await openReadyAt(TIME, { ...quickMachine, hertz: 10 });
   const { controller, page, listStops, wait } = tab;
   const shownAtOnce: (number | undefined)[] = [];
   const stops = listStops().slice(0, 4);
   for (const agents of stops) {
-    controller.drag('agents', agents);
-    expect(controller.state.dragged?.value).toBe(agents);
+    page.attempt(controller.setParameter('agents', agents));
     shownAtOnce.push(controller.state.session?.data.n);
     await wait(430);
     expect(controller.state.session?.data.n).toBe(agents);
   }
   expect(shownAtOnce.at(-1)).toBe(stops.at(-2));
+  controller.drag('agents', stops[0]);
+  expect(controller.state.session?.data.n).toBe(stops[0]);
   page.attempt(controller.release());
   await expectAllClosed(tab.visit);
 });

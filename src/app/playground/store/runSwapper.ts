@@ -18,7 +18,10 @@ import type { DragStart, Gesture, Grab, Revision } from './turn.ts';
 
 /** A slider's run that takes longer to open says so, and gives way to the next value. */
 const SLOW_OPENING_MS = 800;
-/** Where ready runs take longer to appear, the thumb and the curve are painted one frame before them. */
+/**
+ * Where ready runs take longer to appear, a key's thumb and curve are painted one frame before them. A drag gains nothing
+ * by that: the swap would hold up its next move instead.
+ */
 const SLOW_SWAP_MS = 50;
 
 /** The parts of the controller that a swap shares with a restart. */
@@ -116,7 +119,7 @@ export class RunSwapper {
     const areNear = sessions.every((one) => ready.isNear(one, findTime()));
     if (!areNear && !clock.status.getState().isSuspended && !signal.aborted)
       await catchUp(sessions, findTime(), performance.now() - beganAt);
-    else if (prepared && this.swapMs > SLOW_SWAP_MS) await afterPaint();
+    else if (prepared && !gesture.grab && this.swapMs > SLOW_SWAP_MS) await afterPaint();
     if (signal.aborted) for (const one of sessions) one.close();
     signal.throwIfAborted();
 
