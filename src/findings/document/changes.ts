@@ -13,6 +13,7 @@ import {
   findParameter,
   isListFamily,
   keepRangeOrdered,
+  isShare,
   modulesOf,
   ownerOf,
   type Parameter,
@@ -79,10 +80,9 @@ function nameParameterChange(
   return direction && direction + (path === 'agents' ? inSentence(label) : `“${label}”`);
 }
 
-/** Below 1, a parameter with a `shareLabel` is a share, which its slider shows in percent. */
 function asShare(difference: Difference, parameter?: Parameter): Difference {
   const share = Number(parameter?.value);
-  if (parameter?.param.kind !== 'number' || !parameter.param.shareLabel || share >= 1) return difference;
+  if (parameter?.param.kind !== 'number' || !isShare(parameter.param, share)) return difference;
   return {
     ...difference,
     text: `${parameter.param.shareLabel} = ${formatSetting(share, { percent: true })}`,

@@ -78,6 +78,10 @@ export const ownerOf = (path: string): string => path.slice(0, Math.max(0, path.
 export const sortedModules = ({ parts }: FamilyDescription): PartDescription[] =>
   parts.toSorted((a, b) => a.label.localeCompare(b.label, 'en'));
 
+/** A parameter with a `shareLabel` is a count from 1 on. Below 1 it is a share, which is shown in percent. */
+export const isShare = (param: Param, value: unknown): boolean =>
+  param.kind === 'number' && param.shareLabel !== undefined && Number(value) < 1;
+
 export function modulesOf(catalog: Catalog, scenario: Scenario): ScenarioModule[] {
   return catalog.flatMap((section) =>
     // A family holds one choice, a list of them or none.

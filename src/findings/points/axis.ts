@@ -9,6 +9,7 @@ import type { ScalingMeasure } from '../../engine/contract/scaling.ts';
 import { type Presentation, presentationsOf } from '../../analysis/studies/scaling/presentation.ts';
 import type { ScalingPlan } from '../../analysis/studies/scaling/experiment.ts';
 import type { Axis } from '../../analysis/studies/sweep/sweep.ts';
+import { isShare } from '../document/parameters.ts';
 import {
   defaultRange,
   parameterAxis,
@@ -157,10 +158,6 @@ function rangeOf(settings: ScalingSettings, usual: SweepRange, param: NumberPara
 
 export const ascending = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b);
 
-/** A parameter with a `shareLabel` is a count from 1 on, and a share below 1. A range of shares is shown in percent. */
-const isShareAxis = ({ shareLabel }: NumberParam, { to }: SweepRange): boolean =>
-  Boolean(shareLabel) && to < 1;
-
 /** Times below a second are in milliseconds, as they are in the sentences. */
 function axisOf(range: SweepRange, param: NumberParam): Axis {
   return param.unit === 's' && range.to < 1
@@ -204,7 +201,7 @@ function valueToPredict(axis: Axis, range: SweepRange, param: NumberParam): numb
   const factor = EXTRAPOLATION[range.log ? 'log' : 'linear'];
   const next = Number((factor * Math.max(...axis.values)).toPrecision(3));
   // On an axis of shares, a value of 1 or more would mean a count.
-  const keepsMeaning = !isShareAxis(param, range) || next < 1;
+  const keepsMeaning = !isShare(param, range.to) || next < 1;
   const canPredict = next > range.to && next <= param.max && keepsMeaning;
   if (!canPredict) return undefined;
   return param.integer ? Math.round(next) : next;
@@ -228,7 +225,7 @@ export function sweptAxis(
   const usual = usualRange(plan, measure, found, hasRange ? undefined : display);
   const range = rangeOf(settings, usual, found.param);
   const { label, shareLabel = label } = found.param;
-  const param = isShareAxis(found.param, range)
+  const param = isShare(found.param, range.to)
     ? { ...found.param, label: display?.labels?.[found.path] ?? shareLabel, percent: true }
     : found.param;
   const parameter = { ...found, param };

@@ -5,7 +5,7 @@ import { Lazy } from '../../common/Lazy.tsx';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { ChartGoalsContext } from '../charts/chartGoals.ts';
 import { CurveFirstContext, useController, useOptionalSession, usePlayground } from '../context.ts';
-import type { Parameter } from '../../../findings/document/parameters.ts';
+import { isShare, type Parameter } from '../../../findings/document/parameters.ts';
 import { findUsefulTrack } from './store/trackRange.ts';
 
 /** True among the editor's main controls. Elsewhere, as in a lesson's challenge, any value may be wanted. */
@@ -42,8 +42,8 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
   const stops = display?.sliderStops?.[path];
   // A challenge's solution may lie between the stops.
   if (stops && isChallenge) return { param, value, range: [param.min, Math.max(...stops)] };
-  const isShare = param.shareLabel && stops && Math.max(Number(shown), ...stops) < 1;
-  const quantity = isShare ? { ...param, percent: true, max: MAX_SHARE } : param;
+  const hasShares = stops && isShare(param, Math.max(Number(shown), ...stops));
+  const quantity = hasShares ? { ...param, percent: true, max: MAX_SHARE } : param;
   const range = display?.sliderRanges?.[path];
   const isOpenEnded = narrows && !stops && !range;
   const track = isOpenEnded

@@ -15,6 +15,7 @@ import {
   type Catalog,
   findParameter,
   isSameValue,
+  isShare,
   modulesOf,
   ownerOf,
 } from '../../../../findings/document/parameters.ts';
@@ -39,9 +40,8 @@ function describeControl(
   const { param, value } = parameter;
   if (alternatives?.path === path)
     return `${alternatives.label}: ${alternatives.options[String(value)] ?? formatParamValue(param, value)}`;
-  // Below 1, such a count is a share of the agents, which its slider shows as a percentage.
-  const isShare = param.kind === 'number' && param.shareLabel !== undefined && Number(value) < 1;
-  return `${labels?.[path] ?? param.label}: ${formatParamValue(isShare ? { ...param, percent: true } : param, value)}`;
+  const shown = isShare(param, value) ? { ...param, percent: true } : param;
+  return `${labels?.[path] ?? param.label}: ${formatParamValue(shown, value)}`;
 }
 
 /** The values of the controls beside the picture, the switches that are on, and any other change of an example. */
