@@ -44,6 +44,15 @@ test('a phone’s page downloads as a whole slide, and plays on', async ({ playg
   await expect(page.getByRole('button', { name: 'Pause', includeHidden: true })).toBeAttached();
 });
 
+test('a slide states the rule of each design, as its page does', async ({ playground, page }) => {
+  await watchSlide(page);
+  await playground.open('playground?example=herding');
+  const saved = page.waitForEvent('download');
+  await choose(playground, 'Slide');
+  await saved;
+  expect(await readSlide(page)).toMatch(/The last forecast decides.*The majority decides/);
+});
+
 test('Your system’s slide is copied from another tab, and names the step of its fix', async ({
   playground,
   page,

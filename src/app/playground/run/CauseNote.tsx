@@ -1,31 +1,31 @@
 import { type ReactNode, useMemo } from 'react';
+import type { CauseNote as Note } from '../../../content/examples/example.ts';
 import { runsOf } from '../../../findings/document/designs.ts';
 import { hasKnownCause, nameCause } from '../../../findings/runs/cause.ts';
 import { usePlayground } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import './causeNote.css';
 
-/** Whether every run has a note. One over only some of the pictures would read as the difference between them. */
-export function useHasCause(): boolean {
+/** By run. Empty unless every run has a note: one over only some pictures would read as the difference between them. */
+export function useCauseNotes(): (Note | undefined)[] {
   const catalog = usePlayground('catalog');
   const latest = usePlayground('document');
-  const document = useSnapshot()?.document ?? latest;
-  return useMemo(
-    () => runsOf(document).every((_, one) => hasKnownCause(catalog, document, one)),
+  const snapshot = useSnapshot();
+  const document = snapshot?.document ?? latest;
+  const areKnown = useMemo(
+    () => runsOf(document).every((_, run) => hasKnownCause(catalog, document, run)),
     [catalog, document],
   );
+  return areKnown ? runsOf(document).map((_, run) => snapshot && nameCause(catalog, snapshot, run)) : [];
 }
 
 /** Why a run gets its result, in large type. `run` is 0 for the current run. */
 export function CauseNote({ run }: { run: number }): ReactNode {
-  const catalog = usePlayground('catalog');
-  const latest = usePlayground('document');
-  const snapshot = useSnapshot();
-  if (!useHasCause() || run > (snapshot?.document ?? latest).pinned.length) return null;
-  const note = snapshot && nameCause(catalog, snapshot, run);
+  const notes = useCauseNotes();
+  if (run >= notes.length) return null;
   return (
-    <span className="playground-cause" data-bad={note?.isBad}>
-      {note?.text}
+    <span className="playground-cause" data-bad={notes[run]?.isBad}>
+      {notes[run]?.text}
     </span>
   );
 }

@@ -36,11 +36,17 @@ export function useHeaders(): (run: number) => PaneFigure | undefined {
     snapshot && metrics.length > 0 ? describeHeader(snapshot, run, metrics, scores) : undefined;
 }
 
-/** How the example says that a run works. */
-export function useRunNote(run: number): string | undefined {
+/** By run: how the example says that it works. */
+export function useRunNotes(): (string | undefined)[] {
   const { runNotes = {} } = usePlayground('document').display ?? {};
-  const label = useRunLabels()[run];
-  return Object.hasOwn(runNotes, label) ? runNotes[label] : undefined;
+  return useRunLabels().map((label) => (Object.hasOwn(runNotes, label) ? runNotes[label] : undefined));
+}
+
+/** By run. Notes that contrast the designs state the rule that decides. One on a single design stays in its tooltip. */
+export function useRules(): (string | undefined)[] {
+  const { runNotes = {} } = usePlayground('document').display ?? {};
+  const notes = useRunNotes();
+  return Object.keys(runNotes).length > 1 ? notes : [];
 }
 
 /** A compared run's header after its name: the large figure, its notes, and the figures that decide the comparison too. */
@@ -48,10 +54,8 @@ export function PaneFigures({ run }: PaneFiguresProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const header = useHeaders()(run);
-  const { figures = [], labels = {}, runNotes = {} } = usePlayground('document').display ?? {};
-  const note = useRunNote(run);
-  // Notes that contrast the designs state the rule that decides. One on a single design stays in its tooltip.
-  const areContrasted = Object.keys(runNotes).length > 1;
+  const { figures = [], labels = {} } = usePlayground('document').display ?? {};
+  const rule = useRules().at(run);
   const isCatchingUp = snapshot?.runs.at(run)?.isRecomputing;
   const lines = figures
     .flatMap((figure) => metrics.filter(({ id }) => id === figure && id !== header?.liveMetric))
@@ -69,7 +73,7 @@ export function PaneFigures({ run }: PaneFiguresProps): ReactNode {
       <LargeFigure figure={header} />
       <div className="playground-figures">
         <CauseNote run={run} />
-        {note && areContrasted && <p>{note}</p>}
+        {rule && <p>{rule}</p>}
         {lines}
       </div>
     </>

@@ -6,7 +6,6 @@ import { type ReactNode, type Ref, use, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { ViewName } from '../../../content/documents/document.ts';
 import { hasSteps } from '../../../findings/document/presentation.ts';
-import { nameCause } from '../../../findings/runs/cause.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { ChartList } from '../charts/ChartList.tsx';
 import { FrameCurves, useFramePlan } from '../charts/FrameCharts.tsx';
@@ -19,8 +18,9 @@ import {
 } from '../context.ts';
 import { useScores } from '../result/useScores.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
-import { useHasCause } from '../run/CauseNote.tsx';
+import { useCauseNotes } from '../run/CauseNote.tsx';
 import { LoneHeader } from '../run/LoneHeader.tsx';
+import { useRules } from '../run/PaneFigures.tsx';
 import { useSource } from '../source.ts';
 import { firstRunView, tabOf, type Views } from '../store/views.ts';
 import { useOffersWhy, WhyPlace } from '../why/WhyPlace.tsx';
@@ -39,12 +39,11 @@ function Headers({ report }: Pick<HiddenPageProps, 'report'>): ReactNode {
   const document = usePlayground('document');
   const snapshot = useSnapshot();
   const { hidesCharts } = useSource();
-  const hasCause = useHasCause();
-  const notes = new Map(Object.entries(document.display?.runNotes ?? {}));
-  const causeNotes = useRunLabels().map((label, run) => {
-    if (hasCause) return snapshot && nameCause(catalog, snapshot, run);
-    const text = notes.get(label);
-    return text === undefined ? undefined : { text };
+  const causes = useCauseNotes();
+  const rules = useRules();
+  const causeNotes = useRunLabels().map((_, run) => {
+    const text = [causes.at(run)?.text, rules.at(run)].filter(Boolean).join('. ');
+    return text ? { text, isBad: causes.at(run)?.isBad } : undefined;
   });
   const isScoring = useScores()?.isStale;
   useSlidePart('causeNotes', snapshot && !isScoring ? causeNotes : undefined);

@@ -1,13 +1,12 @@
 import { use, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { nameCause } from '../../../findings/runs/cause.ts';
 import { SceneSummaryContext } from '../../views/drawing/sceneSummary.ts';
-import { ChartOverridesContext, useController, usePlayground, useRunLabels } from '../context.ts';
+import { ChartOverridesContext, useController, useRunLabels } from '../context.ts';
 import { scoreStoreOf } from '../result/store/shownScores.ts';
 import { type SceneSummary, showWords } from '../result/store/shownWords.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { useSource } from '../source.ts';
-import { useHasCause } from '../run/CauseNote.tsx';
+import { useCauseNotes } from '../run/CauseNote.tsx';
 import { useMetrics } from '../run/PaneFigures.tsx';
 import { describeHeader } from '../run/scoreFigure.ts';
 import { listParts, wordParts } from '../run/summary.ts';
@@ -17,11 +16,10 @@ import { announcePlayground } from './store/announcements.ts';
 export function Narrator({ isSilent }: { isSilent: boolean }): null {
   const controller = useController();
   const description = use(SceneSummaryContext);
-  const catalog = usePlayground('catalog');
   const snapshot = useSnapshot();
   const metrics = useMetrics();
   const labels = useRunLabels();
-  const hasCause = useHasCause();
+  const causes = useCauseNotes();
   // A lone run's result is only a dot on its curve, but tells a listener more than the live figure.
   const scores = useStore(scoreStoreOf(controller));
   const { Scorer, hidesCharts } = useSource();
@@ -34,7 +32,7 @@ export function Narrator({ isSilent }: { isSilent: boolean }): null {
       view.main === 'compare' && pinned.length > 0 ? labels.slice(0, 1 + pinned.length) : [undefined];
     const parts = names.flatMap((name, run) => {
       const result = scores?.isStale === false ? describeHeader(snapshot, run, metrics, scores) : undefined;
-      const cause = hasCause ? nameCause(catalog, snapshot, run)?.text : undefined;
+      const cause = causes.at(run)?.text;
       return listParts({ name, result, cause, live: describeHeader(snapshot, run, metrics) }, run);
     });
     return { parts, isStale: scores?.isStale ?? snapshot.runs.some(({ isRecomputing }) => isRecomputing) };
