@@ -36,8 +36,11 @@ const pictures: Record<string, Arrange> = {
     await playground.open();
     await playground.seek(0.4);
     await playground.click('Try: switch on Liars');
+    await page.getByRole('switch', { name: 'Crashes' }).click();
     await playground.seek(0.62);
     await page.locator('.playground-tile[aria-busy="false"]').waitFor();
+    await playground.click('Why?');
+    await page.getByText('What would help?').waitFor();
   },
   gallery: async (playground, page) => {
     await playground.open();
