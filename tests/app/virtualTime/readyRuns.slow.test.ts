@@ -88,18 +88,19 @@ it('shows each stop within the move itself, there and back, and opens no run for
   await expectAllClosed(tab.visit);
 });
 
-it('moves a key’s thumb a frame before the runs where swaps are slow, and a dragged one with them', async () => {
+it('moves a key’s thumb a frame before the runs, and a dragged one with them', async () => {
   const tab = await openReadyAt(TIME, { ...quickMachine, hertz: 10 });
   const { controller, page, listStops, wait } = tab;
   const shownAtOnce: (number | undefined)[] = [];
   const stops = listStops().slice(0, 4);
+  const before = controller.state.session?.data.n;
   for (const agents of stops) {
     page.attempt(controller.setParameter('agents', agents));
     shownAtOnce.push(controller.state.session?.data.n);
     await wait(430);
     expect(controller.state.session?.data.n).toBe(agents);
   }
-  expect(shownAtOnce.at(-1)).toBe(stops.at(-2));
+  expect(shownAtOnce).toEqual([before, ...stops.slice(0, -1)]);
   controller.drag('agents', stops[0]);
   expect(controller.state.session?.data.n).toBe(stops[0]);
   page.attempt(controller.release());
@@ -132,6 +133,7 @@ it('shows no run that has been further than the playhead, or has had a command',
   const commanded = controller.state.session;
   for (const agents of [other, own]) {
     page.attempt(controller.setParameter('agents', agents));
+    await expectEventually(visit, 'the runs are swapped', () => controller.state.session?.data.n === agents);
     await expectRunsOfFreshPage(tab);
     expect(controller.state.session?.data.aliveAt(TIME)[1]).toBe(0);
     await expectAllReady();

@@ -18,11 +18,6 @@ import type { DragStart, Gesture, Grab, Revision } from './turn.ts';
 
 /** A slider's run that takes longer to open says so, and gives way to the next value. */
 const SLOW_OPENING_MS = 800;
-/**
- * Where ready runs take longer to appear, a key's thumb and curve are painted one frame before them. A drag gains nothing
- * by that: the swap would hold up its next move instead.
- */
-const SLOW_SWAP_MS = 50;
 
 /** The parts of the controller that a swap shares with a restart. */
 interface SwapHost {
@@ -47,8 +42,6 @@ interface SwapHost {
 /** Replaces the runs on screen with those of a slider's new value, without rewinding. */
 export class RunSwapper {
   private readonly host: SwapHost;
-  /** How long the latest ready runs took to appear, including any frame for the thumb. */
-  private swapMs = 0;
 
   constructor(host: SwapHost) {
     this.host = host;
@@ -101,8 +94,10 @@ export class RunSwapper {
       revise({ ...start.state, document: { ...start.state.document, view: this.state.document.view } });
     const revision = reviseInView();
     const horizon = revision.document.view.duration;
-    // Ready runs that are quick to paint meet no `await`, so they are rendered with the slider's new value.
     const prepared = ready.take(revision.document, horizon);
+    // A key's thumb is painted before its runs. In a drag that would only hold up the next move, so ready runs meet no
+    // `await`, and are rendered with the slider's new value.
+    const thumbPainted = prepared && !gesture.grab ? afterPaint() : undefined;
     const session = prepared ?? (await this.openQuietly(revision.document, signal));
     const { document, report } = keepValidCommands(start.state, revision, session);
     const findTime = (): number => this.findTime(start, document, session);
@@ -119,7 +114,7 @@ export class RunSwapper {
     const areNear = sessions.every((one) => ready.isNear(one, findTime()));
     if (!areNear && !clock.status.getState().isSuspended && !signal.aborted)
       await catchUp(sessions, findTime(), performance.now() - beganAt);
-    else if (prepared && !gesture.grab && this.swapMs > SLOW_SWAP_MS) await afterPaint();
+    if (thumbPainted) await thumbPainted;
     if (signal.aborted) for (const one of sessions) one.close();
     signal.throwIfAborted();
 
@@ -128,7 +123,6 @@ export class RunSwapper {
     const previousRun = isFirst ? this.host.keepOutgoingRun(document) : this.state.previousRun;
     if (isFirst) this.host.recordUndoStep(gesture, gesture.grab ? undefined : control);
     grab.shown = { ...document, view };
-    if (prepared && areNear) void this.timeSwap(beganAt);
     this.takeOver(session, pins, findTime(), { document: grab.shown, report, previousRun });
     if (!play) return;
     if (!this.host.isAtEnd()) clock.play();
@@ -136,11 +130,6 @@ export class RunSwapper {
       document.display?.slidersResumeAt ?? openingOf(document, session),
       start.wasAtEnd || hasEarlyEvent(document),
     );
-  }
-
-  private async timeSwap(beganAt: number): Promise<void> {
-    await afterPaint();
-    this.swapMs = performance.now() - beganAt;
   }
 
   /** Sets no `draft` unless it is slow, so that the next value of a drag waits for this one instead of cancelling it. */
