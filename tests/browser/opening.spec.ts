@@ -90,9 +90,12 @@ test('the start page shows a still where its picture will be, and no other page 
       );
   }
   await page.goto('about:blank');
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
   await page.goto(`${lab.address}#examples`);
   await expect(page.locator('.gallery').first()).toBeVisible();
   await expect(still).toBeHidden();
+  expect(requested.filter((url) => /assets\/(wide|narrow)-/.test(url))).toEqual([]);
 });
 
 test('a longer download of modules shows its progress', async ({ lab, page }) => {
