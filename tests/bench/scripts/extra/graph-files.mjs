@@ -8,13 +8,10 @@ import { built } from '../../../../src/node/tools/cli.mjs';
 const NODES = 50_000;
 const EDGES_PER_NODE = 3;
 const REPEATS = 3;
-// On Linux, maxRSS includes the parent's peak, so the process's own high-water mark is read instead.
-const REPORT_USAGE = `import { existsSync, readFileSync } from 'node:fs';
+const REPORT_USAGE = `import { peakMegabytes } from ${JSON.stringify(import.meta.resolve('../../peakMemory.mjs'))};
 process.on('exit', () => {
-  const { maxRSS, userCPUTime, systemCPUTime } = process.resourceUsage();
-  const status = existsSync('/proc/self/status') ? readFileSync('/proc/self/status', 'utf8') : '';
-  const kilobytes = Number(/VmHWM:\\s*(\\d+)/.exec(status)?.[1] ?? maxRSS);
-  console.log(JSON.stringify([(userCPUTime + systemCPUTime) / 1e6, (kilobytes * 1024) / 1e6]));
+  const { userCPUTime, systemCPUTime } = process.resourceUsage();
+  console.log(JSON.stringify([(userCPUTime + systemCPUTime) / 1e6, peakMegabytes()]));
 });`;
 
 const edges = Array.from({ length: NODES * EDGES_PER_NODE }, (_, i) => {

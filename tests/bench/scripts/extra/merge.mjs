@@ -38,9 +38,10 @@ try {
       runs.map((run) => `${run},${run + 1},a,8,converged,${run % 97},${run / 7}\n`).join(''),
     );
   }
-  const script = `const [, library, input, output] = process.argv;
+  const script = `import { peakMegabytes } from ${JSON.stringify(import.meta.resolve('../../peakMemory.mjs'))};
+    const [, library, input, output] = process.argv;
     (await import(library)).merge([input], output);
-    console.log(JSON.stringify([process.resourceUsage().maxRSS * 1024 / 1e6, process.uptime()]));`;
+    console.log(JSON.stringify([peakMegabytes(), process.uptime()]));`;
   const printed = execFileSync(
     process.execPath,
     ['--input-type=module', '-e', script, library, input, output],

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { peakMegabytes } from '../../peakMemory.mjs';
 
 const AGENTS = 50;
 const SPANS_PER_RUN = 20;
@@ -65,9 +66,7 @@ async function measure(path, library) {
   const started = performance.now();
   if (api) api.summarizeTraces(await api.readTraces(path));
   else JSON.parse(text);
-  console.log(
-    JSON.stringify({ ms: performance.now() - started, megabytes: process.resourceUsage().maxRSS / 1000 }),
-  );
+  console.log(JSON.stringify({ ms: performance.now() - started, megabytes: peakMegabytes() }));
 }
 
 /** Times the summary of 1,000 parsed traces of 100 spans in two groups, paired by task. @param {string} library */
