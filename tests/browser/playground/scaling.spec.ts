@@ -6,7 +6,7 @@ test('messages and time grow by different laws for flooding and gossip @quick', 
   playground,
   page,
 }) => {
-  const answer = playground.view.locator('.scaling-answer');
+  const answer = playground.view.locator('.scaling-answer[aria-busy=false]');
   await playground.open();
   await playground.click('New scenario');
   await playground.show('Scaling');
@@ -18,7 +18,7 @@ test('messages and time grow by different laws for flooding and gossip @quick', 
   await playground.choose('Topology', 'complete');
   await playground.click('Done');
   await playground.choose('Measure', 'Messages until all know');
-  await expect(answer).toContainText(/messages until all know .* rises with more agents/);
+  await expect(answer).toContainText(/messages until all know rose from \d+ to 961, because of the topology/);
   await expect(playground.chart('Messages until all know')).toContainText('n²');
   await expect(playground.view).toContainText('Why? “Redundant” makes up');
   await playground.click('Test this prediction');
@@ -48,7 +48,7 @@ test('a vote is drawn beside its recorded curve, and can be plotted against cost
   playground,
   page,
 }) => {
-  const answer = playground.view.locator('.scaling-answer');
+  const answer = playground.view.locator('.scaling-answer[aria-busy=false]');
   await playground.openExample('votes-level-off');
   await playground.show('Scaling');
   await expect(answer).toContainText('About 16 votes are enough');
