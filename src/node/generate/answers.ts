@@ -36,9 +36,8 @@ export function areAnswersCurrent(question: Question): boolean {
     const study = questionStudy(question, setting);
     const isComplete =
       stored.length === plan(study).cells.length &&
-      stored.every(
-        ({ at, outcomes }) => (at === null || values.includes(at)) && outcomes.length === study.seeds,
-      );
+      values.every((value) => stored.some(({ at }) => at === value)) &&
+      stored.every(({ outcomes }) => outcomes.length === study.seeds);
     // At the first value, often a lone agent, the designs may have nothing to do.
     const probe = { ...study, vary: { [question.axis.path]: [values[1]] }, seeds: 1 };
     const isStored = ({ design, at, outcomes }: Sample): boolean =>

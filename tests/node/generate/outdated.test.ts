@@ -30,14 +30,16 @@ it('a job runs again only after a change of its input or output, or a failure', 
   expect(files.output).toBe(10);
 });
 
-it('answers are outdated if they are missing, or for other seeds or designs', () => {
-  const [question] = questions.filter(({ id }) => id === 'gossip');
-  const { scenario, seeds, designs } = question;
+// The baselines of `experts` have one agent, which is not on its axis.
+it.each(['gossip', 'experts'])('answers of %s are outdated only if missing or for another study', (name) => {
+  const [question] = questions.filter(({ id }) => id === name);
+  const { scenario, seeds, designs, axis } = question;
   expect(areAnswersCurrent(question)).toBe(true);
   for (const change of [
     { id: 'new' },
     { seeds: seeds + 1 },
     { designs: designs.slice(1) },
+    { axis: { ...axis, values: [...axis.values.slice(0, -1), 20] } },
     { scenario: { ...scenario, seed: scenario.seed + 1 } },
   ])
     expect(areAnswersCurrent({ ...question, ...change }), Object.keys(change)[0]).toBe(false);
