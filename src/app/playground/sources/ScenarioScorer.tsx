@@ -17,10 +17,12 @@ function DotScorer(): null {
   const dots = useMemo(() => {
     const whole = scaling && withFurtherValues(scaling);
     const places = whole && canState(whole) ? placeRuns(whole) : undefined;
-    return whole && places && { places, setup: atPlaces(whole, places) };
+    if (!whole || !places) return undefined;
+    const setup = atPlaces(whole, places);
+    return { places, setup, studies: scalingStudies(setup) };
   }, [scaling]);
   const isCurrent = scaling?.isCurrent === true;
-  const { results, progress } = useMeasurements(dots ? scalingStudies(dots.setup) : [], isCurrent, 'point');
+  const { results, progress } = useMeasurements(dots?.studies ?? [], isCurrent, 'point');
   const scores = useMemo(() => {
     if (!isCurrent || (dots && progress < 1)) return MEASURING;
     return dots && scoreCurves(dots.setup, simulatedCurves(dots.setup, results), dots.places);

@@ -6,7 +6,7 @@ import type { TrialSetup } from '../../../findings/why/trials.ts';
 import { useController } from '../context.ts';
 import { useIsDragging } from '../scaling/useAxisScrub.ts';
 import { type Scaling, useScaling } from '../scaling/useScaling.ts';
-import { useSmallCurves } from '../scaling/useSmallCurves.ts';
+import { useSmallCurveResults } from '../scaling/useSmallCurves.ts';
 import { backgroundRemedyJobs, causeJobs } from './store/trialJobs.ts';
 import { tryRemedy } from './store/tryRemedy.ts';
 import { useTrials } from './useTrials.ts';
@@ -33,7 +33,7 @@ function leavesExample({ catalog, controls: { display }, present, changes, axisP
 
 function Search({ scaling, onFound }: BestRemedyProps & { scaling: Scaling }): ReactNode {
   const controller = useController();
-  const { setup, isMeasuring } = useSmallCurves(scaling);
+  const { setup, isMeasuring } = useSmallCurveResults(scaling);
   const trials = useMemo(() => (isMeasuring ? undefined : setUpTrials(setup)), [setup, isMeasuring]);
   const due = trials && leavesExample(trials) ? trials : undefined;
   const causes = useTrials(causeJobs, due)?.value;

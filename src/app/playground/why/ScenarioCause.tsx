@@ -4,11 +4,11 @@ import { readsCurves } from '../../../findings/runs/sentence.ts';
 import { hasCurve } from '../../../findings/points/setup.ts';
 import { usePlayground } from '../context.ts';
 import { type Scaling, useScaling } from '../scaling/useScaling.ts';
-import { useSmallCurves } from '../scaling/useSmallCurves.ts';
+import { useSmallCurveResults } from '../scaling/useSmallCurves.ts';
 import { CauseLine } from './CauseLine.tsx';
 
 function CurveCause({ scaling }: { scaling: Scaling }): ReactNode {
-  const { setup, isMeasuring } = useSmallCurves(scaling);
+  const { setup, isMeasuring } = useSmallCurveResults(scaling);
   const isDragging = usePlayground('dragged') !== null;
   const isReady = !isMeasuring && !isDragging;
   const trials = useMemo(() => (isReady ? setUpTrials(setup) : undefined), [setup, isReady]);
