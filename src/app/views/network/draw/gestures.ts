@@ -1,4 +1,13 @@
-import { type D3DragEvent, type D3ZoomEvent, type DragBehavior, drag, select, zoom, zoomIdentity } from 'd3';
+import {
+  type D3DragEvent,
+  type D3ZoomEvent,
+  type DragBehavior,
+  drag,
+  select,
+  zoom,
+  zoomIdentity,
+  zoomTransform,
+} from 'd3';
 import type { Point } from '../../drawing/draw/surface.ts';
 import { type NetworkFrame, usesRaster } from './frame.ts';
 import type { NetworkModel } from './model.ts';
@@ -72,7 +81,10 @@ export function attachGestures(
   const target = select(canvas).call(dragging).call(zooming).on('dblclick.zoom', null);
   return {
     zoomBy: (factor) => zooming.scaleBy(target, factor),
-    fit: () => zooming.transform(target, zoomIdentity),
+    fit() {
+      // A transform measures the canvas, which would lay out the page at each step of a drag.
+      if (zoomTransform(canvas) !== zoomIdentity) zooming.transform(target, zoomIdentity);
+    },
     detach: () => target.on('.drag', null).on('.zoom', null),
   };
 }
