@@ -34,8 +34,10 @@ test('the start page’s picture says what it shows, and Liars are answered by a
 }) => {
   await playground.openExample('hidden-picture');
   const picture = playground.view.getByRole('toolbar');
-  await expect(picture).toHaveAccessibleName(/^Network of 48 agents.* one agent’s guess at a heart$/);
-  await expect(picture).toHaveAccessibleDescription(/^91% match.* Sharing pools each agent’s few clues\./);
+  await expect(picture).toHaveAccessibleName(
+    /^Network of 48 agents.* one agent’s guess at a heart\. 91% match.* Sharing pools each agent’s few clues\./,
+  );
+  await expect(picture).toHaveAccessibleDescription(/^Left and right: agents/);
   await page.getByRole('switch', { name: 'Liars', exact: true }).click();
   await expect(page.locator('.live-region')).toContainText(
     /^\d+% match.* It was 91%\..* spreads lies too\./,

@@ -6,7 +6,7 @@ test('the keys lead from the picture to Raft’s leader, to Crash and back', asy
   await playground.seek(0.2);
   const picture = playground.view.getByRole('toolbar');
   await expect(picture.getByRole('img')).toHaveAccessibleName(/^Network of 5 agents.*Leader: 1 agent\./);
-  await expect(picture).toHaveAccessibleName(/^Network of 5 agents[^.]*$/);
+  await expect(picture).toHaveAccessibleName(/^Network of 5 agents(?!.*Leader: 1 agent)/);
   await expect(picture).toHaveAccessibleDescription(/Left and right: agents/);
 
   await picture.press('ArrowRight');

@@ -32,7 +32,7 @@ for (const [example, names] of [
 
 test('a crash is answered by what it did to each run', async ({ playground, page }) => {
   await playground.openExample('gossip');
-  await expect(page.getByRole('toolbar').first()).toHaveAccessibleDescription(/on average/);
+  await expect(page.getByRole('toolbar').first()).toHaveAccessibleName(/on average/);
   const heard = await listen(page);
   await page.getByRole('toolbar').first().press('ArrowRight');
   await playground.click('Crash');
@@ -43,6 +43,19 @@ test('a crash is answered by what it did to each run', async ({ playground, page
         /Gossip: .* reached now\. Before your action: 1\.6\ss until all know.* Broadcast: /,
       ),
     );
+});
+
+test('the answer to a crash waits for results since the crash', async ({ playground, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await playground.open('playground?example=team-designs');
+  const picture = page.getByRole('toolbar').first();
+  await expect(picture).toHaveAccessibleName(/on average.*\d% so far/);
+  const heard = await listen(page);
+  await picture.press('ArrowRight');
+  await playground.click('Crash');
+  await expect
+    .poll(heard, { timeout: 30_000 })
+    .toContainEqual(expect.stringMatching(/^Team: .*, \d+% since the crash\. Single agent: /));
 });
 
 test('a challenge’s verdict is one announcement, and stands in no other live region', async ({
@@ -64,7 +77,7 @@ test('a challenge’s verdict is one announcement, and stands in no other live r
 test('a slide of a playing run is announced as saved, and not as a pause', async ({ playground, page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await playground.open('playground?example=commons');
-  await expect(page.getByRole('toolbar').first()).toHaveAccessibleDescription(/mean after/);
+  await expect(page.getByRole('toolbar').first()).toHaveAccessibleName(/mean after/);
   const heard = await listen(page);
   await playground.click('Export');
   await playground.button('Slide').click();

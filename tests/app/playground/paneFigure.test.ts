@@ -42,7 +42,10 @@ it('a mean since the start is also read since a crash, which a trailing window s
   const seeds = [{ metrics: [metric], series: share, seconds: 4, finished: false }];
   const readSince = (document: PlaygroundDocument) =>
     describeSinceAction(takeSnapshot({ document, runs: [{ seeds }], time: 4, horizon: 20 }), 0, metric);
-  expect(readSince({ ...crashed, view: { window: 0 } })).toBe('60% since the crash');
+  expect(readSince({ ...crashed, view: { window: 0 } })).toEqual({
+    text: '60% since the crash',
+    isEarly: false,
+  });
   expect(readSince(crashed)).toBeUndefined();
 });
 

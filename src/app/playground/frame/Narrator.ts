@@ -36,10 +36,9 @@ export function Narrator({ isSilent }: { isSilent: boolean }): null {
       const result = scores?.isStale === false ? describeHeader(snapshot, run, metrics, scores) : undefined;
       const cause = causes.at(run)?.text;
       const live = describeHeader(snapshot, run, metrics);
-      const progress = live.hasBefore
-        ? describeSinceAction(snapshot, run, metrics[0])
-        : describeProgress(snapshot, run, metrics);
-      return listParts({ name, result, cause, live, progress }, run);
+      const since = live.hasBefore ? describeSinceAction(snapshot, run, metrics[0]) : undefined;
+      const progress = live.hasBefore ? since?.text : describeProgress(snapshot, run, metrics);
+      return listParts({ name, result, cause, live, progress, isEarly: since?.isEarly }, run);
     });
     return { parts, isStale: scores?.isStale ?? snapshot.runs.some(({ isRecomputing }) => isRecomputing) };
   }

@@ -87,13 +87,14 @@ export function describeSinceAction(
   snapshot: Snapshot,
   run: number,
   { id, unit }: MetricInfo,
-): string | undefined {
+): { text: string; isEarly: boolean } | undefined {
   const action = findAction(snapshot.document, snapshot.time);
   const { span } = snapshot.read(run, id);
   if (!action || !span || span.seconds) return undefined;
   const { value, spansChange } = snapshot.readSoFar(run, id, action.time);
-  const figure = Number.isNaN(value) ? 'too few results' : formatFigure(value, unit);
-  return spansChange ? undefined : `${figure} since ${nameAction(action)}`;
+  const isEarly = Number.isNaN(value);
+  const figure = isEarly ? 'too few results' : formatFigure(value, unit);
+  return spansChange ? undefined : { text: `${figure} since ${nameAction(action)}`, isEarly };
 }
 
 /** A card's curve measures whole runs, and so does its figure, until an action calls for a recent value. */

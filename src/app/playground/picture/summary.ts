@@ -12,13 +12,17 @@ interface RunWords {
   live?: PaneFigure;
   /** What that figure hides: how far a race has got, or a mean's value since an action. */
   progress?: string;
+  isEarly?: SummaryPart['isEarly'];
 }
 
 function wordFigure({ value, measure, absence, mark }: PaneFigure): string {
   return absence ?? `${value} ${measure}${mark ? `, which is ${mark.toLowerCase()}` : ''}`;
 }
 
-export function listParts({ name, result, cause, live, progress }: RunWords, run: number): SummaryPart[] {
+export function listParts(
+  { name, result, cause, live, progress, isEarly }: RunWords,
+  run: number,
+): SummaryPart[] {
   const liveText = result?.live ?? [live && wordFigure(live), progress].filter(Boolean).join(', ');
   const parts: (SummaryPart | undefined)[] = [
     result && {
@@ -29,7 +33,7 @@ export function listParts({ name, result, cause, live, progress }: RunWords, run
       figure: result.value,
       mean: wordFigure({ ...result, mark: undefined }),
     },
-    liveText ? { kind: 'live', run, name, text: liveText, hasBefore: live?.hasBefore } : undefined,
+    liveText ? { kind: 'live', run, name, text: liveText, hasBefore: live?.hasBefore, isEarly } : undefined,
     cause ? { kind: 'cause', run, name, text: cause } : undefined,
   ];
   return parts.filter((part) => part !== undefined);

@@ -33,19 +33,21 @@ export function PlotControl({
   children,
 }: PlotControlProps): ReactNode {
   const summary = useStore(use(SceneSummaryContext), (text) => (kind === 'picture' ? text : ''));
+  // The summary is part of the name, because Orca repeats a description that has changed just before the focus came.
+  const label = summary ? `${name}. ${summary}` : name;
   // A playing run changes these words, and a screen reader would speak each change while it has the focus.
-  const [atFocus, hold] = useState<{ name: string; summary: string }>();
+  const [labelAtFocus, hold] = useState<string>();
   return (
     <>
       <div
         className="viz-control"
         role="toolbar"
         aria-roledescription={kind}
-        aria-label={atFocus?.name ?? name}
+        aria-label={labelAtFocus ?? label}
         // oxlint-disable-next-line jsx-a11y/role-supports-aria-props -- every role has it since ARIA 1.3
-        aria-description={[atFocus?.summary ?? summary, keyboardHelp].filter(Boolean).join(' ')}
+        aria-description={keyboardHelp}
         tabIndex={0}
-        onFocus={() => hold({ name, summary })}
+        onFocus={() => hold(label)}
         onBlur={() => {
           hold(undefined);
           onBlur();

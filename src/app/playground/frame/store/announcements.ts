@@ -18,7 +18,8 @@ import type { PlaygroundState } from '../../store/state.ts';
 const POLL_MS = 250;
 /**
  * The time from an action to its answer. A result waits only for a further key press. A playing run's live figure says
- * little at first. A slow measurement is not awaited beyond `longest`, and is read by itself when it comes.
+ * little at first, and is awaited until it has results. Neither it nor a slow measurement is awaited beyond `longest`.
+ * Such a measurement is read by itself when it comes.
  */
 const DELAY_MS = { result: 750, live: 4000, longest: 10_000 };
 const UNCHANGED = 'The result is the same.';
@@ -134,6 +135,7 @@ class Announcer {
     const waited = Date.now() - at;
     const isLive = parts.length > 0 && parts.every(({ kind }) => kind !== 'result');
     if (waited < DELAY_MS[isLive && isPlaying ? 'live' : 'result']) return;
+    if (isPlaying && parts.some(({ isEarly }) => isEarly) && waited < DELAY_MS.longest) return;
     if (isStale && (isLate || waited < DELAY_MS.longest)) return;
     const newHeadline = headline === this.known.headline ? '' : (headline ?? '');
     const changes = listChanges(this.known.parts, parts).filter(

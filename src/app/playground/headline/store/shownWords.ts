@@ -16,6 +16,8 @@ export interface SummaryPart {
   mean?: string;
   /** A live figure that already gives its value before the action. */
   hasBefore?: boolean;
+  /** A live figure that has too few results since the action to show its effect. */
+  isEarly?: boolean;
 }
 
 export interface SceneSummary {

@@ -82,8 +82,11 @@ export function describeChart(layout: ChartLayout): string {
   const sentences = [...layout.series, ...labelGhosts(spec, [...layout.ghosts, ...layout.ghostsOffScale])]
     .filter(({ decoration }) => !decoration)
     .map((series) => `${series.label}: ${summarizeSeries(layout, series)}.`);
+  // A series of one point has said its value already.
+  const isLonePoint = ({ label }: ChartSeries): boolean =>
+    layout.series.some((one) => !one.decoration && one.label === label && one.y.length === 1);
   const readouts = layout.series
-    .filter(({ readout }) => readout)
+    .filter((dot) => dot.readout && !isLonePoint(dot))
     .map((dot) => `${dot.label} is ${dot.readout} at ${formatOnAxis(x, dot.x[0])}.`);
   const markers = (spec.markers ?? [])
     .slice(-5)
