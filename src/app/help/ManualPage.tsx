@@ -15,7 +15,10 @@ interface ManualLinkProps {
 function ManualLink({ page, href = '', children }: ManualLinkProps): ReactNode {
   // "page.md", "#anchor" or both.
   const match = /^(?:([\w-]+)\.md)?(?:#(.*))?$/.exec(href);
-  const url = new URL(href, new URL(`docs/${page}.md`, location.href)).href;
+  // "../#address" is a place in the page itself, which may be an exported file.
+  const url = href.startsWith('../#')
+    ? href.slice('../'.length)
+    : new URL(href, new URL(`docs/${page}.md`, location.href)).href;
   if (!match)
     return (
       <a href={url} target="_blank" rel="noreferrer">

@@ -4,6 +4,7 @@ import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Param } from '../../engine/contract/params.ts';
 import { describe } from '../../engine/describe.ts';
 import { metrics as commonMetrics } from '../../engine/modules/metrics/index.ts';
+import { moduleExceptions } from './moduleExceptions.ts';
 
 const INTRODUCTION = `# Module reference
 
@@ -100,6 +101,9 @@ function familyBlocks({ family, label, help, parts }: FamilyDescription): string
   const modules = parts.flatMap((module) => [
     `### ${module.label}`,
     `${code(module.id)}: ${module.summary}`,
+    ...moduleExceptions
+      .filter((exception) => exception.modules.includes(`${family}.${module.id}`))
+      .map(({ text }) => text),
     `Source: ${catalog[family].get(module.id)?.source}`,
     ...listOnce(module.label, parameterColumns, parameterRows(module.params), listedBy),
     ...listOnce(module.label, metricColumns, module.metrics.map(metricRow), listedBy),

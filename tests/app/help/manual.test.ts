@@ -47,7 +47,7 @@ describe.each(['README.md', ...pages])('%s', (path) => {
   });
 
   it('links only to files and headings that exist', () => {
-    const broken = find(/\]\(((?!http)[^)]+)\)/g).filter((link) => {
+    const broken = find(/\]\(((?!http|\.\.\/#)[^)]+)\)/g).filter((link) => {
       const [file, anchor] = link.split('#');
       const target = file ? posix.join(posix.dirname(path), file) : path;
       if (!exists(target) || formerPages.includes(target)) return true;

@@ -70,11 +70,11 @@ const pictures: Record<string, Arrange> = {
     await playground.seek(0.3);
   },
   'pinned-run': async (playground) => {
-    await playground.openExample('scale-free-gossip');
+    await playground.openExample('q-learning');
     await playground.click('Keep this run');
-    await playground.type('Packet loss', '50%');
-
-    await playground.seek(0.4);
+    await playground.type('Learning rate α', '0.1');
+    await playground.click('Reset');
+    await playground.seek(0.55);
   },
   'edit-network': async (playground, page) => {
     await playground.openExample('scale-free-gossip');
