@@ -5,6 +5,7 @@ import { drawEdges } from '../../../src/app/views/network/draw/drawEdges.ts';
 import { markSegment } from '../../../src/app/views/network/draw/frame.ts';
 import { MarkSpacing } from '../../../src/app/views/network/draw/markSpacing.ts';
 import { collectMarks } from '../../../src/app/views/network/draw/messageMarks.ts';
+import { findLayoutSource } from '../../../src/app/views/network/draw/model.ts';
 import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
 import { pick, selectByKey } from '../../../src/app/views/network/draw/pick.ts';
 import { pointOnEdge } from '../../../src/app/views/network/draw/projection.ts';
@@ -17,6 +18,15 @@ describe('network view', () => {
     const { data, frame } = show(gossip, 1);
     const { paths } = capture((surface) => drawEdges(surface, frame));
     expect(paths.flatMap(({ d }) => d.match(/M/g))).toHaveLength(edgeCount(data.graph));
+  });
+
+  it('lays out a compared run by another’s links, unless it has its own of another topology', () => {
+    const [grid, ring, secondRing, complete] = ['grid', 'ring', 'ring', 'complete'].map(
+      (id) => show({ ...gossip, agents: 16, topology: { id } }, 0).data,
+    );
+    const peers = [grid, ring, secondRing, complete];
+    const sources = peers.map((data) => peers.findIndex((one) => one === findLayoutSource(data, peers)));
+    expect(sources).toEqual([0, 1, 1, 0]);
   });
 
   it('draws only the pairs that carry traffic on a complete graph', () => {
