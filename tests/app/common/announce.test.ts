@@ -1,5 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { announce, announceIfQuiet, announcementStore } from '../../../src/app/common/store/announce.ts';
+import {
+  announce,
+  announceIfQuiet,
+  announcementStore,
+  announceVerdict,
+} from '../../../src/app/common/store/announce.ts';
 
 let spoken: string[];
 let unsubscribe: () => void;
@@ -32,4 +37,14 @@ test('a general message does not replace an action’s own', () => {
   announceIfQuiet('Paused');
   vi.runAllTimers();
   expect(spoken).toEqual(['Link added', 'Paused']);
+});
+
+test('a verdict stays in the region for a while, and the next message follows it', () => {
+  announceVerdict('Solved.');
+  vi.advanceTimersByTime(300);
+  announce('100% coverage now.');
+  vi.advanceTimersByTime(1000);
+  expect(announcementStore.getState()).toBe('Solved.');
+  vi.runAllTimers();
+  expect(spoken).toEqual(['Solved.', '100% coverage now.']);
 });

@@ -7,19 +7,28 @@ const SETTLE_MS = 250;
 const CLEAR_MS = 5000;
 /** Changes of the run within this time of an action's own message are taken to result from that action. */
 const ACTION_MS = 1500;
+/** A busy browser passes the region on with a delay, and skips a text that has been replaced by then. */
+const VERDICT_MS = 1500;
 
 export const announcementStore = createStore<string>(() => '');
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 let lastActionAt = -Infinity;
 let unreadVerdict = '';
+let verdictStaysUntil = -Infinity;
 
 function publish(text: string): void {
   clearTimeout(timer);
+  const waitMs = verdictStaysUntil - Date.now();
+  if (waitMs > 0) {
+    timer = setTimeout(() => publish(text), waitMs);
+    return;
+  }
   // Emptying the region first makes a repeated message a change, which is read again.
   announcementStore.setState('');
   timer = setTimeout(() => {
     announcementStore.setState(`${unreadVerdict} ${text}`.trim());
+    if (unreadVerdict) verdictStaysUntil = Date.now() + VERDICT_MS;
     unreadVerdict = '';
     timer = setTimeout(() => announcementStore.setState(''), CLEAR_MS);
   }, SETTLE_MS);

@@ -38,7 +38,9 @@ export function Narrator({ isSilent }: { isSilent: boolean }): null {
       const live = describeHeader(snapshot, run, metrics);
       const since = live.hasBefore ? describeSinceAction(snapshot, run, metrics[0]) : undefined;
       const progress = live.hasBefore ? since?.text : describeProgress(snapshot, run, metrics);
-      return listParts({ name, result, cause, live, progress, isEarly: since?.isEarly }, run);
+      const own = listParts({ name, result, cause, live, progress, isEarly: since?.isEarly }, run);
+      // The live figure of a run that is catching up is a dash.
+      return snapshot.runs.at(run)?.isRecomputing ? own.filter(({ kind }) => kind !== 'live') : own;
     });
     return { parts, isStale: scores?.isStale ?? snapshot.runs.some(({ isRecomputing }) => isRecomputing) };
   }
