@@ -2,7 +2,7 @@
 import { dropGlosses } from '../../../../findings/phrases.ts';
 import { type Causes, findWinner } from '../../../../findings/why/causes.ts';
 import type { CauseTable } from '../../../views/export/draw/slide/slide.ts';
-import { listCauseRows, type Measured, readRow, shownTrial } from './rows.ts';
+import { listCauseRows, type Measured, readFigure, readRow, shownTrial } from './rows.ts';
 
 export function tabulateCauses(causes: Causes, setup: Measured, startLabel: string): CauseTable {
   const { designs } = causes;
@@ -28,7 +28,7 @@ export function tabulateCauses(causes: Causes, setup: Measured, startLabel: stri
           // A tick on “no clear effect” would read as a contradiction, so a winner has its figure before those words.
           const { value, detail, amount } =
             isWinner && cell.isClear === false
-              ? { ...readRow({ ...cell, isClear: undefined }, setup), detail: reading.value }
+              ? { ...readFigure(cell, setup), detail: reading.value }
               : reading;
           return { value, detail, isFigure: amount !== undefined, isWinner };
         }),

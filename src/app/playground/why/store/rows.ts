@@ -114,12 +114,16 @@ function chooseTone(row: TrialRow, setup: Measured): RowReading['tone'] {
   return own > other === isMoreBetter ? 'better' : 'worse';
 }
 
-/** `subject` names the row's change in its detail. */
+/** Says so if the row's change has no clear effect. `subject` names that change in the detail. */
 export function readRow(row: TrialRow, setup: Measured, subject = row.label): RowReading {
-  const { role, reference, basis, isClear, isMasked, price } = row;
+  return row.isClear === false ? { value: 'no clear effect' } : readFigure(row, setup, subject);
+}
+
+/** The row's result, however small its change's effect. */
+export function readFigure(row: TrialRow, setup: Measured, subject = row.label): RowReading {
+  const { role, reference, basis, isMasked, price } = row;
   const trial = shownTrial(row);
   if (!trial) return { value: 'not measured' };
-  if (isClear === false) return { value: 'no clear effect' };
   const isPartial = basis === 'mean' && !isComplete(trial);
   const isMended = role === 'remedy' && isComplete(trial) && !isComplete(reference);
   const finished = isPartial && `${formatFinished(trial)} runs have a result`;
