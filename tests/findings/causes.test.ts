@@ -48,6 +48,11 @@ describe('the ranking of changes', () => {
     expect(lineOf(causes)).toBe('Biggest effect: Crashes');
   });
 
+  it('names no design that is called after the change', () => {
+    const causes = contestOf({ Crashes: designOf(30, 50), Ring: designOf(60, 60) });
+    expect(lineOf(causes)).toBe('Biggest effect: Crashes');
+  });
+
   it('names a smaller change that has turned the contest', () => {
     const first = designOf(90, 50, { Size: [50, 90], Limit: [90, 50] });
     const rivalWith = (now: number) => designOf(20, now, { Size: [20, now], Limit: [now, 20] });

@@ -60,7 +60,9 @@ export function wordCause(causes: Causes, { rules, place }: Pick<TrialSetup, 'ru
   const names = dropGlosses(
     designs.map(({ label = '', colourIndex }) => ({ label, colourIndex, role: 'design' })),
   );
-  const design = designs.length > 1 && named(names[designs.indexOf(leading)]);
+  const name = names[designs.indexOf(leading)];
+  // A design may be named after the change, which would give "on Grid: Grid".
+  const design = designs.length > 1 && name.label !== top.change.label && named(name);
   // A lone change that moves every design may move another one far more than the first.
   const movesAll = changes.length === 1 && designs.every((one) => hasEffect(one.changes[0]));
   const tie = findTie(causes);
