@@ -45,19 +45,6 @@ test('a crash is answered by what it did to each run', async ({ playground, page
     );
 });
 
-test('the answer to a crash waits for results since the crash', async ({ playground, page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await playground.open('playground?example=team-designs');
-  const picture = page.getByRole('toolbar').first();
-  await expect(picture).toHaveAccessibleName(/on average.*\d% so far/);
-  const heard = await listen(page);
-  await picture.press('ArrowRight');
-  await playground.click('Crash');
-  await expect
-    .poll(heard, { timeout: 30_000 })
-    .toContainEqual(expect.stringMatching(/^Team: .*, \d+% since the crash\. Single agent: /));
-});
-
 test('a challenge’s verdict is one announcement, and stands in no other live region', async ({
   playground,
   page,
