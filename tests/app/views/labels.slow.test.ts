@@ -137,12 +137,13 @@ it('a small network names its types of message in the picture, and a large one u
   expect(capture((surface) => drawNetwork(surface, frame)).words).toContain('RequestVote');
 });
 
-it('compared runs put each agent in the same place', () => {
+it('a compared run without links of its own puts each agent in the same place', () => {
   const [{ document }] = examples.filter(({ id }) => id === 'small-world-gossip');
   const grid = { ...document.scenario, topology: { id: 'grid' } };
+  const complete = { ...document.scenario, topology: { id: 'complete' } };
   const lead = show(grid, 1, [], { layout: 'topology' });
   const follow = (peers?: (typeof lead.data)[]) =>
-    show(document.scenario, 1, [], { layout: 'topology', peers }).frame.projection;
+    show(complete, 1, [], { layout: 'topology', peers }).frame.projection;
   expect(follow([lead.data]).x).toEqual(lead.frame.projection.x);
   expect(follow([lead.data]).y).toEqual(lead.frame.projection.y);
   expect(follow().x).not.toEqual(lead.frame.projection.x);
