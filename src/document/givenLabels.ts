@@ -6,7 +6,7 @@
  */
 import type { PinnedRun, PlaygroundDocument, RunSpec } from '../content/documents/document.ts';
 import type { Example, ReadSetting } from '../content/examples/example.ts';
-import { examples } from '../content/examples/index.ts';
+import { examples } from '#examples';
 import { type Scenario, single } from '../engine/contract/scenario.ts';
 import { designOf, designsOf, isNamedByExample } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';

@@ -28,10 +28,10 @@ async function hold(page: Page, pattern: RegExp): Promise<() => Promise<unknown>
   };
 }
 
-// The curve is asked for once the run has opened. It is held back, since only a link this fast would deliver it first.
-for (const [name, hash, kilobytes, curve] of [
-  ['the start page', '', 750, /assets\/(results|charts|zoom|hidden-picture)-/],
-  ['how-far', 'playground?example=how-far', 950, /assets\/how-far-/],
+// The curve and the catalog follow the run's own code. They are held back, since only a link this fast delivers them first.
+for (const [name, hash, kilobytes, later] of [
+  ['the start page', '', 600, /assets\/(results|charts|zoom|hidden-picture|catalog|allExamples)-/],
+  ['how-far', 'playground?example=how-far', 850, /assets\/(how-far|catalog)-/],
   ['the tour', 'lessons/when-and-why/1', 950, /assets\/hidden-picture-/],
   ['Your system', 'your-system', 950, /^$/],
 ] as const)
@@ -45,7 +45,7 @@ for (const [name, hash, kilobytes, curve] of [
       if (!requestedAt.has(url)) requestedAt.set(url, Date.now());
       return false;
     };
-    await hold(page, curve);
+    await hold(page, later);
     // The page notes the time itself, because it asks for more files before a message about its picture could arrive.
     await page.addInitScript(() => {
       const { prototype } = CanvasRenderingContext2D;
@@ -96,6 +96,38 @@ test('the start page shows a still where its picture will be, and no other page 
   await expect(page.locator('.gallery').first()).toBeVisible();
   await expect(still).toBeHidden();
   expect(requested.filter((url) => /assets\/(wide|narrow)-/.test(url))).toEqual([]);
+});
+
+test.describe('before the catalog and the other examples have arrived', () => {
+  let release: () => Promise<unknown>;
+
+  test.beforeEach(async ({ lab, page }) => {
+    release = await hold(page, /assets\/(catalog|allExamples)-/);
+    await page.goto(lab.address);
+    await expect(page.getByRole('img', { name: /^Network of 48 agents/ })).toBeVisible();
+  });
+
+  test('an edit waits for them, and All parameters then offers modules that do not run', async ({
+    lab,
+    page,
+  }) => {
+    const playground = new PlaygroundDriver(page, lab.address);
+    await playground.field('Agents').fill('16');
+    await playground.field('Agents').press('Enter');
+    await release();
+    await playground.settle();
+    await expect(page.getByRole('img', { name: /^Network of 16 agents/ })).toBeVisible();
+    await playground.click('All parameters');
+    await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Topology');
+    await expect(playground.picker('Topology').locator('option[value="ring"]')).toHaveCount(1);
+  });
+
+  test('a link to another example waits for them, and stays short', async ({ page }) => {
+    await page.evaluate(() => location.assign('#playground?example=raft'));
+    await release();
+    await expect(page.getByRole('img', { name: /^Network of 5 agents/ })).toBeVisible();
+    await expect(page).toHaveURL(/example=raft$/);
+  });
 });
 
 test('a longer download of modules shows its progress', async ({ lab, page }) => {
@@ -201,6 +233,11 @@ test('the main menu’s rows stay in place as others join', { tag: '@all' }, asy
   await page.goto(`${lab.address}#playground?example=raft`, { waitUntil: 'commit' });
   const menu = await openMenu(page, 'Main menu');
   const help = menu.getByRole('button', { name: 'Help' });
+  // The code that puts a menu under its button is loaded on demand.
+  const button = await page.getByRole('button', { name: 'Main menu' }).boundingBox();
+  await expect
+    .poll(async () => (await help.boundingBox())?.y)
+    .toBeGreaterThan(Number(button?.y) + Number(button?.height));
   const before = await help.boundingBox();
   await release();
   await expect(menu.getByRole('button').last()).toHaveText('Take the lesson');

@@ -1,6 +1,6 @@
 /** Chooses the test files for `npm test -- --changed`. */
 import { posix } from 'node:path';
-import { filesMatching, filesUnder, listImports } from '../helpers/source.ts';
+import { filesMatching, filesUnder, listImports, read } from '../helpers/source.ts';
 import { git } from './git.mjs';
 
 /** For each file, the files that load it. */
@@ -26,6 +26,7 @@ export function listChangedFiles(commit: string): string[] {
 /** Besides imports, it knows that tests read the manual and start the command. It misses other uses of a path. */
 export function mapImporters(): Importers {
   const tests = filesUnder('tests', /\.(tsx?|mjs)$/);
+  const { imports } = JSON.parse(read('package.json'));
   const readersOfManual = filesMatching(tests, /public\/docs/).filter(isUnitTest);
   const importers = new Map<string, string[]>([
     ['src/node/cli/murmuration.ts', ['tests/helpers/command.ts']],
@@ -36,7 +37,7 @@ export function mapImporters(): Importers {
   for (const { from, to, typeOnly } of [...filesUnder('src', /\.(tsx?|mjs)$/), ...tests].flatMap(
     listImports,
   )) {
-    const target = to === '#modules' ? 'src/engine/allModules.ts' : to;
+    const target = imports[to]?.default.slice('./'.length) ?? to;
     if (!typeOnly) importers.set(target, [...(importers.get(target) ?? []), from]);
   }
   return importers;

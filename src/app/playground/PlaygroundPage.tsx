@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { viewNames } from '../../content/documents/document.ts';
 import { splitFragment } from '../../content/documents/fragment.ts';
-import { defaultExample } from '../../content/examples/index.ts';
+import { defaultExample } from '#examples';
 import { PlaygroundController } from './store/controller.ts';
 import { showError } from '../common/store/errors.ts';
 import { headingOf } from '../../document/presentation.ts';

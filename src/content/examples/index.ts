@@ -1,4 +1,5 @@
 import * as all from './all.ts';
+import { receiveExamples } from './arrived.ts';
 import { chapterIds, type Example } from './example.ts';
 
 const LAST = Number.MAX_SAFE_INTEGER;
@@ -16,5 +17,6 @@ function compareListings({ listing: a }: Example, { listing: b }: Example): numb
 /** In the order of the Examples page. */
 export const examples: readonly Example[] = Object.values(all).flat().sort(compareListings);
 
-/** The start page. */
-export const defaultExample: Example = all.hiddenPicture;
+receiveExamples(examples);
+
+export { defaultExample } from './arrived.ts';

@@ -36,6 +36,8 @@ export interface FamilyDescription {
   label: string;
   help: string;
   parts: readonly PartDescription[];
+  /** Set while `parts` has only the modules that the page's first example runs. */
+  isPartial?: boolean;
   /** The programs that the page has run, by source. */
   programs?: ReadonlyMap<string, PartDescription>;
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, use } from 'react';
 import { createPortal } from 'react-dom';
-import { defaultExample } from '../../../content/examples/index.ts';
+import { defaultExample } from '#examples';
 import { HeaderSlotContext } from '../../common/HeaderActions.tsx';
 import { isEmbedded } from '../../common/store/embed.ts';
 import { TOUR_HASH } from '../../common/store/route.ts';

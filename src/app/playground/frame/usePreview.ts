@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { exampleOf, findShipped, shippedLinkOf } from '../../../content/documents/exampleLink.ts';
 import { useAsync } from '../../common/useAsync.ts';
-import { describeCatalog } from '../../session/client.ts';
+import { catalogToOpen } from '../store/catalog.ts';
 import { PlaygroundController } from '../store/controller.ts';
 import { initialHorizon } from '../../../document/presentation.ts';
 
@@ -16,7 +16,7 @@ export function usePreview(
   const { value } = useAsync(link ?? '', async () => {
     const document = link && findShipped(link);
     if (!document) return undefined;
-    const catalog = await describeCatalog();
+    const catalog = await catalogToOpen(store.getState().catalog, document);
     const standIn = new PlaygroundController();
     standIn.store.setState({
       catalog,

@@ -14,7 +14,7 @@ import { errorText } from '../../../../engine/contract/values.ts';
 import { checkInWorkers } from '../../../playground/code/store/checkPool.ts';
 import { withProgram } from '../../../playground/code/store/programRun.ts';
 import { callEditor } from '../../../playground/store/editorClient.ts';
-import { completeCatalog } from '../../../playground/store/programCatalog.ts';
+import { completeCatalog } from '../../../playground/store/catalog.ts';
 import type { Attempt } from '../../store/challenge.ts';
 import { draftStore } from '../../store/drafts.ts';
 import { runAdjustments, runCheck } from '../../store/runCheck.ts';

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import type { Starter } from '../../../../programs/starters.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { addProgram } from '../../store/programCatalog.ts';
+import { addProgram } from '../../store/catalog.ts';
 import { acceptedSettings } from '../../store/state.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
 import { CodeChecker } from './codeChecker.ts';

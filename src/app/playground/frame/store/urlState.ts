@@ -2,7 +2,7 @@ import type { PlaygroundDocument } from '../../../../content/documents/document.
 import { exampleLink, omitDefaultDisplay, shippedLinkOf } from '../../../../content/documents/exampleLink.ts';
 import { MAX_LINK_LENGTH, splitFragment, withQuestionSeed } from '../../../../content/documents/fragment.ts';
 import { longTextsIn } from '../../../../content/documents/longTexts.ts';
-import { defaultExample, examples } from '../../../../content/examples/index.ts';
+import { defaultExample, examples } from '#examples';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { isDownloadError } from '../../../../worker/download.ts';
 import { dismissNotice, type Notice, showNotice } from '../../../common/store/notices.ts';

@@ -26,7 +26,7 @@ import { selectedDesign } from '../../../../content/questions/setting.ts';
 import { appliesTo } from '../../../../document/linkedRuns.ts';
 import type { Catalog } from '../../../../document/parameters.ts';
 import { hasChart } from '../../../../document/presentation.ts';
-import { completeCatalog } from '../../store/programCatalog.ts';
+import { completeCatalog } from '../../store/catalog.ts';
 import { listRunDesigns, questionDocument, STAGE_SEEDS } from './document.ts';
 import { usableChanges } from './linkChanges.ts';
 import { loadKeptLink } from './savedWork.ts';

@@ -3,7 +3,7 @@ import { advisorQuestion } from '../../../../content/advisor/question.ts';
 import type { Candidate } from '../../../../content/advisor/recommend.ts';
 import { encodeLink } from '../../../../content/documents/link.ts';
 import { questionDocument } from '../../../playground/question/store/document.ts';
-import { completeCatalog } from '../../../playground/store/programCatalog.ts';
+import { completeCatalog } from '../../../playground/store/catalog.ts';
 import { type AdvisorState, settingOf } from './advisor.ts';
 
 /** A design beside its rival, at work on the user's task. Unlike the question's, its figure counts whole tasks. */

@@ -1,0 +1,15 @@
+/**
+ * What `#examples` resolves to in the web app: the examples whose code has arrived. The start page's picture needs only
+ * its own, and importing `index.ts` adds the others.
+ */
+import type { Example } from './example.ts';
+import { hiddenPicture } from './hiddenPicture.ts';
+
+/** The start page. */
+export const defaultExample: Example = hiddenPicture;
+
+export let examples: readonly Example[] = [defaultExample];
+
+export function receiveExamples(all: readonly Example[]): void {
+  examples = all;
+}
