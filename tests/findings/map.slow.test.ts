@@ -55,7 +55,7 @@ describe('the boundary on a card’s map', () => {
   });
 
   it('retry-storm', async () => {
-    const { map } = await openMap('retry-storm');
+    const { map } = await openMap('retry-storm', 'environment.spikeFactor');
     expect(winsOf(map, /budget/i, 6)).toEqual(between(map, 9, 18));
     expect(winsOf(map, /budget/i, 10)).toEqual(between(map, 9, 30));
   });
@@ -68,6 +68,17 @@ describe('the boundary on a card’s map', () => {
       expect(winsOf(map, /^Specialists/, errors)).toEqual(between(map, 9));
     for (const errors of rows.filter((one) => one >= 30))
       expect(winsOf(map, /^Generalists/, errors)).toEqual(between(map, 0));
+  });
+});
+
+describe('a card’s map opens on the rows', () => {
+  it('with the most winners, although others have more verdicts unlike the present row’s', async () => {
+    expect((await openMap('subagent-cost')).path).toBe('architecture.repeated');
+  });
+
+  it('with the most such verdicts among equals, although they are a smaller share of the cells', async () => {
+    const { path } = await openMap('subagent-cost', undefined, { 'environment.steps': 100 });
+    expect(path).toBe('architecture.repeated');
   });
 });
 

@@ -1,5 +1,5 @@
 /** A scenario's map: which parameter gives its rows, the studies of its cells, and their results. */
-import { greatest } from 'd3';
+import { least } from 'd3';
 import { estimate } from '../../analysis/statistics/interval.ts';
 import type { ByPath, Study } from '../../analysis/studies/study.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
@@ -151,13 +151,12 @@ export function readMap(
 export const findRow = ({ settings }: PlannedRows, setting: (path: string) => unknown): number =>
   settings.findIndex((row) => Object.entries(row).every(([path, value]) => setting(path) === value));
 
-/** How much a map shows: its winners, and then its verdicts that differ from the present row's. */
-function rateMap(plan: MapPlan, map: DesignMap): number {
+/** How much a map shows: the number of its winners, and of its verdicts that differ from the present row's. */
+function rateMap(plan: MapPlan, map: DesignMap): { winners: number; unlike: number } {
   const { catalog, document } = plan.setup;
   const present = map.cells.at(findRow(plan.rows, settingsOf(catalog, document))) ?? [];
-  const all = map.cells.flat();
   const unlike = map.cells.flatMap((row) => row.filter((cell, i) => winnerOf(cell) !== winnerOf(present[i])));
-  return listWinners(map).length + unlike.length / (all.length + 1);
+  return { winners: listWinners(map).length, unlike: unlike.length };
 }
 
 /**
@@ -177,8 +176,9 @@ export function chooseRows(
   const stopped = sliders.filter((path) => path in setup.stops);
   if (stopped.length < 2 || setup.variants.length < 2)
     return [...stopped, ...cheap, ...sliders, ...paths].at(0);
-  return greatest(stopped, (path) => {
+  const rated = stopped.flatMap((path) => {
     const plan = planMap(setup, path);
-    return plan ? rateMap(plan, readMap(plan, plan.studies.map(read))) : 0;
+    return plan ? { path, ...rateMap(plan, readMap(plan, plan.studies.map(read))) } : [];
   });
+  return least(rated, (a, b) => b.winners - a.winners || b.unlike - a.unlike)?.path;
 }
