@@ -1,5 +1,8 @@
 /** The runs of a slider's other stops, which the page keeps open off screen. */
+import { sort } from 'd3';
 import { describe, expect, it } from 'vitest';
+import type { ByPath } from '../../../src/analysis/studies/study.ts';
+import type { Follower } from '../../../src/app/playground/store/sliderDrag.ts';
 import { Random } from '../../fuzz/random.ts';
 import { trialCount } from '../../helpers/sample.ts';
 import { drawMachine, quickMachine } from './machine.ts';
@@ -49,16 +52,18 @@ async function openReadyAt(time: number, machine = quickMachine) {
   return tab;
 }
 
-/** What the panes can show of their runs. */
-const readRuns = ({ clock }: ReturnType<typeof startOn>) =>
+/** What the panes can show of their runs, in the panes' order. */
+const readRuns = ({ clock, controller }: ReturnType<typeof startOn>) =>
   structuredClone(
-    clock.sources.map(({ data }) => ({
-      end: data.end,
-      recording: data.recording,
-      alive: data.aliveAt(clock.time),
-      scenes: data.scenesAt(clock.time),
-      glyphs: data.glyphs,
-    })),
+    sort(clock.sources, (source) => controller.state.runs.findIndex((run) => run?.session === source)).map(
+      ({ data }) => ({
+        end: data.end,
+        recording: data.recording,
+        alive: data.aliveAt(clock.time),
+        scenes: data.scenesAt(clock.time),
+        glyphs: data.glyphs,
+      }),
+    ),
   );
 
 async function expectRunsOfFreshPage(tab: ReturnType<typeof startOn>): Promise<void> {
@@ -86,6 +91,69 @@ it('shows each stop within the move itself, there and back, and opens no run for
   await expectRunsOfFreshPage(tab);
   await expectResultsOfFreshPage(tab.visit);
   await expectAllClosed(tab.visit);
+});
+
+describe('a map’s dot', () => {
+  const ROW = 'protocol.hubSeconds';
+  const SIZES = 3;
+
+  /** The map has few columns, so that the limit on runs leaves none of its stops out. */
+  async function openMap() {
+    const tab = await openReadyAt(TIME);
+    const { controller, ready, visit } = tab;
+    const { scenario, display } = controller.state.document;
+    const sizes = [scenario.agents, ...tab.listStops().filter((one) => one !== scenario.agents)].slice(
+      0,
+      SIZES,
+    );
+    const rows = (display?.sliderStops?.[ROW] ?? []).map((value) => ({ [ROW]: value }));
+    expect(rows.length).toBeGreaterThan(2);
+    ready.offer({ path: 'agents', stops: sizes.toSorted((a, b) => a - b), rows, isLeading: true });
+    const follower: Follower = { apply: (value, row) => controller.swapTo('agents', value, row) };
+    return {
+      ...{ ...tab, sizes, rows },
+      moveTo: (agents: number, row: ByPath) => controller.slider.move('agents', agents, follower, row),
+      expectColumnReady: (agents: number) =>
+        expectEventually(visit, 'the column is ready', () =>
+          rows.every((row) => ready.has('agents', agents, row)),
+        ),
+    };
+  }
+
+  it('shows each row of its column within the move itself, and opens no run for it', async () => {
+    const tab = await openMap();
+    const { controller, page, sizes, rows, findWorker, moveTo, wait } = tab;
+    await tab.expectColumnReady(sizes[0]);
+    const countOpened = () => findWorker()?.calls.filter((method) => method === 'open').length;
+    const opened = countOpened();
+    for (const row of [...rows, ...rows.toReversed()]) {
+      moveTo(sizes[0], row);
+      expect(controller.state.session?.spec.scenario.protocol).toMatchObject({ hubSeconds: row[ROW] });
+      await wait(50);
+    }
+    expect(countOpened()).toBe(opened);
+    page.attempt(controller.release());
+    await expectRunsOfFreshPage(tab);
+    await expectAllClosed(tab.visit);
+  });
+
+  it('has another column prepared once it is let go there, or leaves its row there', async () => {
+    const tab = await openMap();
+    const { controller, page, ready, sizes, rows, moveTo, wait } = tab;
+    const own = controller.state.document.scenario.protocol?.hubSeconds;
+    const otherRow = rows.find((row) => row[ROW] !== own) ?? {};
+    await tab.expectColumnReady(sizes[0]);
+    moveTo(sizes[1], {});
+    await wait(5000);
+    expect(sizes.map((agents) => ready.has('agents', agents, otherRow))).toEqual([true, false, false]);
+    page.attempt(controller.release());
+    await tab.expectColumnReady(sizes[1]);
+    moveTo(sizes[2], otherRow);
+    await tab.expectColumnReady(sizes[2]);
+    expect(ready.has('agents', sizes[0], otherRow)).toBe(true);
+    page.attempt(controller.release());
+    await expectAllClosed(tab.visit);
+  });
 });
 
 it('moves a key’s thumb a frame before the runs, and a dragged one with them', async () => {

@@ -97,11 +97,14 @@ function useHandle(scaling: Scaling, { rows, columns, setup }: MapPlan, path: st
   const { axis, parameter, stops, range, settings } = setup;
   const movesAcross = offersControl(host, axis.path);
   const movesUp = offersRows(host, scaling, path);
-  const isPrepared = movesAcross && axis.path in stops;
-  useReadyRuns(
-    controller,
-    isPrepared ? { path: axis.path, stops: stops[axis.path], isLeading: true, alwaysSwaps: true } : undefined,
-  );
+  const offer = {
+    path: axis.path,
+    stops: movesAcross ? stops[axis.path] : [],
+    rows: movesUp ? rows.settings : [],
+    isLeading: true,
+    alwaysSwaps: true,
+  };
+  useReadyRuns(controller, (movesAcross || movesUp) && axis.path in stops ? offer : undefined);
   if (!movesAcross && !movesUp) return undefined;
   const follower: Follower = { apply: (value, row) => controller.swapTo(axis.path, value, row) };
   // A saved map's columns are the curve's points, which would otherwise follow the present value.

@@ -1,6 +1,7 @@
 /** Keeps the runs of one slider's other stops open off screen and near the clock, so that a swap needs no worker. */
-import { min, sum } from 'd3';
+import { min, sort, sum } from 'd3';
 import type { StoreApi } from 'zustand/vanilla';
+import type { ByPath } from '../../../analysis/studies/study.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import { isStaged } from '../../../document/presentation.ts';
 import { afterPaint } from '../../common/delay.ts';
@@ -9,7 +10,7 @@ import { openSpareSession } from '../../session/client.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import { keyOf } from './offScreen.ts';
-import { sessionKey, type SliderOffer, type Stop, StopPlan } from './readyStops.ts';
+import { type Place, sessionKey, type SliderOffer, type Stop, StopPlan } from './readyStops.ts';
 import type { PlaygroundState } from './state.ts';
 
 /** Seconds of playback after which a run is brought up to the clock again, and beyond which it is not shown at once. */
@@ -36,7 +37,7 @@ interface ReadyHost {
   /** The time at which the next swap would show a run. */
   findTime(document: PlaygroundDocument, session: LiveSession): number;
   actsLive(path: string): boolean;
-  revise(base: PlaygroundState, path: string, value: number): PlaygroundDocument;
+  revise(base: PlaygroundState, path: string, value: number, row: ByPath): PlaygroundDocument;
 }
 
 interface Spare {
@@ -101,9 +102,9 @@ export class ReadyRuns {
     this.wake();
   }
 
-  /** Whether all runs of a slider's value can be shown at once. */
-  has(path: string, value: number): boolean {
-    const stop = this.plan?.path === path && this.plan.wanted.find((one) => one.value === value);
+  /** Whether all runs of a slider's value, in a map's `row` if any, can be shown at once. */
+  has(path: string, value: number, row: ByPath = {}): boolean {
+    const stop = this.plan?.findWanted(path, value, row);
     return stop ? this.listBehind(stop, TRAIL_SECONDS.shown).length === 0 : false;
   }
 
@@ -136,9 +137,11 @@ export class ReadyRuns {
   }
 
   private get slider(): SliderOffer | undefined {
-    const offers = this.offers.filter(
+    const swapping = this.offers.filter(
       ({ path, alwaysSwaps = false }) => alwaysSwaps || !this.host.actsLive(path),
     );
+    // A map's offer includes the stops of its columns' slider.
+    const offers = sort(swapping, ({ rows }) => rows === undefined);
     return offers.find(({ path }) => path === this.chosenPath) ?? offers.find(({ isLeading }) => isLeading);
   }
 
@@ -202,10 +205,10 @@ export class ReadyRuns {
     const base = this.host.findBase();
     if (!this.plan?.holdsFor(slider.path, base)) this.plan = new StopPlan(slider.path, base);
     const { plan } = this;
-    plan.centre(slider.stops, state);
-    const { missingValue } = plan;
-    if (missingValue !== undefined) {
-      plan.add(missingValue, await this.planStop(slider, base, missingValue));
+    plan.centre(slider, state);
+    const { missingPlace } = plan;
+    if (missingPlace) {
+      plan.add(missingPlace, await this.planStop(slider, base, missingPlace));
       return true;
     }
     this.closeUnwanted(plan);
@@ -222,10 +225,10 @@ export class ReadyRuns {
   private async planStop(
     { path, revise }: SliderOffer,
     base: PlaygroundState,
-    value: number,
+    { value, row }: Place,
   ): Promise<PlaygroundDocument | undefined> {
     try {
-      const document = revise ? await revise(base, path, value) : this.host.revise(base, path, value);
+      const document = revise ? await revise(base, path, value) : this.host.revise(base, path, value, row);
       return document && document.scenario.agents <= MAX_AGENTS ? document : undefined;
     } catch {
       // The swap to this value will say what is wrong with it.

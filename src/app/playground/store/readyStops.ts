@@ -1,7 +1,8 @@
 /** Which documents a slider's stops would show. */
 import { range, sort } from 'd3';
+import type { ByPath } from '../../../analysis/studies/study.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
-import { findParameter } from '../../../document/parameters.ts';
+import { findParameter, isSameValue } from '../../../document/parameters.ts';
 import { keyOf } from './offScreen.ts';
 import { acceptedSettings, type PlaygroundState } from './state.ts';
 
@@ -14,6 +15,8 @@ export const SMALL_SIZES = range(1, 65);
 export interface SliderOffer {
   path: string;
   stops: readonly number[];
+  /** For a map's dot: the values that each of its rows sets. */
+  rows?: readonly ByPath[];
   /** It is prepared until the user turns to another. */
   isLeading?: boolean;
   /** It swaps the runs even where its parameter could act on the running system. */
@@ -22,8 +25,13 @@ export interface SliderOffer {
   revise?: (base: PlaygroundState, path: string, value: number) => Promise<PlaygroundDocument | undefined>;
 }
 
-export interface Stop {
+/** A slider's value, and the values by which a map's row differs from the plan's base. */
+export interface Place {
   value: number;
+  row: ByPath;
+}
+
+export interface Stop extends Place {
   document: PlaygroundDocument;
   /** One of its runs was refused, failed or took too much work. */
   isGivenUp?: boolean;
@@ -42,30 +50,49 @@ function keyOfRuns(document: PlaygroundDocument): string {
   return key;
 }
 
-/** The stops of one slider, at the values that the other controls have. */
-export class StopPlan {
-  readonly path: string;
-  /** How many of the nearest stops are prepared. */
-  private reach = MAX_STOPS;
-  private readonly base: { runs: string; appliedCommands: number };
-  /** Null for a value that has no valid document. */
-  private readonly stops = new Map<number, Stop | null>();
-  private nearestValues: readonly number[] = [];
+const readSetting = (state: PlaygroundState, path: string): unknown =>
+  findParameter(state.catalog, acceptedSettings(state), path)?.value;
 
-  constructor(path: string, { document, appliedCommands }: PlaygroundState) {
+/** The values of a row that a state does not have yet. */
+const changesOf = (row: ByPath, state: PlaygroundState): ByPath =>
+  Object.fromEntries(Object.entries(row).filter(([path, value]) => readSetting(state, path) !== value));
+
+const isEmpty = (row: ByPath): boolean => Object.keys(row).length === 0;
+
+const keyOfPlace = ({ value, row }: Place): string => JSON.stringify([value, row]);
+
+/** The stops of one slider, at the values that the other controls have. On a map, those of one row and one column. */
+export class StopPlan {
+  private readonly path: string;
+  /** How many of the nearest stops the limits on memory allow. */
+  private reach = Infinity;
+  private readonly base: PlaygroundState;
+  /** By `keyOfPlace`. Null for a place that has no valid document. */
+  private readonly stops = new Map<string, Stop | null>();
+  /** Where the prepared row and column cross. */
+  private crossing: Place | undefined;
+  private nearest: readonly Place[] = [];
+
+  constructor(path: string, base: PlaygroundState) {
     this.path = path;
-    this.base = { runs: keyOfRuns(document), appliedCommands };
+    this.base = base;
   }
 
   /** Those that are to be prepared, the nearest first. */
   get wanted(): Stop[] {
-    const stops = this.nearestValues.slice(0, this.reach).flatMap((value) => this.stops.get(value) ?? []);
+    const places = this.nearest.slice(0, this.reach);
+    const stops = places.flatMap((place) => this.stops.get(keyOfPlace(place)) ?? []);
     return stops.filter(({ isGivenUp }) => !isGivenUp);
   }
 
-  /** The nearest value whose document has yet to be added. */
-  get missingValue(): number | undefined {
-    return this.nearestValues.slice(0, this.reach).find((value) => !this.stops.has(value));
+  /** The nearest place whose document has yet to be added. */
+  get missingPlace(): Place | undefined {
+    return this.nearest.slice(0, this.reach).find((place) => !this.stops.has(keyOfPlace(place)));
+  }
+
+  findWanted(path: string, value: number, row: ByPath): Stop | undefined {
+    const key = keyOfPlace({ value, row: changesOf(row, this.base) });
+    return path === this.path ? this.wanted.find((stop) => keyOfPlace(stop) === key) : undefined;
   }
 
   /** Moving the slider itself leaves the plan as it is. */
@@ -73,24 +100,38 @@ export class StopPlan {
     if (path !== this.path || appliedCommands !== this.base.appliedCommands) return false;
     const runs = keyOfRuns(document);
     return (
-      runs === this.base.runs ||
-      [...this.stops.values()].some((one) => one && keyOfRuns(one.document) === runs)
+      runs === keyOfRuns(this.base.document) ||
+      [...this.stops.values()].some((one) => one && isEmpty(one.row) && keyOfRuns(one.document) === runs)
     );
   }
 
-  /** Orders the stops by their distance from the slider's thumb. */
-  centre(stops: readonly number[], state: PlaygroundState): void {
-    const value = Number(findParameter(state.catalog, acceptedSettings(state), this.path)?.value);
-    const present = stops.filter((stop) => stop < value).length;
-    this.nearestValues = sort(stops, (stop) => Math.abs(stops.indexOf(stop) - present));
+  /** Orders the stops by their distance from the thumb. A drag keeps its row and column until it leaves both. */
+  centre({ stops, rows = [] }: SliderOffer, state: PlaygroundState): void {
+    const ownRows = rows.map((row) => changesOf(row, this.base));
+    const thumb: Place = {
+      value: Number(readSetting(state, this.path)),
+      row: ownRows[rows.findIndex((row) => isEmpty(changesOf(row, state)))] ?? {},
+    };
+    const kept = state.dragged && this.crossing;
+    const crossing = kept && (kept.value === thumb.value || isSameValue(kept.row, thumb.row)) ? kept : thumb;
+    const places = [
+      ...stops.map((value) => ({ ...crossing, value })),
+      ...ownRows.filter((row) => !isSameValue(row, crossing.row)).map((row) => ({ ...crossing, row })),
+    ];
+    const findColumn = ({ value }: Place): number => stops.filter((stop) => stop < value).length;
+    const findRow = ({ row }: Place): number => ownRows.findIndex((own) => isSameValue(own, row));
+    const countSteps = (place: Place): number =>
+      Math.abs(findColumn(place) - findColumn(thumb)) + Math.abs(findRow(place) - findRow(thumb));
+    this.crossing = crossing;
+    this.nearest = sort(places, countSteps).slice(0, MAX_STOPS + rows.length);
   }
 
   /** From now on, only as many stops are wanted as are nearer than this one. */
-  endBefore({ value }: Stop): void {
-    this.reach = this.nearestValues.indexOf(value);
+  endBefore(stop: Stop): void {
+    this.reach = this.nearest.map(keyOfPlace).indexOf(keyOfPlace(stop));
   }
 
-  add(value: number, document: PlaygroundDocument | undefined): void {
-    this.stops.set(value, document ? { value, document } : null);
+  add(place: Place, document: PlaygroundDocument | undefined): void {
+    this.stops.set(keyOfPlace(place), document ? { ...place, document } : null);
   }
 }

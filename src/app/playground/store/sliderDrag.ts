@@ -20,9 +20,7 @@ export interface Follower {
 interface Held {
   grab: Grab;
   follower: Follower;
-  /** The values before the drag, by path. */
-  first: Readonly<Record<string, unknown>>;
-  /** The latest values that the runs were given, and the edit that applies them. */
+  /** The latest values that the runs were given, by path, and the edit that applies them. */
   sent: Readonly<Record<string, unknown>>;
   applied?: Promise<void>;
   /** In wall-clock milliseconds. */
@@ -38,7 +36,7 @@ export class SliderDrag {
   /** True until the runs have not been swapped for a moment. Lesser charts wait, and leave their time to the picture. */
   readonly isMoving = createStore(() => false);
   private readonly store: StoreApi<PlaygroundState>;
-  private readonly isReady: (path: string, value: number) => boolean;
+  private readonly isReady: (path: string, value: number, row: Dragged['row']) => boolean;
   private held: Held | undefined;
   private restTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -61,9 +59,7 @@ export class SliderDrag {
     const held = (this.held ??= this.hold(next, follower));
     this.store.setState({ dragged: next });
     if (held.follower.waitsForRelease) return;
-    // Runs are prepared only along the row in which a drag begins.
-    const isInFirstRow = Object.entries(row ?? {}).every(([key, own]) => held.first[key] === own);
-    if (isInFirstRow && this.isReady(path, value)) this.send()?.catch(showError);
+    if (this.isReady(path, value, row)) this.send()?.catch(showError);
     else if (!held.isWaiting) this.sendAfterCurve(held).catch(showError);
   }
 
@@ -98,7 +94,7 @@ export class SliderDrag {
       ]),
     );
     if (follower.from !== undefined) first[dragged.path] = follower.from;
-    return { grab: {}, follower, first, sent: first, sentAt: -Infinity };
+    return { grab: {}, follower, sent: first, sentAt: -Infinity };
   }
 
   /** The curve is painted before the runs take the page's time. */
