@@ -1,10 +1,8 @@
 /** A scenario's map: its plan at the controls' values, its results, and how its dot sets the sliders. */
-import { sort } from 'd3';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { findParameter } from '../../../document/parameters.ts';
-import { controlsOf } from '../../../document/presentation.ts';
 import { OBSTACLES } from '../../../findings/map/axes.ts';
 import type { CellPlace } from '../../../findings/map/map.ts';
 import {
@@ -19,7 +17,6 @@ import type { Priority } from '../../../findings/points/measurement.ts';
 import { showError } from '../../common/store/errors.ts';
 import { resultStore } from '../../results/workers.ts';
 import type { MapHandle } from '../../views/sweep/MapCells.tsx';
-import { parameterOptions } from '../../views/sweep/RangeControls.tsx';
 import type { SweepMapProps } from '../../views/sweep/SweepMap.tsx';
 import { type Measuring, useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { useController, usePlayground } from '../context.ts';
@@ -27,6 +24,7 @@ import { type Host, offersControl, useHost } from '../host.ts';
 import type { Follower } from '../store/sliderDrag.ts';
 import { currentSettings, draggedValues } from '../store/state.ts';
 import { useReadyRuns } from '../useReadyRuns.ts';
+import { listParameterOptions } from './parameterMenu.ts';
 import { useIsDragging } from './useAxisScrub.ts';
 import type { Scaling } from './useScaling.ts';
 import { switchPaths } from '../../../document/switches.ts';
@@ -150,9 +148,8 @@ export function useScenarioMap(
   const dot = useDot(plan);
   const measuring = useCells(plan, dot, scaling.isCurrent, priority);
   const map = useMemo(() => readMap(plan, measuring.results), [plan, measuring.results]);
-  const sliders = controlsOf(scaling.catalog, scaling.document);
-  const slidersFirst = sort(scaling.parameters, (one) => !sliders.includes(one.path));
-  const named = [{ value: OBSTACLES, label: 'Obstacles' }, ...parameterOptions(slidersFirst)];
+  const { main, others } = listParameterOptions(scaling);
+  const named = [{ value: OBSTACLES, label: 'Obstacles' }, ...main, ...others];
   const options = named.filter(
     ({ value }) => value === path || (paths.includes(value) && offersRows(host, scaling, value)),
   );

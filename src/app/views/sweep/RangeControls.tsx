@@ -5,14 +5,6 @@ import { Slider } from '../../common/controls/Slider.tsx';
 
 const MAX_STEPS = 12;
 
-export const parameterOptions = (
-  parameters: readonly ScenarioParameter[],
-): { value: string; label: string }[] =>
-  parameters.map(({ path, param, group }) => ({
-    value: path,
-    label: path === 'agents' || param.label === group ? param.label : `${param.label} (${group})`,
-  }));
-
 interface RangeControlsProps {
   parameter: ScenarioParameter<NumberParam>;
   range: SweepRange;
