@@ -108,10 +108,15 @@ describe('a map’s dot', () => {
     );
     const rows = (display?.sliderStops?.[ROW] ?? []).map((value) => ({ [ROW]: value }));
     expect(rows.length).toBeGreaterThan(2);
-    ready.offer({ path: 'agents', stops: sizes.toSorted((a, b) => a - b), rows, isLeading: true });
+    const withdraw = ready.offer({
+      path: 'agents',
+      stops: sizes.toSorted((a, b) => a - b),
+      rows,
+      isLeading: true,
+    });
     const follower: Follower = { apply: (value, row) => controller.swapTo('agents', value, row) };
     return {
-      ...{ ...tab, sizes, rows },
+      ...{ ...tab, sizes, rows, withdraw },
       moveTo: (agents: number, row: ByPath) => controller.slider.move('agents', agents, follower, row),
       expectColumnReady: (agents: number) =>
         expectEventually(visit, 'the column is ready', () =>
@@ -135,6 +140,27 @@ describe('a map’s dot', () => {
     page.attempt(controller.release());
     await expectRunsOfFreshPage(tab);
     await expectAllClosed(tab.visit);
+  });
+
+  it('has the stops in the direction of its drag prepared first, also where it passes its start', async () => {
+    const { visit, controller, page, ready, sizes, rows, moveTo, wait, withdraw } = await openMap();
+    const [own] = sizes;
+    const present = { [ROW]: controller.state.document.scenario.protocol?.hubSeconds ?? NaN };
+    const column = Array.from({ length: 40 }, (_, step) => ({ [ROW]: 10 + step }));
+    const stops = Array.from({ length: 11 }, (_, step) => own + step);
+    visit.page.hidesResults = true;
+    withdraw();
+    ready.offer({ path: 'agents', stops, rows: [...rows, ...column], isLeading: true });
+    await wait(5000);
+    expect(ready.has('agents', own + 1)).toBe(true);
+    for (const row of [rows[0], present]) {
+      moveTo(own, row);
+      await wait(5000);
+    }
+    expect(ready.has('agents', own, column[0])).toBe(true);
+    expect(ready.has('agents', own + 1)).toBe(false);
+    page.attempt(controller.release());
+    await expectAllClosed(visit);
   });
 
   it('has another column prepared once it is let go there, or leaves its row there', async () => {

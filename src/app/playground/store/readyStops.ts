@@ -71,6 +71,8 @@ export class StopPlan {
   private readonly stops = new Map<string, Stop | null>();
   /** Where the prepared row and column cross. */
   private crossing: Place | undefined;
+  /** What a drag along that row or column leaves unchanged. It is kept while the thumb passes the crossing. */
+  private steady: keyof Place | undefined;
   private nearest: readonly Place[] = [];
 
   constructor(path: string, base: PlaygroundState) {
@@ -105,15 +107,14 @@ export class StopPlan {
     );
   }
 
-  /** Orders the stops by their distance from the thumb. A drag keeps its row and column until it leaves both. */
+  /** Orders the stops by their distance from the thumb, and those in a drag's own direction first. */
   centre({ stops, rows = [] }: SliderOffer, state: PlaygroundState): void {
     const ownRows = rows.map((row) => changesOf(row, this.base));
     const thumb: Place = {
       value: Number(readSetting(state, this.path)),
       row: ownRows[rows.findIndex((row) => isEmpty(changesOf(row, state)))] ?? {},
     };
-    const kept = state.dragged && this.crossing;
-    const crossing = kept && (kept.value === thumb.value || isSameValue(kept.row, thumb.row)) ? kept : thumb;
+    const crossing = this.follow(thumb, state.dragged !== null);
     const places = [
       ...stops.map((value) => ({ ...crossing, value })),
       ...ownRows.filter((row) => !isSameValue(row, crossing.row)).map((row) => ({ ...crossing, row })),
@@ -122,8 +123,10 @@ export class StopPlan {
     const findRow = ({ row }: Place): number => ownRows.findIndex((own) => isSameValue(own, row));
     const countSteps = (place: Place): number =>
       Math.abs(findColumn(place) - findColumn(thumb)) + Math.abs(findRow(place) - findRow(thumb));
-    this.crossing = crossing;
-    this.nearest = sort(places, countSteps).slice(0, MAX_STOPS + rows.length);
+    const { steady } = this;
+    const isAside = (place: Place): boolean =>
+      steady !== undefined && !isSameValue(place[steady], thumb[steady]);
+    this.nearest = sort(places, isAside, countSteps).slice(0, MAX_STOPS + rows.length);
   }
 
   /** From now on, only as many stops are wanted as are nearer than this one. */
@@ -133,5 +136,16 @@ export class StopPlan {
 
   add(place: Place, document: PlaygroundDocument | undefined): void {
     this.stops.set(keyOfPlace(place), document ? { ...place, document } : null);
+  }
+
+  /** Returns the crossing, which a drag keeps until it leaves both its row and its column. */
+  private follow(thumb: Place, isDragged: boolean): Place {
+    const { crossing = thumb } = this;
+    const shared = (['row', 'value'] as const).filter((key) => isSameValue(crossing[key], thumb[key]));
+    const isKept = isDragged && shared.length > 0;
+    if (!isKept) this.steady = undefined;
+    else if (shared.length === 1) [this.steady] = shared;
+    this.crossing = isKept ? crossing : thumb;
+    return this.crossing;
   }
 }
