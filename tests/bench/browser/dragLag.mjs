@@ -1,4 +1,4 @@
-/** How long the picture takes to follow a drag of the size. */
+/** How long the picture takes to follow a drag. */
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** @typedef {import('playwright').Page} Page */
@@ -7,26 +7,42 @@ import { setTimeout as sleep } from 'node:timers/promises';
 /** The finger crosses the map or the track in this time, and reports its place this often. */
 const [CROSSING_MS, MOVE_MS] = [1500, 16];
 
-/** Runs in the page. Times each size that the first slider takes, from its pointer move to the frame that pictures it. */
-function watchLags() {
-  const slider = document.querySelector('[data-path="agents"] input[type="range"]');
-  if (!slider) throw new Error('There is no slider for the size.');
-  const readShown = () =>
-    document.querySelector('.playground-status')?.textContent?.includes('Simulating up to')
-      ? undefined
-      : document.querySelector('.playground-view [role=img]')?.ariaLabel?.match(/(\d[\d,]*)\sagent/)?.[1];
-  /** @type {{ pending: { size: string | undefined, at: number }[], lags: number[] }} */
+/**
+ * Runs in the page. Times each value that a slider takes, from its pointer move to the frame that pictures it.
+ * @param {string} path
+ */
+function watchLags(path) {
+  const slider = document.querySelector(`[data-path="${path}"] input[type="range"]`);
+  if (!slider) throw new Error(`There is no slider for ${path}.`);
+  // The picture's label names only the size, so other values are read from the Playground's controller.
+  let fiber = Object.entries(slider).find(([key]) => key.startsWith('__reactFiber'))?.[1];
+  while (!fiber.memoizedProps?.value?.ready) fiber = fiber.return;
+  const controller = fiber.memoizedProps.value;
+  const readInRun = () =>
+    String(path.split('.').reduce((part, key) => part[key], controller.state.session.spec.scenario));
+  const readDragged = () => {
+    const { dragged } = controller.state;
+    return dragged ? String(dragged.row?.[path] ?? dragged.value) : readInRun();
+  };
+  const readAsked = () => (path === 'agents' ? slider.ariaValueText?.match(/[\d,]+/)?.[0] : readDragged());
+  function readShown() {
+    if (document.querySelector('.playground-status')?.textContent?.includes('Simulating up to'))
+      return undefined;
+    if (path !== 'agents') return readInRun();
+    return document.querySelector('.playground-view [role=img]')?.ariaLabel?.match(/(\d[\d,]*)\sagent/)?.[1];
+  }
+  /** @type {{ pending: { value: string | undefined, at: number }[], lags: number[] }} */
   const log = { pending: [], lags: [] };
   let movedAt = 0;
   document.addEventListener('pointermove', (event) => (movedAt = event.timeStamp), { capture: true });
-  new MutationObserver(() =>
-    log.pending.push({ size: slider.ariaValueText?.match(/[\d,]+/)?.[0], at: movedAt }),
-  ).observe(slider, { attributeFilter: ['aria-valuetext'] });
+  new MutationObserver(() => log.pending.push({ value: readAsked(), at: movedAt })).observe(slider, {
+    attributeFilter: ['aria-valuetext'],
+  });
   let before = readShown();
   function readFrame() {
     const shown = readShown();
-    const isNew = shown !== before || shown === log.pending.at(-1)?.size;
-    const reached = isNew ? log.pending.findLastIndex(({ size }) => size === shown) : -1;
+    const isNew = shown !== before || shown === log.pending.at(-1)?.value;
+    const reached = isNew ? log.pending.findLastIndex(({ value }) => value === shown) : -1;
     log.lags.push(...log.pending.splice(0, reached + 1).map(({ at }) => performance.now() - at));
     before = shown;
     requestAnimationFrame(() => setTimeout(readFrame));
@@ -36,11 +52,11 @@ function watchLags() {
 }
 
 /** Drags from one point to another and back, without waiting for the page. @param {Page} page @param {Point[]} ends */
-export async function timeDrag(page, [from, to]) {
+export async function timeDrag(page, [from, to], path = 'agents') {
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.waitForTimeout(500);
-  const log = await page.evaluateHandle(watchLags);
+  const log = await page.evaluateHandle(watchLags, path);
   const moves = [];
   const beganAt = performance.now();
   for (let done = 0; done < 2; await sleep(MOVE_MS)) {
@@ -60,9 +76,9 @@ export async function boxOf(page, selector) {
   return { left: x + 8, right: x + width - 8, top: y + 8, middle: y + height / 2, bottom: y + height - 8 };
 }
 
-/** The ends of the size's slider. @param {Page} page @returns {Promise<Point[]>} */
-export async function findSliderEnds(page) {
-  const { left, right, middle } = await boxOf(page, '[data-path="agents"] input[type="range"]');
+/** The ends of a slider, the upper one first. @param {Page} page @returns {Promise<Point[]>} */
+export async function findSliderEnds(page, path = 'agents') {
+  const { left, right, middle } = await boxOf(page, `[data-path="${path}"] input[type="range"]`);
   return [right, left].map((x) => ({ x, y: middle }));
 }
 

@@ -21,47 +21,71 @@ const timeOpening = (page) =>
     return performance.now() - start;
   });
 
-/** The ends of each drag. @type {Record<string, (page: Page) => Promise<Point[]>>} */
+/** The middle of the map's dot, and the edges of its cells. @param {Page} page */
+async function measureMap(page) {
+  const dot = await boxOf(page, '.sweep-cell[aria-selected="true"]');
+  return { ...(await boxOf(page, '.sweep-cells')), x: (dot.left + dot.right) / 2, y: dot.middle };
+}
+
+/**
+ * Each drag of the dot, between two ends. It is timed by one parameter, and compared with that parameter's slider.
+ * @type {Record<string, { timedBy: 'columns' | 'rows', findEnds(map: Awaited<ReturnType<typeof measureMap>>): Point[] }>}
+ */
 const DRAGS = {
-  slider: findSliderEnds,
-  async 'along its row'(page) {
-    const { left, right } = await boxOf(page, '.sweep-cells');
-    const { middle } = await boxOf(page, '.sweep-cell[aria-selected="true"]');
-    return [right, left].map((x) => ({ x, y: middle }));
+  'along its row': {
+    timedBy: 'columns',
+    findEnds: ({ left, right, y }) => [right, left].map((x) => ({ x, y })),
   },
-  async 'across the rows'(page) {
-    const { left, right, top, bottom } = await boxOf(page, '.sweep-cells');
-    return [
+  'along its column': {
+    timedBy: 'rows',
+    findEnds: ({ top, bottom, x }) => [top, bottom].map((y) => ({ x, y })),
+  },
+  'from corner to corner': {
+    timedBy: 'columns',
+    findEnds: ({ left, right, top, bottom }) => [
       { x: right, y: bottom },
       { x: left, y: top },
-    ];
+    ],
   },
 };
+
+/** @param {Bench} bench @param {string} id */
+async function openCard(bench, id) {
+  const page = await newPage(bench);
+  await page.goto(`${bench.address}#playground?example=${id}`);
+  await page.waitForTimeout(LOOK_MS);
+  return page;
+}
 
 /** @param {Bench} bench */
 async function measureCards(bench) {
   const openings = [];
-  /** @type {Record<string, number[]>} */
+  /** By drag, and for the sliders by `timedBy`. @type {Record<string, number[]>} */
   const lags = {};
-  for (const [name, findEnds] of Object.entries(DRAGS))
-    for (const id of CARDS) {
-      const page = await newPage(bench);
-      await page.goto(`${bench.address}#playground?example=${id}`);
-      await page.waitForTimeout(LOOK_MS);
-      if (name !== 'slider') openings.push(await timeOpening(page));
-      (lags[name] ??= []).push(...(await timeDrag(page, await findEnds(page))));
+  for (const id of CARDS) {
+    const paths = { columns: 'agents', rows: '' };
+    for (const [name, { timedBy, findEnds }] of Object.entries(DRAGS)) {
+      const page = await openCard(bench, id);
+      openings.push(await timeOpening(page));
+      paths.rows = await page.locator('.sweep-rows select').inputValue();
+      (lags[name] ??= []).push(...(await timeDrag(page, findEnds(await measureMap(page)), paths[timedBy])));
       await page.close();
     }
+    for (const [axis, path] of Object.entries(paths)) {
+      const page = await openCard(bench, id);
+      (lags[axis] ??= []).push(...(await timeDrag(page, await findSliderEnds(page, path), path)));
+      await page.close();
+    }
+  }
   printRow(
     `Page: When? to the map, ${CARDS.length} cards`,
     describeLatencies(ascending(openings)),
     '≤ 200 ms',
   );
-  const { slider, ...ofDot } = lags;
-  for (const [name, times] of Object.entries(ofDot))
+  for (const [name, { timedBy }] of Object.entries(DRAGS))
     printRow(
       `Page: lag of the picture behind the map’s dot, ${name}`,
-      `median ${median(times).toFixed(0)} ms; a slider’s is ${median(slider).toFixed(0)} ms`,
+      `median ${median(lags[name]).toFixed(0)} ms; the slider of the ${timedBy} has ${median(lags[timedBy]).toFixed(0)} ms`,
       '≤ 1.25 × the slider’s',
     );
 }
