@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { findings } from '../axe.ts';
 import { readLink } from '../readLink.ts';
 import { expect, test } from './fixture.ts';
@@ -79,6 +79,72 @@ test('on a phone, the map is a tab', async ({ playground, page }) => {
   await expect(playground.chart('Map')).toBeHidden();
   await tabs.getByRole('button', { name: 'Scale' }).click();
   await expect(page.getByRole('figure', { name: / against Agents/ })).toBeVisible();
+});
+
+test.describe('by touch', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
+
+  async function centreOf(target: Locator) {
+    const { x, y, width, height } = (await target.boundingBox())!;
+    return { x: x + width / 2, y: y + height / 2 };
+  }
+
+  test('a finger drags the dot and taps a cell, and a swipe elsewhere leaves the dot', async ({
+    playground,
+    page,
+  }) => {
+    await playground.openExample('gossip');
+    await playground.button('When?').tap();
+    const browser = await page.context().newCDPSession(page);
+    async function swipe(...names: string[]): Promise<void> {
+      for (const [index, name] of names.entries())
+        await browser.send('Input.dispatchTouchEvent', {
+          type: index === 0 ? 'touchStart' : 'touchMove',
+          touchPoints: [await centreOf(cell(page, name))],
+        });
+      await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      await playground.settle();
+    }
+    await cell(page, ': 50 kB/s, with 750 agents').tap();
+    await expect(dotOf(page)).toHaveAccessibleName(/ 50 kB\/s, with 750 agents/);
+    await swipe(': 50 kB/s, with 750 agents', '200 kB/s, with 750 agents', '500 kB/s, with 125 agents');
+    await expect(playground.field('Sending limit')).toHaveValue('500 kB/s');
+    await expect(playground.view.getByRole('img', { name: /125\sagents/ })).toHaveCount(2);
+    await swipe('20 kB/s, with 8 agents', '100 kB/s, with 8 agents', '1 MB/s, with 8 agents');
+    await expect(dotOf(page)).toHaveAccessibleName(/500 kB\/s, with 125 agents/);
+  });
+});
+
+test('the map exports as SVG and PNG', async ({ playground }) => {
+  await playground.openExample('gossip');
+  await playground.click('When?');
+  async function exportAs(format: string): Promise<string> {
+    await playground.chart('Map').hover();
+    await playground.click('Export Map');
+    return playground.download(format);
+  }
+  const svg = await exportAs('SVG image');
+  for (const text of [
+    /Time until all know by Sending limit and Agents/,
+    /up to 31× better/,
+    /the winner is Gossip/,
+  ])
+    expect(svg).toMatch(text);
+  expect(svg).not.toContain('Drag the dot');
+  expect((await exportAs('PNG image (2×)')).slice(1, 4)).toBe('PNG');
+});
+
+test('in an embed, the dot sets only the controls on offer', async ({ page, address }) => {
+  const embed = (controls: string) =>
+    page.goto(`${address}?embed&controls=${controls}#playground?example=gossip`);
+  await embed('agents');
+  await page.getByRole('button', { name: 'When?' }).click();
+  await cell(page, '500 kB/s, with 32 agents').click();
+  await expect(dotOf(page)).toHaveAccessibleName(/ 20 kB\/s, with 32 agents/);
+  await expect(page.getByRole('img', { name: /32\sagents/ })).toHaveCount(2);
+  await embed('');
+  await page.getByRole('button', { name: 'When?' }).click();
+  await expect(cellsOf(page)).toHaveAttribute('aria-readonly', 'true');
 });
 
 test('the lesson on gossip ends on the map', async ({ lab, page }) => {

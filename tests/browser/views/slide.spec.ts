@@ -57,6 +57,20 @@ test('a slide states the rule of each design, as its page does', { tag: '@all' }
   expect(await readSlide(page)).toMatch(/The last forecast decides.*The majority decides/);
 });
 
+test('a slide shows the map, and has its description for a title', async ({ playground, page }) => {
+  await watchSlide(page);
+  await playground.openExample('gossip');
+  await playground.click('When?');
+  await playground.chart('Map').hover();
+  await playground.click('Export Map');
+  await playground.download('Slide');
+  const texts = await readSlide(page);
+  expect(texts).toMatch(
+    /With 1,000.agents, the winner is\s+Gossip.*Broadcast\s+at 1.MB\/s.*up to 31× better/,
+  );
+  expect(texts).not.toContain('Drag the dot');
+});
+
 /** As in a hidden tab, no animation frame comes any more. */
 function hideTab(): void {
   Object.defineProperty(document, 'hidden', { get: () => true });
