@@ -147,6 +147,19 @@ test('in an embed, the dot sets only the controls on offer', async ({ page, addr
   await expect(cellsOf(page)).toHaveAttribute('aria-readonly', 'true');
 });
 
+test('in a small window, the new winner’s name stays on one line beside its mark', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 900, height: 560 });
+  await playground.openExample('gossip');
+  await playground.click('When?');
+  await cell(page, '500 kB/s, with 32 agents').click();
+  const winner = page.locator('.playground-pane header').filter({ hasText: 'Broadcast' });
+  await expect(winner.locator('.playground-mark')).toBeVisible();
+  expect((await winner.locator('.playground-run-name').boundingBox())?.height).toBeLessThan(30);
+});
+
 test('the lesson on gossip ends on the map', async ({ lab, page }) => {
   await lab.open('lessons/gossip/6');
   await cell(page, '1 MB/s, with 64 agents').click();
