@@ -70,21 +70,34 @@ test('a pinned run on screen is charted without being computed again', async ({ 
 test.describe('on a first visit', () => {
   test.use({ isFirstVisit: true });
   for (const id of sampled(['hidden-picture', 'cliff', 'votes-level-off'], String, 3))
-    test(`${id} shows its controls before the engine has loaded, and keeps them in place`, async ({
+    test(`${id} shows its question before the engine has loaded, its controls before the run opens, and keeps them in place`, async ({
       lab,
       page,
       playground,
     }) => {
       const held: Route[] = [];
       await page.route('**/engineWorker-*.js', (route) => void held.push(route), { times: 1 });
+      await page.addInitScript(() => {
+        const { postMessage } = Worker.prototype;
+        const mayOpen = new Promise((resolve) => addEventListener('open-runs', resolve));
+        Worker.prototype.postMessage = function (this: Worker, ...values: [{ path?: string[] }]) {
+          const send = () => Reflect.apply(postMessage, this, values);
+          if (values[0].path?.at(-1) === 'open') void mayOpen.then(send);
+          else send();
+        };
+      });
       await page.goto(`${lab.address}#playground?example=${id}`);
+      await expect(page.locator('.playground-heading h1')).toHaveText(/\?$/);
+      await expect.poll(() => held.length).toBe(1);
+      // The controls are drawn from the worker's description of the example's modules.
+      await held[0].continue();
       await expect(page.locator('[data-path="agents"] [type="range"]')).toBeVisible();
       await expect(page.getByText('Starting the simulation…')).toBeVisible();
       // A handle has no box once its element has been replaced.
       const parts = await page.locator('h1, [data-path], .transport').elementHandles();
       const measure = () => Promise.all(parts.map((part) => part.boundingBox()));
       const before = await measure();
-      await held[0].continue();
+      await page.evaluate(() => dispatchEvent(new Event('open-runs')));
       await playground.settle();
       await expect(page.locator('.viz-chart svg[role="img"]').first()).toHaveAttribute(
         'aria-label',
