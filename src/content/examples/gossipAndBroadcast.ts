@@ -95,6 +95,7 @@ export const gossipAndBroadcastExamples = defineExamples([
     curveRanges: { time: [0, 60] },
     stillAt: 2,
     slidersReplayFrom: 0,
+    replayAt: 51,
     hasRealAlternatives: true,
     keywords: 'epidemic, rumour spreading, dissemination, fanout, packet loss, bandwidth, one-to-all',
     scenario: {

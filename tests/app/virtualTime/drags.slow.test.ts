@@ -178,6 +178,16 @@ describe('the replay', () => {
     expect(clock.time).toBeGreaterThan(1);
   });
 
+  it('shows the race of gossip and broadcast again if a drag comes after it', async () => {
+    const { clock, holdAt, release, wait } = await openAt(51.5, 'gossip');
+    clock.play();
+    await holdAt(8);
+    release();
+    await wait(HOLD_MS + 100);
+    expect(clock.time).toBeLessThan(0.1);
+    expect(clock.status.getState().playing).toBe(true);
+  });
+
   it('spares a steady system, until that has finished', async () => {
     const { visit, controller, clock, holdAt, release, wait } = await openAt(0, 'doctors');
     const { horizon } = controller.state;
