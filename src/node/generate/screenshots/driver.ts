@@ -38,8 +38,10 @@ export class Driver {
     await this.page.waitForFunction(() => {
       // The tour prepares other steps out of sight, and a concealed prediction has no status line.
       const playground = document.querySelector('.playground:not([inert] *)');
-      const status = playground?.querySelector('.playground-status') ?? playground;
-      return status?.ariaBusy === 'false';
+      // It is empty, and not yet busy, until the address has been read.
+      if (!playground?.hasChildNodes()) return false;
+      const status = playground.querySelector('.playground-status') ?? playground;
+      return status.ariaBusy === 'false';
     });
   }
 
