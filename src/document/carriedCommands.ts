@@ -1,5 +1,5 @@
 /** When a change of settings restarts the run, decides which of its commands (actions and live changes) are kept. */
-import type { RunSpec } from '../content/documents/document.ts';
+import type { RunSpec } from '../content/schema/document.ts';
 import { listOf } from '../content/examples/resultPhrases.ts';
 import { type Command, namesMessage } from '../engine/contract/command.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';

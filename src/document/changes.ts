@@ -1,7 +1,7 @@
 /** What a visitor has changed since the start, action by action and in each control's words, and how to undo it. */
 import { groups } from 'd3';
-import type { PlaygroundDocument } from '../content/documents/document.ts';
-import { presetPaths } from '../content/documents/presets.ts';
+import type { PlaygroundDocument } from '../content/schema/document.ts';
+import { presetPaths } from '../content/schema/presets.ts';
 import type { PartDescription } from '../engine/contract/description.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { capitalize } from './format.ts';

@@ -1,6 +1,6 @@
 /** Lists how two scenarios or runs differ, each difference with a short text such as "Fanout = 3". */
-import type { PlaygroundDocument, RunSpec } from '../content/documents/document.ts';
-import { presetPaths } from '../content/documents/presets.ts';
+import type { PlaygroundDocument, RunSpec } from '../content/schema/document.ts';
+import { presetPaths } from '../content/schema/presets.ts';
 import type { Command } from '../engine/contract/command.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { formatCount } from './format.ts';

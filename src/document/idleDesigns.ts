@@ -1,4 +1,4 @@
-import type { PinnedRun, PlaygroundDocument } from '../content/documents/document.ts';
+import type { PinnedRun, PlaygroundDocument } from '../content/schema/document.ts';
 import { finderOf } from '../engine/contract/description.ts';
 import { profileOf } from '../engine/contract/profile.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';

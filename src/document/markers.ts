@@ -1,7 +1,7 @@
 /** The labelled markers on the timeline and the charts, for the user's commands and for the events of a run. */
 import { groups as groupBy } from 'd3';
-import type { RunSpec } from '../content/documents/document.ts';
-import type { DisplaySettings } from '../content/documents/display.ts';
+import type { RunSpec } from '../content/schema/document.ts';
+import type { DisplaySettings } from '../content/schema/display.ts';
 import type { ActionInfo } from '../engine/contract/action.ts';
 import type { Command } from '../engine/contract/command.ts';
 import type { Note } from '../engine/contract/frame.ts';

@@ -5,8 +5,8 @@ import type {
   PlaygroundDocument,
   RunSpec,
   ViewSettings,
-} from '../content/documents/document.ts';
-import { PRESETS, presetPaths } from '../content/documents/presets.ts';
+} from '../content/schema/document.ts';
+import { PRESETS, presetPaths } from '../content/schema/presets.ts';
 import { DEGREE_PICTURE } from '../engine/contract/degreePicture.ts';
 import { type Demo, type DemoFamily } from '../engine/contract/demo.ts';
 import { finderOf } from '../engine/contract/description.ts';

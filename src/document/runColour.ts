@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from '../content/documents/document.ts';
+import type { PlaygroundDocument } from '../content/schema/document.ts';
 
 /** Stands for the colour of a compared run, by its position. `placeOfColour` says which of the theme's that is. */
 export interface RunColour {

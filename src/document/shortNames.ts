@@ -1,6 +1,6 @@
 /** Names a run after the one setting that tells it from others, in the words of that setting's control. */
 import { inSentence } from '../analysis/studies/sweep/format.ts';
-import type { DisplaySettings } from '../content/documents/display.ts';
+import type { DisplaySettings } from '../content/schema/display.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import type { Difference } from './differences.ts';
 import { withSliderLabel } from './markers.ts';

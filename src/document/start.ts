@@ -2,7 +2,7 @@
  * The settings against which the page holds what a visitor has changed. An example gives them, and a document that has
  * not been changed is its own start. Any other holds them in `start`, from its first change on.
  */
-import type { PinnedRun, PlaygroundDocument, RunSpec, Start } from '../content/documents/document.ts';
+import type { PinnedRun, PlaygroundDocument, RunSpec, Start } from '../content/schema/document.ts';
 import { originalOf } from '../content/documents/exampleLink.ts';
 import { demoFamilies } from '../engine/contract/demo.ts';
 import { programsOf } from '../engine/contract/program.ts';

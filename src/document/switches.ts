@@ -1,5 +1,5 @@
 /** Reads the switches that a document declares: its obstacles and their remedies. */
-import type { DisplaySettings, NamedSwitch, Obstacle } from '../content/documents/display.ts';
+import type { DisplaySettings, NamedSwitch, Obstacle } from '../content/schema/display.ts';
 import type { Command } from '../engine/contract/command.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { type Catalog, findParameter, withValue } from './parameters.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import type { Value } from '../../src/engine/contract/params.ts';
 import { describe } from '../../src/engine/describe.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { swapRuns } from '../../src/app/playground/store/pinning.ts';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { encodeLink } from '../../src/content/documents/link.ts';
 import { loadLink } from '../../src/content/documents/load.ts';
 import { examples } from '../../src/content/examples/index.ts';

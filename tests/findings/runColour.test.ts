@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { swapRuns } from '../../src/app/playground/store/pinning.ts';
 import { seriesStyle } from '../../src/app/views/charts/draw/series.ts';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { encodeLink } from '../../src/content/documents/link.ts';
 import { loadLink, loadText } from '../../src/content/documents/load.ts';
 import { encodeFile } from '../../src/content/documents/savedFile.ts';

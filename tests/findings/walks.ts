@@ -1,6 +1,6 @@
 /** Edits a document as the page's controls do. */
 import { randomLcg, range } from 'd3';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { finderOf } from '../../src/engine/contract/description.ts';
 import { settingsOf } from '../../src/document/givenLabels.ts';
 import { followCommands } from '../../src/document/linkedRuns.ts';

@@ -1,7 +1,7 @@
 /** The named cause is held against a full factorial on seeds that the page does not use. */
 import { mean, range, sum } from 'd3';
 import { describe, expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { encodeLink } from '../../src/content/documents/link.ts';
 import { loadLink } from '../../src/content/documents/load.ts';
 import { listCauseRows, readRow } from '../../src/app/playground/why/store/rows.ts';

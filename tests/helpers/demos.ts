@@ -5,7 +5,7 @@ import { agentChartId, chartsOf } from '../../src/document/presentation.ts';
 import { RunData } from '../../src/app/session/runData.ts';
 import { hasTimeAxis } from '../../src/app/views/environment/draw/availability.ts';
 import { NO_CHANNEL, nodeChannels } from '../../src/app/views/drawing/draw/channels.ts';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { atOnce } from '../../src/engine/contract/resumable.ts';
 import { DEFAULT_WORK_LIMIT } from '../../src/engine/open.ts';
 import { readScenes } from '../../src/engine/session/scenes.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { examples } from '../../src/content/examples/index.ts';
 
 const [{ document }] = examples.filter(({ id }) => id === 'team-designs');

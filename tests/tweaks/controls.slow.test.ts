@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { controlsOf } from '../../src/document/presentation.ts';
-import type { PlaygroundDocument, RunSpec } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../src/content/schema/document.ts';
 import type { Example } from '../../src/content/examples/example.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { metricValues } from '../../src/engine/kernel/outcome.ts';

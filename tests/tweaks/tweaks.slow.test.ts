@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createCurve, measurementsOf } from '../../src/analysis/studies/scaling/curve.ts';
 import { findGrowthLaw } from '../../src/analysis/studies/scaling/lawEvidence.ts';
 import { explainCurve } from '../../src/findings/curves/reading.ts';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { afterChoosing, stateOf } from '../helpers/demos.ts';
 import { trialCount } from '../helpers/sample.ts';
 import { checkFailedRuns, checkLaw, findObjections } from './claims.ts';

@@ -3,7 +3,7 @@ import { randomLcg, shuffler } from 'd3';
 import { findParameter, type Parameter } from '../../src/document/parameters.ts';
 import { applySettings, controlsOf } from '../../src/document/presentation.ts';
 import { reviseDocument } from '../../src/document/revise.ts';
-import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import type { Example, TryAction } from '../../src/content/examples/example.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import type { NumberParam, Value } from '../../src/engine/contract/params.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { bringIntoView } from '../common/hostPage.ts';
-import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Exercise } from '../../content/lessons/lesson.ts';

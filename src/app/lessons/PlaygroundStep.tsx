@@ -5,7 +5,7 @@ import {
   type RunSpec,
   type ViewName,
   viewNames,
-} from '../../content/documents/document.ts';
+} from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Challenge, Step } from '../../content/lessons/lesson.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './store/attempts.ts';

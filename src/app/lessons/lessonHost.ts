@@ -1,4 +1,4 @@
-import { viewNames } from '../../content/documents/document.ts';
+import { viewNames } from '../../content/schema/document.ts';
 import type { Step } from '../../content/lessons/lesson.ts';
 import { type Edit, type Host, type Part, usualParts, without } from '../playground/host.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import type { Challenge, Step } from '../../content/lessons/lesson.ts';
 import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from './store/changes.ts';

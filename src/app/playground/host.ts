@@ -1,6 +1,6 @@
 /** Where the Playground is shown: the page, an embed, a lesson or the tour. Each host declares one `Host`. */
 import { createContext, use } from 'react';
-import type { ViewName, ViewSettings } from '../../content/documents/document.ts';
+import type { ViewName, ViewSettings } from '../../content/schema/document.ts';
 
 /** What a host may leave out. The picture and the card about a selection are always there. */
 export type Part =

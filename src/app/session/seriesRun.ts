@@ -1,4 +1,4 @@
-import type { RunSpec } from '../../content/documents/document.ts';
+import type { RunSpec } from '../../content/schema/document.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import type { MetricRunOptions } from '../../engine/session/metricRun.ts';
 import type { Connection } from '../../worker/session/connection.ts';

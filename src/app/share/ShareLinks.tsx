@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
-import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { type EmbedOptions, formatEmbedQuery, isRestricted } from '../common/store/embed.ts';
 import { siteUrl } from '../common/siteUrl.ts';

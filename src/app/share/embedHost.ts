@@ -1,4 +1,4 @@
-import { viewNames } from '../../content/documents/document.ts';
+import { viewNames } from '../../content/schema/document.ts';
 import type { EmbedOptions } from '../common/store/embed.ts';
 import { documentParts, type Host } from '../playground/host.ts';
 

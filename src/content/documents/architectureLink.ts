@@ -10,7 +10,7 @@ import {
 } from '../questions/architecture/comparison.ts';
 import { benchmarks, type TaskProfile } from '../questions/architecture/paper.ts';
 import { architectureEntry } from '../questions/customPages.ts';
-import type { PlaygroundDocument } from './document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import { type FieldRule, oneOf } from './fields.ts';
 import { splitFragment } from './fragment.ts';
 import { parseValue } from './valueText.ts';

@@ -1,5 +1,5 @@
 import type { CheckSettings, Counterexample } from '../../programs/check.ts';
-import type { PlaygroundDocument, ViewSettings } from './document.ts';
+import type { PlaygroundDocument, ViewSettings } from '../schema/document.ts';
 
 /** Leaves room on the timeline after the violation. */
 const TIMELINE_MARGIN = 1.25;

@@ -1,6 +1,6 @@
 import { type Scenario, single } from '../../engine/contract/scenario.ts';
 import { isObject } from '../../engine/contract/values.ts';
-import type { DisplaySettings } from './display.ts';
+import type { DisplaySettings } from '../schema/display.ts';
 import {
   type FieldRule,
   limits,
@@ -13,7 +13,7 @@ import {
   shortText,
   wholeNumber,
 } from './fields.ts';
-import { MAX_PINNED_RUNS } from './document.ts';
+import { MAX_PINNED_RUNS } from '../schema/document.ts';
 
 /** Each alternative gets a scaling curve, as a compared run does. */
 const MAX_ALTERNATIVES = 1 + MAX_PINNED_RUNS;

@@ -1,6 +1,6 @@
 /** Examples change, but links, lessons and students' results that were made with them live on. */
 import type { Example } from '../examples/example.ts';
-import type { PlaygroundDocument } from './document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import record from './exampleVersions.json' with { type: 'json' };
 
 export interface ExampleVersion extends Pick<Example, 'question' | 'description' | 'document'> {

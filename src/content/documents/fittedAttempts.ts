@@ -3,7 +3,7 @@ import { representativeCurve } from '../../analysis/attempts/describe.ts';
 import { type ModelReport, UNNAMED_MODEL } from '../../analysis/attempts/report.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import { teamNetwork } from '../examples/teamSettings.ts';
-import type { MeasuredData } from './document.ts';
+import type { MeasuredData } from '../schema/document.ts';
 import { encodeLink } from './link.ts';
 
 const CENTS_PER_DOLLAR = 100;

@@ -3,10 +3,10 @@
  * the present one's names, notes, headline and Try are not true of the document, so it keeps what its own version showed.
  */
 import { isObject } from '../../engine/contract/values.ts';
-import type { PlaygroundDocument } from './document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import { originalOf } from './exampleLink.ts';
 import { type ExampleVersion, exampleVersions } from './exampleVersions.ts';
-import { presetPaths } from './presets.ts';
+import { presetPaths } from '../schema/presets.ts';
 
 /** Each value in an object as "path=value", such as "topology.id=ring". */
 function listFacts(value: unknown, path: string): string[] {

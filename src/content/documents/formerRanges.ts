@@ -1,5 +1,5 @@
 /** A link stores its example's range of sizes. Where the example now has stops, an earlier default gives way to them. */
-import type { PlaygroundDocument, ScalingSettings } from './document.ts';
+import type { PlaygroundDocument, ScalingSettings } from '../schema/document.ts';
 import { originalOf } from './exampleLink.ts';
 
 const FIELDS = ['against', 'from', 'to', 'steps', 'spacing', 'seeds'] as const;

@@ -7,7 +7,7 @@ import { WORKFLOW_SCENARIO } from '../../input/workflow/scenario.ts';
 import { MAX_MEASUREMENT_ROWS } from '../../input/measurements/table.ts';
 import { round } from '../../traces/values.ts';
 import type { LearnedWorkflow } from '../../traces/workflow/learn.ts';
-import type { MeasuredData, PlaygroundDocument } from './document.ts';
+import type { MeasuredData, PlaygroundDocument } from '../schema/document.ts';
 import { workflowView } from './workflowView.ts';
 
 /** By the id of the workflow's scaling measure. */

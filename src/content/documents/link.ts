@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from './document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import { packJson } from './packedJson.ts';
 import { documentToJson, FORMAT_VERSION } from './savedFile.ts';
 

@@ -12,7 +12,7 @@ import { examples } from '../examples/index.ts';
 import { questionIds } from '../questions/ids.ts';
 import { readArchitectureLink } from './architectureLink.ts';
 import { describeChangedDefaults } from './changedDefaults.ts';
-import type { LoadedDocument, RunSpec, Start } from './document.ts';
+import type { LoadedDocument, RunSpec, Start } from '../schema/document.ts';
 import { exampleLink, findExample, findShipped, resolveDisplay } from './exampleLink.ts';
 import { checkNesting, invalidField, requireObject, wholeNumber } from './fields.ts';
 import { withFormerExample } from './formerExample.ts';

@@ -6,7 +6,7 @@
 import { isListOf, isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { MAX_MEASUREMENT_ROWS, pairsOf } from '../../input/measurements/table.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
-import type { MeasuredData, PlaygroundDocument } from './document.ts';
+import type { MeasuredData, PlaygroundDocument } from '../schema/document.ts';
 import type { FieldRule } from './fields.ts';
 import { encodeLink } from './link.ts';
 

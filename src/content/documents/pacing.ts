@@ -1,5 +1,5 @@
 /** How a view's simulated seconds relate to seconds of playback. */
-import type { ViewSettings } from './document.ts';
+import type { ViewSettings } from '../schema/document.ts';
 
 /** Seconds of playback that `view.fastForward` takes, roughly. */
 const FAST_FORWARD_SECONDS = 6;

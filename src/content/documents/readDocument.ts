@@ -15,7 +15,7 @@ import {
   type Start,
   viewNames,
   type ViewSettings,
-} from './document.ts';
+} from '../schema/document.ts';
 import {
   between,
   type FieldRule,

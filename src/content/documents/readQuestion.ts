@@ -12,7 +12,7 @@ import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import type { Question } from '../questions/question.ts';
 import { baseScenario, selectedDesign, settingPatch } from '../questions/setting.ts';
-import type { LoadedDocument, ViewSettings } from './document.ts';
+import type { LoadedDocument, ViewSettings } from '../schema/document.ts';
 import { invalidField } from './fields.ts';
 import { isTextReference, longTextsIn, textReference } from './longTexts.ts';
 import {

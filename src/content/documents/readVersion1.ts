@@ -10,7 +10,7 @@ import { validateCommand } from '../../engine/kernel/validateCommand.ts';
 import { openWorld } from '../../engine/open.ts';
 import { parseScenario } from '../../engine/scenario/parse.ts';
 import { acceptsValue, findModule, upgradeChoice, upgradeCommands } from '../../engine/scenario/upgrade.ts';
-import type { LoadedDocument, PinnedRun, RunSpec } from './document.ts';
+import type { LoadedDocument, PinnedRun, RunSpec } from '../schema/document.ts';
 import { optionalList, optionalText, requireObject } from './fields.ts';
 import { MAX_STORED_RUNS, readDocument } from './readDocument.ts';
 

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from './document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 
 export const FORMAT_NAME = 'murmuration-playground';
 /** Shared by links ("v2.") and saved files. */

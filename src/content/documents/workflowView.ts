@@ -5,7 +5,7 @@ import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';
 import { params, planOf } from '../../engine/modules/environments/workloads/workflow/params.ts';
 import { simulateRun } from '../../engine/modules/environments/workloads/workflow/simulate.ts';
-import type { ViewSettings } from './document.ts';
+import type { ViewSettings } from '../schema/document.ts';
 
 /** About this many runs have ended when the workflow opens, so that its means say something. */
 const OPENING_RUNS = 40;

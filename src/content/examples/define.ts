@@ -1,5 +1,5 @@
-import type { DisplaySettings, NamedPicture } from '../documents/display.ts';
-import type { ViewSettings } from '../documents/document.ts';
+import type { DisplaySettings, NamedPicture } from '../schema/display.ts';
+import type { ViewSettings } from '../schema/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from '../documents/document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import type { FlowNote } from '../../engine/contract/flowPicture.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Answer, Reading } from './answer.ts';

@@ -1,4 +1,4 @@
-import type { Obstacle } from '../documents/display.ts';
+import type { Obstacle } from '../schema/display.ts';
 import { defineExamples } from './define.ts';
 import { answerHiddenPicture, noteSharing, sendingLimit } from './hiddenPictureResult.ts';
 import { hiddenPictureScenario } from './hiddenPictureScenario.ts';

@@ -1,7 +1,7 @@
 /** The start page's answer: how much of the picture the agents find, and what its switches do to them. */
 import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
 import type { Answer, Reading } from './answer.ts';
-import type { NamedLimit, NamedSwitch, Obstacle } from '../documents/display.ts';
+import type { NamedLimit, NamedSwitch, Obstacle } from '../schema/display.ts';
 import type { CauseNote } from './example.ts';
 import {
   type DesignResult,

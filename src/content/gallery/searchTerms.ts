@@ -1,7 +1,7 @@
 /** The words by which Search and the filter of the Examples page find each entry of the catalogue. */
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
-import type { PlaygroundDocument } from '../documents/document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import { examples } from '../examples/index.ts';
 import { questionEntries } from '../questions/index.ts';
 import { chapterOf, entries, type Entry } from './chapters.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from '../documents/document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { TryAction } from '../examples/example.ts';

@@ -1,5 +1,5 @@
 /** Opens and validates lessons. Errors name the step and the field. It imports the catalog, so the page calls it in a worker. */
-import { type PlaygroundDocument, viewNames } from '../documents/document.ts';
+import { type PlaygroundDocument, viewNames } from '../schema/document.ts';
 import { type ExampleVersion, exampleVersions } from '../documents/exampleVersions.ts';
 import { invalidField } from '../documents/fields.ts';
 import { fragmentOf, splitFragment } from '../documents/fragment.ts';
@@ -22,7 +22,7 @@ import { PACKED_PREFIX, type WrittenLesson } from './links.ts';
 import { findQuestion } from '../documents/questionLookup.ts';
 import { questionControls, questionViews } from './questionControls.ts';
 import { checkTourStep, readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
-import { presetControls } from '../documents/presets.ts';
+import { presetControls } from '../schema/presets.ts';
 
 export interface LoadedLesson {
   lesson: Lesson;

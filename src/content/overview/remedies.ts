@@ -1,7 +1,7 @@
 /** What helps against each of the Overview's four limits, and at what price. */
 import type { Choice } from '../../engine/contract/scenario.ts';
-import type { DisplaySettings } from '../documents/display.ts';
-import type { ViewSettings } from '../documents/document.ts';
+import type { DisplaySettings } from '../schema/display.ts';
+import type { ViewSettings } from '../schema/document.ts';
 import { handoffReview } from '../examples/teamSettings.ts';
 
 export interface OverviewRemedy {

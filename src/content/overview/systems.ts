@@ -1,7 +1,7 @@
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
-import type { DisplaySettings } from '../documents/display.ts';
-import type { PlaygroundDocument, ViewSettings } from '../documents/document.ts';
+import type { DisplaySettings } from '../schema/display.ts';
+import type { PlaygroundDocument, ViewSettings } from '../schema/document.ts';
 import { handoffReview, relayScenario, teamNetwork } from '../examples/teamSettings.ts';
 import { type OverviewRemedy, remedies } from './remedies.ts';
 

@@ -1,5 +1,5 @@
 import { plainScenario } from '../../engine/contract/demo.ts';
-import type { PlaygroundDocument } from '../documents/document.ts';
+import type { PlaygroundDocument } from '../schema/document.ts';
 import { starts, toEnvironment } from './starts.ts';
 
 /** The document that Your system opens with. It is not an example, because the visitor replaces all of it. */

@@ -1,5 +1,5 @@
 /** A kept run that differs from another only in its place on the axis is one more dot on that run's line. */
-import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import type { AxisPlan } from '../../analysis/studies/scaling/experiment.ts';
 import { isKeptRun } from '../../document/designs.ts';
 import { scenarioDifferences } from '../../document/differences.ts';

@@ -1,5 +1,5 @@
 /** The note that names the cause of a run's result, from its settings and metrics at the instant on screen. */
-import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { exampleOf } from '../../content/documents/exampleLink.ts';
 import type { CauseNote, LiveRun } from '../../content/examples/example.ts';
 import { runsOf } from '../../document/designs.ts';

@@ -1,6 +1,6 @@
 /** Turns the metric samples of a run, or of several seeds, into the lines of its charts. */
 import { bisectLeft, bisectRight, deviation, mean, range } from 'd3';
-import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import { quantile95 } from '../../analysis/statistics/tDistribution.ts';
 import { seriesOf, type TimeSeries } from './series.ts';

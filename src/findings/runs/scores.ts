@@ -1,6 +1,6 @@
 /** Reads the score of each compared run for a headline that has no curve behind it. It is the figure that it quotes. */
 import { greatest } from 'd3';
-import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { contrastOf } from '../../document/givenLabels.ts';
 import type { Catalog } from '../../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf } from '../../document/presentation.ts';

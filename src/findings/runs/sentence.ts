@@ -4,7 +4,7 @@
  */
 import { exampleOf, originalOf } from '../../content/documents/exampleLink.ts';
 import { asClause } from '../../analysis/studies/sweep/format.ts';
-import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import type { Conclusion, Reading, ResultStatement } from '../../content/examples/answer.ts';
 import { asSentence } from '../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../content/examples/results.ts';

@@ -3,7 +3,7 @@
  * numbers on screen share one, so that they agree. `SnapshotFeed` decides when to take the next.
  */
 import { bisectRight } from 'd3';
-import type { PlaygroundDocument } from '../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import { defaultWindow } from './trailingWindow.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { followRestart } from '../../document/linkedRuns.ts';
 import { type Catalog, withLiveValues } from '../../document/parameters.ts';

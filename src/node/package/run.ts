@@ -2,7 +2,7 @@
  * The library's `run`, which the command `murmuration run` also uses. It loads a scenario, applies the overrides,
  * and simulates it together with its pinned runs: the other runs that a link or file holds for comparison.
  */
-import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import { sourceQuestion } from '../../content/documents/readQuestion.ts';
 import type { Design } from '../../content/questions/question.ts';
 import type { Command } from '../../engine/contract/command.ts';

@@ -1,6 +1,6 @@
 /** Opens whatever the library and the command accept as a scenario: an object, a link, an id or a file. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import type { LoadedDocument } from '../../content/documents/document.ts';
+import type { LoadedDocument } from '../../content/schema/document.ts';
 import { splitFragment } from '../../content/documents/fragment.ts';
 import {
   describeKnownIds,

@@ -1,4 +1,4 @@
-import type { LoadedDocument, RunSpec } from '../../content/documents/document.ts';
+import type { LoadedDocument, RunSpec } from '../../content/schema/document.ts';
 import { catalog } from '../../engine/catalog.ts';
 import { type Choice, several, single } from '../../engine/contract/scenario.ts';
 import type { Family } from '../../document/family.ts';

@@ -1,7 +1,7 @@
 /**
  * Reads the files and pasted text that a user gives the Playground: saved runs, graphs, tables and workflows.
  */
-import type { LoadedDocument, ViewSettings } from '../../content/documents/document.ts';
+import type { LoadedDocument, ViewSettings } from '../../content/schema/document.ts';
 import { loadText } from '../../content/documents/load.ts';
 import { findOwnFormat } from '../../content/documents/ownFormats.ts';
 import { workflowView } from '../../content/documents/workflowView.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { plainScenario } from '../../../src/engine/contract/demo.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import type { StepAction } from '../../../src/content/lessons/lesson.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { planFrame } from '../../../src/app/playground/charts/store/frame.ts';
 import { runsAlong, suggestSmoothing } from '../../../src/app/playground/charts/store/smoothing.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { demoScenario } from '../../../src/engine/contract/demo.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';

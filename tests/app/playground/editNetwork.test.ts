@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { adjacent, edgeCount } from '../../../src/engine/contract/graph.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';

@@ -7,7 +7,7 @@ import {
   MAX_CHARTS,
   planFrame,
 } from '../../../src/app/playground/charts/store/frame.ts';
-import type { PlaygroundDocument, ViewSettings } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument, ViewSettings } from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { asksForCurve } from '../../../src/document/presentation.ts';
 import { catalog } from '../../helpers/demos.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { listNodeFields } from '../../../src/app/playground/editors/scene/store/nodeEdits.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadLink, loadText } from '../../../src/content/documents/load.ts';
 import { encodeFile } from '../../../src/content/documents/savedFile.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { swapTime } from '../../../src/app/playground/store/offScreen.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { partial } from '../../helpers/partial.ts';
 
 it.each([

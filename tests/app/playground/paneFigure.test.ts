@@ -5,7 +5,7 @@ import {
   describePaneFigure,
   describeSinceAction,
 } from '../../../src/app/playground/picture/paneFigure.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
 import { takeSnapshot } from '../../../src/findings/runs/snapshot.ts';
 

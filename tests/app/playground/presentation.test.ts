@@ -7,7 +7,7 @@ import {
   initialHorizon,
   learningPace,
 } from '../../../src/document/presentation.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { catalog, findExample, tweak } from './tweaks.ts';
 
 const documentWith = (modules: object, view: PlaygroundDocument['view'] = {}): PlaygroundDocument => ({

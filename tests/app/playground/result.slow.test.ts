@@ -4,10 +4,10 @@ import { SAFETY_VIOLATED } from '../../../src/findings/runs/results.ts';
 import { type Snapshot, takeSnapshot } from '../../../src/findings/runs/snapshot.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
 import { switchPaths } from '../../../src/document/switches.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog, findExample, simulate, snapshotAt } from './tweaks.ts';
-import { presetControls } from '../../../src/content/documents/presets.ts';
+import { presetControls } from '../../../src/content/schema/presets.ts';
 
 const stateAt = (document: PlaygroundDocument, time: number, ready?: number): string =>
   statePlayhead(catalog, snapshotAt(document, time, ready));

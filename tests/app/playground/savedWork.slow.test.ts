@@ -1,7 +1,7 @@
 /** Whatever the page saves, it opens again, through the code that receives a dropped file. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { encodeFile } from '../../../src/content/documents/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Choice } from '../../../src/engine/contract/scenario.ts';

@@ -3,7 +3,7 @@ import { viewForNewWork } from '../../../src/app/playground/controls/store/demos
 import { describePresent } from '../../../src/app/playground/controls/store/moduleMenu.ts';
 import { findUsefulTrack, trackWithinGroup } from '../../../src/app/playground/controls/store/trackRange.ts';
 import { planFrame } from '../../../src/app/playground/charts/store/frame.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
 import { byzantine } from '../../../src/engine/modules/faults/byzantine.ts';

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
 import type { ScalingSetup } from '../../../src/findings/points/setup.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';

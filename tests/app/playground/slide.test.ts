@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { shortenCitation } from '../../../src/app/playground/slide/store/citation.ts';
 import { describeMethod, findLink } from '../../../src/app/playground/slide/store/footer.ts';
 import { chooseMoment } from '../../../src/app/playground/slide/store/still.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { findShipped } from '../../../src/content/documents/exampleLink.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 

@@ -3,7 +3,7 @@ import type { Figure } from '../../../src/findings/runs/figure.ts';
 import { type RunInput, takeSnapshot } from '../../../src/findings/runs/snapshot.ts';
 import { combineSeeds } from '../../../src/findings/runs/lines.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 
 const metrics = [{ id: 'world.share', label: 'Share', unit: '%', help: '' }];
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runDifferences } from '../../../src/document/differences.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { applySettings, headingOf } from '../../../src/document/presentation.ts';
 import { initialState } from '../../../src/app/playground/store/state.ts';
 import { isApplied, wordSuggestion } from '../../../src/app/playground/store/tryAction.ts';

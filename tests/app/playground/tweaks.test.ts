@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { sweepableParameters } from '../../../src/findings/points/variants.ts';
 import { runLabels } from '../../../src/document/lineup.ts';
 import { followCommands } from '../../../src/document/linkedRuns.ts';
-import type { MeasuredData, PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { MeasuredData, PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { afterChoosing, stateOf } from '../../helpers/demos.ts';
 import { catalog, findExample, otherValues, simulate, tweak } from './tweaks.ts';

@@ -8,7 +8,7 @@ import {
 import { type Snapshot, takeSnapshot } from '../../../src/findings/runs/snapshot.ts';
 import { findParameter, withValue } from '../../../src/document/parameters.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
-import type { PlaygroundDocument, RunSpec } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../src/content/schema/document.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';

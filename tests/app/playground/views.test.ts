@@ -6,10 +6,10 @@ import {
   type PlaygroundDocument,
   type ViewSettings,
   viewNames,
-} from '../../../src/content/documents/document.ts';
+} from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
-import { PRESETS, presetControls, presetPaths } from '../../../src/content/documents/presets.ts';
+import { PRESETS, presetControls, presetPaths } from '../../../src/content/schema/presets.ts';
 
 const single = (view: ViewSettings): PlaygroundDocument => ({ ...blankDocument, view });
 const compared = (view: ViewSettings): PlaygroundDocument => ({ ...single(view), pinned: [blankDocument] });

@@ -13,7 +13,7 @@ import { pick } from '../../../src/app/views/network/draw/pick.ts';
 import { NetworkRunState } from '../../../src/app/views/network/draw/runState.ts';
 import { listMarks } from '../../../src/app/views/stage/draw/describe.ts';
 import { paintStage, planStage } from '../../../src/app/views/stage/draw/stage.ts';
-import type { RunSpec } from '../../../src/content/documents/document.ts';
+import type { RunSpec } from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { atOnce, type Resumable } from '../../../src/engine/contract/resumable.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseCommand } from '../../../src/content/documents/commands.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/content/documents/load.ts';
 import { packJson, unpackJson } from '../../../src/content/documents/packedJson.ts';

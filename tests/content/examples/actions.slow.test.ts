@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunSpec } from '../../../src/content/documents/document.ts';
+import type { RunSpec } from '../../../src/content/schema/document.ts';
 import { timeAfter } from '../../../src/content/documents/pacing.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { MetricSeries } from '../../../src/engine/contract/session.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
 import { findParameter, withValue } from '../../../src/document/parameters.ts';
-import type { RunSpec, ViewSettings } from '../../../src/content/documents/document.ts';
+import type { RunSpec, ViewSettings } from '../../../src/content/schema/document.ts';
 import { timeAfter } from '../../../src/content/documents/pacing.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { examples } from '../../../src/content/examples/index.ts';

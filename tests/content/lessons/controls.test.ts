@@ -10,7 +10,7 @@ import {
   withSettings,
 } from '../../../src/app/lessons/store/changes.ts';
 import { stageChoices } from '../../../src/app/share/store/choices.ts';
-import type { PlaygroundDocument, RunSpec } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../src/content/schema/document.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { MODEL_REVISION } from '../../../src/content/documents/savedFile.ts';
 import { defaultExample } from '../../../src/content/examples/index.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findParameter } from '../../../src/document/parameters.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { findQuestion } from '../../../src/content/documents/questionLookup.ts';
 import type { Step } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';

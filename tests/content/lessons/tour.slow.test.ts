@@ -4,7 +4,7 @@ import { startOfAction, timeBeforeAction } from '../../../src/app/lessons/store/
 import { followCommands } from '../../../src/document/linkedRuns.ts';
 import { applySettings } from '../../../src/document/presentation.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { sliderOf, type StepAction } from '../../../src/content/lessons/lesson.ts';
 import { tour } from '../../../src/content/lessons/library/tour.ts';
 import { overviewSystems } from '../../../src/content/overview/systems.ts';

@@ -1,6 +1,6 @@
 import { mean } from 'd3';
 import { describe, expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { exampleVersions } from '../../../src/content/documents/exampleVersions.ts';
 import { loadJson } from '../../../src/content/documents/load.ts';
 import { teamTasks } from '../../../src/content/measuredTeams/tasks.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { toggleOption } from '../../../src/document/comparison.ts';
 import { rankFigures } from '../../../src/findings/compare/ranking.ts';
 import { tabulateRanking } from '../../../src/findings/compare/table.ts';

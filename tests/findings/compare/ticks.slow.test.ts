@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { swapRuns } from '../../../src/app/playground/store/pinning.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { exampleLink, shippedLinkOf } from '../../../src/content/documents/exampleLink.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadLink, loadText } from '../../../src/content/documents/load.ts';

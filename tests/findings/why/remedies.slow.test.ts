@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { findShipped } from '../../../src/content/documents/exampleLink.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { findShipped } from '../../../src/content/documents/exampleLink.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/content/documents/load.ts';

@@ -17,7 +17,7 @@ import { NetworkRunState } from '../../../src/app/views/network/draw/runState.ts
 import * as layoutClient from '../../../src/app/views/network/store/client.ts';
 import { useNetworkSettings } from '../../../src/app/views/network/useNetworkSettings.tsx';
 import { paintStage } from '../../../src/app/views/stage/draw/stage.ts';
-import type { RunSpec, ViewSettings } from '../../../src/content/documents/document.ts';
+import type { RunSpec, ViewSettings } from '../../../src/content/schema/document.ts';
 import { timeAfter } from '../../../src/content/documents/pacing.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';

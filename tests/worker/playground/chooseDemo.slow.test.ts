@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { withValue } from '../../../src/document/parameters.ts';
 import { applySettings, headingOf } from '../../../src/document/presentation.ts';
 import type { PlaygroundState } from '../../../src/app/playground/store/state.ts';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { examples } from '../../../src/content/examples/index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { finderOf } from '../../../src/engine/contract/description.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';

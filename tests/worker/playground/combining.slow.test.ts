@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { scalingSettingsOf } from '../../../src/findings/points/axis.ts';
 import { modulesOf, parametersOf, withValue } from '../../../src/document/parameters.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
-import type { ViewSettings } from '../../../src/content/documents/document.ts';
+import type { ViewSettings } from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog, findInCatalog } from '../../../src/engine/catalog.ts';
 import { finderOf } from '../../../src/engine/contract/description.ts';

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import { type Challenge, type Goal, hasBound, MAX_GOALS } from '../../../content/lessons/lesson.ts';
 import { applySolution, attemptOf, type ChallengeResult } from '../store/challenge.ts';
 import { listQuantities } from '../store/newParts.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { commandsWithout } from '../../../document/differences.ts';

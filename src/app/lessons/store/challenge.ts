@@ -1,5 +1,5 @@
 /** Checks a learner's attempt at a lesson's challenge: simulates it to the deadline and compares it with the goals. */
-import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
 import type { Challenge, Goal, Solution } from '../../../content/lessons/lesson.ts';

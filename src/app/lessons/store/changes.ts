@@ -2,8 +2,8 @@
  * Expresses a learner's attempt as changes to the run with which the step starts (`start`), and rebuilds an attempt
  * from them. Changes that the step does not allow are left out, so they cannot be used to solve its challenge.
  */
-import type { DisplaySettings } from '../../../content/documents/display.ts';
-import { PRESETS, presetPaths } from '../../../content/documents/presets.ts';
+import type { DisplaySettings } from '../../../content/schema/display.ts';
+import { PRESETS, presetPaths } from '../../../content/schema/presets.ts';
 import type { Solution, Stage } from '../../../content/lessons/lesson.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';

@@ -1,5 +1,5 @@
 /** What a step, a prediction and the list of goals start with in the editor. */
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { timeAfter } from '../../../content/documents/pacing.ts';
 import {
   actionLabels,

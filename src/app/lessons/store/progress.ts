@@ -1,5 +1,5 @@
 /** How far a reader has got in a lesson, as it is stored in the browser. */
-import type { RunSpec } from '../../../content/documents/document.ts';
+import type { RunSpec } from '../../../content/schema/document.ts';
 import { packJson, unpackJson } from '../../../content/documents/packedJson.ts';
 import { originalId, PACKED_PREFIX } from '../../../content/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';

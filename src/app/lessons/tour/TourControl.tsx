@@ -1,7 +1,7 @@
 import { RotateCcw } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { sliderOf, type StepAction } from '../../../content/lessons/lesson.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import type { PlaygroundController } from '../../playground/store/controller.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { parseTypedNumber } from '../../common/store/typedNumber.ts';
-import type { ChartRange as Range } from '../../../content/documents/document.ts';
+import type { ChartRange as Range } from '../../../content/schema/document.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { labelWithUnit } from '../../common/format.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';

@@ -1,7 +1,7 @@
 import { Check, Play } from 'lucide-react';
 import { type ReactNode, use, useState } from 'react';
 import { useStore } from 'zustand';
-import type { RunSpec } from '../../../content/documents/document.ts';
+import type { RunSpec } from '../../../content/schema/document.ts';
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { showError } from '../../common/store/errors.ts';

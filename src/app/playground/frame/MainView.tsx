@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react';
-import type { ViewSettings } from '../../../content/documents/document.ts';
+import type { ViewSettings } from '../../../content/schema/document.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { afterPageSettles } from '../../views/drawing/firstPicture.ts';
 import { useSource } from '../source.ts';

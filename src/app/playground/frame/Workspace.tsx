@@ -1,5 +1,5 @@
 import { type ReactNode, use, useState } from 'react';
-import type { ViewName } from '../../../content/documents/document.ts';
+import type { ViewName } from '../../../content/schema/document.ts';
 import { useShortcuts } from '../../common/controls/useShortcuts.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { capitalize } from '../../common/format.ts';

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../content/documents/document.ts';
+import type { ViewName } from '../../../content/schema/document.ts';
 import { finderOf } from '../../../engine/contract/description.ts';
 import { profileOf } from '../../../engine/contract/profile.ts';
 import { programsOf } from '../../../engine/contract/program.ts';

@@ -1,6 +1,6 @@
 /** A run's live figure, in words. The page and exported pictures share it. */
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { hasAssumedKinds } from '../../../document/customWorkflow.ts';

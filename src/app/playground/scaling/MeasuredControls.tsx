@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo, useRef } from 'react';
-import type { MeasuredData } from '../../../content/documents/document.ts';
+import type { MeasuredData } from '../../../content/schema/document.ts';
 import { chooseReading } from '../../../input/measurements/choose.ts';
 import { numericColumns, type Reading } from '../../../input/measurements/table.ts';
 import { Picker } from '../../common/controls/Picker.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MeasuredData } from '../../../content/documents/document.ts';
+import type { MeasuredData } from '../../../content/schema/document.ts';
 import { formatCount, formatQuantity } from '../../common/format.ts';
 import { optionLabels } from './store/readingLabels.ts';
 import './measured.css';

@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
-import type { MeasuredData, ScalingSettings } from '../../../content/documents/document.ts';
+import type { MeasuredData, ScalingSettings } from '../../../content/schema/document.ts';
 import { say } from '../../../content/examples/finding.ts';
 import { MIN_SIZES } from '../../../analysis/statistics/scaling/fit.ts';
 import { describeParts } from '../../../analysis/studies/scaling/causeSentences.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MeasuredData } from '../../../content/documents/document.ts';
+import type { MeasuredData } from '../../../content/schema/document.ts';
 import { say } from '../../../content/examples/finding.ts';
 import { formatScore } from '../../../analysis/attempts/describe.ts';
 import type { ColouredCurve } from './draw/series.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { ScalingSettings } from '../../../content/documents/document.ts';
+import type { ScalingSettings } from '../../../content/schema/document.ts';
 import { type Presentation, presentationsOf } from '../../../analysis/studies/scaling/presentation.ts';
 import { MenuSelect } from '../../common/MenuItems.tsx';
 import type { SweepRange } from '../../../findings/points/sweepRange.ts';

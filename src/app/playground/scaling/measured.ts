@@ -2,7 +2,7 @@
  * Turns the user's own measurements into curves for the Scaling tab. A group is the rows of one system, and
  * gives one curve.
  */
-import type { MeasuredData } from '../../../content/documents/document.ts';
+import type { MeasuredData } from '../../../content/schema/document.ts';
 import { findMainGroup, type Group, groupsOf, pairsOf } from '../../../input/measurements/table.ts';
 import { guessShareOptions } from '../../../analysis/statistics/scaling/fit.ts';
 import { groupBySize } from '../../../analysis/statistics/scaling/sizes.ts';

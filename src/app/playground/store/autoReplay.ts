@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { PlaygroundState } from './state.ts';

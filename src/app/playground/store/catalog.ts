@@ -2,7 +2,7 @@
  * A Playground's catalog. A visit's first example is drawn before all of it has arrived. Programs are described on
  * demand, and join it so that controls and charts treat them like any module.
  */
-import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import { findDescription } from '../../../engine/contract/description.ts';
 import { PROGRAM_ID, type Program, programsOf } from '../../../engine/contract/program.ts';
 import { describeCatalog, describeProgram, describeRuns, preloadCatalog } from '../../session/client.ts';

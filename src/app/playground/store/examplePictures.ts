@@ -1,4 +1,4 @@
-import type { PlaygroundDocument, ViewName, ViewSettings } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, ViewName, ViewSettings } from '../../../content/schema/document.ts';
 import type { Catalog } from '../../../document/parameters.ts';
 import { comparedPicture } from '../../../document/presentation.ts';
 import { mainView, viewForChoice } from './views.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 

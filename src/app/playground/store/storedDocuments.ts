@@ -1,6 +1,6 @@
 /** Documents that are too large for a link are kept in IndexedDB, and the URL names them. */
 import { delMany, get, set, update } from 'idb-keyval';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
 
 const INDEX_KEY = 'playground-documents';

@@ -1,5 +1,5 @@
 /** What a queued edit may do when its turn comes, and whether it still applies by then. */
-import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument, ViewSettings } from '../../../content/schema/document.ts';
 import { type Command, namesMessage } from '../../../engine/contract/command.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { originalOf } from '../../../content/documents/exampleLink.ts';
 import { lineupOf } from '../../../document/lineup.ts';
 import { showsCurve } from '../../../document/presentation.ts';

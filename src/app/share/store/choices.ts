@@ -1,11 +1,11 @@
-import { viewNames } from '../../../content/documents/document.ts';
+import { viewNames } from '../../../content/schema/document.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Stage } from '../../../content/lessons/lesson.ts';
 import { questionControls, questionViews } from '../../../content/lessons/questionControls.ts';
 import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../../document/parameters.ts';
 import { controlsOf } from '../../../document/presentation.ts';
 import { switchesOf, switchPaths } from '../../../document/switches.ts';
-import { PRESETS } from '../../../content/documents/presets.ts';
+import { PRESETS } from '../../../content/schema/presets.ts';
 
 export interface ControlChoice {
   id: string;

@@ -1,5 +1,5 @@
-import type { DisplaySettings } from '../../documents/display.ts';
-import type { PinnedRun, PlaygroundDocument, ViewName, ViewSettings } from '../../documents/document.ts';
+import type { DisplaySettings } from '../../schema/display.ts';
+import type { PinnedRun, PlaygroundDocument, ViewName, ViewSettings } from '../../schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, type SingleFamily, single } from '../../../engine/contract/scenario.ts';

@@ -1,4 +1,4 @@
-import type { ViewSettings } from '../../documents/document.ts';
+import type { ViewSettings } from '../../schema/document.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { election, paxos } from '../../../programs/sources/consensus.ts';
 import { flooding, pushSum } from '../../../programs/sources/dissemination.ts';

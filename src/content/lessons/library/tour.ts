@@ -1,7 +1,7 @@
 import { SENDING_LIMIT_TEXT } from '../../examples/hiddenPictureScenario.ts';
 import { qLearning } from '../../examples/sharedQLearning.ts';
 import { teamDesignStops } from '../../examples/teamDesigns.ts';
-import type { RunSpec } from '../../documents/document.ts';
+import type { RunSpec } from '../../schema/document.ts';
 import type { BuiltInLesson, Stage, Step } from '../lesson.ts';
 import { fromExample, playableExample } from './fromExample.ts';
 import { firstAgentCrashes, liarsAppear, serverAndPeers, withFaults } from './hiddenPictureSteps.ts';

@@ -1,4 +1,4 @@
-import type { ViewSettings } from '../../documents/document.ts';
+import type { ViewSettings } from '../../schema/document.ts';
 import type { BuiltInLesson, Stage } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 import { firstAgentCrashes, liarsAppear, serverAndPeers, withFaults } from './hiddenPictureSteps.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import type { ImportOptions } from '../../../input/kinds.ts';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
 import { loadLink } from '../../../content/documents/load.ts';
 import { registeredFiles, registeredModulesIn } from '../../package/register.ts';

@@ -2,7 +2,7 @@
 import { prepareDemo } from '../../../app/playground/controls/store/demos.ts';
 import { blankDocument } from '../../../document/presentation.ts';
 import { initialState, type PlaygroundState } from '../../../app/playground/store/state.ts';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import type { DemoFamily } from '../../../engine/contract/demo.ts';
 import { chooseDemo } from '../../../worker/playground/chooseDemo.ts';
 import { trialRun } from '../../../worker/playground/trialRun.ts';

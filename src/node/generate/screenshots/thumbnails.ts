@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import { applySettings } from '../../../document/presentation.ts';
 import { findTealRun } from '../../../document/runColour.ts';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
 import { timeAfter } from '../../../content/documents/pacing.ts';
 import type { Example } from '../../../content/examples/example.ts';

@@ -1,5 +1,5 @@
 /** Runs the sweeps of `npm run lab` as a study, and returns the rows in that script's format. */
-import type { RunSpec } from '../../../content/documents/document.ts';
+import type { RunSpec } from '../../../content/schema/document.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { legacyMetric } from '../../../engine/scenario/legacyMetrics.ts';
 import { completeScenario } from '../../../engine/scenario/parse.ts';

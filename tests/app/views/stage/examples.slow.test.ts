@@ -9,7 +9,7 @@ import {
   type RowStatus,
   type StagePlan,
 } from '../../../../src/app/views/stage/draw/stage.ts';
-import type { PlaygroundDocument } from '../../../../src/content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../src/content/schema/document.ts';
 import { examples } from '../../../../src/content/examples/index.ts';
 import { catalog, findExample, otherValues, tweak } from '../../playground/tweaks.ts';
 import { drive } from '../../session/helpers.ts';

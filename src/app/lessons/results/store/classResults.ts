@@ -3,7 +3,7 @@
  * challenge or exercise is verified by running the student's solution again.
  */
 import { createStore } from 'zustand/vanilla';
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import type { Challenge, Lesson } from '../../../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../../../content/lessons/library/index.ts';
 import { packLesson } from '../../../../content/lessons/links.ts';

@@ -1,5 +1,5 @@
 /** Runs a student's solution again, on the lecturer's own lesson. */
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
 import type { Challenge, Step } from '../../../../content/lessons/lesson.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';

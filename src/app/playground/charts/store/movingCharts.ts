@@ -2,7 +2,7 @@
  * A demo is the scenario in which a module is first shown, with suitable charts. When the user puts another module
  * into it, those charts may stay empty or flat. This file finds that out in a short trial run, and picks others.
  */
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { timeAfter } from '../../../../content/documents/pacing.ts';
 import { demoFamilies } from '../../../../engine/contract/demo.ts';
 import type { Trial } from '../../../../worker/playground/trialRun.ts';

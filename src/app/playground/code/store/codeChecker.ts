@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { counterexampleDocument } from '../../../../content/documents/counterexample.ts';
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { type Program, programsOf } from '../../../../engine/contract/program.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';

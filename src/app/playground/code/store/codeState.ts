@@ -1,5 +1,5 @@
 /** The state of the Code tab, which `CodeEditor` and `CodeChecker` share. */
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import type { Program } from '../../../../engine/contract/program.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import type { CheckProgress, CheckReport, CheckRequest } from '../../../../programs/check.ts';

@@ -1,5 +1,5 @@
 /** Builds the document in which a program from the Code tab runs: its scenario, commands, sliders and charts. */
-import type { PlaygroundDocument, ViewSettings } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument, ViewSettings } from '../../../../content/schema/document.ts';
 import { PROGRAM_ID, type Program } from '../../../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../../../engine/contract/scenario.ts';
 import { checkValue } from '../../../../engine/contract/values.ts';

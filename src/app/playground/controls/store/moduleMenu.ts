@@ -10,7 +10,7 @@ import {
 import { DEFAULT_ENVIRONMENT, type Demo } from '../../../../engine/contract/demo.ts';
 import { type ModuleTopic, moduleTopics } from '../../../../engine/contract/listing.ts';
 import type { Scenario, SeveralFamily } from '../../../../engine/contract/scenario.ts';
-import type { DisplaySettings } from '../../../../content/documents/display.ts';
+import type { DisplaySettings } from '../../../../content/schema/display.ts';
 import { listingOf } from '../../../../document/options.ts';
 import { switchesOf } from '../../../../document/switches.ts';
 import { fitsSystem } from '../../../../document/fit.ts';

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
-import type { ViewName } from '../../../../content/documents/document.ts';
+import type { ViewName } from '../../../../content/schema/document.ts';
 import { comparedPicture, controlsOf, fewControls } from '../../../../document/presentation.ts';
 import { switchPaths } from '../../../../document/switches.ts';
 import { capitalize } from '../../../common/format.ts';
@@ -20,7 +20,7 @@ import { Select } from '../../../common/controls/Select.tsx';
 import { FittedText } from './FittedText.tsx';
 import { SlideLegend, SlideLegendScope } from './SlideLegend.tsx';
 import { useSource } from '../../source.ts';
-import { presetControls } from '../../../../content/documents/presets.ts';
+import { presetControls } from '../../../../content/schema/presets.ts';
 import { HostContext, useHost, without } from '../../host.ts';
 
 const loadCode = async () => (await import('../../code/CodeView.tsx')).CodeView;

@@ -1,6 +1,6 @@
 /** Reads the Measured field as people write it, into the document's table. */
 import { least } from 'd3';
-import type { MeasuredData } from '../../../../content/documents/document.ts';
+import type { MeasuredData } from '../../../../content/schema/document.ts';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import {
   SECONDS_PER_DAY,

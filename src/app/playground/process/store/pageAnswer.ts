@@ -17,7 +17,7 @@ import {
   periodOfArrivals,
   wordProcess,
 } from '../../../../findings/process/wording.ts';
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { say } from '../../../../content/examples/finding.ts';
 import type {
   AnswerCurve,

@@ -4,7 +4,7 @@
  */
 import { patchScenario } from '../../../../analysis/studies/patchScenario.ts';
 import { allDesigns } from '../../../../analysis/studies/sweep/sweep.ts';
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { splitFragment } from '../../../../content/documents/fragment.ts';
 import { isLongText } from '../../../../content/documents/longTexts.ts';
 import {

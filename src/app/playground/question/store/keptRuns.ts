@@ -1,6 +1,6 @@
 /** Places the runs that the reader has kept on a question's curve. */
 import type { Study } from '../../../../analysis/studies/study.ts';
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { designsAt } from '../../../../content/questions/setting.ts';
 import { interactiveStudy, questionStudy } from '../../../../content/questions/study.ts';
 import { type Catalog, findParameter, withLiveValues } from '../../../../document/parameters.ts';

@@ -1,6 +1,6 @@
 /** Chooses how a question's runs are drawn: as in the most similar example, or else in their module's demo. */
 import { greatest, intersection } from 'd3';
-import type { PlaygroundDocument, ViewSettings } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument, ViewSettings } from '../../../../content/schema/document.ts';
 import { examples } from '../../../../content/examples/index.ts';
 import type { RunSettings } from '../../../../content/questions/question.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';

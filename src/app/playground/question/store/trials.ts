@@ -1,7 +1,7 @@
 /** The trials of a question, which are measured as the points of its study are. */
 import type { Study } from '../../../../analysis/studies/study.ts';
 import { axisPhrase } from '../../../../analysis/studies/sweep/format.ts';
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import type { Design, Setting } from '../../../../content/questions/question.ts';
 import { defaultSetting, designsAt } from '../../../../content/questions/setting.ts';
 import { questionStudy } from '../../../../content/questions/study.ts';

@@ -1,4 +1,4 @@
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { originalOf } from '../../../../content/documents/exampleLink.ts';
 import { commandsWithout } from '../../../../document/differences.ts';
 import type { PlaygroundController } from '../../store/controller.ts';

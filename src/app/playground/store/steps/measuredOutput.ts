@@ -1,6 +1,6 @@
 /** Reads the document's table of measurements as points on the curve, and as the text of its field. */
 import { groupBySize } from '../../../../analysis/statistics/scaling/sizes.ts';
-import type { MeasuredData } from '../../../../content/documents/document.ts';
+import type { MeasuredData } from '../../../../content/schema/document.ts';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import { MAX_PROCESS_AGENTS, SECONDS_PER_HOUR } from '../../../../engine/contract/processSteps.ts';
 import { formatPeriod, formatStepTime } from '../../../../engine/contract/processText.ts';

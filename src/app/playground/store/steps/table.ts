@@ -1,5 +1,5 @@
 /** The table of steps: a process together with what the visitor entered that its parameters do not hold. */
-import type { TableNotes } from '../../../../content/documents/document.ts';
+import type { TableNotes } from '../../../../content/schema/document.ts';
 import {
   defaultStepName,
   type Process,

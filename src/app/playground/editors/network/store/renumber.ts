@@ -1,5 +1,5 @@
 /** Parameters and commands refer to agents by index. After an edit they must refer to the same agents, or be dropped. */
-import type { RunSpec } from '../../../../../content/documents/document.ts';
+import type { RunSpec } from '../../../../../content/schema/document.ts';
 import { type Command, namesMessage } from '../../../../../engine/contract/command.ts';
 import type { NumberParam, Value } from '../../../../../engine/contract/params.ts';
 import type { Scenario } from '../../../../../engine/contract/scenario.ts';

@@ -1,4 +1,4 @@
-import type { RunSpec } from '../../../../../content/documents/document.ts';
+import type { RunSpec } from '../../../../../content/schema/document.ts';
 import { defaultsOf } from '../../../../../engine/contract/params.ts';
 import { type ScenarioModule, ownerOf } from '../../../../../document/parameters.ts';
 

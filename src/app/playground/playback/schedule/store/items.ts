@@ -1,6 +1,6 @@
 /** What the timeline shows in advance: a run's commands, and its faults with fixed times. */
-import type { RunSpec } from '../../../../../content/documents/document.ts';
-import type { DisplaySettings } from '../../../../../content/documents/display.ts';
+import type { RunSpec } from '../../../../../content/schema/document.ts';
+import type { DisplaySettings } from '../../../../../content/schema/display.ts';
 import { type Command, namesMessage } from '../../../../../engine/contract/command.ts';
 import { describeCommand, withSliderLabel } from '../../../../../document/markers.ts';
 import { type Catalog, modulesOf, ownerOf, type ScenarioModule } from '../../../../../document/parameters.ts';
