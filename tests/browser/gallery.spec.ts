@@ -1,7 +1,7 @@
 import { newStep } from '../../src/app/lessons/store/newParts.ts';
 import { defaultExample } from '../../src/content/examples/index.ts';
-import { chapters } from '../../src/content/gallery/chapters.ts';
-import { lessonLink, packLesson } from '../../src/content/lessons/links.ts';
+import { chapters } from '../../src/teaching/gallery/chapters.ts';
+import { lessonLink, packLesson } from '../../src/teaching/lessons/links.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './playground/fixture.ts';
 

@@ -5,7 +5,7 @@ import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { encodeLink } from '../../src/content/documents/link.ts';
 import { loadLink, loadText } from '../../src/content/documents/load.ts';
 import { encodeFile } from '../../src/content/documents/savedFile.ts';
-import { builtInLessons } from '../../src/content/lessons/library/index.ts';
+import { builtInLessons } from '../../src/teaching/lessons/library/index.ts';
 import { runLabels } from '../../src/document/lineup.ts';
 import { findColourPlaces } from '../../src/document/colourPlaces.ts';
 import { findTealRun, placeOfColour, runColour } from '../../src/document/runColour.ts';

@@ -18,6 +18,7 @@ export const bundledLayers = [
   'analysis',
   'content',
   'document',
+  'teaching',
   'findings',
   'programs',
   'traces',

@@ -3,7 +3,7 @@ import { createCheckRunner } from '../../src/programs/checks/runner.ts';
 import { loadLink } from '../../src/content/documents/load.ts';
 import { programsOf } from '../../src/engine/contract/program.ts';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
-import { programming } from '../../src/content/lessons/library/programming.ts';
+import { programming } from '../../src/teaching/lessons/library/programming.ts';
 import { check } from '../../src/node/package/check.ts';
 import { atOnce } from '../../src/engine/contract/resumable.ts';
 import { metricValues } from '../../src/engine/kernel/outcome.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { identifyLesson } from '../../src/app/lessons/store/resultFile.ts';
-import type { Lesson, Step } from '../../src/content/lessons/lesson.ts';
-import { builtInLessons } from '../../src/content/lessons/library/index.ts';
-import { releasedLessons } from '../../src/content/lessons/released.ts';
+import type { Lesson, Step } from '../../src/teaching/lessons/lesson.ts';
+import { builtInLessons } from '../../src/teaching/lessons/library/index.ts';
+import { releasedLessons } from '../../src/teaching/lessons/released.ts';
 import { completeScenario } from '../../src/engine/scenario/parse.ts';
 
 function keepForGrading(step: Step): Step {
@@ -37,7 +37,7 @@ describe('the versions of built-in lessons that are kept for grading', () => {
     const added = current.filter((lesson) => !kept.has(keyOf(lesson))).map(toGraded);
     const lines = [...releasedLessons, ...added].map((lesson) => JSON.stringify(lesson));
     await expect(`[\n${lines.join(',\n')}\n]\n`).toMatchFileSnapshot(
-      '../../src/content/lessons/released.json',
+      '../../src/teaching/lessons/released.json',
     );
   });
 

@@ -1,7 +1,7 @@
 /** What has changed since the last full run, by which `npm test -- --merge` widens its samples. */
 import { posix } from 'node:path';
 import { examples } from '../../src/content/examples/index.ts';
-import { builtInLessons } from '../../src/content/lessons/library/index.ts';
+import { builtInLessons } from '../../src/teaching/lessons/library/index.ts';
 import { questions } from '../../src/content/questions/index.ts';
 import { everyEntry } from '../helpers/catalogEntries.ts';
 import type { Changes, Subject } from '../helpers/sample.ts';
@@ -19,7 +19,7 @@ export const subjects: Record<Subject, { folder: string; ids: readonly string[] 
   module: { folder: 'src/engine/modules', ids: everyEntry.map(({ entry }) => entry.id) },
   example: { folder: 'src/content/examples', ids: idsOf(examples) },
   question: { folder: 'src/content/questions', ids: idsOf(questions) },
-  lesson: { folder: 'src/content/lessons/library', ids: idsOf(builtInLessons) },
+  lesson: { folder: 'src/teaching/lessons/library', ids: idsOf(builtInLessons) },
 };
 
 /** The subjects that a file is named after, or declares in the `id` of an outermost object. */

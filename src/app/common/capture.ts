@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { createStore } from 'zustand/vanilla';
-import type { Stage } from '../../content/lessons/lesson.ts';
+import type { Stage } from '../../teaching/lessons/lesson.ts';
 
 /** The state of a page at the moment that Share or Add to lesson was pressed. */
 export interface Capture {

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Chapter, Entry } from '../../content/gallery/chapters.ts';
+import type { Chapter, Entry } from '../../teaching/gallery/chapters.ts';
 import { EntryLinks } from './EntryLinks.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
 

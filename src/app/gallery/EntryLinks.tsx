@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Entry } from '../../content/gallery/chapters.ts';
+import type { Entry } from '../../teaching/gallery/chapters.ts';
 import './entryLinks.css';
 
 interface EntryLinksProps {

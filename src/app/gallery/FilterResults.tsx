@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
-import { type Entry, exampleEntries } from '../../content/gallery/chapters.ts';
-import { createSearch } from '../../content/gallery/ranking.ts';
-import { searchableEntries } from '../../content/gallery/searchTerms.ts';
+import { type Entry, exampleEntries } from '../../teaching/gallery/chapters.ts';
+import { createSearch } from '../../teaching/gallery/ranking.ts';
+import { searchableEntries } from '../../teaching/gallery/searchTerms.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
 import { formatCount } from '../common/format.ts';
 import { useAsync } from '../common/useAsync.ts';

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { listLessonExamples } from '../../content/gallery/chapters.ts';
+import { listLessonExamples } from '../../teaching/gallery/chapters.ts';
 import { Menu } from '../common/Menu.tsx';
 import { EntryLinks } from './EntryLinks.tsx';
 import './relatedMenu.css';

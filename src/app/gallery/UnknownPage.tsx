@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
 import { findNearest } from '../../content/documents/nearestId.ts';
-import { entries } from '../../content/gallery/chapters.ts';
+import { entries } from '../../teaching/gallery/chapters.ts';
 import { questionEntries } from '../../content/questions/index.ts';
 
 const sections = ['Overview', 'Playground', 'Examples', 'Lessons', 'Traces', 'Evidence'];

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { exampleEntries, findNextExample } from '../../content/gallery/chapters.ts';
-import { lessonLink } from '../../content/lessons/links.ts';
+import { exampleEntries, findNextExample } from '../../teaching/gallery/chapters.ts';
+import { lessonLink } from '../../teaching/lessons/links.ts';
 import { MainMenuItems } from '../common/HeaderActions.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';
 import { navigate } from '../common/store/route.ts';

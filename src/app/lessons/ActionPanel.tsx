@@ -1,7 +1,7 @@
 import { Check, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { bringIntoView } from '../common/hostPage.ts';
-import type { Step, StepAction } from '../../content/lessons/lesson.ts';
+import type { Step, StepAction } from '../../teaching/lessons/lesson.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { OverviewControls } from '../overview/Systems.tsx';
 import type { ActionState } from './useStepAction.ts';

@@ -1,6 +1,6 @@
 import { groups } from 'd3';
 import type { ReactNode } from 'react';
-import type { Goal } from '../../content/lessons/lesson.ts';
+import type { Goal } from '../../teaching/lessons/lesson.ts';
 import type { CheckedAttempt } from './store/attempts.ts';
 import { fitGoalAxis, type GoalAxis } from './store/goalAxis.ts';
 import type { ChartSeries } from '../views/charts/draw/types.ts';

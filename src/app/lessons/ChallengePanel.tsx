@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { bringIntoView } from '../common/hostPage.ts';
 import type { RunSpec } from '../../content/schema/document.ts';
-import type { Challenge } from '../../content/lessons/lesson.ts';
+import type { Challenge } from '../../teaching/lessons/lesson.ts';
 import { formatQuantity } from '../common/format.ts';
 import { announce, announceVerdict } from '../common/store/announce.ts';
 import { describeMisses, GoalList } from './GoalList.tsx';

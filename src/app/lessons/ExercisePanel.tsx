@@ -3,7 +3,7 @@ import { bringIntoView } from '../common/hostPage.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import type { Exercise } from '../../content/lessons/lesson.ts';
+import type { Exercise } from '../../teaching/lessons/lesson.ts';
 import { EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
 import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';

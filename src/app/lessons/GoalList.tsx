@@ -1,6 +1,6 @@
 import { Check, Circle, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Goal } from '../../content/lessons/lesson.ts';
+import type { Goal } from '../../teaching/lessons/lesson.ts';
 import type { ChallengeResult } from './store/challenge.ts';
 import { formatQuantity } from '../common/format.ts';
 

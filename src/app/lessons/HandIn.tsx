@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { type Lesson, MAX_TITLE_LENGTH } from '../../content/lessons/lesson.ts';
+import { type Lesson, MAX_TITLE_LENGTH } from '../../teaching/lessons/lesson.ts';
 import { PROGRAM_ID } from '../../engine/contract/program.ts';
 import { downloadFile } from '../common/download.ts';
 import { draftStore, EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';

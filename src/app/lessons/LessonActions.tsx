@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { type Lesson, notesLabel, toStudentCopy } from '../../content/lessons/lesson.ts';
-import { editorLink, lessonLink, packLesson, toStudentId } from '../../content/lessons/links.ts';
+import { type Lesson, notesLabel, toStudentCopy } from '../../teaching/lessons/lesson.ts';
+import { editorLink, lessonLink, packLesson, toStudentId } from '../../teaching/lessons/links.ts';
 import { draftOf } from './store/drafts.ts';
 import { findSourceDraft } from './store/openLesson.ts';
 import { siteUrl } from '../common/siteUrl.ts';

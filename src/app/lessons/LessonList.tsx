@@ -1,10 +1,10 @@
 import { Check, Trash2 } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { describeLesson } from '../../content/gallery/chapters.ts';
-import { type BuiltInLesson, notesLabel } from '../../content/lessons/lesson.ts';
-import { listedLessons } from '../../content/lessons/library/index.ts';
-import { editorLink, lessonLink, RESULTS_ID, TOUR_ID } from '../../content/lessons/links.ts';
+import { describeLesson } from '../../teaching/gallery/chapters.ts';
+import { type BuiltInLesson, notesLabel } from '../../teaching/lessons/lesson.ts';
+import { listedLessons } from '../../teaching/lessons/library/index.ts';
+import { editorLink, lessonLink, RESULTS_ID, TOUR_ID } from '../../teaching/lessons/links.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { deleteDraft, draftOf, draftStore, emptyLesson } from './store/drafts.ts';
 import { packLessonFile } from './store/openLesson.ts';

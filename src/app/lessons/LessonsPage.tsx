@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../content/documents/fragment.ts';
-import { RESULTS_ID } from '../../content/lessons/links.ts';
+import { RESULTS_ID } from '../../teaching/lessons/links.ts';
 import { openLesson } from './store/openLesson.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import type { Route } from '../common/store/route.ts';

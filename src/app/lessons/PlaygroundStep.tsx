@@ -7,7 +7,7 @@ import {
   viewNames,
 } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
-import type { Challenge, Step } from '../../content/lessons/lesson.ts';
+import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './store/attempts.ts';
 import { isResultMeasured } from './store/verdict.ts';
 import type { WorkEvent } from './store/work.ts';

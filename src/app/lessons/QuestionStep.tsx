@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { questionPageOf } from '../../content/documents/questionPage.ts';
-import type { Step } from '../../content/lessons/lesson.ts';
+import type { Step } from '../../teaching/lessons/lesson.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { FittedText } from '../playground/frame/present/FittedText.tsx';
 import type { PlaygroundController } from '../playground/store/controller.ts';

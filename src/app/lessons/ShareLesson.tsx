@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { type Lesson, toStudentCopy } from '../../content/lessons/lesson.ts';
-import { encodeLessonFile, lessonLink, PACKED_PREFIX, toStudentId } from '../../content/lessons/links.ts';
+import { type Lesson, toStudentCopy } from '../../teaching/lessons/lesson.ts';
+import { encodeLessonFile, lessonLink, PACKED_PREFIX, toStudentId } from '../../teaching/lessons/links.ts';
 import { fileNameOf } from '../share/store/links.ts';
 import { Checkbox } from '../share/Checkbox.tsx';
 import { ShareLinks } from '../share/ShareLinks.tsx';

@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { bringIntoView, takeFocus } from '../common/hostPage.ts';
-import { letterOf, type Prediction, type Step } from '../../content/lessons/lesson.ts';
+import { letterOf, type Prediction, type Step } from '../../teaching/lessons/lesson.ts';
 import { SKIPPED } from './store/progress.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { PageHeading } from './PageHeading.tsx';

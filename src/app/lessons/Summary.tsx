@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { Lesson } from '../../content/lessons/lesson.ts';
-import { listedLessons } from '../../content/lessons/library/index.ts';
-import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../content/lessons/links.ts';
+import type { Lesson } from '../../teaching/lessons/lesson.ts';
+import { listedLessons } from '../../teaching/lessons/library/index.ts';
+import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../teaching/lessons/links.ts';
 import type { Progress } from './store/progress.ts';
 import { describeScore } from './store/score.ts';
-import { listLessonExamples } from '../../content/gallery/chapters.ts';
+import { listLessonExamples } from '../../teaching/gallery/chapters.ts';
 import { EntryLinks } from '../gallery/EntryLinks.tsx';
 import { PageHeading } from './PageHeading.tsx';
 import { Sources } from './Sources.tsx';

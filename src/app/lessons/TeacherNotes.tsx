@@ -1,7 +1,7 @@
 import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { type Lesson, notesLabel, type Step } from '../../content/lessons/lesson.ts';
-import { lessonLink } from '../../content/lessons/links.ts';
+import { type Lesson, notesLabel, type Step } from '../../teaching/lessons/lesson.ts';
+import { lessonLink } from '../../teaching/lessons/links.ts';
 import { formatQuantity } from '../common/format.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { describeBounds } from './GoalList.tsx';

@@ -1,5 +1,5 @@
 import { viewNames } from '../../content/schema/document.ts';
-import type { Step } from '../../content/lessons/lesson.ts';
+import type { Step } from '../../teaching/lessons/lesson.ts';
 import { type Edit, type Host, type Part, usualParts, without } from '../playground/host.ts';
 
 /** A prediction conceals the run until it is answered. Then the reader waits for the run to give the verdict. */

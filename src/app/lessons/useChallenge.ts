@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
-import type { Challenge, Step } from '../../content/lessons/lesson.ts';
+import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
 import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from './store/changes.ts';
 import { runAdjustments, runCheck } from './store/runCheck.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
-import type { Lesson } from '../../content/lessons/lesson.ts';
-import { lessonLink } from '../../content/lessons/links.ts';
+import type { Lesson } from '../../teaching/lessons/lesson.ts';
+import { lessonLink } from '../../teaching/lessons/links.ts';
 import { type Direction, listenToClicker } from '../common/store/clicker.ts';
 import { showNotice } from '../common/store/notices.ts';
 import { navigate, replaceHash } from '../common/store/route.ts';

@@ -2,7 +2,7 @@ import { range } from 'd3';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { viewNames } from '../../content/schema/document.ts';
-import type { Step, StepAction } from '../../content/lessons/lesson.ts';
+import type { Step, StepAction } from '../../teaching/lessons/lesson.ts';
 import { DEFAULT_AGENTS } from '../../content/overview/systems.ts';
 import { showError } from '../common/store/errors.ts';
 import { prefersReducedMotion } from '../common/store/motion.ts';

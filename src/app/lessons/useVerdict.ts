@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Step } from '../../content/lessons/lesson.ts';
-import { questionControls } from '../../content/lessons/questionControls.ts';
+import type { Step } from '../../teaching/lessons/lesson.ts';
+import { questionControls } from '../../teaching/lessons/questionControls.ts';
 import { findVerdictTime, isResultMeasured, skipToTime, watchForTime } from './store/verdict.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
 import { showError } from '../common/store/errors.ts';

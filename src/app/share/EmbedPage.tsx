@@ -12,7 +12,7 @@ import { usePageTitle } from '../common/usePageTitle.ts';
 import { useAsync } from '../common/useAsync.ts';
 import { passClickerKeys } from './store/slideDeck.ts';
 import { questionPageOf } from '../../content/documents/questionPage.ts';
-import type { Stage } from '../../content/lessons/lesson.ts';
+import type { Stage } from '../../teaching/lessons/lesson.ts';
 import { embedHost } from './embedHost.ts';
 import './share.css';
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Stage } from '../../content/lessons/lesson.ts';
+import type { Stage } from '../../teaching/lessons/lesson.ts';
 import { type StageChoices, stageChoices } from './store/choices.ts';
 import { capitalize, formatQuantity } from '../common/format.ts';
 import { Checkbox } from './Checkbox.tsx';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Lesson } from '../../../src/content/lessons/lesson.ts';
+import type { Lesson } from '../../../src/teaching/lessons/lesson.ts';
 import { stubBrowser, withFullStorage, writeInOtherTab } from '../fakeBrowser.ts';
 
 stubBrowser();

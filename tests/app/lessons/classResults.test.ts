@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import type { Lesson } from '../../../src/content/lessons/lesson.ts';
+import type { Lesson } from '../../../src/teaching/lessons/lesson.ts';
 import { partial } from '../../helpers/partial.ts';
 import { settle, stubBrowser } from '../fakeBrowser.ts';
 
@@ -8,7 +8,7 @@ const { addResultFiles, cancelVerifying, classStore, closeResults, listUnverifie
   '../../../src/app/lessons/results/store/classResults.ts'
 );
 const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
-const { builtInLessons } = await import('../../../src/content/lessons/library/index.ts');
+const { builtInLessons } = await import('../../../src/teaching/lessons/library/index.ts');
 
 /** Three students claim a challenge and an exercise, without solutions. The first two hand in the same work. */
 function openClass(): void {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { plainScenario } from '../../../src/engine/contract/demo.ts';
 import { describe } from '../../../src/engine/describe.ts';
-import type { StepAction } from '../../../src/content/lessons/lesson.ts';
+import type { StepAction } from '../../../src/teaching/lessons/lesson.ts';
 import { partial } from '../../helpers/partial.ts';
 import { stubBrowser } from '../fakeBrowser.ts';
 import { fakeController } from '../playground/fakeController.ts';

@@ -5,8 +5,8 @@ import type { PlaygroundDocument } from '../../../src/content/schema/document.ts
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { encodeFile } from '../../../src/content/documents/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
-import { encodeLessonFile } from '../../../src/content/lessons/links.ts';
+import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
+import { encodeLessonFile } from '../../../src/teaching/lessons/links.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import '../../../src/node/package/sandbox.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { gunzipSync } from 'node:zlib';
-import { MAX_URL_LENGTH } from '../../../src/content/lessons/links.ts';
+import { MAX_URL_LENGTH } from '../../../src/teaching/lessons/links.ts';
 import { stubBrowser } from '../fakeBrowser.ts';
 
 stubBrowser();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { builtInItems, catalogItems, manualItems } from '../../../src/app/shell/search/store/items.ts';
-import { createSearch } from '../../../src/content/gallery/ranking.ts';
+import { createSearch } from '../../../src/teaching/gallery/ranking.ts';
 import { read } from '../../helpers/source.ts';
 
 const items = [

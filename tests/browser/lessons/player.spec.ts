@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { lessonLink, packLesson } from '../../../src/content/lessons/links.ts';
+import { lessonLink, packLesson } from '../../../src/teaching/lessons/links.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { group } from 'd3';
-import type { Step } from '../../../src/content/lessons/lesson.ts';
-import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
-import { lessonLink } from '../../../src/content/lessons/links.ts';
+import type { Step } from '../../../src/teaching/lessons/lesson.ts';
+import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
+import { lessonLink } from '../../../src/teaching/lessons/links.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { expect, type LessonDriver, sidewaysOverflow, test, waitForText } from './fixture.ts';

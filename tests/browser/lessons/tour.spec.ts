@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { whenAndWhy } from '../../../src/content/lessons/library/whenAndWhy.ts';
+import { whenAndWhy } from '../../../src/teaching/lessons/library/whenAndWhy.ts';
 import { findings } from '../axe.ts';
 import { expect, sidewaysOverflow, test } from './fixture.ts';
 import { PROJECTOR } from './slide.ts';

@@ -1,6 +1,6 @@
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { lessonLink, packLesson } from '../../../src/content/lessons/links.ts';
+import { lessonLink, packLesson } from '../../../src/teaching/lessons/links.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { reach } from '../../../src/node/generate/screenshots/controls.ts';
 import { fiveDesigns } from '../../helpers/fiveDesigns.ts';

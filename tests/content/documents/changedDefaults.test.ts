@@ -5,9 +5,9 @@ import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/content/documents/load.ts';
 import { packJson } from '../../../src/content/documents/packedJson.ts';
 import { encodeFile, MODEL_REVISION } from '../../../src/content/documents/savedFile.ts';
-import { LESSON_FORMAT, LESSON_VERSION } from '../../../src/content/lessons/lesson.ts';
-import { packLesson } from '../../../src/content/lessons/links.ts';
-import { loadLesson, loadPackedLesson } from '../../../src/content/lessons/load.ts';
+import { LESSON_FORMAT, LESSON_VERSION } from '../../../src/teaching/lessons/lesson.ts';
+import { packLesson } from '../../../src/teaching/lessons/links.ts';
+import { loadLesson, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
 import { gossip } from './fixtures.ts';
 
 const scenario = { ...gossip, faults: [{ id: 'slow' }, { id: 'crash' }] };

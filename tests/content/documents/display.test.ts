@@ -6,9 +6,9 @@ import { loadJson, loadLink, loadText } from '../../../src/content/documents/loa
 import { readDocument } from '../../../src/content/documents/readDocument.ts';
 import { encodeFile } from '../../../src/content/documents/savedFile.ts';
 import { defaultExample, examples } from '../../../src/content/examples/index.ts';
-import type { Lesson } from '../../../src/content/lessons/lesson.ts';
-import { encodeLessonFile, packLesson } from '../../../src/content/lessons/links.ts';
-import { loadLesson } from '../../../src/content/lessons/load.ts';
+import type { Lesson } from '../../../src/teaching/lessons/lesson.ts';
+import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
+import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 
 const { example, display, ...runs } = defaultExample.document;
 const own = { ...runs, display };

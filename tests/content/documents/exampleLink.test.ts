@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findShipped, shippedLinkOf } from '../../../src/content/documents/exampleLink.ts';
-import { exampleEntries } from '../../../src/content/gallery/chapters.ts';
+import { exampleEntries } from '../../../src/teaching/gallery/chapters.ts';
 
 const SIMULATION = 'playground?example=team-designs';
 const MEASURED = `${SIMULATION}&view=studies`;

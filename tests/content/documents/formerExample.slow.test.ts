@@ -3,7 +3,7 @@ import { exampleOf, omitDefaultDisplay, originalOf } from '../../../src/content/
 import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { loadLesson } from '../../../src/content/lessons/load.ts';
+import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { headingOf } from '../../../src/document/presentation.ts';
 import { runLabels } from '../../../src/document/lineup.ts';

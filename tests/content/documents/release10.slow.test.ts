@@ -5,7 +5,7 @@ import { progressKey } from '../../../src/app/lessons/store/progress.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadJson, loadLink } from '../../../src/content/documents/load.ts';
 import { documentToJson } from '../../../src/content/documents/savedFile.ts';
-import { loadLesson } from '../../../src/content/lessons/load.ts';
+import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import { add, catalog } from '../../../src/engine/catalog.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { expectNear, openRelease } from './releases.ts';

@@ -1,7 +1,7 @@
 /** What release 0.3 added must still be accepted. Its files are frozen in corpus/release-0.3. */
 import { describe, expect, it } from 'vitest';
 import { loadLink } from '../../../src/content/documents/load.ts';
-import { loadLesson, loadPackedLesson } from '../../../src/content/lessons/load.ts';
+import { loadLesson, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
 import * as library from '../../../src/node/package/index.ts';
 import * as testing from '../../../src/node/package/testing.ts';
 import { flagsOf, murmuration } from '../../helpers/command.ts';

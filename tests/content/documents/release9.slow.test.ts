@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
 import { progressKey } from '../../../src/app/lessons/store/progress.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
-import { loadLesson } from '../../../src/content/lessons/load.ts';
+import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { expectSavedResults, openRelease } from './releases.ts';
 

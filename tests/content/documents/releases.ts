@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
+import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { catalog } from '../../../src/engine/catalog.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { murmuration } from '../../helpers/command.ts';

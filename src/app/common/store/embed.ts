@@ -1,5 +1,5 @@
 /** An embed keeps the ordinary fragment and puts its options in the query: `?embed&views=network&controls=agents#…`. */
-import type { Stage } from '../../../content/lessons/lesson.ts';
+import type { Stage } from '../../../teaching/lessons/lesson.ts';
 
 export type EmbedOptions = Pick<Stage, 'views' | 'controls' | 'actions'>;
 

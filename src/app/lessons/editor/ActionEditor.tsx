@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { sliderOf, type Step, type StepAction } from '../../../content/lessons/lesson.ts';
+import { sliderOf, type Step, type StepAction } from '../../../teaching/lessons/lesson.ts';
 import { MAX_AGENTS } from '../../../content/overview/systems.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
 import { Slider } from '../../common/controls/Slider.tsx';

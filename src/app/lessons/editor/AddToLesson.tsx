@@ -1,8 +1,8 @@
 import { type ReactNode, type SyntheticEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { namesMessage } from '../../../engine/contract/command.ts';
-import { type Lesson, MAX_STEPS, type Step } from '../../../content/lessons/lesson.ts';
-import { editorLink, packLesson } from '../../../content/lessons/links.ts';
+import { type Lesson, MAX_STEPS, type Step } from '../../../teaching/lessons/lesson.ts';
+import { editorLink, packLesson } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { withSettledSliders } from '../store/capture.ts';
 import { currentDraftId, draftOf, draftStore, emptyLesson, saveDraft } from '../store/drafts.ts';

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
-import { type Challenge, type Goal, hasBound, MAX_GOALS } from '../../../content/lessons/lesson.ts';
+import { type Challenge, type Goal, hasBound, MAX_GOALS } from '../../../teaching/lessons/lesson.ts';
 import { applySolution, attemptOf, type ChallengeResult } from '../store/challenge.ts';
 import { listQuantities } from '../store/newParts.ts';
 import { runCheck } from '../store/runCheck.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { sourceParam } from '../../../engine/contract/program.ts';
-import type { Exercise } from '../../../content/lessons/lesson.ts';
+import type { Exercise } from '../../../teaching/lessons/lesson.ts';
 import { TextField } from './fields.tsx';
 
 interface ExerciseEditorProps {

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
-import { lessonLink } from '../../../content/lessons/links.ts';
+import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
+import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { draftStore, saveDraft, selectDraft, unstoredDraftStore } from '../store/drafts.ts';
 import { withoutUsualControls } from '../store/newParts.ts';

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { MAX_OPTIONS, MAX_TITLE_LENGTH, type Prediction } from '../../../content/lessons/lesson.ts';
+import { MAX_OPTIONS, MAX_TITLE_LENGTH, type Prediction } from '../../../teaching/lessons/lesson.ts';
 import { capitalize } from '../../common/format.ts';
 import { IconButton, LineField, NumberField, SelectField, TextField } from './fields.tsx';
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { programsOf } from '../../../engine/contract/program.ts';
-import { setupPictures, type Step } from '../../../content/lessons/lesson.ts';
+import { setupPictures, type Step } from '../../../teaching/lessons/lesson.ts';
 import { newAction, newPrediction } from '../store/newParts.ts';
 import { isResultMeasured } from '../store/verdict.ts';
 import { hasStage } from '../../../document/presentation.ts';

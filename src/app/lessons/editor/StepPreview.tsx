@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { type Challenge, hasBound, type Solution, type Step } from '../../../content/lessons/lesson.ts';
+import { type Challenge, hasBound, type Solution, type Step } from '../../../teaching/lessons/lesson.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { MeasuredContext } from '../../views/sweep/measuredSignal.ts';

@@ -1,7 +1,7 @@
 /** The fields that only a tour has. */
 import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { type Link, MAX_LINKS, type Step, USUAL_GUESSES } from '../../../content/lessons/lesson.ts';
+import { type Link, MAX_LINKS, type Step, USUAL_GUESSES } from '../../../teaching/lessons/lesson.ts';
 import { overviewSystems } from '../../../content/overview/systems.ts';
 import { Select } from '../../common/controls/Select.tsx';
 import { Checkbox } from '../../share/Checkbox.tsx';

@@ -2,7 +2,7 @@
 import type { LucideIcon } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { NumberInput } from '../../common/controls/NumberInput.tsx';
-import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../content/lessons/lesson.ts';
+import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../teaching/lessons/lesson.ts';
 
 interface FieldProps<T> {
   label: string;

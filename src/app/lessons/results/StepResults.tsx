@@ -1,7 +1,7 @@
 /** What a class did in one step. */
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { letterOf, type Prediction, type Step } from '../../../content/lessons/lesson.ts';
+import { letterOf, type Prediction, type Step } from '../../../teaching/lessons/lesson.ts';
 import { sourceOf } from '../../../engine/contract/program.ts';
 import { formatCount } from '../../common/format.ts';
 import { AttemptPlot } from '../AttemptPlot.tsx';

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
+import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { formatCount } from '../../common/format.ts';
 import type { StudentResult } from '../store/resultFile.ts';
 import {

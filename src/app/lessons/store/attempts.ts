@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../content/lessons/lesson.ts';
+import type { Challenge } from '../../../teaching/lessons/lesson.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import type { ChallengeResult } from './challenge.ts';
 

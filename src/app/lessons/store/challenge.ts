@@ -2,7 +2,7 @@
 import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
-import type { Challenge, Goal, Solution } from '../../../content/lessons/lesson.ts';
+import type { Challenge, Goal, Solution } from '../../../teaching/lessons/lesson.ts';
 import {
   type Catalog,
   findParameter,

@@ -4,7 +4,7 @@
  */
 import type { DisplaySettings } from '../../../content/schema/display.ts';
 import { PRESETS, presetPaths } from '../../../content/schema/presets.ts';
-import type { Solution, Stage } from '../../../content/lessons/lesson.ts';
+import type { Solution, Stage } from '../../../teaching/lessons/lesson.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';

@@ -1,7 +1,7 @@
 /** The lessons that the user is writing, which are saved in the browser on every change. */
 import { createStore } from 'zustand/vanilla';
 import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
+import type { Lesson } from '../../../teaching/lessons/lesson.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isEditingLessonStore } from '../../common/store/handover.ts';
 import { dismissNotice, showNotice } from '../../common/store/notices.ts';

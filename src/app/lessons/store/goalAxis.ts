@@ -1,5 +1,5 @@
 /** Chooses the axes of the plot on which a challenge's attempts are drawn against its goals. */
-import type { Goal } from '../../../content/lessons/lesson.ts';
+import type { Goal } from '../../../teaching/lessons/lesson.ts';
 
 /** Values that span more than this factor get a logarithmic axis, so that one wild attempt does not hide the rest. */
 const MAX_LINEAR_RATIO = 5;

@@ -13,7 +13,7 @@ export async function includesResults(files: readonly File[], isInLessons: boole
 
 /** Opens a lesson, or students' result files, in the Lessons section. Returns whether it did. */
 export async function offerToLessons(files: readonly File[]): Promise<boolean> {
-  const { lessonLink, RESULTS_ID } = await import('../../../content/lessons/links.ts');
+  const { lessonLink, RESULTS_ID } = await import('../../../teaching/lessons/links.ts');
   const resultsLink = lessonLink(RESULTS_ID);
   const isInLessons = sectionOf(location.hash) === 'lessons';
   if (location.hash === `#${resultsLink}` || (await includesResults(files, isInLessons))) {

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { packLesson } from '../../../content/lessons/links.ts';
+import type { Lesson } from '../../../teaching/lessons/lesson.ts';
+import { packLesson } from '../../../teaching/lessons/links.ts';
 import { progressKey } from './progress.ts';
 import { identifyLesson } from './resultFile.ts';
 import { progressStore, updateProgress } from './storedProgress.ts';

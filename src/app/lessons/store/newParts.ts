@@ -9,7 +9,7 @@ import {
   type Stage,
   type Step,
   type StepAction,
-} from '../../../content/lessons/lesson.ts';
+} from '../../../teaching/lessons/lesson.ts';
 import { MAX_AGENTS } from '../../../content/overview/systems.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import {

@@ -4,10 +4,10 @@
  */
 import { invalidField } from '../../../content/documents/fields.ts';
 import { containsProgram } from '../../../engine/contract/program.ts';
-import { type Lesson, toStudentCopy } from '../../../content/lessons/lesson.ts';
-import { builtInLessons } from '../../../content/lessons/library/index.ts';
-import { isStudentId, originalId, PACKED_PREFIX, packLesson } from '../../../content/lessons/links.ts';
-import type { LoadedLesson } from '../../../content/lessons/load.ts';
+import { type Lesson, toStudentCopy } from '../../../teaching/lessons/lesson.ts';
+import { builtInLessons } from '../../../teaching/lessons/library/index.ts';
+import { isStudentId, originalId, PACKED_PREFIX, packLesson } from '../../../teaching/lessons/links.ts';
+import type { LoadedLesson } from '../../../teaching/lessons/load.ts';
 import { CODE_NOTICE } from '../../../programs/limits.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
 import { showNotice } from '../../common/store/notices.ts';

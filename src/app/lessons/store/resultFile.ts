@@ -12,8 +12,8 @@ import {
   wholeNumber,
 } from '../../../content/documents/fields.ts';
 import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
-import { type Lesson, MAX_STEPS, RESULT_FORMAT } from '../../../content/lessons/lesson.ts';
-import { flag, object, readFields, readObject, title } from '../../../content/lessons/schema.ts';
+import { type Lesson, MAX_STEPS, RESULT_FORMAT } from '../../../teaching/lessons/lesson.ts';
+import { flag, object, readFields, readObject, title } from '../../../teaching/lessons/schema.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, MAX_ATTEMPTS } from './attempts.ts';
 import type { Changes } from './changes.ts';

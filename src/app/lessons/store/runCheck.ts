@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../content/lessons/lesson.ts';
+import type { Challenge } from '../../../teaching/lessons/lesson.ts';
 import type { Catalog } from '../../../document/parameters.ts';
 import { openSeries } from '../../session/client.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../content/lessons/lesson.ts';
+import type { Lesson } from '../../../teaching/lessons/lesson.ts';
 import type { Progress } from './progress.ts';
 import { workOf } from './work.ts';
 

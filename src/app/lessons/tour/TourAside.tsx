@@ -1,6 +1,6 @@
 /** What a tour says under its pictures: a finding about real systems, and its ending. */
 import type { ReactNode } from 'react';
-import type { Lesson, Link, RealFinding } from '../../../content/lessons/lesson.ts';
+import type { Lesson, Link, RealFinding } from '../../../teaching/lessons/lesson.ts';
 import { openHelp } from '../../common/store/dialogs.ts';
 
 function LessonLink({ label, url, className }: Link & { className: string }): ReactNode {

@@ -2,7 +2,7 @@ import { RotateCcw } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
-import { sliderOf, type StepAction } from '../../../content/lessons/lesson.ts';
+import { sliderOf, type StepAction } from '../../../teaching/lessons/lesson.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
 import { findParameter } from '../../../document/parameters.ts';

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
-import type { Step } from '../../../content/lessons/lesson.ts';
+import type { Step } from '../../../teaching/lessons/lesson.ts';
 import type { ActionState } from '../useStepAction.ts';
 
 /** Longer than it takes to notice that a button has changed. */

@@ -1,8 +1,8 @@
 /** The tour's pictures. The next step is prepared out of sight, and the last stays until the new one is ready. */
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import shippedCurves from '../../../content/lessons/curves.json';
-import type { Step } from '../../../content/lessons/lesson.ts';
+import shippedCurves from '../../../teaching/lessons/curves.json';
+import type { Step } from '../../../teaching/lessons/lesson.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';

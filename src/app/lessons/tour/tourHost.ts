@@ -1,5 +1,5 @@
 import { viewNames } from '../../../content/schema/document.ts';
-import type { Step } from '../../../content/lessons/lesson.ts';
+import type { Step } from '../../../teaching/lessons/lesson.ts';
 import type { Host, Part } from '../../playground/host.ts';
 
 /** Of the Playground, a tour keeps the pictures, Play, the timeline, errors and caveats. */

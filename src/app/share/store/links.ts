@@ -3,8 +3,8 @@ import { omitDefaultDisplay, shippedLinkOf } from '../../../content/documents/ex
 import { MAX_LINK_LENGTH, splitFragment } from '../../../content/documents/fragment.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
 import { isTextReference } from '../../../content/documents/longTexts.ts';
-import type { Stage } from '../../../content/lessons/lesson.ts';
-import { MAX_URL_LENGTH } from '../../../content/lessons/links.ts';
+import type { Stage } from '../../../teaching/lessons/lesson.ts';
+import { MAX_URL_LENGTH } from '../../../teaching/lessons/links.ts';
 
 /** A QR code holds 2,953 bytes, but beyond this its modules are too small to scan from a projector. */
 export const MAX_QR_LENGTH = 1500;

@@ -7,7 +7,7 @@ import type { ImportOptions } from '../../../input/kinds.ts';
 import { countOf, quote, summarizeReport } from '../../../input/report.ts';
 import { normalizeScenario } from '../../../input/scenario.ts';
 import { findOwnFormat } from '../../../content/documents/ownFormats.ts';
-import { loadLesson } from '../../../content/lessons/load.ts';
+import { loadLesson } from '../../../teaching/lessons/load.ts';
 import { patched } from '../../../analysis/studies/patched.ts';
 import type { ByPath } from '../../../analysis/studies/study.ts';
 import { checkMemory } from '../../package/memory.ts';

@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import '../../../helpers/registerTypeScript.mjs';
 import { newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
-const { builtInLessons } = await import('../../../../src/content/lessons/library/index.ts');
+const { builtInLessons } = await import('../../../../src/teaching/lessons/library/index.ts');
 
 const STUDENTS = 60;
 
 /**
  * The lesson's own solution. An unused setting makes every student's differ, so that no two share a run.
- * @param {import('../../../../src/content/lessons/lesson.ts').Step} step @param {number} student
+ * @param {import('../../../../src/teaching/lessons/lesson.ts').Step} step @param {number} student
  */
 function workOf({ challenge }, student) {
   if (!challenge) return {};

@@ -4,10 +4,10 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import type { Challenge, Lesson } from '../../../../content/lessons/lesson.ts';
-import { builtInLessons } from '../../../../content/lessons/library/index.ts';
-import { packLesson } from '../../../../content/lessons/links.ts';
-import { releasedLessons } from '../../../../content/lessons/released.ts';
+import type { Challenge, Lesson } from '../../../../teaching/lessons/lesson.ts';
+import { builtInLessons } from '../../../../teaching/lessons/library/index.ts';
+import { packLesson } from '../../../../teaching/lessons/links.ts';
+import { releasedLessons } from '../../../../teaching/lessons/released.ts';
 import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';

@@ -1,5 +1,5 @@
 /** Scores from result files, for the table of students and the gradebook. */
-import { type Challenge, type Lesson, letterOf, type Step } from '../../../../content/lessons/lesson.ts';
+import { type Challenge, type Lesson, letterOf, type Step } from '../../../../teaching/lessons/lesson.ts';
 import type { CsvCell } from '../../../../input/csv.ts';
 import type { CheckedAttempt } from '../../store/attempts.ts';
 import { meetsGoal } from '../../store/challenge.ts';

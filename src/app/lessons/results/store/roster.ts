@@ -1,7 +1,7 @@
 /** Decides which lesson a set of result files answers, and which of them count. */
 import { greatest, group } from 'd3';
 import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
-import type { Lesson, Step } from '../../../../content/lessons/lesson.ts';
+import type { Lesson, Step } from '../../../../teaching/lessons/lesson.ts';
 import { identifyLesson, type LessonIdentity, type StudentResult } from '../../store/resultFile.ts';
 import type { Problem, ResultFile } from './readFiles.ts';
 

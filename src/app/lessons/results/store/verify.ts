@@ -1,7 +1,7 @@
 /** Runs a student's solution again, on the lecturer's own lesson. */
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
-import type { Challenge, Step } from '../../../../content/lessons/lesson.ts';
+import type { Challenge, Step } from '../../../../teaching/lessons/lesson.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { formatQuantity } from '../../../common/format.ts';

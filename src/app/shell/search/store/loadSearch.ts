@@ -2,7 +2,7 @@
  * Builds the function behind the Search dialog. It combines a fixed index of the catalog and the manual with the
  * commands and agents of the page on screen.
  */
-import { createSearch } from '../../../../content/gallery/ranking.ts';
+import { createSearch } from '../../../../teaching/gallery/ranking.ts';
 import { degree } from '../../../../engine/contract/graph.ts';
 import { listCommands, type PageCommand } from '../../../common/commands.ts';
 import { fetchManualPage, manualPages } from '../../../help/store/manual.ts';

@@ -1,0 +1,109 @@
+import type { DisplaySettings } from '../../../content/schema/display.ts';
+import type {
+  PinnedRun,
+  PlaygroundDocument,
+  ViewName,
+  ViewSettings,
+} from '../../../content/schema/document.ts';
+import type { Command } from '../../../engine/contract/command.ts';
+import type { Value } from '../../../engine/contract/params.ts';
+import { type Scenario, type SingleFamily, single } from '../../../engine/contract/scenario.ts';
+import { examples } from '../../../content/examples/index.ts';
+import type { Stage } from '../lesson.ts';
+
+/** A module with an `id` replaces the example's. One without changes its parameters. */
+type Changes = Partial<Omit<Scenario, SingleFamily> & Record<SingleFamily, Record<string, Value>>>;
+
+interface Variation {
+  changes?: Changes;
+  commands?: readonly Command[];
+  label?: string;
+  /** Replaces the example's pinned runs, by label. Without it they are kept only if the scenario is unchanged. */
+  pinned?: Record<string, Changes>;
+  /** Keeps the example's pinned runs in spite of `changes`, which they get too. */
+  keepsPinned?: boolean;
+  /** Which of `pinned` takes the first colour. Default: the one that has it in the example. */
+  winner?: string;
+  view?: ViewSettings;
+  /** The tabs that the reader gets. The first is the main view. */
+  views: readonly ViewName[];
+  /** The paths of the parameters that the reader can change. */
+  controls: readonly string[];
+  /** Whether the reader can crash agents, cut links and drop messages. */
+  actions?: boolean;
+}
+
+function withChanges(base: Scenario, changes: Changes): Scenario {
+  // `single` lists the families of which a scenario has at most one module, such as the protocol.
+  const merged = single
+    .filter((family) => changes[family] && !('id' in changes[family]))
+    .map((family) => [family, { ...base[family], ...changes[family] }]);
+  return { ...base, ...changes, ...Object.fromEntries(merged) };
+}
+
+const toPinnedRuns = (
+  base: Scenario,
+  changesByLabel: Variation['pinned'] = {},
+  winner?: string,
+): PinnedRun[] =>
+  Object.entries(changesByLabel).map(([label, changes]) => ({
+    label,
+    linked: true,
+    ...(label === winner && { hasFirstColour: true }),
+    scenario: withChanges(base, changes),
+    commands: [],
+  }));
+
+/**
+ * A step keeps the example's picture and tally. It has its own slider limits and timing, unless it offers the example's
+ * switches or alternatives.
+ */
+function displayOfStep(
+  { display = {} }: PlaygroundDocument,
+  controls: readonly string[],
+): DisplaySettings | undefined {
+  const { tally, drawing, alternatives, obstacles = [] } = display;
+  const named = [alternatives, ...obstacles.flatMap((one) => [one, one.remedy])];
+  if (named.some((one) => one && controls.includes(one.path))) return display;
+  return (tally ?? drawing) ? { tally, drawing } : undefined;
+}
+
+/** What a step of a built-in lesson runs and shows, as a variation of a Playground example. */
+export function fromExample(id: string, variation: Variation): Stage {
+  const example = examples.find((candidate) => candidate.id === id);
+  if (!example) throw new RangeError(`example: "${id}"; expected the id of a Playground example`);
+  const { changes, commands = [], views, controls, actions = false } = variation;
+  const { document, title } = example;
+  const scenario = withChanges({ ...document.scenario, title }, changes ?? {});
+  const { keepsPinned = !changes && !variation.pinned } = variation;
+  const kept = changes
+    ? document.pinned.map((run) => ({ ...run, scenario: withChanges(run.scenario, changes) }))
+    : document.pinned;
+  const { winner = document.pinned.find((run) => run.hasFirstColour)?.label } = variation;
+  const pinned = keepsPinned ? kept : toPinnedRuns(scenario, variation.pinned, winner);
+  const label = variation.label ?? (keepsPinned ? document.label : undefined);
+  // A step chooses its own starting point, and its text describes a single seed.
+  const { start: _start, seeds: _seeds, window: _window, ...inherited } = document.view;
+  // A step with its own pace keeps it throughout.
+  if (variation.view?.pace) delete inherited.fastForward;
+  // Without a comparison, the example's panel is shown for the one run.
+  const compared = views.includes('compare') ? inherited.compared : undefined;
+  const view = { ...inherited, compared, main: views[0], controls, ...variation.view };
+  const display = displayOfStep(document, controls);
+  return { playground: { label, scenario, commands, pinned, view, display }, views, controls, actions };
+}
+
+/** A tour's step, which offers only its action. Whoever leaves the tour there gets the example's text and controls. */
+export function playableExample(
+  id: string,
+  { display: own, ...variation }: Omit<Variation, 'controls'> & { display?: DisplaySettings },
+): Stage {
+  const { view, display: inherited } = examples.find((candidate) => candidate.id === id)?.document ?? {};
+  const display = own ? { ...inherited, ...own } : inherited;
+  const stage = fromExample(id, {
+    ...variation,
+    controls: [],
+    view: { controls: view?.controls, ...variation.view },
+  });
+  return { ...stage, playground: stage.playground && { ...stage.playground, example: id, display } };
+}

@@ -1,0 +1,56 @@
+import { formatQuantity } from '../../engine/contract/format.ts';
+import { packJson } from '../../content/documents/packedJson.ts';
+import { MODEL_REVISION } from '../../content/documents/savedFile.ts';
+import { LESSON_FORMAT, LESSON_VERSION, type Lesson, toStudentCopy } from './lesson.ts';
+import type { WrittenStep } from './schema.ts';
+
+/** Chromium opens URLs of up to 2 MiB. */
+export const MAX_URL_LENGTH = 2_000_000;
+export const PACKED_PREFIX = 'shared.';
+/** Before a built-in lesson's id, it names the copy for students. */
+const STUDENT_PREFIX = 'student.';
+
+/** A lesson whose steps may still name their Playground by a link or an id. */
+export type WrittenLesson = Omit<Lesson, 'steps'> & { steps: readonly WrittenStep[] };
+
+const toJson = (lesson: WrittenLesson): object => ({
+  format: LESSON_FORMAT,
+  version: LESSON_VERSION,
+  models: MODEL_REVISION,
+  ...lesson,
+});
+
+export const encodeLessonFile = (lesson: Lesson): string => `${JSON.stringify(toJson(lesson), null, 2)}\n`;
+
+/** A whole lesson as text that takes the place of a built-in lesson's id in links. */
+export function packLesson(lesson: WrittenLesson): string {
+  const packed = PACKED_PREFIX + packJson(toJson(lesson));
+  if (packed.length <= MAX_URL_LENGTH) return packed;
+  throw new RangeError(
+    `lesson: ${formatQuantity(packed.length, 'B')} when compressed; expected at most ${formatQuantity(MAX_URL_LENGTH, 'B')}. Use smaller graphs or data sets.`,
+  );
+}
+
+export const isStudentId = (id: string): boolean => id.startsWith(STUDENT_PREFIX);
+
+/** The id of the lesson that a student's id is a copy of. Any other id is returned as it is. */
+export const originalId = (id: string): string => (isStudentId(id) ? id.slice(STUDENT_PREFIX.length) : id);
+
+export const builtInStudentId = (id: string): string => STUDENT_PREFIX + originalId(id);
+
+/** The id of a lesson's copy for students. That of a built-in lesson stays short enough for a QR code. */
+export function toStudentId(id: string, lesson: Lesson): string {
+  if (lesson.teacherNotes === false) return id;
+  return id.startsWith(PACKED_PREFIX) ? packLesson(toStudentCopy(lesson)) : builtInStudentId(id);
+}
+
+/** The URL fragment of a lesson. Steps count from 1; without a page, the link resumes where the reader left off. */
+export const lessonLink = (id: string, page?: number | 'summary' | 'notes'): string =>
+  page === undefined ? `lessons/${id}` : `lessons/${id}/${page}`;
+
+export const TOUR_ID = 'when-and-why';
+
+export const editorLink = (draftId: string): string => `lessons/edit/${draftId}`;
+
+/** In place of a lesson's id, it names the page of a class's result files. */
+export const RESULTS_ID = 'results';

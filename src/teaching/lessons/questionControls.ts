@@ -1,0 +1,13 @@
+/** What a lesson step can show of a question: its views and its controls. */
+import { findQuestion } from '../../content/documents/questionLookup.ts';
+import { questionPageOf } from '../../content/documents/questionPage.ts';
+
+export const questionViews = ['run', 'curve', 'map'] as const;
+
+/** The controls that a step can show for a question. Null for questions with a page of their own, which is shown whole. */
+export function questionControls(link: string): { id: string; label: string }[] | null {
+  const question = questionPageOf(link) === 'playground' ? findQuestion(link, []) : null;
+  if (!question) return null;
+  const controls = [...question.parameters, question.axis].map(({ path, label }) => ({ id: path, label }));
+  return [...controls, { id: 'design', label: 'Design' }];
+}

@@ -1,0 +1,293 @@
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import {
+  gradeTask,
+  listCredibleAttempts,
+  scoreOf,
+  solutionKey,
+  toGradebook,
+} from '../../../src/app/lessons/results/store/grades.ts';
+import { MAX_FILES, readFiles } from '../../../src/app/lessons/results/store/readFiles.ts';
+import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
+import { type Runners, verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
+import { applySolution, attemptOf, checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
+import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
+import { includesResults } from '../../../src/app/lessons/store/handover.ts';
+import { hashText, noProgress, progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { encodeResultFile, identifyLesson, readResult } from '../../../src/app/lessons/store/resultFile.ts';
+import { describeScore } from '../../../src/app/lessons/store/score.ts';
+import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
+import { MODEL_REVISION } from '../../../src/content/documents/savedFile.ts';
+import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
+import {
+  type Lesson,
+  type Solution,
+  type Step,
+  toStudentCopy,
+} from '../../../src/teaching/lessons/lesson.ts';
+import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
+import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
+import { loadLessonFile, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
+import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { encodeCsv } from '../../../src/input/csv.ts';
+import { connect } from '../../app/session/helpers.ts';
+import { read } from '../../helpers/source.ts';
+import { challengeOf, crash } from './helpers.ts';
+
+const runners: Runners = {
+  findAdjustments: () => Promise.resolve({}),
+  async meetsGoals(challenge, attempt, signal) {
+    signal.throwIfAborted();
+    const run = new SeriesRun(connect(), attempt);
+    return (await checkChallenge(challenge, attempt, run, describeCatalog())).isSolved;
+  },
+  passesCheck: () => Promise.reject(new Error('No exercise is run here.')),
+};
+
+type Task = Required<Step> & { challenge: { solution: Required<Solution> } };
+
+const task = challengeOf('gossip') as Task;
+const start = task.playground;
+const guess = {
+  title: 'Guess',
+  playground: start,
+  prediction: { prompt: 'Which?', options: ['a', 'b'], answer: 1 },
+};
+const lesson: Lesson = { title: 'Homework', notes: 'Private', steps: [guess, task] };
+const solution = { set: task.challenge.solution.set, actions: [] };
+
+const checked = (isSolved: boolean, changes = solution): WorkEvent => ({
+  kind: 'checked',
+  settings: JSON.stringify(changes),
+  result: { goals: task.challenge.goals.map(() => ({ value: 1, isMet: isSolved })), isSolved },
+  changes,
+});
+const answered = (answer: number): WorkEvent => ({ kind: 'answered', answer });
+const workAfter = (...events: WorkEvent[]) =>
+  events.reduce(
+    (work, event) => withEvent(work, event.kind === 'answered' ? 0 : 1, event),
+    workOf(lesson, noProgress),
+  );
+const textOf = (name: string, ...events: WorkEvent[]) => encodeResultFile(name, lesson, workAfter(...events));
+const resultOf = (name: string, ...events: WorkEvent[]) => readResult(JSON.parse(textOf(name, ...events)));
+const verify = (changes?: Changes, models = MODEL_REVISION, step = task) =>
+  verifySolution(step, { solution: changes }, models, runners, new AbortController().signal);
+
+describe('a student’s work', () => {
+  it('keeps the first answer, whatever is answered later', () => {
+    const work = workAfter(answered(0), answered(1));
+    expect(describeScore(lesson, { ...noProgress, answers: { 0: 1 }, work })).toBe(
+      'You predicted 0 of 1 correctly.',
+    );
+  });
+
+  it.each(['sawSolution', 'sawHint'] as const)('is unaided only if %s comes after solving', (kind) => {
+    const saw: WorkEvent = { kind };
+    const results = [resultOf('A', saw, checked(true)), resultOf('B', checked(true), saw)];
+    const verified = new Map([[solutionKey(results[0], 1), { outcome: 'verified' as const }]]);
+    expect(results.map((result) => scoreOf(lesson, result, verified).solved)).toEqual([0, 1]);
+  });
+
+  it('is recovered from progress that an earlier release stored', () => {
+    const solutions = { 1: applySolution(start, task.challenge.solution) };
+    const { steps } = workOf(lesson, { step: 2, answers: { 0: 1 }, solved: { 1: true }, solutions });
+    expect(steps).toMatchObject([{ answer: 1 }, { isSolved: true, solution }]);
+  });
+
+  it('is stored under the same key in every revision of the models', () => {
+    const ids = [2, MODEL_REVISION, MODEL_REVISION + 1].map((models) => packLesson({ ...lesson, models }));
+    expect(new Set(ids.map(progressKey))).toEqual(new Set([hashText(ids[0])]));
+    expect(progressKey(packLesson({ ...lesson, title: 'Other' }))).not.toBe(hashText(ids[0]));
+  });
+
+  it('is handed in with the revision under which it was solved', () => {
+    const { steps } = workAfter(checked(true));
+    const earlier = withEvent(
+      workOf(lesson, { ...noProgress, work: { steps, restarts: 0 } }),
+      0,
+      answered(1),
+    );
+    expect(JSON.parse(encodeResultFile('A', lesson, earlier)).models).toBe(2);
+    expect(resultOf('A', checked(true)).models).toBe(MODEL_REVISION);
+  });
+
+  it('leaves out stored answers and attempts that no longer fit the lesson', () => {
+    const steps = [{ answer: 5 }, { attempts: [{ number: 1, settings: '', values: [], isSolved: false }] }];
+    const work = workOf(lesson, { ...noProgress, work: { steps, restarts: 2 } });
+    expect(work).toEqual({ steps: [{}, { attempts: [] }], restarts: 2 });
+  });
+});
+
+describe('a challenge', () => {
+  const challenges = builtInLessons.flatMap(({ lesson: { steps } }) =>
+    steps.filter((step) => step.challenge),
+  );
+
+  it.each(challenges as Task[])('“$title” allows its own solution', (step) => {
+    const attempt = attemptOf(step.playground, applySolution(step.playground, step.challenge.solution));
+    expect(applyChanges(step, step.playground, changesOf(step, step.playground, attempt))).toEqual(attempt);
+  });
+
+  it('ignores settings and actions that it does not list', () => {
+    const step = { controls: ['protocol.fanout'], actions: false };
+    const set = { agents: 3, 'protocol.fanout': 7, protocol: { id: 'flooding' }, seed: 9 };
+    const { scenario, actions } = applyChanges(step, start, { set, actions: crash(1, 0) });
+    expect(scenario).toEqual({ ...start.scenario, protocol: { ...start.scenario.protocol, fanout: 7 } });
+    expect(actions).toEqual([]);
+  });
+
+  it('ignores a change of a parameter that is passed as an action', () => {
+    const actions: Command[] = [{ time: 0, do: 'set', path: 'network.loss', value: 0 }, ...crash(1, 0)];
+    expect(applyChanges({ controls: [] }, start, { set: {}, actions }).actions).toEqual(crash(1, 0));
+  });
+});
+
+describe('verifying', () => {
+  it('runs the solution again, and does not trust the file', async () => {
+    expect(await verify(solution)).toEqual({ outcome: 'verified' });
+    expect(await verify({ set: {}, actions: [] })).toEqual({ outcome: 'failed' });
+    expect(await verify(solution, MODEL_REVISION, { ...task, controls: [] })).toEqual({ outcome: 'failed' });
+  });
+
+  it('credits a solution from earlier models if it passes, and never fails it', async () => {
+    expect(await verify(solution, MODEL_REVISION - 1)).toEqual({ outcome: 'verified' });
+    expect(await verify({ set: {}, actions: [] }, MODEL_REVISION - 1)).toMatchObject({
+      outcome: 'not verified',
+    });
+  });
+
+  it('never fails a solution that it could not run', async () => {
+    const invalid = { set: { [task.controls[0]]: 'many' }, actions: [] };
+    for (const outcome of [verify(undefined), verify(invalid)])
+      expect(await outcome).toEqual({ outcome: 'not verified', reason: expect.any(String) });
+  });
+
+  it('never fails a solution that ran out of time', async () => {
+    const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort());
+    onTestFinished(() => timeout.mockRestore());
+    expect(await verify(solution)).toEqual({ outcome: 'not verified', reason: 'It ran for more than 60 s.' });
+  });
+
+  it('plots an attempt inside the goals only for a verified solution', () => {
+    const challenge = {
+      seconds: 1,
+      goals: [{ label: 'Agents', kind: 'parameter' as const, id: 'agents', atMost: 5 }],
+    };
+    const attempts = [9, 4, 3].map((value, at) => ({
+      number: at + 1,
+      settings: '',
+      values: [value],
+      isSolved: value === 3,
+    }));
+    const result = { ...resultOf('A'), steps: [{}, { attempts, isSolved: true, solution }] };
+    const plotted = (outcome: 'verified' | 'failed') =>
+      listCredibleAttempts(challenge, result, 1, new Map([[solutionKey(result, 1), { outcome }]]));
+    expect(plotted('failed')).toEqual([attempts[0]]);
+    expect(plotted('verified')).toEqual(attempts);
+  });
+
+  it('counts a claim as solved only once it is verified', () => {
+    expect(gradeTask(resultOf('A', checked(true)), 1, new Map()).label).toBe('Not verified');
+  });
+});
+
+describe('a class’s files', () => {
+  it.each(builtInLessons)(
+    'answer the student’s copy of $id as they do the lesson',
+    ({ lesson: original }) => {
+      const copy = loadPackedLesson(packLesson(toStudentCopy(original))).lesson;
+      expect(identifyLesson(copy)).toEqual(identifyLesson(original));
+    },
+  );
+
+  it('open from an archive, and each that cannot is named', async () => {
+    const ada = textOf('Student 10', answered(1));
+    const revised = {
+      ...lesson,
+      steps: [{ ...guess, prediction: { ...guess.prediction, answer: 0 } }, task],
+    };
+    const entries = {
+      'a.json': ada,
+      'copy.json': ada.replaceAll('\n', '\r\n'),
+      'folder/b.json': `\uFEFF${textOf('Student 9', answered(0))}`,
+      'cut.json': ada.slice(0, 100),
+      'edited.json': ada.replace('"answer": 1', '"answer": 7'),
+      'old.json': encodeResultFile('Student 3', revised, workAfter()),
+      'other.json': encodeResultFile('Student 4', { ...lesson, title: 'Other' }, workAfter()),
+      'lesson.json': encodeLessonFile(lesson),
+      '__MACOSX/._a.json': 'x',
+    };
+    const zip = zipSync(
+      Object.fromEntries(Object.entries(entries).map(([name, text]) => [name, strToU8(text)])),
+    );
+    const { results, problems, lessonFiles } = await readFiles([new File([zip], 'class.zip')]);
+    const roster = buildRoster(results, [lesson]);
+    expect(lessonFiles.map(({ name }) => name)).toEqual(['lesson.json']);
+    expect(roster.students.map(({ result }) => result.name)).toEqual(['Student 9', 'Student 10']);
+    expect([...problems, ...roster.problems].map(({ fileName, text }) => `${fileName}: ${text}`)).toEqual([
+      expect.stringMatching(/^cut.json: damaged/),
+      expect.stringMatching(/^copy.json: a duplicate of a.json/),
+      expect.stringMatching(/^edited.json: step 1 does not fit/),
+      expect.stringMatching(/^old.json: from another version/),
+      expect.stringMatching(/^other.json: from another lesson/),
+    ]);
+  });
+
+  it('share a gradebook across a correction, each with its own version of the lesson', () => {
+    const reworded = { ...guess, prediction: { ...guess.prediction, prompt: 'Which one?' } };
+    const reseeded = { ...task, playground: { ...start, scenario: { ...start.scenario, seed: 99 } } };
+    const versions = [
+      lesson,
+      { ...lesson, steps: [reworded, task] },
+      { ...lesson, steps: [guess, reseeded] },
+    ];
+    const files = versions.map((version, index) => ({
+      fileName: `${index}.json`,
+      result: { ...resultOf(`Student ${index}`), models: 2, lesson: identifyLesson(version) },
+    }));
+    expect(buildRoster(files, versions).students.map((student) => student.lesson)).toEqual(versions);
+    expect(new Set(files.map(({ result }) => solutionKey(result, 1))).size).toBe(3);
+  });
+
+  it('of version 1 still answer their stored lesson', async () => {
+    const [lessonFile, resultFile] = ['lesson.json', 'result-v1.json'].map(
+      (name) => new File([read(`tests/teaching/lessons/stored/${name}`)], name),
+    );
+    const { lesson: stored } = await loadLessonFile(lessonFile);
+    const { results, problems } = await readFiles([resultFile]);
+    const roster = buildRoster(results, [stored]);
+    expect([...problems, ...roster.problems]).toEqual([]);
+    const verified = new Map([[solutionKey(results[0].result, 1), { outcome: 'verified' as const }]]);
+    expect(encodeCsv(toGradebook(stored, roster.students, verified)).split('\n')[1]).toBe(
+      'Student 1,1,1,1,B,1,Solved,after solving,2,result-v1.json,0',
+    );
+  });
+
+  it('are told from other files that are dropped on Lessons', async () => {
+    const trace = new File(['{"resourceSpans": []}'], 'trace.json');
+    const result = new File([textOf('A')], 'a.json');
+    expect(await includesResults([trace, trace], true)).toBe(false);
+    expect(await includesResults([new File([''], 'empty.json'), result], true)).toBe(true);
+    const archive = [new File([''], 'class.zip')];
+    expect([await includesResults(archive, true), await includesResults(archive, false)]).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  it('are refused past the limit', async () => {
+    const files = Array.from({ length: MAX_FILES + 1 }, () => new File([''], 'a.json'));
+    await expect(readFiles(files)).rejects.toThrow('at most 2,000');
+  });
+
+  it('give a gradebook in which a name stays text', () => {
+    const result = resultOf('=1+1, é', answered(1), checked(false));
+    expect(encodeCsv(toGradebook(lesson, [{ fileName: 'a.json', result }], new Map())).split('\n')).toEqual([
+      '\uFEFFName,Correct predictions (of 1),Solved unaided (of 1),Times started over,Step 1 answer,Step 1 correct,' +
+        'Step 2 result,Step 2 saw the solution,Step 2 attempts,File,Hints used',
+      `"'=1+1, é",1,0,0,B,1,Not solved,,1,a.json,0`,
+      '',
+    ]);
+  });
+});
