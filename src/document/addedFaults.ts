@@ -1,7 +1,7 @@
 /** The faults that a visitor has brought into a run. */
 import { inSentence } from '../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../content/schema/document.ts';
-import { originalOf } from '../content/documents/exampleLink.ts';
+import { originalOf } from './links/exampleLink.ts';
 import { runsOf } from './designs.ts';
 import { type Catalog, modulesOf, ownerOf, type ScenarioModule, withLiveValues } from './parameters.ts';
 import { findDemo } from './presentation.ts';

@@ -1,5 +1,5 @@
 /** A document's heading, picture, sliders, charts and pace: those that it names, or else what suits its scenario. */
-import { exampleOf, originalOf } from '../content/documents/exampleLink.ts';
+import { exampleOf, originalOf } from './links/exampleLink.ts';
 import type {
   ComparedPicture,
   PlaygroundDocument,

@@ -1,5 +1,5 @@
 /** Separates a document's settings, which a headline is about, from the actions that belong to one run only. */
-import { originalOf } from '../content/documents/exampleLink.ts';
+import { originalOf } from './links/exampleLink.ts';
 import type { PlaygroundDocument, RunSpec } from '../content/schema/document.ts';
 import type { Command } from '../engine/contract/command.ts';
 import { runsOf } from './designs.ts';

@@ -3,7 +3,7 @@
  * not been changed is its own start. Any other holds them in `start`, from its first change on.
  */
 import type { PinnedRun, PlaygroundDocument, RunSpec, Start } from '../content/schema/document.ts';
-import { originalOf } from '../content/documents/exampleLink.ts';
+import { originalOf } from './links/exampleLink.ts';
 import { demoFamilies } from '../engine/contract/demo.ts';
 import { programsOf } from '../engine/contract/program.ts';
 import { type Scenario, several, single } from '../engine/contract/scenario.ts';

@@ -1,7 +1,7 @@
 /** Opens an example once, and checks it as a slide, as it starts, and some seconds into its run. */
 import { groups } from 'd3';
-import { encodeLink } from '../../src/content/documents/link.ts';
-import { timeAfter } from '../../src/content/documents/pacing.ts';
+import { encodeLink } from '../../src/document/links/link.ts';
+import { timeAfter } from '../../src/document/links/pacing.ts';
 import type { Example } from '../../src/content/examples/example.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { sampledById } from '../helpers/sample.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { encodeLink } from '../../src/content/documents/link.ts';
+import { encodeLink } from '../../src/document/links/link.ts';
 import { pushGossip } from '../../src/programs/sources/dissemination.ts';
 import { programScenario } from '../../src/programs/starters.ts';
 import { findings } from './axe.ts';

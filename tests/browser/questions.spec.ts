@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { loadLink } from '../../src/content/documents/load.ts';
+import { loadLink } from '../../src/document/links/load.ts';
 import type { Page } from '@playwright/test';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';

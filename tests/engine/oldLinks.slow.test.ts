@@ -1,7 +1,7 @@
 import { openWorld } from '../../src/engine/open.ts';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { loadJson } from '../../src/content/documents/load.ts';
+import { loadJson } from '../../src/document/links/load.ts';
 import type { Command } from '../../src/engine/contract/command.ts';
 import savedEntries from './oldLinks.json' with { type: 'json' };
 

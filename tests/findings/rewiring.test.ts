@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { swapRuns } from '../../src/app/playground/store/pinning.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
-import { encodeLink } from '../../src/content/documents/link.ts';
-import { loadLink } from '../../src/content/documents/load.ts';
+import { encodeLink } from '../../src/document/links/link.ts';
+import { loadLink } from '../../src/document/links/load.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { locateDesigns, runsOf } from '../../src/document/designs.ts';
 import { runLabels } from '../../src/document/lineup.ts';

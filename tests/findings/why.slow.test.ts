@@ -2,8 +2,8 @@
 import { mean, range, sum } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
-import { encodeLink } from '../../src/content/documents/link.ts';
-import { loadLink } from '../../src/content/documents/load.ts';
+import { encodeLink } from '../../src/document/links/link.ts';
+import { loadLink } from '../../src/document/links/load.ts';
 import { listCauseRows, readRow } from '../../src/app/playground/why/store/rows.ts';
 import { reviseDocument } from '../../src/document/revise.ts';
 import { undoChanges } from '../../src/document/changes.ts';

@@ -1,6 +1,6 @@
-import { longTextsIn } from '../../src/content/documents/longTexts.ts';
-import { formatQuestionLink, initialQuestionState } from '../../src/content/documents/questionLink.ts';
-import { resolveQuestionLink } from '../../src/content/documents/readQuestion.ts';
+import { longTextsIn } from '../../src/document/links/longTexts.ts';
+import { formatQuestionLink, initialQuestionState } from '../../src/document/links/questionLink.ts';
+import { resolveQuestionLink } from '../../src/document/links/readQuestion.ts';
 import { parseScenario } from '../../src/engine/scenario/parse.ts';
 import { patched } from '../../src/analysis/studies/patched.ts';
 import { questions } from '../../src/content/questions/index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadJson } from '../../src/content/documents/load.ts';
+import { loadJson } from '../../src/document/links/load.ts';
 import type { DatasetState } from '../../src/engine/modules/environments/datasets/dataset/index.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import { layerState } from '../../src/evidence/layerState.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createCheckRunner } from '../../src/programs/checks/runner.ts';
-import { loadLink } from '../../src/content/documents/load.ts';
+import { loadLink } from '../../src/document/links/load.ts';
 import { programsOf } from '../../src/engine/contract/program.ts';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import { programming } from '../../src/teaching/lessons/library/programming.ts';

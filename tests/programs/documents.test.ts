@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadJson } from '../../src/content/documents/load.ts';
+import { loadJson } from '../../src/document/links/load.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import { completeScenario } from '../../src/engine/scenario/parse.ts';
 import { LESSON_FORMAT } from '../../src/teaching/lessons/lesson.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { exampleVersions, runsKey } from '../../src/content/documents/exampleVersions.ts';
-import { loadJson } from '../../src/content/documents/load.ts';
+import { exampleVersions, runsKey } from '../../src/document/links/exampleVersions.ts';
+import { loadJson } from '../../src/document/links/load.ts';
 import { examples } from '../../src/content/examples/index.ts';
 
 const COMMAND = 'npm run unit -- tests/reference/examples --update';
@@ -20,7 +20,7 @@ describe('the versions of examples that are kept for earlier work', () => {
       .sort()
       .map((id) => `"${id}": [\n${updated[id]?.map((version) => JSON.stringify(version)).join(',\n')}\n]`);
     await expect(`{\n${entries.join(',\n')}\n}\n`).toMatchFileSnapshot(
-      '../../src/content/documents/exampleVersions.json',
+      '../../src/document/links/exampleVersions.json',
       `An example's runs have changed. Record them with: ${COMMAND}`,
     );
   });

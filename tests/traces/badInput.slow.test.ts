@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeFile } from '../../src/content/documents/savedFile.ts';
+import { encodeFile } from '../../src/document/links/savedFile.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { looksLikeTrace } from '../../src/traces/formats.ts';
 import { MAX_TRACE_BYTES } from '../../src/traces/limits.ts';

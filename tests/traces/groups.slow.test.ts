@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { measuredDataRule } from '../../src/content/documents/measuredData.ts';
+import { measuredDataRule } from '../../src/document/links/measuredData.ts';
 import { type SummaryOptions, summarizeTraces } from '../../src/traces/analysis/summary.ts';
 import { reportGroups } from '../../src/traces/groups/report.ts';
 import { runRow } from '../../src/traces/groups/runs.ts';

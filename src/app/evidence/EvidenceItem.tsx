@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { originLabels } from '../../evidence/originLabels.ts';
-import { encodeLink } from '../../content/documents/link.ts';
+import { encodeLink } from '../../document/links/link.ts';
 import { splitComparison } from './store/parts.ts';
 import {
   type EvidenceRow,

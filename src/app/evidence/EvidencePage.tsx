@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { splitFragment } from '../../content/documents/fragment.ts';
+import { splitFragment } from '../../document/links/fragment.ts';
 import { paper } from '../../content/questions/architecture/paper.ts';
 import { results } from './store/results.ts';
 import type { Route } from '../common/store/route.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { architectureDocument } from '../../content/documents/architectureLink.ts';
-import { encodeLink } from '../../content/documents/link.ts';
+import { architectureDocument } from '../../document/links/architectureLink.ts';
+import { encodeLink } from '../../document/links/link.ts';
 import {
   architectureLabels,
   benchmarks,

@@ -7,7 +7,7 @@ import { openInPlayground } from '../common/store/handover.ts';
 import { navigate } from '../common/store/route.ts';
 
 async function openBlank(): Promise<void> {
-  const { encodeLink } = await import('../../content/documents/link.ts');
+  const { encodeLink } = await import('../../document/links/link.ts');
   const { blankDocument } = await import('../../document/presentation.ts');
   navigate(encodeLink(blankDocument));
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react';
-import { findNearest } from '../../content/documents/nearestId.ts';
+import { findNearest } from '../../document/links/nearestId.ts';
 import { entries } from '../../teaching/gallery/chapters.ts';
 import { questionEntries } from '../../content/questions/index.ts';
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { splitFragment } from '../../content/documents/fragment.ts';
+import { splitFragment } from '../../document/links/fragment.ts';
 import { RESULTS_ID } from '../../teaching/lessons/links.ts';
 import { openLesson } from './store/openLesson.ts';
 import { presentingStore } from '../common/store/presentation.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { questionPageOf } from '../../content/documents/questionPage.ts';
+import { questionPageOf } from '../../document/links/questionPage.ts';
 import type { Step } from '../../teaching/lessons/lesson.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { FittedText } from '../playground/frame/present/FittedText.tsx';

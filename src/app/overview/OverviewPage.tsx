@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { splitFragment, YOUR_SYSTEM_LINK } from '../../content/documents/fragment.ts';
+import { splitFragment, YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import { lessonLink, TOUR_ID } from '../../teaching/lessons/links.ts';
 import { DEFAULT_AGENTS, MAX_AGENTS } from '../../content/overview/systems.ts';
 import { HeaderAction } from '../common/HeaderActions.tsx';

@@ -2,7 +2,7 @@ import { max } from 'd3';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { bringIntoView } from '../common/hostPage.ts';
-import { encodeLink } from '../../content/documents/link.ts';
+import { encodeLink } from '../../document/links/link.ts';
 import {
   type CurvePoint,
   curveOf,

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { questionPageOf } from '../../content/documents/questionPage.ts';
+import { questionPageOf } from '../../document/links/questionPage.ts';
 import { advisorEntry } from '../../content/questions/customPages.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
 import { Lazy } from '../common/Lazy.tsx';

@@ -11,7 +11,7 @@ import { Lazy } from '../common/Lazy.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { useAsync } from '../common/useAsync.ts';
 import { passClickerKeys } from './store/slideDeck.ts';
-import { questionPageOf } from '../../content/documents/questionPage.ts';
+import { questionPageOf } from '../../document/links/questionPage.ts';
 import type { Stage } from '../../teaching/lessons/lesson.ts';
 import { embedHost } from './embedHost.ts';
 import './share.css';

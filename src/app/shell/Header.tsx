@@ -1,7 +1,7 @@
 import { Ellipsis, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { YOUR_SYSTEM_LINK } from '../../content/documents/fragment.ts';
+import { YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import type { HeaderSlots } from '../common/HeaderActions.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';

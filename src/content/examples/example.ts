@@ -30,7 +30,7 @@ export interface LiveRun {
 
 export type CauseNote = Pick<FlowNote, 'text' | 'isBad'>;
 
-/** In the order of the Examples page. `gallery/chapters.ts` has their titles and findings. */
+/** In the order of the Examples page. `src/teaching/gallery/chapters.ts` has their titles and findings. */
 export const chapterIds = [
   'teams',
   'architecture',

@@ -16,5 +16,5 @@ export const advisorEntry: QuestionEntry = {
     'advisor, your own team, cost calculator, token price, prompt caching, Pareto front, recommendation, one agent or an orchestrator with four workers, single agent vs multi-agent, one agent or a team, should I use subagents, supervisor, orchestrator-worker',
 };
 
-/** Listed questions that have their own page: see `documents/questionPage.ts`. */
+/** Listed questions that have their own page: see `src/document/links/questionPage.ts`. */
 export const customEntries: readonly QuestionEntry[] = [architectureEntry, advisorEntry];

@@ -1,6 +1,6 @@
 import { asClause } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
-import { offersStudies, originalOf } from '../../content/documents/exampleLink.ts';
+import { offersStudies, originalOf } from '../../document/links/exampleLink.ts';
 import { findPreset } from '../../content/schema/presets.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import { findRealTeam, type RealTeam, type TeamTask, teamTasks } from '../../content/measuredTeams/tasks.ts';

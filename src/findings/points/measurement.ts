@@ -7,7 +7,7 @@ import { patchScenario } from '../../analysis/studies/patchScenario.ts';
 import { scaledValues } from '../../analysis/studies/scaling/scaledParameter.ts';
 import type { ByPath, Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import { hashText, isLongText, textReference } from '../../content/documents/longTexts.ts';
+import { hashText, isLongText, textReference } from '../../document/links/longTexts.ts';
 import { errorText, isObject } from '../../engine/contract/values.ts';
 
 /** Computed points are rounded as shipped ones are, so that the two are equal. */

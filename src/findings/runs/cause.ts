@@ -1,6 +1,6 @@
 /** The note that names the cause of a run's result, from its settings and metrics at the instant on screen. */
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
-import { exampleOf } from '../../content/documents/exampleLink.ts';
+import { exampleOf } from '../../document/links/exampleLink.ts';
 import type { CauseNote, LiveRun } from '../../content/examples/example.ts';
 import { runsOf } from '../../document/designs.ts';
 import { changesBeyondControls } from '../../document/differences.ts';

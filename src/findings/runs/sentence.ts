@@ -2,7 +2,7 @@
  * Writes the result sentence. A statement is a template that reads the runs' results through one `Reading` per run.
  * This file chooses the statement, and passes over one that quotes a missing value.
  */
-import { exampleOf, originalOf } from '../../content/documents/exampleLink.ts';
+import { exampleOf, originalOf } from '../../document/links/exampleLink.ts';
 import { asClause } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import type { Conclusion, Reading, ResultStatement } from '../../content/examples/answer.ts';

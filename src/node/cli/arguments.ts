@@ -1,6 +1,6 @@
 /** Parsers for option values. A repeatable option also receives the result so far. */
 import { InvalidArgumentError } from 'commander';
-import { parseValue } from '../../content/documents/valueText.ts';
+import { parseValue } from '../../document/links/valueText.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { rejectFileName } from '../../input/importData.ts';
 import { activatingValues, AUTOMATIC_COLUMNS, kindOfPath } from '../../input/kinds.ts';

@@ -1,7 +1,7 @@
 /** The catalog, its modules' demos, and the times at which the page would show a document. */
 import { initialHorizon, learningPace } from '../../document/presentation.ts';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
-import { timeAfter } from '../../content/documents/pacing.ts';
+import { timeAfter } from '../../document/links/pacing.ts';
 import { demoFamilies } from '../../engine/contract/demo.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
 import { describe } from '../../engine/describe.ts';

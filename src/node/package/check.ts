@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
-import { findSettingsError } from '../../content/documents/checkSettings.ts';
-import { counterexampleDocument } from '../../content/documents/counterexample.ts';
-import { encodeLink } from '../../content/documents/link.ts';
+import { findSettingsError } from '../../document/links/checkSettings.ts';
+import { counterexampleDocument } from '../../document/links/counterexample.ts';
+import { encodeLink } from '../../document/links/link.ts';
 import { PROGRAM_ID } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type {

@@ -4,7 +4,7 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { rejectOwnFormat } from '../../content/documents/ownFormats.ts';
+import { rejectOwnFormat } from '../../document/links/ownFormats.ts';
 import { compareSpeedups } from '../../analysis/statistics/scaling/compareGroups.ts';
 import { splitColumnNames } from '../../input/delimited.ts';
 import { chooseReading } from '../../input/measurements/choose.ts';

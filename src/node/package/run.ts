@@ -3,7 +3,7 @@
  * and simulates it together with its pinned runs: the other runs that a link or file holds for comparison.
  */
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
-import { sourceQuestion } from '../../content/documents/readQuestion.ts';
+import { sourceQuestion } from '../../document/links/readQuestion.ts';
 import type { Design } from '../../content/questions/question.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { readProcess, settleSeconds } from '../../engine/contract/processSteps.ts';

@@ -1,23 +1,23 @@
 /** Opens whatever the library and the command accept as a scenario: an object, a link, an id or a file. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { LoadedDocument } from '../../content/schema/document.ts';
-import { splitFragment } from '../../content/documents/fragment.ts';
+import { splitFragment } from '../../document/links/fragment.ts';
 import {
   describeKnownIds,
   loadJson,
   loadLink,
   loadText,
   UnknownLinkError,
-} from '../../content/documents/load.ts';
+} from '../../document/links/load.ts';
 import { questionIds } from '../../content/questions/ids.ts';
-import { MAX_FILE_BYTES, MODEL_REVISION } from '../../content/documents/savedFile.ts';
+import { MAX_FILE_BYTES, MODEL_REVISION } from '../../document/links/savedFile.ts';
 import { isObject } from '../../engine/contract/values.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
 import { decodeText } from '../../input/decode.ts';
 import { importFile } from '../../input/importFile.ts';
 import type { ImportOptions } from '../../input/kinds.ts';
 import { summarizeReport, withContext } from '../../input/report.ts';
-import { findOwnFormat, rejectOwnFormat } from '../../content/documents/ownFormats.ts';
+import { findOwnFormat, rejectOwnFormat } from '../../document/links/ownFormats.ts';
 import { patched } from '../../analysis/studies/patched.ts';
 import { isProgramFile } from '../../programs/file.ts';
 import { programFileScenario } from '../../programs/starters.ts';

@@ -3,7 +3,7 @@
  * A workflow's width is the number of copies of a step that it fans out to. The pilot is the recorded runs from
  * which it is learned.
  */
-import { learnedWorkflowDocument } from '../../content/documents/learnedWorkflow.ts';
+import { learnedWorkflowDocument } from '../../document/links/learnedWorkflow.ts';
 import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { checkValue, rejectValue, show } from '../../engine/contract/values.ts';

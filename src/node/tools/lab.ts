@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { formatColumns } from '../cli/text/columns.ts';
-import { invalidField } from '../../content/documents/fields.ts';
-import { loadText } from '../../content/documents/load.ts';
-import { parseValue } from '../../content/documents/valueText.ts';
+import { invalidField } from '../../document/links/fields.ts';
+import { loadText } from '../../document/links/load.ts';
+import { parseValue } from '../../document/links/valueText.ts';
 import { decodeText } from '../../input/decode.ts';
 import { describeVerdict } from '../../analysis/statistics/scaling/describe.ts';
 import { fitIfPossible } from '../../analysis/statistics/scaling/fit.ts';

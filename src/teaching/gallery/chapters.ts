@@ -1,6 +1,6 @@
 /** The chapters of the Examples page. Each example declares its own place in `listing`. */
-import { entranceOf } from '../../content/documents/exampleLink.ts';
-import { YOUR_SYSTEM_LINK } from '../../content/documents/fragment.ts';
+import { entranceOf } from '../../document/links/exampleLink.ts';
+import { YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import { type ChapterId, chapterIds, type Example } from '../../content/examples/example.ts';
 import { examples } from '../../content/examples/index.ts';
 import { TOUR_ID } from '../lessons/links.ts';

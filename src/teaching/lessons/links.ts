@@ -1,6 +1,6 @@
 import { formatQuantity } from '../../engine/contract/format.ts';
-import { packJson } from '../../content/documents/packedJson.ts';
-import { MODEL_REVISION } from '../../content/documents/savedFile.ts';
+import { packJson } from '../../document/links/packedJson.ts';
+import { MODEL_REVISION } from '../../document/links/savedFile.ts';
 import { LESSON_FORMAT, LESSON_VERSION, type Lesson, toStudentCopy } from './lesson.ts';
 import type { WrittenStep } from './schema.ts';
 

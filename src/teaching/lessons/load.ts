@@ -1,11 +1,11 @@
 /** Opens and validates lessons. Errors name the step and the field. It imports the catalog, so the page calls it in a worker. */
 import { type PlaygroundDocument, viewNames } from '../../content/schema/document.ts';
-import { type ExampleVersion, exampleVersions } from '../../content/documents/exampleVersions.ts';
-import { invalidField } from '../../content/documents/fields.ts';
-import { fragmentOf, splitFragment } from '../../content/documents/fragment.ts';
-import { findNamedExample, loadJson, loadLink } from '../../content/documents/load.ts';
-import { MAX_UNPACKED_BYTES, unpackJson } from '../../content/documents/packedJson.ts';
-import { MODEL_REVISION } from '../../content/documents/savedFile.ts';
+import { type ExampleVersion, exampleVersions } from '../../document/links/exampleVersions.ts';
+import { invalidField } from '../../document/links/fields.ts';
+import { fragmentOf, splitFragment } from '../../document/links/fragment.ts';
+import { findNamedExample, loadJson, loadLink } from '../../document/links/load.ts';
+import { MAX_UNPACKED_BYTES, unpackJson } from '../../document/links/packedJson.ts';
+import { MODEL_REVISION } from '../../document/links/savedFile.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
@@ -19,7 +19,7 @@ import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import { questionEntries } from '../../content/questions/index.ts';
 import { actionLabels, type Challenge, type Lesson, sliderOf, type Solution, type Step } from './lesson.ts';
 import { PACKED_PREFIX, type WrittenLesson } from './links.ts';
-import { findQuestion } from '../../content/documents/questionLookup.ts';
+import { findQuestion } from '../../document/links/questionLookup.ts';
 import { questionControls, questionViews } from './questionControls.ts';
 import { checkTourStep, readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
 import { presetControls } from '../../content/schema/presets.ts';

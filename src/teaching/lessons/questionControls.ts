@@ -1,6 +1,6 @@
 /** What a lesson step can show of a question: its views and its controls. */
-import { findQuestion } from '../../content/documents/questionLookup.ts';
-import { questionPageOf } from '../../content/documents/questionPage.ts';
+import { findQuestion } from '../../document/links/questionLookup.ts';
+import { questionPageOf } from '../../document/links/questionPage.ts';
 
 export const questionViews = ['run', 'curve', 'map'] as const;
 

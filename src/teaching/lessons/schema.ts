@@ -1,5 +1,5 @@
 /** Checks the shape of a lesson's JSON. What depends on the catalog is checked in `load.ts`. */
-import { readCommands } from '../../content/documents/commands.ts';
+import { readCommands } from '../../document/links/commands.ts';
 import {
   between,
   type FieldRule,
@@ -13,7 +13,7 @@ import {
   requireObject,
   shortText,
   wholeNumber,
-} from '../../content/documents/fields.ts';
+} from '../../document/links/fields.ts';
 import { isObject, type JsonObject, show } from '../../engine/contract/values.ts';
 import { MAX_AGENTS, overviewSystems } from '../../content/overview/systems.ts';
 import {

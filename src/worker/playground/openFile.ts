@@ -2,9 +2,9 @@
  * Reads the files and pasted text that a user gives the Playground: saved runs, graphs, tables and workflows.
  */
 import type { LoadedDocument, ViewSettings } from '../../content/schema/document.ts';
-import { loadText } from '../../content/documents/load.ts';
-import { findOwnFormat } from '../../content/documents/ownFormats.ts';
-import { workflowView } from '../../content/documents/workflowView.ts';
+import { loadText } from '../../document/links/load.ts';
+import { findOwnFormat } from '../../document/links/ownFormats.ts';
+import { workflowView } from '../../document/links/workflowView.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
 import { normalizeText, readFileText } from '../../input/decode.ts';
@@ -15,7 +15,7 @@ import { type ColumnChoice, type ImportOptions, kindOfPath } from '../../input/k
 import { type ImportReport, withContext } from '../../input/report.ts';
 import { readColumnChoice } from '../../input/scenario.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
-import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
+import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
 import { spreadsUpdates } from './compatibility.ts';
 import { withCurrentNames } from './currentNames.ts';
 

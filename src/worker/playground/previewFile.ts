@@ -4,7 +4,7 @@ import { importFile } from '../../input/importFile.ts';
 import type { DataKind, ImportOptions } from '../../input/kinds.ts';
 import { createReport, type FieldReport, type ImportReport } from '../../input/report.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
-import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
+import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
 
 /** What importing a file with some options would give. It has either a report or an error. */
 export interface ImportPreview {

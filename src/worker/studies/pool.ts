@@ -1,5 +1,5 @@
 import type { Remote } from 'comlink';
-import { cacheKey } from '../../content/documents/longTexts.ts';
+import { cacheKey } from '../../document/links/longTexts.ts';
 import { runStudy, type RunStudyOptions } from '../../analysis/studies/runStudy.ts';
 import type { Progress } from '../../analysis/studies/progress.ts';
 import type { Point } from '../../analysis/studies/point.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { settle, stubBrowser } from '../fakeBrowser.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { listNodeFields } from '../../../src/app/playground/editors/scene/store/nodeEdits.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { encodeLink } from '../../../src/content/documents/link.ts';
-import { loadLink, loadText } from '../../../src/content/documents/load.ts';
-import { encodeFile } from '../../../src/content/documents/savedFile.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadLink, loadText } from '../../../src/document/links/load.ts';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import type { Workflow } from '../../../src/engine/contract/workflow.ts';
 import { patterns } from '../../../src/engine/modules/environments/workloads/workflow/patterns.ts';
 import { scenarioOf, workflowOf } from '../../engine/modules/environments/workloads/workflow/helpers.ts';

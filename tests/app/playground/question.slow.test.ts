@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { loadJson, loadLink } from '../../../src/content/documents/load.ts';
-import { documentToJson } from '../../../src/content/documents/savedFile.ts';
+import { loadJson, loadLink } from '../../../src/document/links/load.ts';
+import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import { questionIds } from '../../../src/content/questions/ids.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { defaultSetting, presetSettings, withValue } from '../../../src/content/questions/setting.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findPreset, formatExperiment } from '../../../src/app/playground/question/store/experiment.ts';
-import { initialQuestionState } from '../../../src/content/documents/questionLink.ts';
+import { initialQuestionState } from '../../../src/document/links/questionLink.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import { catalog } from '../../helpers/demos.ts';
 import { partial } from '../../helpers/partial.ts';

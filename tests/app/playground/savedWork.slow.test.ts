@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { encodeLink } from '../../../src/content/documents/link.ts';
-import { encodeFile } from '../../../src/content/documents/savedFile.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { encodeLessonFile } from '../../../src/teaching/lessons/links.ts';
@@ -129,7 +129,7 @@ describe('a link with a kept run', () => {
 
 describe('homework of release 0.7 on examples that have changed since', () => {
   const read = (name: string): string =>
-    readFileSync(`tests/content/documents/corpus/release-0.7/homework/${name}.json`, 'utf8');
+    readFileSync(`tests/document/links/corpus/release-0.7/homework/${name}.json`, 'utf8');
   const lessonText = read('week-seven.lesson');
 
   /** The number of agents in the scenario on which the result's solution is run again. */

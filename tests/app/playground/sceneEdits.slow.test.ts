@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { GridScene, MatrixScene } from '../../../src/engine/contract/scene.ts';
 import type { LiveCommand } from '../../../src/engine/contract/session.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Choice } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';

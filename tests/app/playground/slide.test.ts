@@ -3,7 +3,7 @@ import { shortenCitation } from '../../../src/app/playground/slide/store/citatio
 import { describeMethod, findLink } from '../../../src/app/playground/slide/store/footer.ts';
 import { chooseMoment } from '../../../src/app/playground/slide/store/still.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { findShipped } from '../../../src/content/documents/exampleLink.ts';
+import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 
 const catalog = describeCatalog();

@@ -5,7 +5,7 @@ import { Thread } from '../../../src/analysis/studies/thread.ts';
 import type { Outcome, TrialJobs } from '../../../src/app/playground/why/store/trialJobs.ts';
 import { ResultStore } from '../../../src/app/results/store.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { exampleOf } from '../../../src/content/documents/exampleLink.ts';
+import { exampleOf } from '../../../src/document/links/exampleLink.ts';
 import type { Trial, TrialSetup } from '../../../src/findings/why/trials.ts';
 import { findRemedies } from '../../../src/findings/why/remedies.ts';
 import { readCurves } from '../../../src/node/generate/exampleCurves.ts';

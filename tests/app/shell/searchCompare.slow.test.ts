@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { builtInItems, catalogItems } from '../../../src/app/shell/search/store/items.ts';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { createSearch } from '../../../src/teaching/gallery/ranking.ts';
 import { listChoices } from '../../../src/document/choices.ts';
 import { catalog } from '../playground/tweaks.ts';

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from './fixture.ts';
 
 const pathTo = (name: string): string =>
-  fileURLToPath(new URL(`../../content/documents/corpus/release-0.5/${name}.json`, import.meta.url));
+  fileURLToPath(new URL(`../../document/links/corpus/release-0.5/${name}.json`, import.meta.url));
 const readJson = (name: string) => JSON.parse(readFileSync(pathTo(name), 'utf8'));
 
 type Scores = Record<string, Record<'correct' | 'solved' | 'restarts', number>>;

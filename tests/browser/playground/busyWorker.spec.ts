@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { holdWorkerMessages } from '../holdWorkerMessages.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
 

@@ -1,5 +1,5 @@
-import { encodeLink } from '../../../src/content/documents/link.ts';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { findExample } from '../../app/playground/tweaks.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';

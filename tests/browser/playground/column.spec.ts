@@ -1,4 +1,4 @@
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { expect, test } from './fixture.ts';
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { expect, test } from './fixture.ts';
 
 const corpus = (name: string): string =>
-  readFileSync(new URL(`../../content/documents/corpus/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../document/links/corpus/${name}`, import.meta.url), 'utf8');
 
 /** A ring of 150 agents whose long names do not compress into a link. */
 function largeEdgeList(): string {

@@ -1,4 +1,4 @@
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 import { expect, keysOf, test } from './fixture.ts';
 

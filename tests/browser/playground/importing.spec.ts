@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './fixture.ts';
 
 const released = (name: string): string =>
-  readFileSync(new URL(`../../content/documents/corpus/release-0.2/${name}.json`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../document/links/corpus/release-0.2/${name}.json`, import.meta.url), 'utf8');
 
 const birds = `species,ring_id,island,bill,mass\n${Array.from(
   { length: 40 },

@@ -6,7 +6,7 @@ test.use({ isFirstVisit: true });
 const released = (version: string, name: string) =>
   JSON.parse(
     readFileSync(
-      new URL(`../../content/documents/corpus/release-${version}/${name}.json`, import.meta.url),
+      new URL(`../../document/links/corpus/release-${version}/${name}.json`, import.meta.url),
       'utf8',
     ),
   );

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { encodeLink } from '../../../src/content/documents/link.ts';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { hiddenPicture } from '../../../src/content/examples/hiddenPicture.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { findings } from '../axe.ts';

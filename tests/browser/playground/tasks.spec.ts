@@ -1,4 +1,4 @@
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { lessonLink, packLesson } from '../../../src/teaching/lessons/links.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { findExample, tweak } from '../../app/playground/tweaks.ts';
 import { findings } from '../axe.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunSpec } from '../../../src/content/schema/document.ts';
-import { timeAfter } from '../../../src/content/documents/pacing.ts';
+import { timeAfter } from '../../../src/document/links/pacing.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { MetricSeries } from '../../../src/engine/contract/session.ts';
 import { partsOf } from '../../../src/engine/open.ts';

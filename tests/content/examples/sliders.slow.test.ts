@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
 import { findParameter, withValue } from '../../../src/document/parameters.ts';
 import type { RunSpec, ViewSettings } from '../../../src/content/schema/document.ts';
-import { timeAfter } from '../../../src/content/documents/pacing.ts';
+import { timeAfter } from '../../../src/document/links/pacing.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Param, Value } from '../../../src/engine/contract/params.ts';

@@ -1,8 +1,8 @@
 import { mean } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { exampleVersions } from '../../../src/content/documents/exampleVersions.ts';
-import { loadJson } from '../../../src/content/documents/load.ts';
+import { exampleVersions } from '../../../src/document/links/exampleVersions.ts';
+import { loadJson } from '../../../src/document/links/load.ts';
 import { teamTasks } from '../../../src/content/measuredTeams/tasks.ts';
 import { benchmarks } from '../../../src/content/questions/architecture/paper.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
@@ -145,7 +145,7 @@ it('keeps the runs and the slider of an earlier link, and claims no measurement 
 });
 
 it('suggests a task only to a file that has the menu of tasks', () => {
-  const { file } = JSON.parse(read('tests/content/documents/corpus/release-0.9/cards.json'))['team-designs'];
+  const { file } = JSON.parse(read('tests/document/links/corpus/release-0.9/cards.json'))['team-designs'];
   const { document } = loadJson(file);
   expect(document.display?.presets).toBeUndefined();
   expect(headingOf(catalog, document)).toMatchObject({ suggestion: undefined, action: undefined });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeLink } from '../../../src/content/documents/link.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import {
   curveOf,
   findLandmarks,
@@ -19,7 +19,7 @@ import {
   simulatedSystems,
   type Trend,
 } from '../../../src/content/overview/systems.ts';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { keptShare, relayModels } from '../../../src/engine/modules/architectures/teams/relayModels.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { isFullRun } from '../../helpers/sample.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
 import { describeOnePass, expectOnePass } from '../../../src/content/advisor/onePass.ts';
 import { costOf } from '../../../src/content/advisor/recommend.ts';

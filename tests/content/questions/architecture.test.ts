@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { TEAM_BUDGET } from '../../../src/content/advisor/teamScenario.ts';
 import { SUCCESS } from '../../../src/content/questions/architecture/comparison.ts';
 import { computeCoordination } from '../../../src/content/questions/architecture/coordination.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadLink } from '../../../src/content/documents/load.ts';
-import { formatQuestionLink, parseQuestionLink } from '../../../src/content/documents/questionLink.ts';
-import { findQuestion } from '../../../src/content/documents/questionLookup.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
+import { formatQuestionLink, parseQuestionLink } from '../../../src/document/links/questionLink.ts';
+import { findQuestion } from '../../../src/document/links/questionLookup.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import { patched } from '../../../src/analysis/studies/patched.ts';
 import { questions } from '../../../src/content/questions/index.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { swapRuns } from '../../../src/app/playground/store/pinning.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { exampleLink, shippedLinkOf } from '../../../src/content/documents/exampleLink.ts';
-import { encodeLink } from '../../../src/content/documents/link.ts';
-import { loadLink, loadText } from '../../../src/content/documents/load.ts';
-import { encodeFile } from '../../../src/content/documents/savedFile.ts';
+import { exampleLink, shippedLinkOf } from '../../../src/document/links/exampleLink.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadLink, loadText } from '../../../src/document/links/load.ts';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { listChoices } from '../../../src/document/choices.ts';
 import { findColourPlaces } from '../../../src/document/colourPlaces.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { findShipped } from '../../../src/content/documents/exampleLink.ts';
+import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { applySettings } from '../../../src/document/presentation.ts';

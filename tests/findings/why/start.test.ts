@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { findShipped } from '../../../src/content/documents/exampleLink.ts';
-import { encodeLink } from '../../../src/content/documents/link.ts';
-import { loadJson, loadLink, loadText } from '../../../src/content/documents/load.ts';
-import { documentToJson, encodeFile } from '../../../src/content/documents/savedFile.ts';
+import { findShipped } from '../../../src/document/links/exampleLink.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadJson, loadLink, loadText } from '../../../src/document/links/load.ts';
+import { documentToJson, encodeFile } from '../../../src/document/links/savedFile.ts';
 import { swapRuns } from '../../../src/app/playground/store/pinning.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';

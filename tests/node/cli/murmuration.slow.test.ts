@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { murmuration } from '../../helpers/command.ts';
 import { createTempFolder } from '../../helpers/folder.ts';
 import { root } from '../../helpers/source.ts';

@@ -142,10 +142,10 @@ export const quiet = define.protocol({
 });
 `,
   );
-  file('tarball/released.mts', read('tests/content/documents/corpus/release-0.4/typed.txt'));
-  file('tarball/pictured.mts', read('tests/content/documents/corpus/release-0.5/pictured.txt'));
-  file('tarball/alarm.mts', read('tests/content/documents/corpus/release-0.6/alarm.txt'));
-  file('tarball/jury.mts', read('tests/content/documents/corpus/release-0.10/typed.txt'));
+  file('tarball/released.mts', read('tests/document/links/corpus/release-0.4/typed.txt'));
+  file('tarball/pictured.mts', read('tests/document/links/corpus/release-0.5/pictured.txt'));
+  file('tarball/alarm.mts', read('tests/document/links/corpus/release-0.6/alarm.txt'));
+  file('tarball/jury.mts', read('tests/document/links/corpus/release-0.10/typed.txt'));
   const flags = ['--strict', '--declaration', '--module', 'nodenext', '--target', 'es2023', '--types', ''];
   run(process.execPath, [
     join(root, 'node_modules/typescript/bin/tsc'),

@@ -18,7 +18,7 @@ import * as layoutClient from '../../../src/app/views/network/store/client.ts';
 import { useNetworkSettings } from '../../../src/app/views/network/useNetworkSettings.tsx';
 import { paintStage } from '../../../src/app/views/stage/draw/stage.ts';
 import type { RunSpec, ViewSettings } from '../../../src/content/schema/document.ts';
-import { timeAfter } from '../../../src/content/documents/pacing.ts';
+import { timeAfter } from '../../../src/document/links/pacing.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import { describe } from '../../../src/engine/describe.ts';

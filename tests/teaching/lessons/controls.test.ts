@@ -11,8 +11,8 @@ import {
 } from '../../../src/app/lessons/store/changes.ts';
 import { stageChoices } from '../../../src/app/share/store/choices.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../src/content/schema/document.ts';
-import { loadLink } from '../../../src/content/documents/load.ts';
-import { MODEL_REVISION } from '../../../src/content/documents/savedFile.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
+import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { defaultExample } from '../../../src/content/examples/index.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';

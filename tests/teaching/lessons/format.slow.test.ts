@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { MAX_UNPACKED_BYTES } from '../../../src/content/documents/packedJson.ts';
+import { MAX_UNPACKED_BYTES } from '../../../src/document/links/packedJson.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';

@@ -17,7 +17,7 @@ import { hashText, noProgress, progressKey } from '../../../src/app/lessons/stor
 import { encodeResultFile, identifyLesson, readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { describeScore } from '../../../src/app/lessons/store/score.ts';
 import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
-import { MODEL_REVISION } from '../../../src/content/documents/savedFile.ts';
+import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import {
   type Lesson,

@@ -2,7 +2,7 @@ import '../../../src/node/package/sandbox.ts';
 import { readFileSync } from 'node:fs';
 import { mean, range } from 'd3';
 import type { Command } from '../../../src/engine/contract/command.ts';
-import { resolveQuestionLink } from '../../../src/content/documents/readQuestion.ts';
+import { resolveQuestionLink } from '../../../src/document/links/readQuestion.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { defaultExample } from '../../../src/content/examples/index.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findParameter } from '../../../src/document/parameters.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { findQuestion } from '../../../src/content/documents/questionLookup.ts';
+import { findQuestion } from '../../../src/document/links/questionLookup.ts';
 import type { Step } from '../../../src/teaching/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { questionControls } from '../../../src/teaching/lessons/questionControls.ts';

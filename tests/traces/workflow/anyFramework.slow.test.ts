@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { learnedWorkflowDocument } from '../../../src/content/documents/learnedWorkflow.ts';
+import { learnedWorkflowDocument } from '../../../src/document/links/learnedWorkflow.ts';
 import { learnWorkflow, type WorkflowSettings } from '../../../src/node/package/workflow.ts';
 import { defaultsOf } from '../../../src/engine/contract/params.ts';
 import { params } from '../../../src/engine/modules/environments/workloads/workflow/params.ts';

@@ -9,7 +9,7 @@ import { channelReaders } from '../../../src/engine/kernel/recording/description
 import { sampleSeconds } from '../../../src/engine/kernel/recording/pace.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import {
   agentChartId,

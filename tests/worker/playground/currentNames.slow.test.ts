@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { loadLink } from '../../../src/content/documents/load.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { questionIds } from '../../../src/content/questions/ids.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { runLabels } from '../../../src/document/lineup.ts';
 import { modulesOf } from '../../../src/document/parameters.ts';
 import { withCurrentNames } from '../../../src/worker/playground/currentNames.ts';
-import presets from '../../content/documents/corpus/v1-presets.json';
+import presets from '../../document/links/corpus/v1-presets.json';
 
 const catalog = describeCatalog();
 

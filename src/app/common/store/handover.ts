@@ -1,6 +1,6 @@
 /** What one section of the app leaves for another: mainly files, which go to the section that can open them. */
 import { createStore } from 'zustand/vanilla';
-import { findOwnFormat, MAX_SNIFFED_BYTES, type OwnFormat } from '../../../content/documents/ownFormats.ts';
+import { findOwnFormat, MAX_SNIFFED_BYTES, type OwnFormat } from '../../../document/links/ownFormats.ts';
 import { lastPlaygroundHash, navigate, type SectionId, sectionOf } from './route.ts';
 
 /** Opens the files if they belong to its section. Resolves to whether it did. */

@@ -1,7 +1,7 @@
 /** Routing by URL fragment: which section a fragment names, and how to navigate or rewrite the address. */
 import { createStore } from 'zustand/vanilla';
-import { trimPunctuation, YOUR_SYSTEM_LINK } from '../../../content/documents/fragment.ts';
-import { questionPageOf } from '../../../content/documents/questionPage.ts';
+import { trimPunctuation, YOUR_SYSTEM_LINK } from '../../../document/links/fragment.ts';
+import { questionPageOf } from '../../../document/links/questionPage.ts';
 
 export type SectionId = 'overview' | 'playground' | 'questions' | 'lessons' | 'traces' | 'evidence';
 

@@ -1,7 +1,7 @@
 import { formatFixed } from '../../../engine/contract/format.ts';
 import { mean } from 'd3';
 import { type ReactNode, useState } from 'react';
-import { parseArchitectureLink } from '../../../content/documents/architectureLink.ts';
+import { parseArchitectureLink } from '../../../document/links/architectureLink.ts';
 import {
   BENCHMARK_RUNS,
   type DesignId,

@@ -1,6 +1,6 @@
 import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
-import { originalOf } from '../../../content/documents/exampleLink.ts';
+import { originalOf } from '../../../document/links/exampleLink.ts';
 import { commandsWithout } from '../../../document/differences.ts';
 import { withLiveValues } from '../../../document/parameters.ts';
 

@@ -1,6 +1,6 @@
 /** The lessons that the user is writing, which are saved in the browser on every change. */
 import { createStore } from 'zustand/vanilla';
-import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
+import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson } from '../../../teaching/lessons/lesson.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isEditingLessonStore } from '../../common/store/handover.ts';

@@ -1,6 +1,6 @@
 /** What a step, a prediction and the list of goals start with in the editor. */
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
-import { timeAfter } from '../../../content/documents/pacing.ts';
+import { timeAfter } from '../../../document/links/pacing.ts';
 import {
   actionLabels,
   type Goal,

@@ -2,7 +2,7 @@
  * Loads and validates lessons. A lesson's id either names a built-in one, or is the whole lesson packed into a
  * text.
  */
-import { invalidField } from '../../../content/documents/fields.ts';
+import { invalidField } from '../../../document/links/fields.ts';
 import { containsProgram } from '../../../engine/contract/program.ts';
 import { type Lesson, toStudentCopy } from '../../../teaching/lessons/lesson.ts';
 import { builtInLessons } from '../../../teaching/lessons/library/index.ts';

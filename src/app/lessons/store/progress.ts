@@ -1,6 +1,6 @@
 /** How far a reader has got in a lesson, as it is stored in the browser. */
 import type { RunSpec } from '../../../content/schema/document.ts';
-import { packJson, unpackJson } from '../../../content/documents/packedJson.ts';
+import { packJson, unpackJson } from '../../../document/links/packedJson.ts';
 import { originalId, PACKED_PREFIX } from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import type { CheckedAttempt } from './attempts.ts';

@@ -1,5 +1,5 @@
 /** Writes and validates the JSON file in which a student hands in their work on a lesson. */
-import { readCommands } from '../../../content/documents/commands.ts';
+import { readCommands } from '../../../document/links/commands.ts';
 import {
   type FieldRule,
   invalidField,
@@ -10,8 +10,8 @@ import {
   requireObject,
   shortText,
   wholeNumber,
-} from '../../../content/documents/fields.ts';
-import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
+} from '../../../document/links/fields.ts';
+import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import { type Lesson, MAX_STEPS, RESULT_FORMAT } from '../../../teaching/lessons/lesson.ts';
 import { flag, object, readFields, readObject, title } from '../../../teaching/lessons/schema.ts';
 import { isObject } from '../../../engine/contract/values.ts';

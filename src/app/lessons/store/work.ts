@@ -1,5 +1,5 @@
 /** What a reader did in a lesson, as it is handed in. Unlike the rest of the progress, it survives Start over. */
-import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
+import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../../engine/contract/scenario.ts';

@@ -1,7 +1,7 @@
 import { Settings2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { parseTypedNumber } from '../../common/store/typedNumber.ts';
-import { findSettingsError } from '../../../content/documents/checkSettings.ts';
+import { findSettingsError } from '../../../document/links/checkSettings.ts';
 import { type ProtocolGoal, protocolGoals } from '../../../engine/contract/program.ts';
 import { CHECK_DEFAULTS, type CheckSettings, faultKinds, faultNames } from '../../../programs/check.ts';
 import { capitalize } from '../../common/format.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { designIcons } from '../../../content/documents/designIcons.ts';
+import { designIcons } from '../../../document/links/designIcons.ts';
 
 /** Who talks to whom in a team design. */
 export function DesignIcon({ id }: { id: string }): ReactNode {

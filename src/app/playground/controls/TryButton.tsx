@@ -2,7 +2,7 @@ import { Check, Play } from 'lucide-react';
 import { type ReactNode, use, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/schema/document.ts';
-import { originalOf } from '../../../content/documents/exampleLink.ts';
+import { originalOf } from '../../../document/links/exampleLink.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { CurveFirstContext, useController, usePlayground } from '../context.ts';

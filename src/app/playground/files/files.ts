@@ -1,5 +1,5 @@
 /** The Playground's Save and Open commands. */
-import { encodeFile } from '../../../content/documents/savedFile.ts';
+import { encodeFile } from '../../../document/links/savedFile.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { showError } from '../../common/store/errors.ts';
 import { showNotice } from '../../common/store/notices.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { listAssumptions, listCaveats } from './store/caveats.ts';
 import { describeMessagesAt } from './store/events.ts';
 import { useWarnings } from '../controls/useWarnings.ts';
-import { exampleOf } from '../../../content/documents/exampleLink.ts';
+import { exampleOf } from '../../../document/links/exampleLink.ts';
 import { formatCount } from '../../../document/format.ts';
 import { formatNumber } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';

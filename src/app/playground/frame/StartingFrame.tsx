@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { BrowseExamples } from '../../gallery/BrowseExamples.tsx';
 import { usePlayground } from '../context.ts';
-import { exampleOf } from '../../../content/documents/exampleLink.ts';
+import { exampleOf } from '../../../document/links/exampleLink.ts';
 import { TourLink } from './TourLink.tsx';
 
 /** The Playground's frame with the example's question, until its preview or its first run has arrived. */

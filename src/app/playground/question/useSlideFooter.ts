@@ -1,5 +1,5 @@
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
-import { withQuestionSeed } from '../../../content/documents/fragment.ts';
+import { withQuestionSeed } from '../../../document/links/fragment.ts';
 import { acceptedOptions, hasChanges } from '../../../content/questions/setting.ts';
 import { usePlayground } from '../context.ts';
 import { useSlidePart } from '../slideParts.ts';

@@ -1,7 +1,7 @@
 /** Documents that are too large for a link are kept in IndexedDB, and the URL names them. */
 import { delMany, get, set, update } from 'idb-keyval';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
-import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
+import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 
 const INDEX_KEY = 'playground-documents';
 const MAX_DOCUMENTS = 20;

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
-import { originalOf } from '../../../content/documents/exampleLink.ts';
+import { originalOf } from '../../../document/links/exampleLink.ts';
 import { lineupOf } from '../../../document/lineup.ts';
 import { showsCurve } from '../../../document/presentation.ts';
 import { Lazy } from '../../common/Lazy.tsx';

@@ -1,8 +1,8 @@
 /** Links, embed code and file names for sharing a stage: a Playground document or a question, as it is on screen. */
-import { omitDefaultDisplay, shippedLinkOf } from '../../../content/documents/exampleLink.ts';
-import { MAX_LINK_LENGTH, splitFragment } from '../../../content/documents/fragment.ts';
-import { encodeLink } from '../../../content/documents/link.ts';
-import { isTextReference } from '../../../content/documents/longTexts.ts';
+import { omitDefaultDisplay, shippedLinkOf } from '../../../document/links/exampleLink.ts';
+import { MAX_LINK_LENGTH, splitFragment } from '../../../document/links/fragment.ts';
+import { encodeLink } from '../../../document/links/link.ts';
+import { isTextReference } from '../../../document/links/longTexts.ts';
 import type { Stage } from '../../../teaching/lessons/lesson.ts';
 import { MAX_URL_LENGTH } from '../../../teaching/lessons/links.ts';
 

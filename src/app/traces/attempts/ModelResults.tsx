@@ -8,7 +8,7 @@ import {
   tabulateGains,
 } from '../../../analysis/attempts/describe.ts';
 import type { ModelReport } from '../../../analysis/attempts/report.ts';
-import { fittedModelLink } from '../../../content/documents/fittedAttempts.ts';
+import { fittedModelLink } from '../../../document/links/fittedAttempts.ts';
 import { quote } from '../../../input/report.ts';
 import { closeDialog } from '../../common/store/dialogs.ts';
 import { navigate } from '../../common/store/route.ts';

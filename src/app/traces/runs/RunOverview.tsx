@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { measuredDataLink } from '../../../content/documents/measuredData.ts';
+import { measuredDataLink } from '../../../document/links/measuredData.ts';
 import { MAX_MEASUREMENT_ROWS } from '../../../input/measurements/table.ts';
 import { formatInteger } from '../../../traces/display.ts';
 import type { GroupReport, GroupSummary } from '../../../traces/groups/report.ts';

@@ -3,8 +3,8 @@
  * (fitted formulas) for each node's time and tokens. A width is a number of parallel copies at a fan-out.
  */
 import { createStore } from 'zustand/vanilla';
-import { learnedWorkflowDocument } from '../../../content/documents/learnedWorkflow.ts';
-import { encodeLink } from '../../../content/documents/link.ts';
+import { learnedWorkflowDocument } from '../../../document/links/learnedWorkflow.ts';
+import { encodeLink } from '../../../document/links/link.ts';
 import { describePilot, LIMITS_OF_PREDICTION } from '../../../traces/workflow/describe.ts';
 import type { LearnedWorkflow } from '../../../traces/workflow/learn.ts';
 import type { WorkRule } from '../../../traces/workflow/nodes.ts';

@@ -5,7 +5,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { encodeFile } from '../../../content/documents/savedFile.ts';
+import { encodeFile } from '../../../document/links/savedFile.ts';
 import { decodeText } from '../../../input/decode.ts';
 import { withContext } from '../../../input/report.ts';
 import { replayTrace } from '../../package/replay.ts';

@@ -6,7 +6,7 @@ import { parseJson } from '../../../input/json.ts';
 import type { ImportOptions } from '../../../input/kinds.ts';
 import { countOf, quote, summarizeReport } from '../../../input/report.ts';
 import { normalizeScenario } from '../../../input/scenario.ts';
-import { findOwnFormat } from '../../../content/documents/ownFormats.ts';
+import { findOwnFormat } from '../../../document/links/ownFormats.ts';
 import { loadLesson } from '../../../teaching/lessons/load.ts';
 import { patched } from '../../../analysis/studies/patched.ts';
 import type { ByPath } from '../../../analysis/studies/study.ts';

@@ -9,7 +9,7 @@ import {
   rmSync,
   writeSync,
 } from 'node:fs';
-import { MAX_FILE_BYTES } from '../../../content/documents/savedFile.ts';
+import { MAX_FILE_BYTES } from '../../../document/links/savedFile.ts';
 import { createDecoder, detectEncoding } from '../../../input/decode.ts';
 import { withContext } from '../../../input/report.ts';
 

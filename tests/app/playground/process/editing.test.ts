@@ -11,7 +11,7 @@ import {
   withWork,
 } from '../../../../src/app/playground/store/steps/table.ts';
 import { rangesIn } from '../../../../src/app/playground/store/steps/typing.ts';
-import { readView } from '../../../../src/content/documents/readDocument.ts';
+import { readView } from '../../../../src/document/links/readDocument.ts';
 import { defineProcess, starts, toEnvironment } from '../../../../src/content/process/starts.ts';
 import { type Process, readProcess } from '../../../../src/engine/contract/processSteps.ts';
 import { catalog } from '../../../helpers/demos.ts';

@@ -1,7 +1,7 @@
 /** Reads what a lecturer drops: result files, zip archives of them, and the lesson that they answer. */
 import { unzipSync } from 'fflate';
-import { checkNesting } from '../../../../content/documents/fields.ts';
-import { findOwnFormat } from '../../../../content/documents/ownFormats.ts';
+import { checkNesting } from '../../../../document/links/fields.ts';
+import { findOwnFormat } from '../../../../document/links/ownFormats.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { decodeText } from '../../../../input/decode.ts';
 import { formatNumber } from '../../../common/format.ts';

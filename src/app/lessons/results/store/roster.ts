@@ -1,6 +1,6 @@
 /** Decides which lesson a set of result files answers, and which of them count. */
 import { greatest, group } from 'd3';
-import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
+import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import type { Lesson, Step } from '../../../../teaching/lessons/lesson.ts';
 import { identifyLesson, type LessonIdentity, type StudentResult } from '../../store/resultFile.ts';
 import type { Problem, ResultFile } from './readFiles.ts';

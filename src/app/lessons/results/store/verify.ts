@@ -1,6 +1,6 @@
 /** Runs a student's solution again, on the lecturer's own lesson. */
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
+import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import type { Challenge, Step } from '../../../../teaching/lessons/lesson.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';

@@ -3,7 +3,7 @@
  * into it, those charts may stay empty or flat. This file finds that out in a short trial run, and picks others.
  */
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { timeAfter } from '../../../../content/documents/pacing.ts';
+import { timeAfter } from '../../../../document/links/pacing.ts';
 import { demoFamilies } from '../../../../engine/contract/demo.ts';
 import type { Trial } from '../../../../worker/playground/trialRun.ts';
 import { curveOf } from '../../../../findings/runs/lines.ts';

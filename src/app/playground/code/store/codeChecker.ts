@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
-import { counterexampleDocument } from '../../../../content/documents/counterexample.ts';
+import { counterexampleDocument } from '../../../../document/links/counterexample.ts';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { type Program, programsOf } from '../../../../engine/contract/program.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';

@@ -1,12 +1,12 @@
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { cacheKey } from '../../../../content/documents/longTexts.ts';
+import { cacheKey } from '../../../../document/links/longTexts.ts';
 import shipped from '../../../../content/examples/headlines.json';
 import { Listeners } from '../../../session/listeners.ts';
 import { afterFirstPicture } from '../../../views/drawing/firstPicture.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { isSameValue } from '../../../../document/parameters.ts';
 import { showsCurve } from '../../../../document/presentation.ts';
-import { exampleOf } from '../../../../content/documents/exampleLink.ts';
+import { exampleOf } from '../../../../document/links/exampleLink.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 import { hasDefaultSettings, settle, withoutViewChoices } from '../../../../document/settle.ts';
 import { type RunHeadline } from '../../../../findings/headline.ts';

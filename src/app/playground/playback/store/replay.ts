@@ -1,5 +1,5 @@
 /** An example that nobody has touched holds its ending for a moment, and then plays again. */
-import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import { originalOf } from '../../../../document/links/exampleLink.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
 import { HOLD_MS } from '../../store/autoReplay.ts';
 import type { PlaygroundController } from '../../store/controller.ts';

@@ -5,15 +5,15 @@
 import { patchScenario } from '../../../../analysis/studies/patchScenario.ts';
 import { allDesigns } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { splitFragment } from '../../../../content/documents/fragment.ts';
-import { isLongText } from '../../../../content/documents/longTexts.ts';
+import { splitFragment } from '../../../../document/links/fragment.ts';
+import { isLongText } from '../../../../document/links/longTexts.ts';
 import {
   formatQuestionLink,
   initialQuestionState,
   parseQuestionLink,
   type QuestionState,
-} from '../../../../content/documents/questionLink.ts';
-import { findQuestion } from '../../../../content/documents/questionLookup.ts';
+} from '../../../../document/links/questionLink.ts';
+import { findQuestion } from '../../../../document/links/questionLookup.ts';
 import { narrowQuestion } from '../../../../content/questions/answers.ts';
 import type { Design, Question, Setting } from '../../../../content/questions/question.ts';
 import { baseScenario, designPatch, designsAt, valueAtPath } from '../../../../content/questions/setting.ts';

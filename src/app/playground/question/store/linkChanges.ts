@@ -1,7 +1,7 @@
 /** A question link can set any scenario path. This keeps the changes with which every design can be measured. */
 import { allDesigns, sweptValues } from '../../../../analysis/studies/sweep/sweep.ts';
-import { isTextReference } from '../../../../content/documents/longTexts.ts';
-import { STORED_ELSEWHERE } from '../../../../content/documents/questionLink.ts';
+import { isTextReference } from '../../../../document/links/longTexts.ts';
+import { STORED_ELSEWHERE } from '../../../../document/links/questionLink.ts';
 import type { Patch, Question, Setting } from '../../../../content/questions/question.ts';
 import type { Problem } from '../../../../engine/scenario/parse.ts';
 import { resolveScenario } from '../../../results/workers.ts';

@@ -1,7 +1,7 @@
 /** Reads what releases up to 0.6 kept in IndexedDB, because it was too long for a question's link. */
 import { get } from 'idb-keyval';
-import { splitFragment } from '../../../../content/documents/fragment.ts';
-import { recentTexts } from '../../../../content/documents/longTexts.ts';
+import { splitFragment } from '../../../../document/links/fragment.ts';
+import { recentTexts } from '../../../../document/links/longTexts.ts';
 import { withTimeout } from '../../store/storedDocuments.ts';
 
 const read = <T>(key: string): Promise<T | undefined> =>

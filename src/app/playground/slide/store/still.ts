@@ -1,5 +1,5 @@
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { originalOf } from '../../../../content/documents/exampleLink.ts';
+import { originalOf } from '../../../../document/links/exampleLink.ts';
 import { commandsWithout } from '../../../../document/differences.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 

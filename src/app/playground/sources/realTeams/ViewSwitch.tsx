@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { offersStudies, STUDIES_LINK } from '../../../../content/documents/exampleLink.ts';
+import { offersStudies, STUDIES_LINK } from '../../../../document/links/exampleLink.ts';
 import { hasStage } from '../../../../document/presentation.ts';
 import { useController, usePlayground } from '../../context.ts';
 import { useSource } from '../../source.ts';

@@ -2,12 +2,12 @@
  * The advisor page's state, its links and the studies that it runs. The advisor is a question whose scenario is
  * built from the user's description of a task, so it shares the link format of questions.
  */
-import { splitFragment } from '../../../../content/documents/fragment.ts';
+import { splitFragment } from '../../../../document/links/fragment.ts';
 import {
   formatQuestionLink,
   initialQuestionState,
   parseQuestionLink,
-} from '../../../../content/documents/questionLink.ts';
+} from '../../../../document/links/questionLink.ts';
 import { findFavouringLoss, OVERLOOK, type Pair } from '../../../../content/advisor/headToHead.ts';
 import { advisorQuestion, advisorQuestionFor } from '../../../../content/advisor/question.ts';
 import type { Candidate } from '../../../../content/advisor/recommend.ts';

@@ -1,6 +1,6 @@
 /** Everything that Search can find, as items with a title, keywords and a target. */
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { compareLink } from '../../../../content/documents/exampleLink.ts';
+import { compareLink } from '../../../../document/links/exampleLink.ts';
 import type { FamilyDescription } from '../../../../engine/contract/description.ts';
 import { single as singleModuleFamilies } from '../../../../engine/contract/scenario.ts';
 import { examples } from '../../../../content/examples/index.ts';

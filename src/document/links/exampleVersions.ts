@@ -1,0 +1,23 @@
+/** Examples change, but links, lessons and students' results that were made with them live on. */
+import type { Example } from '../../content/examples/example.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
+import record from './exampleVersions.json' with { type: 'json' };
+
+export interface ExampleVersion extends Pick<Example, 'question' | 'description' | 'document'> {
+  /** Versions that were recorded together share it. Edition 1 is release 0.7, and edition 2 is release 0.8. */
+  edition: number;
+}
+
+/**
+ * By id, the versions of each example, from the oldest to the present one. `tests/reference/examples.slow.test.ts` adds one
+ * when an example's runs change. Result files and stored progress hold hashes of them, so never edit or remove one.
+ */
+export const exampleVersions = record as unknown as Readonly<
+  Partial<Record<string, readonly ExampleVersion[]>>
+>;
+
+/** What an example simulates, compares and checks, as a text. How it is shown is left out. */
+export function runsKey({ label, scenario, commands, pinned, view }: PlaygroundDocument): string {
+  const runs = pinned.map(({ hasFirstColour: _colour, ...run }) => run);
+  return JSON.stringify([label, scenario, commands, runs, view.check]);
+}

@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { omitDefaultDisplay } from '../../../src/document/links/exampleLink.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadJson, loadLink, loadText } from '../../../src/document/links/load.ts';
+import { readDocument } from '../../../src/document/links/readDocument.ts';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
+import { defaultExample, examples } from '../../../src/content/examples/index.ts';
+import type { Lesson } from '../../../src/teaching/lessons/lesson.ts';
+import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
+import { loadLesson } from '../../../src/teaching/lessons/load.ts';
+
+const { example, display, ...runs } = defaultExample.document;
+const own = { ...runs, display };
+const lessonWith = (playground: typeof runs): Lesson => ({
+  title: 'Mine',
+  steps: [{ title: 'One', playground }],
+});
+
+it.each(examples)('the display settings of $id are valid', ({ document }) => {
+  const read = readDocument(JSON.parse(encodeFile(document)));
+  expect(read.notices).toEqual([]);
+  expect(read.document.display).toEqual(document.display);
+});
+
+it('a file, a link and a lesson step keep the settings of a document that names no example', () => {
+  expect(display?.obstacles).toHaveLength(4);
+  expect(loadText(encodeFile(own), 'own.json').document.display).toEqual(display);
+  expect(loadLink(encodeLink(own)).document.display).toEqual(display);
+  const { lesson } = loadLesson(JSON.parse(encodeLessonFile(lessonWith(own))));
+  expect(lesson.steps[0].playground?.display).toEqual(display);
+});
+
+it('a document that only names an example gets its settings, and its own settings win', () => {
+  expect(loadJson({ ...runs, example }).document.display).toEqual(display);
+  expect(loadJson({ ...runs, example, display: { stillAt: 2 } }).document.display).toEqual({ stillAt: 2 });
+  expect(loadJson({ ...runs, example: 'removed' }).document.display).toBeUndefined();
+});
+
+it('an older lesson keeps the key of its progress', () => {
+  const named = { ...runs, example };
+  const [opened, stored] = [loadJson(named), readDocument(named)].map(({ document }) =>
+    progressKey(packLesson(lessonWith(document))),
+  );
+  expect(opened).toBe(stored);
+});
+
+it('a link leaves out only the example’s own settings', () => {
+  expect(omitDefaultDisplay(defaultExample.document).display).toBeUndefined();
+  expect(omitDefaultDisplay({ ...runs, example, display: { stillAt: 2 } }).display).toEqual({ stillAt: 2 });
+});
+
+const namedSwitch = {
+  label: 'Loss',
+  path: 'network.loss',
+  help: 'Loses messages.',
+  effect: 'messages are lost',
+};
+const obstacle = { ...namedSwitch, remedy: namedSwitch };
+const alternatives = (length: number) => ({
+  label: 'Loss',
+  path: 'network.loss',
+  options: Object.fromEntries(Array.from({ length }, (_, i) => [i, `Option ${i}`])),
+});
+
+it('keeps as many obstacles and alternatives as are allowed', () => {
+  const display = { obstacles: Array.from({ length: 8 }, () => obstacle), alternatives: alternatives(7) };
+  expect(loadJson({ ...runs, models: 1000, display })).toMatchObject({ document: { display }, notices: [] });
+});
+
+it.each([
+  [{ tally: { count: 'environment.have' } }, /display\.tally: .*count, of, text/],
+  [{ sliderRanges: { agents: [9, 2] } }, /display\.sliderRanges: .*ascending/],
+  [{ drawing: 'environment.id' }, /display\.drawing: "environment\.id"; expected the path/],
+  [{ drawing: 'architecture.drawing' }, /display\.drawing: /],
+  [{ obstacles: [{ label: 'Liars' }] }, /display\.obstacles: /],
+  [{ obstacles: Array.from({ length: 9 }, () => obstacle) }, /display\.obstacles: .*at most 8/],
+  [{ alternatives: alternatives(8) }, /display\.alternatives: .*at most 7 options/],
+  [{ colour: 'red' }, /unknown field "display\.colour"/],
+])('%j is ignored with a notice, and the rest is kept', (invalid, notice) => {
+  const { document, notices } = loadJson({ ...runs, models: 1000, display: { stillAt: 2, ...invalid } });
+  expect(notices).toEqual([expect.stringMatching(notice)]);
+  expect(document.display).toEqual({ stillAt: 2 });
+});
