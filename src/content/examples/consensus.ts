@@ -2,7 +2,8 @@ import { agentsIn } from '../../engine/contract/share.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
-import type { Example, ReadSetting } from './example.ts';
+import type { Example } from './example.ts';
+import type { ReadSetting } from '../schema/setting.ts';
 import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
 import { commitScript, overwriteScript } from './figure8.ts';
 

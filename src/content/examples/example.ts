@@ -1,7 +1,8 @@
 import type { PlaygroundDocument } from '../schema/document.ts';
 import type { FlowNote } from '../../engine/contract/flowPicture.ts';
 import type { Value } from '../../engine/contract/params.ts';
-import type { Answer, Reading } from './answer.ts';
+import type { ReadSetting } from '../schema/setting.ts';
+import type { Answer } from './answer.ts';
 
 /** What an example's Try button does. */
 export interface TryAction {
@@ -16,9 +17,6 @@ export interface TryAction {
   /** What the change leads to at the example's own settings. It follows "so that". */
   effect?: string;
 }
-
-/** A run's present value of a parameter, by its path. Undefined if the run has no such parameter. */
-export type ReadSetting = Reading['setting'];
 
 /** A run at the instant on screen. A metric that has no value yet is NaN. */
 export interface LiveRun {

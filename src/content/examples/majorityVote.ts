@@ -1,6 +1,7 @@
 import { formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
-import type { CauseNote, Example, LiveRun, ReadSetting } from './example.ts';
+import type { CauseNote, Example, LiveRun } from './example.ts';
+import type { ReadSetting } from '../schema/setting.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, gains, worsens } from './lines.ts';
 import { count } from './resultPhrases.ts';

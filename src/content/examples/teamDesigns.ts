@@ -1,6 +1,6 @@
 import { findRealTeam, planningTask, RARE_GAIN, type RealTeam, teamTasks } from '../measuredTeams/tasks.ts';
 import { defineExamples } from './define.ts';
-import type { ReadSetting } from './example.ts';
+import type { ReadSetting } from '../schema/setting.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because } from './lines.ts';
 import { effort, explainsChange, singleAgent, team, teamView } from './teamSettings.ts';

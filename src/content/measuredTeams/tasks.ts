@@ -1,7 +1,7 @@
 /** The six benchmarks of Kim et al. (arXiv:2512.08296) as simulated tasks, and what real teams scored on them. */
 import type { Preset } from '../schema/display.ts';
 import { findPreset } from '../schema/presets.ts';
-import type { ReadSetting } from '../examples/example.ts';
+import type { ReadSetting } from '../schema/setting.ts';
 import results from './tasks.json' with { type: 'json' };
 
 export interface TeamTask extends Preset {
