@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
-import { changeOf, holdsFor, expectClaims, explainCard, listHeadlines, type Said } from './shipped.ts';
+import { changeOf, holdsFor, expectClaims, exbaseline, listHeadlines, type Said } from './shipped.ts';
 
 const MEMORY = 'architecture.machineMemory';
 const CHAIN = 'environment.chainSteps';
@@ -18,7 +18,7 @@ it('how-far states the peak that its points show, and a cap only at the rate of 
 });
 
 it('“Why?” on how-far gives the ceiling of the lock', async () => {
-  expect(await explainCard('how-far')).toMatch(
+  expect(await exbaseline('how-far')).toMatch(
     /10% of the work needs it\. So .* at most 10 times the work of one/,
   );
 });
@@ -51,7 +51,7 @@ it.each<[ByPath, RegExp]>([
   [{}, /needs memory for every service.* monolith ends up with 16 workers/],
   [{ [MEMORY]: 32 }, /^On 8 machines.* keep some for the quiet ones/],
 ])('“Why?” on hot-service with %o gives the cause that applies', async (values, cause) => {
-  expect(await explainCard('hot-service', values)).toMatch(cause);
+  expect(await exbaseline('hot-service', values)).toMatch(cause);
 });
 
 it('larger-tasks says which chain gains from more agents, and blames waiting only where there is more', async () => {

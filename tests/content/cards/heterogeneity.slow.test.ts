@@ -9,7 +9,7 @@ import {
   holdsFor,
   lineOf,
   expectClaims,
-  explainCard,
+  exbaseline,
   listHeadlines,
   openCard,
   type Said,
@@ -128,5 +128,5 @@ it.each<[string, ByPath, RegExp]>([
     /wait for [3-6]\d% of their time.* [56]\.\d versions old.* ends more exact/,
   ],
 ])('“Why?” on %s with %o gives the figures of its cause', async (id, values, cause) => {
-  expect(await explainCard(id, values)).toMatch(cause);
+  expect(await exbaseline(id, values)).toMatch(cause);
 });

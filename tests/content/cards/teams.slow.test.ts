@@ -9,7 +9,7 @@ import {
   changeOf,
   finalGap,
   expectClaims,
-  explainCard,
+  exbaseline,
   listHeadlines,
   openCard,
   type Said,
@@ -169,5 +169,5 @@ it.each<[string, RegExp]>([
   ['subagent-cost', /Rereading is \$7\.89 of one agent’s \$9\.81.*500 calls in place of 200/],
   ['sequential-task', /team fails [45]\d% of tasks at a handoff/],
 ])('“Why?” on %s gives the figures of its cause', async (id, cause) => {
-  expect(await explainCard(id)).toMatch(cause);
+  expect(await exbaseline(id)).toMatch(cause);
 });

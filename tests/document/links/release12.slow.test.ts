@@ -24,7 +24,7 @@ import { add } from '../../../src/engine/catalog.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { chooseRows, listRowPaths, planMap, readMap } from '../../../src/findings/map/plan.ts';
-import { scalingStudies } from '../../../src/findings/points/setup.ts';
+import { scalingStudies } from '../../../src/findings/points/studies.ts';
 import { encodeCsv } from '../../../src/input/csv.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import * as library from '../../../src/node/package/index.ts';
