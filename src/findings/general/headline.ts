@@ -3,7 +3,8 @@ import { type DesignResult, plainText, say, type Wording } from '../../content/e
 import { meanAt } from '../curves/reading.ts';
 import { readFinding } from '../finding.ts';
 import { findShapeOfRuns } from '../shape.ts';
-import { type Contest, wordContest } from './contest.ts';
+import { type Contest, findContest } from './contest.ts';
+import { wordContest } from './contestWords.ts';
 import type { Design, Facts } from './facts.ts';
 import { wordTrend, wordTrends } from './trend.ts';
 import { wordEnd, wordHiddenPrice, wordLack, wordOtherSizes, wordViolation } from './warnings.ts';
@@ -45,7 +46,8 @@ function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest
   const lines = designs.map((line, i) => dropLoneBump(line, compared[i], facts));
   const curves = lines.filter(({ points }) => points.length > 1);
   if (facts.designs.length === 1) return wordTrend(facts, lines[0]);
-  return contest?.areAlike && curves.length > 1 ? wordTrend(facts, curves[0]) : wordTrends(facts, curves);
+  const areAlike = contest?.kind === 'tie' || contest?.kind === 'close';
+  return areAlike && curves.length > 1 ? wordTrend(facts, curves[0]) : wordTrends(facts, curves);
 }
 
 const join = (sentences: readonly Wording[]): Wording =>
@@ -54,16 +56,17 @@ const join = (sentences: readonly Wording[]): Wording =>
 /** `reply` answers the page's title, and comes first. */
 export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
   const compared = chooseCompared(facts);
-  const contest = compared.length > 1 ? wordContest(facts, compared) : undefined;
+  const contest = compared.length > 1 ? findContest(facts, compared) : undefined;
   const failure = wordViolation(facts) ?? wordLack(facts);
   if (compared.length === 0) {
     const sentences = failure ? [failure, wordOtherSizes(facts) ?? []] : [say`Too few points for a curve.`];
     return { wording: join(sentences), compared };
   }
   const warning = wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared) ?? say`${facts.caveat}`;
-  const [before, after] = [[say`${reply}`, failure ?? [], contest?.wording ?? []], [warning]].map((some) =>
-    some.filter(({ length }) => length > 0),
-  );
+  const [before, after] = [
+    [say`${reply}`, failure ?? [], contest ? wordContest(facts, contest) : []],
+    [warning],
+  ].map((some) => some.filter(({ length }) => length > 0));
   // To be shorter, a headline drops a whole sentence, and the curve itself shows the trend.
   const growth = before.length + after.length < MAX_SENTENCES ? wordGrowth(facts, compared, contest) : [];
   const whole = join([...before, growth, ...after]);

@@ -38,9 +38,10 @@ export function wordNote(setup: ScalingSetup, curves: readonly SimulatedCurve[])
     const slope = `${found.mechanism.text}.`;
     return curves.length > 1 ? say`For ${nameDesign(design)}, ${asClause(slope)}` : say`${slope}`;
   }
+  const hasWinner = contest?.kind === 'lead' && !facts.rules.isNeutral;
   const mover = greatest(compared, (design) => measureMove(design, facts.rules));
   return {
-    guarantee: contest?.lead ? wordGuarantee(contest.lead.winner, contest.lead.loser) : [],
+    guarantee: hasWinner ? wordGuarantee(contest.winner, contest.loser) : [],
     cause: mover ? wordCause(mover) : [],
   };
 }
