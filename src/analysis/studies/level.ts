@@ -2,8 +2,9 @@
  * Monitors that end a study's run early: when a metric reaches a threshold (`reach`), or when it has stopped
  * changing (`settle`). The caller advances the run to the monitor's `next` time, and then calls `check`.
  */
+import { hasVerdict, metricReaders } from '../../engine/kernel/outcome.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { readMetrics } from './metrics.ts';
+import { hasMetric, readMetrics } from './metrics.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
 
 /** A metric threshold that ends a run, so that "world.seconds" and "world.bytes" give the cost of reaching it. */
@@ -20,6 +21,13 @@ export interface Level {
 
 /** Monitors judge this many of the latest checks together, so that one outlier does not end the run. */
 const WINDOW = 5;
+/**
+ * After this many events, a run ends as soon as its metric is complete, since the quiet time could exceed the limit on
+ * work. A smaller run waits, so that its other metrics count the messages that were still on their way.
+ */
+const MANY_EVENTS = 20_000;
+/** Whether a metric is complete is checked this many times between two readings of its value. */
+const CHECKS_PER_READING = 16;
 
 /** Checks at regular times whether a run is done, without affecting it. */
 interface Monitor {
@@ -67,19 +75,29 @@ class ThresholdMonitor implements Monitor {
   }
 }
 
-/** Reached once a metric has had the same value at all checks of the last `seconds`. */
+/** Whether a metric is a percentage at 100 in a run whose work is done, so that it has nothing left to gain. */
+function isComplete(world: World, measure: string, reading: number): boolean {
+  if (reading !== 100 || !hasVerdict(world)) return false;
+  return metricReaders(world).some(({ info }) => info.unit === '%' && hasMetric(measure, [info.id]));
+}
+
+/** Reached once a metric is complete, or has had the same value at all readings of the last `seconds`. */
 function watchSettling(world: World, { measure, seconds }: { measure: string; seconds: number }): Monitor {
   const readings: number[] = [];
+  const interval = seconds / (WINDOW - 1) / CHECKS_PER_READING;
+  let checks = 0;
   const monitor = {
     isReached: false,
-    next: seconds / (WINDOW - 1),
+    next: interval,
     check(): void {
+      checks += 1;
+      monitor.next = (checks + 1) * interval;
       const reading = atOnce(readMetrics(world, [measure]))[measure];
       // A metric of 0 may not have begun to change. The number of messages sent must then settle in its place.
-      readings.push(reading === 0 ? world.transport.sent : reading);
+      if (checks % CHECKS_PER_READING === 0) readings.push(reading === 0 ? world.transport.sent : reading);
       const latest = readings.slice(-WINDOW);
-      monitor.isReached = latest.length === WINDOW && latest.every((value) => value === latest[0]);
-      monitor.next = ((readings.length + 1) * seconds) / (WINDOW - 1);
+      const hasSettled = latest.length === WINDOW && latest.every((value) => value === latest[0]);
+      monitor.isReached = hasSettled || (world.handled > MANY_EVENTS && isComplete(world, measure, reading));
     },
   };
   return monitor;
