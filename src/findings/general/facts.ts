@@ -26,6 +26,8 @@ export interface Design extends Line {
   solved?: number;
   /** The percentage of its work that the facts' `setback` befalls. */
   setback?: number;
+  /** The liars that harm other designs cannot act on it, so its results would flatter it. */
+  ignoresLies?: boolean;
 }
 
 export interface Facts {
@@ -39,6 +41,8 @@ export interface Facts {
   designs: readonly Design[];
   /** The designs to compare, if the page asks about certain ones. */
   asked?: readonly Design[];
+  /** The design of the row that was ticked last in Compare. The headline is about it. */
+  ticked?: Design;
   cost?: MetricLabel;
   /** What befalls some work although the measure looks good: "of operations time out". */
   setback?: string;

@@ -1,13 +1,22 @@
 /** The headline of any comparison: who wins where, and what more agents do. It gives no cause. */
 import { type DesignResult, plainText, say, type Wording } from '../../content/examples/finding.ts';
-import { meanAt } from '../curves/reading.ts';
+import { meanAt, outcomesAt } from '../curves/reading.ts';
 import { readFinding } from '../finding.ts';
+import { isBetter } from '../judge.ts';
 import { findShapeOfRuns } from '../shape.ts';
 import { type Contest, findContest } from './contest.ts';
 import { wordContest } from './contestWords.ts';
 import type { Design, Facts } from './facts.ts';
+import { asSentence, nameDesign, wordWhere } from './names.ts';
 import { wordTrend, wordTrends } from './trend.ts';
-import { wordEnd, wordHiddenPrice, wordLack, wordOtherSizes, wordViolation } from './warnings.ts';
+import {
+  wordEnd,
+  wordHiddenPrice,
+  wordIgnoredLies,
+  wordLack,
+  wordOtherSizes,
+  wordViolation,
+} from './warnings.ts';
 
 const MAX_SENTENCES = 3;
 const MAX_CHARACTERS = 240;
@@ -19,14 +28,29 @@ export interface GeneralHeadline {
   contest?: Contest;
 }
 
-/** The best design at the visitor's size, and the visitor's own or else the runner-up. */
-function chooseCompared({ designs, asked, at, rules }: Facts): Design[] {
+/** The designs that compete at the visitor's size, from the best to the worst. */
+function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
   const sign = rules.better === 'more' ? -1 : 1;
   const scoreOf = (design: Design): number => sign * (meanAt(design, at) ?? sign * Infinity);
-  const ranked = (asked ?? designs)
+  return (asked ?? designs)
+    .filter(({ ignoresLies }) => !ignoresLies)
     .filter((design) => (asked ? !design.lack && design.points.length > 0 : meanAt(design, at) !== undefined))
     .toSorted((a, b) => scoreOf(a) - scoreOf(b));
-  return ranked.indexOf(designs[0]) > 0 ? [ranked[0], designs[0]] : ranked.slice(0, 2);
+}
+
+/** The ticked design and the visitor's. The best of the others take the place of either, if it does not compete. */
+function chooseCompared({ designs, ticked }: Facts, ranked: readonly Design[]): Design[] {
+  const wanted = ranked.filter((design) => design === ticked || design === designs[0]);
+  const chosen = [...new Set([...wanted, ...ranked])].slice(0, 2);
+  return ranked.filter((design) => chosen.includes(design));
+}
+
+/** That the best design is neither of the compared ones, and clearly ahead of both. */
+function wordLeader(facts: Facts, best: Design, compared: readonly Design[]): Wording | undefined {
+  const { at, rules } = facts;
+  const leadsBoth = compared.every((design) => isBetter(outcomesAt(best, at), outcomesAt(design, at), rules));
+  if (!leadsBoth || rules.isNeutral) return undefined;
+  return asSentence(say`${nameDesign(best)} leads both ${wordWhere(facts, [at])}.`);
 }
 
 /** A peak is a lone bump, and no trend, if the line has none without that point. */
@@ -50,26 +74,32 @@ function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest
   return areAlike && curves.length > 1 ? wordTrend(facts, curves[0]) : wordTrends(facts, curves);
 }
 
-const join = (sentences: readonly Wording[]): Wording =>
-  sentences.filter(({ length }) => length > 0).flatMap((sentence, i) => say`${i > 0 && ' '}${sentence}`);
+type Sentences = readonly (Wording | undefined)[];
+
+const dropEmpty = (sentences: Sentences): Wording[] => sentences.flatMap((one) => (one?.length ? [one] : []));
+
+const join = (sentences: Sentences): Wording =>
+  dropEmpty(sentences).flatMap((sentence, i) => say`${i > 0 && ' '}${sentence}`);
 
 /** `reply` answers the page's title, and comes first. */
 export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
-  const compared = chooseCompared(facts);
+  const ranked = rankDesigns(facts);
+  const compared = chooseCompared(facts, ranked);
   const contest = compared.length > 1 ? findContest(facts, compared) : undefined;
   const failure = wordViolation(facts) ?? wordLack(facts);
   if (compared.length === 0) {
-    const sentences = failure ? [failure, wordOtherSizes(facts) ?? []] : [say`Too few points for a curve.`];
+    const sentences = failure ? [failure, wordOtherSizes(facts)] : [say`Too few points for a curve.`];
     return { wording: join(sentences), compared };
   }
   const warning = wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared) ?? say`${facts.caveat}`;
-  const [before, after] = [
-    [say`${reply}`, failure ?? [], contest ? wordContest(facts, contest) : []],
-    [warning],
-  ].map((some) => some.filter(({ length }) => length > 0));
-  // To be shorter, a headline drops a whole sentence, and the curve itself shows the trend.
-  const growth = before.length + after.length < MAX_SENTENCES ? wordGrowth(facts, compared, contest) : [];
-  const whole = join([...before, growth, ...after]);
+  const opening = [say`${reply}`, wordIgnoredLies(facts), failure, contest && wordContest(facts, contest)];
+  const [before, after] = [opening, [warning]].map(dropEmpty);
+  const hasRoom = before.length + after.length < MAX_SENTENCES;
+  // To be shorter, a headline drops a whole sentence, whose content the chart shows anyway.
+  const middle = hasRoom
+    ? (wordLeader(facts, ranked[0], compared) ?? wordGrowth(facts, compared, contest))
+    : [];
+  const whole = join([...before, middle, ...after]);
   const wording = plainText(whole).length <= MAX_CHARACTERS ? whole : join([...before, ...after]);
   return { wording, compared, contest };
 }

@@ -35,6 +35,13 @@ export function wordViolation(facts: Facts): Wording | undefined {
   return say`At ${where}, ${event}${wordAffected(facts, affected)}${isPartial && ' in some runs'}.`;
 }
 
+/** The designs that are out of the contest, because the liars cannot act on them. */
+export function wordIgnoredLies(facts: Facts): Wording | undefined {
+  const exempt = facts.designs.filter(({ ignoresLies }) => ignoresLies);
+  if (exempt.length === 0) return undefined;
+  return say`Lies are not modelled${wordAffected(facts, exempt)}, so ${exempt.length > 1 ? 'they are' : 'it is'} not ranked.`;
+}
+
 /** The designs without a result at the visitor's size, unless a violation explains that. */
 export function wordLack(facts: Facts): Wording | undefined {
   const { designs, topic, at } = facts;

@@ -165,6 +165,28 @@ describe('two designs', () => {
   });
 });
 
+describe('a ticked design', () => {
+  const [grid, ring, star] = [lineOf('Grid', [8, 8]), lineOf('Ring', [4, 4]), lineOf('Star', [2, 2])];
+
+  it('is compared with the visitor’s, whatever its rank', () => {
+    expect(headlineOf(throughput, [grid, ring, star], { ticked: star })).toMatch(/^Grid beats Star /);
+  });
+
+  it('shares the headline with a design that clearly leads both', () => {
+    expect(headlineOf(throughput, [ring, grid, star], { ticked: star })).toBe(
+      'Ring beats Star at every size, by 2×. Grid leads both at 2 agents.',
+    );
+    const close = lineOf('Grid', [4.1, 4.1]);
+    expect(headlineOf(throughput, [ring, close, star], { ticked: star })).not.toContain('Grid');
+  });
+
+  it('meets the best of the others if the visitor’s design is out of the contest', () => {
+    expect(headlineOf(throughput, [{ ...grid, ignoresLies: true }, ring, star], { ticked: star })).toMatch(
+      /^Lies are not modelled for Grid, so it is not ranked\. Ring beats Star /,
+    );
+  });
+});
+
 describe('warnings', () => {
   const [a, b] = [lineOf('A', [2, 3, 4]), lineOf('B', [4, 6, 8])];
 
