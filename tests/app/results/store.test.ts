@@ -165,7 +165,7 @@ it('remembers a refusal, but tries again after a worker has stopped', async () =
 it('takes shipped points as they are, with missing and stopped runs, and computes the others', async () => {
   const { store, request, finishRunning } = createStore();
   const study = curve([1, 2], { seeds: 2 });
-  store.addShipped({ points: [[[splitStudy(study)[0].key], [[5, null], [], 1]]], targets: {} });
+  store.addShipped({ points: [[[splitStudy(study)[0].key], [[5, null], [], { violated: 1 }]]], targets: {} });
   request(study, 'point');
   expect(await finishRunning()).toEqual(['2 × 2']);
   expect(store.read(study).samples).toEqual([
