@@ -2,9 +2,12 @@ import { choice, integer, percentage, toggle, type ValuesOf } from '../../contra
 import { DELAYING, EQUIVOCATING, HONEST, type Host, LYING, SILENT } from '../../contract/host.ts';
 import { defineFault } from '../../contract/fault.ts';
 import { agentsIn } from '../../contract/share.ts';
-import { selectTargets, targetParams, warnOfNoTarget } from './schedule/targets.ts';
+import { awaitRole, isVacant } from './schedule/roles.ts';
+import { selectTargets, targetParams, targetRoles, warnOfNoTarget } from './schedule/targets.ts';
 
 const BEHAVIOURS = { silent: SILENT, equivocating: EQUIVOCATING, delaying: DELAYING, lying: LYING };
+
+const AWAIT_ROLE_TIMER = 0;
 
 const params = {
   enabled: toggle({
@@ -58,7 +61,7 @@ const params = {
 type Values = ValuesOf<typeof params>;
 
 interface State {
-  /** Chosen once, so that the same agents turn whenever the fault is switched on. */
+  /** Chosen once, so that the same agents turn whenever the fault is switched on. Only a role is looked up again. */
   targets: number[];
   /** The agents that this fault has turned, with the behaviour that it gave them and their collusion before. */
   turned: Map<number, { behaviour: number; collusion: number }>;
@@ -82,15 +85,22 @@ export const byzantine = defineFault<typeof params, State>({
     'Lamport, Shostak & Pease, The Byzantine generals problem, ACM TOPLAS 4(3), 1982; compromise by message: Lee & Tiwari, Prompt infection, arXiv:2410.07283, 2024.',
   profile: { needs: ['communication'], dropsMessages: true },
   params,
+  timers: ['await role'],
   warnings: ({ n }, values, _scenario, modules) => warnOfNoTarget(n, values, values.liars, modules),
   /** Runs before any module starts, so that even an agent's first message is Byzantine. */
   init(host, values) {
-    const targets = Array.from(selectTargets(host, values, agentsIn(host.n, values.liars)));
-    const state: State = { targets, turned: new Map() };
+    const state: State = { targets: chooseTargets(host, values), turned: new Map() };
     applySwitch(state, host, values);
     return state;
   },
-  changed: applySwitch,
+  /** Protocols such as Raft give out their roles only after `init`. */
+  begin: (state, host, values) => turnRoleHolders(state, host, values, 0),
+  onTimer: (state, host, values, _agent, _timer, waitedSeconds) =>
+    turnRoleHolders(state, host, values, waitedSeconds),
+  changed(state, host, values) {
+    turnRoleHolders(state, host, values, 0);
+    applySwitch(state, host, values);
+  },
 
   heedsMessages: ({ turning: compromiseProbability }) => compromiseProbability > 0,
   heard(state, host, values, agent, from) {
@@ -107,6 +117,18 @@ export const byzantine = defineFault<typeof params, State>({
     host.note('turned', `Agent ${agent} is compromised by a message from agent ${from}.`, agent, 'bad');
   },
 });
+
+const chooseTargets = (host: Host, values: Values): number[] =>
+  Array.from(selectTargets(host, values, agentsIn(host.n, values.liars)));
+
+/** If the target is a role and nobody has turned yet, turns the agents that have it, or waits until one has. */
+function turnRoleHolders(state: State, host: Host, values: Values, waitedSeconds: number): void {
+  const roles = targetRoles(values);
+  if (roles.length === 0 || !values.enabled || state.turned.size > 0) return;
+  state.targets = chooseTargets(host, values);
+  if (isVacant(host, roles)) awaitRole(host, AWAIT_ROLE_TIMER, waitedSeconds);
+  else applySwitch(state, host, values);
+}
 
 function applySwitch(state: State, host: Host, values: Values): void {
   if (values.enabled) {

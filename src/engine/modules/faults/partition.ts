@@ -2,7 +2,7 @@ import { choice, toggle } from '../../contract/params.ts';
 import type { Host } from '../../contract/host.ts';
 import { partitionScaling } from './partitionScaling.ts';
 import { defineNetworkFault } from './schedule/network.ts';
-import { findNamedAgents, targetParams, warnOfNoNamedAgent } from './schedule/targets.ts';
+import { findNamedAgents, targetParams, targetRoles, warnOfNoNamedAgent } from './schedule/targets.ts';
 
 /** `links.partition` encodes a blocked direction as fromSide × 65536 + toSide. */
 const BLOCK_0_TO_1 = 1;
@@ -56,6 +56,7 @@ export const partition = defineNetworkFault({
   scaling: partitionScaling,
   warnings: ({ n }, { how, named }, _scenario, modules) =>
     how === 'named' ? warnOfNoNamedAgent(n, String(named), modules) : [],
+  roles: ({ how, named }) => (how === 'named' ? targetRoles({ who: how, named }) : []),
 
   inject(host, { how: partitionType, named, oneWay }) {
     const blockedPairs = drawBlockedPairs(host, oneWay);

@@ -11,7 +11,8 @@ import {
   scheduleParams,
   type ScheduleValues,
 } from './plan.ts';
-import { warnOfNoTarget } from './targets.ts';
+import { awaitRole, isVacant } from './roles.ts';
+import { targetRoles, warnOfNoTarget } from './targets.ts';
 import {
   hasScheduleEnded,
   movesNextFault,
@@ -24,6 +25,7 @@ import {
 
 const INJECT_TIMER = 0;
 const RECOVER_TIMER = 1;
+const AWAIT_ROLE_TIMER = 2;
 
 export interface ScheduleState extends Plan {
   /** Agents that are currently affected. A crash or restart can clear a fault before its scheduled end. */
@@ -68,11 +70,19 @@ export function defineAgentFault<P extends Params>(spec: AgentFaultSpec<P>): Fau
     if (release(state, host, agent)) recover(host, ownValues(values), agent);
   }
 
+  /** Starts an occurrence. If its target is a vacant role, it starts once an agent has taken that role. */
+  function strike(state: ScheduleState, host: Host, values: ScheduleValues, waitedSeconds: number): void {
+    if (hasScheduleEnded(host, values)) return;
+    if (isVacant(host, targetRoles(values))) return awaitRole(host, AWAIT_ROLE_TIMER, waitedSeconds);
+    host.cancel(NO_AGENT, AWAIT_ROLE_TIMER);
+    for (const target of planOccurrence(state, host, values)) startFault(state, host, values, target);
+  }
+
   const fault: Fault<typeof scheduleParams, ScheduleState> = {
     ...entry,
     params: { ...params, ...scheduleParams, many: { ...scheduleParams.many, default: many } },
     timing: 'start-to-start',
-    timers: ['strike', 'pass'],
+    timers: ['strike', 'pass', 'await role'],
     physicalTimers: ['pass'],
     warnings: ({ n }, values, _scenario, modules) => warnOfNoTarget(n, values, values.many, modules),
 
@@ -80,13 +90,14 @@ export function defineAgentFault<P extends Params>(spec: AgentFaultSpec<P>): Fau
     begin: (_state, host, values) =>
       host.after(NO_AGENT, INJECT_TIMER, sampleFirstDelay(host, values, rateMultiplier(host, values))),
 
-    onTimer(state, host, values, agent, timer) {
+    onTimer(state, host, values, agent, timer, waitedSeconds) {
       if (timer === RECOVER_TIMER) return endFault(state, host, values, agent);
+      if (timer === AWAIT_ROLE_TIMER) return strike(state, host, values, waitedSeconds);
       state.isStopped = hasScheduleEnded(host, values);
       if (state.isStopped) return;
       state.lastStart = host.now;
       setTimer(host, NO_AGENT, INJECT_TIMER, sampleInterval(host, values, rateMultiplier(host, values)));
-      for (const target of planOccurrence(state, host, values)) startFault(state, host, values, target);
+      strike(state, host, values, 0);
     },
 
     changed(state, host, values, key, previous) {
@@ -99,6 +110,9 @@ export function defineAgentFault<P extends Params>(spec: AgentFaultSpec<P>): Fau
         else endFault(state, host, values, agent);
       for (const agent of state.scheduled.keys())
         if (!started.has(agent)) startFault(state, host, values, agent);
+      // The fault was switched on during an occurrence, but the role has no holder for it to hit.
+      if (values.enabled && !before.enabled && state.latest && isVacant(host, targetRoles(values)))
+        awaitRole(host, AWAIT_ROLE_TIMER, 0);
       if (!movesNextFault(values, key, state.isStopped)) return;
       state.isStopped = false;
       const seconds = resampleInterval(host, values, state.lastStart, rateMultiplier(host, values));

@@ -2,7 +2,7 @@
 // or on whether the fault is enabled, so that every design gets the same faults.
 import type { Host } from '../../../contract/host.ts';
 import { integer, number, toggle, type ValuesOf } from '../../../contract/params.ts';
-import { agentsIn } from '../../../contract/share.ts';
+import { agentsIn, agentsWithin } from '../../../contract/share.ts';
 import { type TimeQueue, earliestTime, createTimeQueue, enqueue, dequeue } from '../../../math/timeQueue.ts';
 import { isCounted, selectTargets, targetParams } from './targets.ts';
 import { type Occurrence, sampleOccurrence, secondsLeft, timingParams } from './timing.ts';
@@ -31,7 +31,7 @@ export const scheduleParams = {
     label: 'Max concurrent faults',
     shareLabel: 'Max share affected',
     zeroLabel: 'No limit',
-    help: 'Maximum number or share of agents affected at once. 0 means unlimited.',
+    help: 'Maximum number or share of agents affected at once. A share is rounded down, but allows at least one. 0 means unlimited.',
     default: 0,
     min: 0,
     max: 1e6,
@@ -72,7 +72,7 @@ export function revisePlan(plan: Plan, host: Host, values: ScheduleValues, befor
   if (plan.latest && secondsLeft(host, before, plan.latest) === 0) plan.latest = null;
   if (values.lastsSeconds !== before.lastsSeconds) resampleDurations(plan, host, values);
   // A role, such as leader, may have passed to another agent while the fault was off.
-  if (values.who === 'named' && values.enabled && !before.enabled) {
+  if (['named', 'leader'].includes(values.who) && values.enabled && !before.enabled) {
     for (const agent of latestTargets(plan)) plan.scheduled.delete(agent);
     resizeLatest(plan, host, values);
   }
@@ -116,7 +116,7 @@ function resizeLatest(plan: Plan, host: Host, values: ScheduleValues): void {
 }
 
 const concurrentLimit = ({ n }: Host, { atMost }: ScheduleValues): number =>
-  atMost > 0 ? Math.max(1, agentsIn(n, atMost)) : Infinity;
+  atMost > 0 ? Math.max(1, agentsWithin(n, atMost)) : Infinity;
 
 /** The next targets, without agents whose fault is still scheduled, up to the limit on concurrent faults. */
 function selectNewTargets({ scheduled }: Plan, host: Host, values: ScheduleValues): number[] {

@@ -41,7 +41,7 @@ export const targetParams = {
       {
         value: 'leader',
         label: 'Leader or orchestrator',
-        help: 'The agent that directs the others at that moment, in each run that has one.',
+        help: 'The agent that directs the others at that moment, in each run that has one. During an election, the fault waits for the winner.',
       },
       { value: 'named', label: 'Specific agents' },
     ],
@@ -68,6 +68,12 @@ export type Targeting = ValuesOf<typeof targetParams>;
 
 /** False if the target itself says how many agents it has. */
 export const isCounted = ({ who }: Targeting): boolean => !['domain', 'leader', 'named'].includes(who);
+
+/** The roles that the target stands for. There are none if it picks agents in another way. */
+export function targetRoles({ who, named }: Pick<Targeting, 'who' | 'named'>): readonly string[] {
+  if (who === 'leader') return LEADING_ROLES;
+  return who === 'named' && !isList(named) ? [named.trim()] : [];
+}
 
 /** A warning if the target can match no agent. A role that is only vacant for a while, as in an election, gets none. */
 export function warnOfNoTarget(
