@@ -23,6 +23,11 @@ export interface Metric<S = unknown, V = unknown> extends MetricInfo {
   percentile?: { rank: number; histogram(state: S): Iterable<readonly [value: number, count: number]> };
   /** For a mean or share of what exists now, such as the running agents: it can become NaN again. */
   intermittent?: true;
+  /**
+   * Whether, with these values, it measures the time to finish the run's work. It is then final only in a run that ends
+   * as done or converged. `run` warns of any other, and a study's summary leaves it out.
+   */
+  isTimeToFinish?(values: V): boolean;
   /** Replaces `label` if the environment's training task is regression. */
   regressionLabel?: string;
 }
@@ -36,6 +41,7 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
     weight: _weight,
     percentile: _percentile,
     intermittent: _intermittent,
+    isTimeToFinish: _isTimeToFinish,
     regressionLabel,
     ...info
   } = declared;

@@ -16,6 +16,7 @@ import type { ByPath, Row } from '../../analysis/studies/study.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
 import { study, type StudyOptions } from './study.ts';
+import { withoutUnfinished } from './unfinished.ts';
 import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
 
@@ -79,8 +80,16 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   const warnings = new Warnings(options.onWarning);
   const withWarnings = (result: Comparison): Comparison =>
     warnings.list.length > 0 ? { ...result, warnings: warnings.list } : result;
-  const runStudy = (more: Partial<StudyOptions>) =>
-    study({ ...rest, scenario: source, measure: [measure], onWarning: warnings.add, ...more });
+  const runStudy = async (more: Partial<StudyOptions>) => {
+    const { header, rows } = await study({
+      ...rest,
+      scenario: source,
+      measure: [measure],
+      onWarning: warnings.add,
+      ...more,
+    });
+    return { header, rows: withoutUnfinished(header.study, rows).rows };
+  };
   const pair = [
     normalizeDesign(scenario, designs[names[0]], warnings),
     normalizeDesign(scenario, designs[names[1]], warnings),

@@ -28,6 +28,7 @@ import { readHead } from './table/lines.ts';
 import { read, type Table } from './table/read.ts';
 import { looksLikeTable } from './table/reader.ts';
 import { readTraceMeasurements, TRACE_SUMMARY_COMMAND } from './traceMeasurements.ts';
+import { withoutUnfinished } from './unfinished.ts';
 
 const MAX_GROUPS = 100;
 /** `MAX_MEASUREMENT_BYTES` is applied to a text's characters, so its file may be this many times as large. */
@@ -88,7 +89,7 @@ function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions
   const x = requireOne('x', options.x ?? (paths.includes('agents') ? 'agents' : undefined), paths);
   const y = requireOne('y', options.y ?? study.measure[0], study.measure);
   const design = requireOne('design', options.design, Object.keys(study.designs));
-  const own = rows.filter((row) => row.design === design);
+  const own = withoutUnfinished(study, rows).rows.filter((row) => row.design === design);
   const other = paths.find(
     (path) => path !== x && new Set(own.map(({ values }) => String(values[path]))).size > 1,
   );

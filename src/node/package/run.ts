@@ -21,6 +21,7 @@ import { checkMemory } from './memory.ts';
 import { finishWatched } from './sandbox.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
+import { warnOfUnfinishedRun } from './unfinished.ts';
 import { RAISE_LIMIT_HINT, Warnings } from './warnings.ts';
 
 export interface RunOptions {
@@ -139,6 +140,7 @@ function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): 
     const progress = seconds === undefined ? elapsed : `${elapsed} of ${seconds}`;
     warnings.add(`The work limit cut the run short after ${progress} simulated seconds. ${RAISE_LIMIT_HINT}`);
   }
+  if (ended === 'time') warnings.addAll(warnOfUnfinishedRun(complete, measures['world.seconds']));
   if (ended === 'time' && Number.isNaN(measures['environment.settledThroughput']))
     warnings.add(describeWarmUp(complete));
   return {

@@ -14,6 +14,7 @@ import { type Border, bordersOf, finer } from '../../../analysis/studies/finding
 import { estimate } from '../../../analysis/statistics/interval.ts';
 import { type Point, pointOf } from '../../../analysis/studies/point.ts';
 import { DEFAULT_DESIGN, type DesignLabels } from '../../package/studyOptions.ts';
+import { withoutUnfinished } from '../../package/unfinished.ts';
 import { abbreviate, formatColumns, formatInterval } from './columns.ts';
 import { describeMetric, listModules, sharedItems } from './labels.ts';
 import { describeEnd } from './messages.ts';
@@ -42,7 +43,8 @@ function studyLegend(study: Study, cells: readonly Cell[], labels: DesignLabels)
 const designLabel = (design: string): string => (design === DEFAULT_DESIGN ? 'default' : design);
 
 /** One line per point and design, followed by transitions and scaling laws. */
-export function summarizeStudy(study: Study, rows: readonly Row[], labels: DesignLabels): string {
+export function summarizeStudy(study: Study, recorded: readonly Row[], labels: DesignLabels): string {
+  const { rows } = withoutUnfinished(study, recorded);
   const { cells, shares: percentMetrics } = plan(study);
   // Percentages that are always 0 or 100 get a binomial interval.
   const binaryMetrics = percentMetrics.filter((name) =>

@@ -13,6 +13,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     unit: 'units',
     help: 'Time until the last job finishes, or the elapsed time while jobs remain.',
     better: 'less',
+    isTimeToFinish: () => true,
     read: (state, host, { unitSeconds }) => secondsTaken(state, host) / unitSeconds,
   },
   {
@@ -21,6 +22,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     unit: 's',
     help: 'The makespan as a stopwatch, which stops when the last job finishes.',
     better: 'less',
+    isTimeToFinish: () => true,
     read: (state, host) => secondsTaken(state, host),
   },
   {
@@ -56,6 +58,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     unit: 'units',
     help: 'Mean time from the start to a job’s end, over finished jobs.',
     better: 'less',
+    isTimeToFinish: () => true,
     // Few jobs finish in a run, and later ones always have longer flow times.
     sinceStartOnly: true,
     read: ({ jobsDone, flowSeconds }, _host, { unitSeconds }) => ratio(flowSeconds, jobsDone) / unitSeconds,
@@ -75,6 +78,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     unit: 's',
     help: 'When the last job would finish if no job had to wait again. It ends at the makespan.',
     better: 'less',
+    isTimeToFinish: () => true,
     read: (state, { now }, { unitSeconds }) => earliestFinish(state, now, unitSeconds),
   },
   {
@@ -99,6 +103,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     unit: 'units',
     help: 'Time that the job that finished last spent in queues and in transit.',
     better: 'less',
+    isTimeToFinish: () => true,
     read: (state, _host, { unitSeconds }) => Math.max(0, state.finishedAt / unitSeconds - lastJobWork(state)),
   },
   {
@@ -108,6 +113,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     unit: 'min',
     help: 'How much later the last job finishes than an ideal that no schedule can beat. While jobs remain, it is the delay that is already certain.',
     better: 'less',
+    isTimeToFinish: () => true,
     read(state, host, values) {
       const idealSeconds = referenceMakespan(forRun(values, host)).units * values.unitSeconds;
       return Math.max(0, earliestFinish(state, host.now, values.unitSeconds) - idealSeconds) / 60;

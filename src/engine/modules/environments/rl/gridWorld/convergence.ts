@@ -65,30 +65,33 @@ function meanUntilConverged(
   );
 }
 
-export const convergenceMetrics: readonly Metric<Returns & { convergence: Convergence }>[] = [
-  {
-    id: 'stepsToKnow',
-    label: 'Steps to converge',
-    unit: 'steps',
-    help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their steps so far.',
-    better: 'less',
-    intermittent: true,
-    read: ({ convergence, totalSteps, steps }, host) =>
-      meanUntilConverged(
-        host,
-        convergence,
-        convergence.stepsToConverge,
-        (agent) => totalSteps[agent] + steps[agent],
-      ),
-  },
-  {
-    id: 'walksToKnow',
-    label: 'Episodes to converge',
-    unit: '',
-    help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their episodes so far.',
-    better: 'less',
-    intermittent: true,
-    read: ({ convergence, episodes }, host) =>
-      meanUntilConverged(host, convergence, convergence.episodesToConverge, (agent) => episodes[agent]),
-  },
-];
+export const convergenceMetrics: readonly Metric<Returns & { convergence: Convergence }, { ends: string }>[] =
+  [
+    {
+      id: 'stepsToKnow',
+      label: 'Steps to converge',
+      unit: 'steps',
+      help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their steps so far.',
+      better: 'less',
+      intermittent: true,
+      isTimeToFinish: ({ ends }) => ends === 'known',
+      read: ({ convergence, totalSteps, steps }, host) =>
+        meanUntilConverged(
+          host,
+          convergence,
+          convergence.stepsToConverge,
+          (agent) => totalSteps[agent] + steps[agent],
+        ),
+    },
+    {
+      id: 'walksToKnow',
+      label: 'Episodes to converge',
+      unit: '',
+      help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their episodes so far.',
+      better: 'less',
+      intermittent: true,
+      isTimeToFinish: ({ ends }) => ends === 'known',
+      read: ({ convergence, episodes }, host) =>
+        meanUntilConverged(host, convergence, convergence.episodesToConverge, (agent) => episodes[agent]),
+    },
+  ];

@@ -21,7 +21,7 @@ function doublingSeconds({ newestSlot, halfSeconds }: FactsState, { items, now, 
   return (seconds * log(2)) / log(informed);
 }
 
-export const metrics: readonly Metric<FactsState>[] = [
+export const metrics: readonly Metric<FactsState, { own: number; limit: number }>[] = [
   {
     id: 'spread',
     label: 'Coverage',
@@ -86,6 +86,8 @@ export const metrics: readonly Metric<FactsState>[] = [
     unit: 's',
     help: 'Age of the latest update, which stops counting once every agent has it.',
     better: 'less',
+    // Without a last update, the run has no end to wait for.
+    isTimeToFinish: ({ own: sourceFraction, limit }) => sourceFraction > 0 || limit > 0,
     read({ newestSlot, fullSeconds }, { items, now }) {
       if (newestSlot < 0) return Number.NaN;
       return fullSeconds >= 0 ? fullSeconds : now - items.bornAt[newestSlot];

@@ -11,7 +11,7 @@ const elapsedSeconds = ({ finishedAt }: ProcessState, { now }: Host): number =>
 const perSettledHour = (growth: number, state: ProcessState, host: Host): number =>
   ratio(SECONDS_PER_HOUR * growth, elapsedSeconds(state, host) - state.settlesAt);
 
-export const metrics: readonly Metric<ProcessState>[] = [
+export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
   {
     id: 'throughput',
     label: 'Tasks an hour',
@@ -64,6 +64,7 @@ export const metrics: readonly Metric<ProcessState>[] = [
     unit: 's',
     help: 'When the last task of a batch was done, rework included.',
     better: 'less',
+    isTimeToFinish: ({ tasks }) => tasks > 0,
     read: ({ finishedAt }) => finishedAt,
   },
   {
