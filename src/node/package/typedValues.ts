@@ -1,20 +1,38 @@
-/** On the command line, "6" may be a number or a text. The parameter that receives it decides. */
+/** On the command line, "6" and "10%" may be numbers or texts. The parameter that receives one decides. */
+import { holdsShare, roundNoise } from '../../document/quantity.ts';
 import { catalog } from '../../engine/catalog.ts';
-import type { Value } from '../../engine/contract/params.ts';
+import type { Param, Value } from '../../engine/contract/params.ts';
 import { several, single } from '../../engine/contract/scenario.ts';
 import { show } from '../../engine/contract/values.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
-import type { ByPath } from '../../analysis/studies/study.ts';
+import type { ByPath, Study } from '../../analysis/studies/study.ts';
 
-function takesText(scenario: unknown, path: string): boolean {
-  if (path === 'title') return true;
+function findParam(scenario: unknown, path: string): Param | undefined {
   const keys = path.split('.');
   const [family] = keys;
-  if (!Object.hasOwn(catalog, family)) return false;
+  if (!Object.hasOwn(catalog, family)) return undefined;
   const moduleId = String(valueAt(scenario, [...keys.slice(0, -1), 'id'].join('.')));
   const module = catalog[family as keyof typeof catalog].get(moduleId);
-  const kind = module?.params[keys[keys.length - 1]]?.kind;
-  return kind === 'text' || kind === 'choice';
+  return module?.params[keys[keys.length - 1]];
+}
+
+function takesText(scenario: unknown, path: string): boolean {
+  const kind = findParam(scenario, path)?.kind;
+  return path === 'title' || kind === 'text' || kind === 'choice';
+}
+
+const PERCENTAGE = /^(-?(?:\d+(?:\.\d+)?|\.\d+)) ?%$/;
+
+/** Reads "10%" for a parameter that the page shows in percent. Any other value is left for validation to judge. */
+function readPercentage(param: Param | undefined, path: string, value: Value): Value {
+  const digits = typeof value === 'string' ? PERCENTAGE.exec(value)?.[1] : undefined;
+  if (digits === undefined || param?.kind !== 'number') return value;
+  if (param.unit === '%') return Number(digits);
+  const fraction = roundNoise(Number(digits) / 100);
+  if (param.percent) return fraction;
+  if (param.shareLabel === undefined) return value;
+  if (fraction < 1) return fraction;
+  throw new RangeError(`${path}: ${show(value)}; expected a share below 100%, or a number of agents`);
 }
 
 /** Throws a RangeError for "topology=ring", which gives a module's id where the whole module belongs. */
@@ -33,12 +51,18 @@ function rejectBareId(path: string, value: unknown): void {
 
 const toText = (value: Value): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
-/** Turns the values for text and choice parameters into text. Modules that `values` selects count too. */
+/** The value as the first of the `scenarios` that has the parameter takes it. It is text if any takes text. */
+function typedValue(scenarios: readonly unknown[], path: string, value: Value): Value {
+  if (scenarios.some((one) => takesText(one, path))) return toText(value);
+  return readPercentage(scenarios.map((one) => findParam(one, path)).find(Boolean), path, value);
+}
+
+/** Gives each value the type that its parameter takes. Modules that `values` selects count too. */
 export function typedValues(scenario: unknown, values: ByPath): ByPath {
   for (const [path, value] of Object.entries(values)) rejectBareId(path, value);
   const target = patched(scenario, values);
   return Object.fromEntries(
-    Object.entries(values).map(([path, value]) => [path, takesText(target, path) ? toText(value) : value]),
+    Object.entries(values).map(([path, value]) => [path, typedValue([target], path, value)]),
   );
 }
 
@@ -54,18 +78,34 @@ export const typedDesigns = (
     ]),
   );
 
-/** Types the values of each varied path that is text in the scenario or in one of the designs. */
+const scenariosOf = (scenario: unknown, designs: Readonly<Record<string, ByPath>>): unknown[] =>
+  Object.values(designs).map((design) => patched(scenario, design ?? {}));
+
+/** Types the values of each varied path, by its parameter in the designs. */
 export function typedAxes(
   scenario: unknown,
   designs: Readonly<Record<string, ByPath>>,
   axes: Readonly<Record<string, readonly Value[]>>,
 ): Record<string, readonly Value[]> {
   for (const [path, values] of Object.entries(axes)) rejectBareId(path, values?.[0]);
-  const scenarios = Object.values(designs).map((design) => patched(scenario, design ?? {}));
+  const scenarios = scenariosOf(scenario, designs);
   return Object.fromEntries(
     Object.entries(axes).map(([path, values]) => [
       path,
-      Array.isArray(values) && scenarios.some((one) => takesText(one, path)) ? values.map(toText) : values,
+      Array.isArray(values) ? values.map((value) => typedValue(scenarios, path, value)) : values,
     ]),
   );
+}
+
+/** Warns of each varied path that has counts among shares, since 1 then looks like 100% but means one agent. */
+export function describeMixedShares({ scenario, designs, vary }: Study): string[] {
+  const scenarios = scenariosOf(scenario, designs);
+  return Object.entries(vary).flatMap(([path, values]) => {
+    const param = scenarios.map((one) => findParam(one, path)).find(Boolean);
+    if (param?.kind !== 'number' || !Array.isArray(values)) return [];
+    const hasShares = values.some((value) => holdsShare(param, value));
+    return hasShares && values.some((value) => value >= 1)
+      ? `${path} mixes shares with counts: a value below 1 is a share, but 1 means one agent, not 100%. For all agents, give their number.`
+      : [];
+  });
 }
