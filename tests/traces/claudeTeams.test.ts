@@ -77,6 +77,28 @@ describe('teammates in sessions of their own', () => {
     ]);
   });
 
+  const withoutTeamName = (text: string): string => text.replaceAll(',"teamName":"atlas"', '');
+
+  it('join the lead that spawns them by name, if they name no team', () => {
+    const files = [...team(0), ...team(1000)].map(withoutTeamName);
+    expect(files.join()).not.toContain('teamName');
+    expect(read(...files)).toMatchObject({
+      traces: [
+        { id: 'lead 0', llmCalls: 6 },
+        { id: 'lead 1000', llmCalls: 6 },
+      ],
+      warnings: '',
+    });
+  });
+
+  it('do not include a session that only has the same name', () => {
+    const namesake = withoutTeamName(teammate('north', 90_000, 90_060));
+    expect(read(...team(0), namesake)).toMatchObject({
+      traces: [{ llmCalls: 6 }, { llmCalls: 1 }],
+      warnings: '',
+    });
+  });
+
   it('bring their own subagents along', () => {
     const fields = { sessionId: 'north 5', isSidechain: true, agentId: 'helper' };
     const { traces, names } = read(...team(0), file(fields, prompt(10, 'Look'), reply(20)));
