@@ -66,6 +66,18 @@ it('imports old and new WfCommons schemas alike', () => {
     ]);
 });
 
+it('tells a WfCommons job of 0 s from one without a runtime', () => {
+  const workOf = (...runtimes: (number | undefined)[]) =>
+    stepsOf({ workflow: { tasks: runtimes.map((runtime, i) => ({ id: `job ${i}`, runtime })) } });
+  expect(workOf(120, 0, undefined, 120)).toMatchObject([
+    { work: 1 },
+    { work: 0.01 },
+    { work: 1 },
+    { work: 1 },
+  ]);
+  expect(workOf(0, 0)).toMatchObject([{ work: 1 }, { work: 1 }]);
+});
+
 it.each<[DataKind, string, number]>([
   ['graph', 'graph { a -- b -- c }', 3],
   ['dataset', `x;y\n${'1,5;a\n2,5;b\n'.repeat(4)}`, 4],

@@ -9,7 +9,8 @@ interface Job {
   id: string;
   name: unknown;
   parents: unknown[];
-  runtime: number;
+  /** Null if the file has none. Many jobs are recorded with 0 s, which is a runtime like any other. */
+  runtime: number | null;
 }
 
 function readJobs(workflow: JsonObject): Job[] {
@@ -24,8 +25,8 @@ function readJobs(workflow: JsonObject): Job[] {
     const path = `${listPath}[${i}]`;
     const job = expectObject(value, path);
     const id = expectText(job.id ?? job.name, `${path}.id`);
-    const runtime = runtimes.get(id) ?? job.runtimeInSeconds ?? job.runtime ?? 0;
-    if (typeof runtime !== 'number' || runtime < 0)
+    const runtime = runtimes.get(id) ?? job.runtimeInSeconds ?? job.runtime ?? null;
+    if (runtime !== null && (typeof runtime !== 'number' || runtime < 0))
       rejectValue(`${path}.runtimeInSeconds`, runtime, 'a number of at least 0');
     return { id, name: job.name, parents: expectList(job.parents ?? [], `${path}.parents`), runtime };
   });
@@ -33,7 +34,7 @@ function readJobs(workflow: JsonObject): Job[] {
 
 /**
  * Converts a WfCommons workflow (Coleman et al., 2022; WfFormat 1.3 to 1.6) to one task.
- * Each job is a step that depends on its parents, and its work is its runtime divided by the median runtime.
+ * Each job is a step that depends on its parents, and its work is its runtime divided by the median of those above 0.
  */
 export function readWfCommons(file: JsonObject): JsonObject {
   const jobs = readJobs(expectObject(file.workflow, 'workflow'));
@@ -43,10 +44,13 @@ export function readWfCommons(file: JsonObject): JsonObject {
   const duplicate = jobs.find(({ id }, i) => byId.get(id) !== i);
   if (duplicate) rejectValue('duplicate job id', duplicate.id, 'unique ids');
   const runtimes = jobs
-    .map(({ runtime }) => runtime)
+    .map(({ runtime }) => runtime ?? 0)
     .filter((runtime) => runtime > 0)
     .sort((a, b) => a - b);
-  const median = runtimes[runtimes.length >> 1];
+  const median = runtimes.at(runtimes.length >> 1);
+  // If no job took any time, the file records no runtimes, and all jobs count alike.
+  const workOf = (runtime: number | null): number =>
+    runtime === null || median === undefined ? 1 : Math.min(MAX_WORK, Math.max(MIN_WORK, runtime / median));
   return {
     name: typeof file.name === 'string' ? file.name : 'workflow',
     steps: jobs.map(({ id, parents, runtime }) => ({
@@ -56,7 +60,7 @@ export function readWfCommons(file: JsonObject): JsonObject {
           byName.get(parent) ??
           rejectValue(`job ${id}: parents`, parent, 'the id of a job in the file'),
       ),
-      work: runtime > 0 ? Math.min(MAX_WORK, Math.max(MIN_WORK, runtime / median)) : 1,
+      work: workOf(runtime),
     })),
   };
 }
