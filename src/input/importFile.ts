@@ -1,9 +1,11 @@
 /** Opens a file of unknown kind, in the same way for the page, the CLI and the library. */
 import { csvFormatRow } from 'd3-dsv';
 import { isObject, rejectValue } from '../engine/contract/values.ts';
+import { normalizeText } from './decode.ts';
 import { guessKind, type KindGuess } from './detectKind.ts';
 import { withFormatDirective } from './graph/formats.ts';
 import { importData, type ImportedData } from './importData.ts';
+import { parseJson } from './json.ts';
 import { DATA_KINDS, type ImportOptions, KIND_NOUNS, pathOfKind } from './kinds.ts';
 import { createReport, type ImportReport } from './report.ts';
 
@@ -25,6 +27,10 @@ const SUPPORTED_FORMATS = [
 ];
 
 const NOT_RECOGNIZED = `the format was not recognized; expected one of:\n- ${SUPPORTED_FORMATS.join('\n- ')}`;
+
+const JSON_START = /^\s*(?:\{\s*"|\[\s*[[{"])/;
+/** A whole object on the first line, and another on the next, as in a trace. */
+const JSON_LINES_START = /^\s*\{.*\}[ \t\r]*\n\s*\{/;
 
 const DOCUMENT_KEYS = [
   'format',
@@ -86,6 +92,8 @@ export function importFile(
   const guess: KindGuess | null = chosen ? { kind: chosen } : guessKind(text, fileName);
   if (!guess) {
     if (isDocument(text)) return null;
+    // Malformed JSON has no kind to recognize, so the error says where it is malformed.
+    if (JSON_START.test(text) && !JSON_LINES_START.test(text)) parseJson(normalizeText(text));
     throw new RangeError(NOT_RECOGNIZED);
   }
   const { kind, alternative } = guess;

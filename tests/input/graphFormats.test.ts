@@ -225,3 +225,15 @@ describe('the first of two nodes is drawn above the second', () => {
     expect(first.y).toBeLessThan(second.y);
   });
 });
+
+it.each([
+  '{\n"tasks": [{"steps": [{"work": 2},]}]}',
+  '{"nodes": [{"id": 1}],\n"links": [}',
+  '[{"steps": [{"work": 2}]},\n]',
+])('says where the JSON of a data file is malformed: %j', (text) => {
+  expect(() => importFile(text, 'file.json')).toThrow(/^invalid JSON.*line 2/);
+});
+
+it('does not call JSON Lines malformed', () => {
+  expect(() => importFile('{"a": 1}\n{"a": 2}\n', 'file.jsonl')).toThrow('not recognized');
+});
