@@ -11,6 +11,7 @@ import { describeMetric } from './contract/metric.ts';
 import type { Module } from './contract/module.ts';
 import type { Param } from './contract/params.ts';
 import { PROGRAM_ID, type ProgramFamily, type ProgramModule } from './contract/program.ts';
+import type { Topology } from './contract/topology.ts';
 import { findProgramProblem, resolveModule } from './programs.ts';
 
 /** Describes every module in the catalog, by family. */
@@ -25,6 +26,7 @@ function describeModule(entry: Entry): PartDescription {
   // Topologies and networks are entries without these fields, and only faults have a timing.
   const module = entry as Partial<Module>;
   const { timing } = entry as Partial<Fault>;
+  const { layout } = entry as Partial<Topology>;
   const metrics = (module.metrics ?? []).map((metric) => describeMetric(metric));
   const actions = module.actions?.map(describeAction);
   const messages = module.messages?.map((kind) => kind.label);
@@ -43,6 +45,7 @@ function describeModule(entry: Entry): PartDescription {
     ...(messages && { messages }),
     ...(actions && { actions }),
     ...(timing && { timing }),
+    ...(layout && { layout }),
   };
 }
 

@@ -7,6 +7,7 @@ import type { Param } from './params.ts';
 import type { FindModule, Profile } from './profile.ts';
 import { PROGRAM_ID, sourceOf } from './program.ts';
 import type { Choice, SeveralFamily, SingleFamily } from './scenario.ts';
+import type { Topology } from './topology.ts';
 
 /** A module's description as plain data, for the page and the generated docs. */
 export interface PartDescription {
@@ -27,6 +28,7 @@ export interface PartDescription {
   messages?: readonly string[];
   actions?: readonly ActionInfo[];
   timing?: Fault['timing'];
+  layout?: Topology['layout'];
   /** For a program: the keys of the parameters that it declares itself. */
   sliders?: readonly string[];
 }

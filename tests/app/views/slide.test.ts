@@ -78,7 +78,7 @@ const makeSlide = (runs: number, columns: number): Slide => ({
   },
   pictures: range(runs).map(() => makeFigure(['Informed'])),
   headers: range(runs).map(makeHeader),
-  countColumns: () => columns,
+  arrange: () => ({ columns }),
   curve: makeFigure([]),
   method: 'Simulated. Agents: 100.',
   link: { address: CARD, fallback: CARD },
@@ -184,7 +184,7 @@ it.each([
     name: 'a comparison',
     page: composeFigure(
       joinFigures(
-        range(2).map((run) => ({ ...makeHeader(run), figure: makeFigure([])() })),
+        range(2).map((run) => ({ ...makeHeader(run), getFigure: makeFigure([]) })),
         '',
       ),
     ),

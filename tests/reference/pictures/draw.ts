@@ -132,7 +132,7 @@ function drawEnvironment(surface: Surface, size: Size, { view, clock, peers }: S
 function drawGraph(surface: Surface, size: Size, { view, clock, peers }: Still, data: LiveData): void {
   const props = { data, clock, peers: peers.length > 1 ? peers : undefined };
   function View(): null {
-    const encoding = useNetworkSettings({ ...props, settings: view, scaleGroup: peers });
+    const encoding = useNetworkSettings({ ...props, settings: view, scaleGroup: peers }, size);
     const inputs = { ...props, ...encoding, palette, run: new NetworkRunState(data) };
     drawNetwork(surface, new NetworkModel(() => undefined).frame(inputs, size));
     return null;

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { mainFigureOf } from '../../../document/presentation.ts';
 import { chartMetric } from '../../../findings/runs/chartMetric.ts';
@@ -16,6 +16,8 @@ import './header.css';
 interface PaneFiguresProps {
   /** 0 is the current run. */
   run: number;
+  /** The measure that a heading above all panes has said. */
+  saidMeasure?: string;
 }
 
 /** The headline's measure, the example's main figure, and those of the charts. The first is the main one. */
@@ -49,14 +51,28 @@ export function useRules(): (string | undefined)[] {
   return Object.keys(runNotes).length > 1 ? notes : [];
 }
 
+/** A run that is catching up has no live value for a moment, so its header keeps the last one. */
+function useSteadyHeader(header: PaneFigure | undefined, isCatchingUp = false): PaneFigure | undefined {
+  const [last, setLast] = useState<Pick<PaneFigure, 'value' | 'live'>>();
+  if (!header) return undefined;
+  const { value, live } = header;
+  if (!isCatchingUp) {
+    if (last?.value !== value || last.live !== live) setLast({ value, live });
+    return header;
+  }
+  // With a live line, the large figure is the design's result, which does not depend on the run.
+  if (live !== undefined) return { ...header, live: last?.live ?? '' };
+  return { ...header, value: last && last.live === undefined ? last.value : value, isStale: true };
+}
+
 /** A compared run's header after its name: the large figure, its notes, and the figures that decide the comparison too. */
-export function PaneFigures({ run }: PaneFiguresProps): ReactNode {
+export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
-  const header = useHeaders()(run);
+  const isCatchingUp = snapshot?.runs.at(run)?.isRecomputing;
+  const header = useSteadyHeader(useHeaders()(run), isCatchingUp);
   const { figures = [], labels = {} } = usePlayground('document').display ?? {};
   const rule = useRules().at(run);
-  const isCatchingUp = snapshot?.runs.at(run)?.isRecomputing;
   const lines = figures
     .flatMap((figure) => metrics.filter(({ id }) => id === figure && id !== header?.liveMetric))
     .map(({ id, label, unit, help }) => {
@@ -70,7 +86,10 @@ export function PaneFigures({ run }: PaneFiguresProps): ReactNode {
     });
   return (
     <>
-      <LargeFigure figure={header} />
+      <LargeFigure
+        figure={header}
+        isMeasureSaid={header?.title !== undefined && header.measure === saidMeasure}
+      />
       <div className="playground-figures">
         <CauseNote run={run} />
         {rule && <p>{rule}</p>}

@@ -9,7 +9,7 @@ import { findAction, nameAction } from '../../../document/settle.ts';
 import { countedNoun } from '../../../findings/runs/chartMetric.ts';
 import type { Figure } from '../../../findings/runs/figure.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
-import { formatFigure, formatTime } from '../../../document/format.ts';
+import { capitalize, formatFigure, formatTime } from '../../../document/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
 
@@ -24,6 +24,8 @@ export interface PaneFigure extends HeaderFigure {
   period?: string;
   /** The id of the metric in the live line. */
   liveMetric?: string;
+  /** The measure as a heading, without its basis. Absent if `measure` says why there is no figure. */
+  title?: string;
 }
 
 export const nameMetric = ({ display }: PlaygroundDocument, { id, short, label }: MetricInfo): string =>
@@ -144,10 +146,12 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const isMissing = !isCatchingUp && (isDown || Number.isNaN(figure.value));
   const lack = figure.count > 0 ? 'too few results yet' : 'no result yet';
   const reason = isDown ? 'every agent is down' : lack;
+  const measure = words.filter(Boolean).join(' ');
   return {
     absence: isMissing ? `${name}: ${reason}${hasBefore ? ` (${before})` : ''}` : undefined,
     value: formatFigure(isDown || isCatchingUp ? NaN : figure.value, unit),
-    measure: words.filter(Boolean).join(' '),
+    measure,
+    title: isMissing ? undefined : capitalize(measure),
     method: method.filter(Boolean).join(', '),
     isStale: figure.isStale || Boolean(snapshot.isProvisional),
     hasBefore,

@@ -3,11 +3,12 @@ import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { hasAssumedKinds } from '../../../document/customWorkflow.ts';
 import { mainFigureOf } from '../../../document/presentation.ts';
-import { isPlural } from '../../../document/format.ts';
+import { capitalize, isPlural } from '../../../document/format.ts';
 import { missingMoment } from '../../../findings/moment.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
 import type { Scores } from '../../../findings/scores.ts';
 import type { ShownScores } from '../headline/store/shownScores.ts';
+import type { SharedMeasure } from '../../views/export/draw/header.ts';
 import { describePaneFigure, nameMetric, type PaneFigure } from './paneFigure.ts';
 
 /** A name as it follows its figure: "25 s until all know", "6% of requests missed", "90% of runs recover". */
@@ -17,8 +18,8 @@ function nameAfterFigure(label: string, unit: string): string {
 }
 
 /** A share keeps the short name that its live figure has. */
-const nameScore = ({ label, unit, metric }: Scores, { document }: Snapshot, main: MetricInfo): string =>
-  nameAfterFigure(unit === '%' && metric === main.id ? nameMetric(document, main) : label, unit);
+const labelScore = ({ label, unit, metric }: Scores, { document }: Snapshot, main: MetricInfo): string =>
+  unit === '%' && metric === main.id ? nameMetric(document, main) : label;
 
 /** The main figure of a race only counts up to its end, like a clock. A chart of its progress says more. */
 function chooseLiveMetric({ document }: Snapshot, [main, ...others]: readonly MetricInfo[]): MetricInfo {
@@ -48,7 +49,7 @@ export function describeHeader(
   if (!shown) return describePaneFigure(snapshot, run, main);
   const { scores, isStale } = shown;
   const score = scores?.runs.at(run);
-  const name = scores ? nameScore(scores, snapshot, main) : '';
+  const name = scores ? nameAfterFigure(labelScore(scores, snapshot, main), scores.unit) : '';
   const liveMetric = chooseLiveMetric(snapshot, metrics);
   const { value, absence, method, period } = describePaneFigure(snapshot, run, liveMetric);
   const liveName = nameAfterFigure(nameMetric(snapshot.document, liveMetric), liveMetric.unit);
@@ -57,18 +58,29 @@ export function describeHeader(
   const when = isPeak ? 'so far' : period || 'in this run';
   const live = absence ?? [value, !isSameMeasure && liveName, when].filter(Boolean).join(' ');
   const common = { live, liveMethod: method, liveMetric: liveMetric.id, isStale, hasBefore: false };
-  if (!scores || !score) return { ...common, value: '–', measure: 'measuring…', method: '' };
+  if (!scores || !score)
+    return { ...common, value: '–', measure: 'measuring…', title: 'Measuring…', method: '' };
   const { scenario } = snapshot.document.pinned[run - 1] ?? snapshot.document;
   // "276 steps per agent" needs its unit only once.
   const isUnitRepeated = scores.unit !== '' && name.startsWith(`${scores.unit} `) && !score.lack;
   const moment = missingMoment(name, scores.moment);
   const basis = moment ? `, mean ${moment}` : ', on average';
+  const assumed = hasAssumedKinds(scenario) ? ' (assumed)' : '';
   return {
     ...common,
+    title: score.lack ? undefined : `${capitalize(labelScore(scores, snapshot, main))}${assumed}`,
     basis: score.lack ? undefined : basis,
     value: isUnitRepeated ? score.figure.replace(` ${scores.unit}`, '') : score.figure,
-    measure: score.lack ?? `${name}${hasAssumedKinds(scenario) ? ' (assumed)' : ''}${basis}`,
+    measure: score.lack ?? `${name}${assumed}${basis}`,
     method: `${scores.label}, mean of ${scores.seeds} finished runs with these settings`,
     mark: isStale ? undefined : score.mark,
   };
+}
+
+/** The measure of all runs that have a figure, unless their words differ, as they do after a crash. */
+export function findSharedMeasure(headers: readonly (PaneFigure | undefined)[]): SharedMeasure | undefined {
+  const [first, ...others] = headers.filter((header) => header?.title !== undefined);
+  if (first?.title === undefined || others.some((header) => header?.measure !== first.measure))
+    return undefined;
+  return { title: first.title, basis: first.basis ?? '', said: first.measure };
 }

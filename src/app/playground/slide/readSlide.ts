@@ -67,7 +67,7 @@ export function readSlide(sources: SlideSources): Slide {
   const { state, parts } = sources;
   const { catalog, document } = state;
   const pictures = listFigures(findView(sources.page));
-  const { palette, shape } = pictures[0]();
+  const { palette, shape, arrange } = pictures[0]();
   const { title, question = title } = headingOf(catalog, document);
   const headline = parts.headline?.wording.some(({ text }) => text) ? parts.headline : undefined;
   return {
@@ -77,7 +77,8 @@ export function readSlide(sources: SlideSources): Slide {
     cause: parts.cause?.wording,
     pictures,
     headers: listHeaders(pictures, sources),
-    countColumns: (room) => (shape ? arrangePanes(pictures.length, shape, room).columns : 1),
+    arrange:
+      arrange ?? ((room) => ({ columns: shape ? arrangePanes(pictures.length, shape, room).columns : 1 })),
     curve: findCurve(sources),
     causes: readCauses(parts),
     card: readCard(state, palette),

@@ -16,7 +16,7 @@ export function GroupExportItems({ figures, runs, caption, readHeader }: FigureG
         run: runs[i],
         runName,
         header: readHeader(runs[i]),
-        figure: figure.current(),
+        getFigure: figure.current,
       }));
     return joinFigures(named, caption);
   });

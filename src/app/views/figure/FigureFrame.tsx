@@ -1,4 +1,12 @@
-import { type ComponentType, type ReactNode, type Ref, use, useRef, useState } from 'react';
+import {
+  type ComponentType,
+  type ReactNode,
+  type Ref,
+  use,
+  useImperativeHandle,
+  useRef,
+  useState,
+} from 'react';
 import { createPortal } from 'react-dom';
 import type { LegendItem } from '../drawing/draw/legend.ts';
 import type { GetFigure } from '../export/draw/figure.ts';
@@ -32,6 +40,10 @@ export interface FigureProps {
   Header?: ComponentType<{ ref: Ref<RunHeader> }>;
   /** False hides the toolbar and the export menu. */
   toolbar?: boolean;
+  /** Receives the view's export. The view is then part of another's figure, and is not exported by itself. */
+  exportRef?: Ref<GetFigure>;
+  /** Turns the view's export into that of a larger figure, of which it is the main part. */
+  extendExport?(getFigure: GetFigure): GetFigure;
 }
 
 interface FigureFrameProps extends FigureProps {
@@ -68,7 +80,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   const group = use(FigureGroupContext);
   const ownHeader = useRef<RunHeader>(null);
   const figure = useLatest<GetFigure>((size) => {
-    const own = props.getFigure(size);
+    const own = (props.extendExport?.(props.getFigure) ?? props.getFigure)(size);
     const captionWithFullStop = props.caption?.replace(/[^.!?]$/, '$&.');
     const remarks = [own.caption, own.note ?? note].filter(Boolean).join(' ');
     const runHeader = group && runName ? { run, runName, header: group.readHeader(run) } : ownHeader.current;
@@ -80,12 +92,14 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
       },
       note: own.note ?? note,
       runHeader,
+      arrange: group?.arrange,
       remarks,
       caption: [captionWithFullStop, remarks].filter(Boolean).join(' '),
     };
   });
+  useImperativeHandle(props.exportRef, () => props.getFigure);
   const joinGroup = (element: HTMLElement): (() => void) => {
-    mountedFigures.set(element, figure);
+    if (!props.exportRef) mountedFigures.set(element, figure);
     figureChanges.notify();
     if (runName !== undefined) group?.figures.set(element, { runName, figure });
     return () => group?.figures.delete(element);

@@ -17,6 +17,7 @@ export const torus: Topology<typeof params> = {
   source:
     'Xiao & Boyd, Systems & Control Letters 53 (2004) 65; Boyd et al., IEEE Trans. Information Theory 52 (2006).',
   params,
+  icon: { agents: 9 },
   size: (n, values) => {
     const { rows, columns } = chooseDimensions(n, values);
     return rows * columns;

@@ -153,6 +153,8 @@ export const SAMPLE_REMARK = ' (a sample)';
 export const samplingNote = (sampling: number, things: string): string =>
   sampling > 1 ? `Showing 1 in ${formatNumber(sampling)} ${things}.` : '';
 
+export const dropSamplingNotes = (notes = ''): string => notes.replace(/Showing 1 in [^.]+\. ?/g, '');
+
 /** Says that only one in `sampling` of an entry's marks is drawn, with the ratio in its tooltip. */
 export function asSample(item: LegendItem, sampling: number, things: string): LegendItem {
   if (sampling <= 1) return item;

@@ -64,3 +64,12 @@ export function fitLegend(items: readonly LegendItem[]): SplitLegend {
   while (estimateWidth(keepLeading(items, count).shown) + WIDTH.button > room) count--;
   return keepLeading(items, count > MAX_ENTRIES ? states.length : count);
 }
+
+/** Puts the entries in the order of their ranks, and makes those minor that one row has no room for. */
+export function foldToOneLine(items: readonly LegendItem[]): LegendItem[] {
+  const ranked = items.toSorted((a, b) => rankEntry(a) - rankEntry(b));
+  if (items.every(({ minor }) => !minor) && estimateWidth(items) <= WIDTH.row) return ranked;
+  const shown = ranked.filter(({ minor }) => !minor);
+  while (estimateWidth(shown) + WIDTH.button > WIDTH.row) shown.pop();
+  return ranked.map((item) => (shown.includes(item) ? item : { ...item, minor: true }));
+}

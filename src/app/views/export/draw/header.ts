@@ -28,6 +28,16 @@ export interface RunHeader {
   cause?: CauseNote;
 }
 
+/** The measure of all compared runs, as a heading. */
+export interface SharedMeasure {
+  /** "Match with the picture" */
+  title: string;
+  /** ", mean after 30 s" */
+  basis: string;
+  /** The same as it would follow each run's figure. */
+  said: string;
+}
+
 type Part = 'name' | 'figure' | 'cause' | 'live';
 
 /** The parts of each line, from the lowest header to the narrowest. */
@@ -101,6 +111,28 @@ export function layOutHeaders(headers: readonly RunHeader[], palette: Palette, w
   const blocks = (candidates.find(isUnbroken) ?? candidates[candidates.length - 1]).map(stack);
   const height = max(blocks, (block) => block.height) ?? 0;
   return blocks.map((block) => ({ ...block, height }));
+}
+
+/** The same above pictures that stand in a row, with each part on a centred line. */
+export function layOutCentredHeaders(
+  headers: readonly RunHeader[],
+  palette: Palette,
+  width: number,
+): Block[] {
+  const blocks = headers.map((header) => {
+    const { name, figure, cause, live } = listParts(header, palette);
+    return stack([name, figure, cause, live].map((spans) => layOutParagraph(spans, width, MAX_LINES, true)));
+  });
+  const height = max(blocks, (block) => block.height) ?? 0;
+  return blocks.map((block) => ({ ...block, height }));
+}
+
+export function layOutMeasure({ title, basis }: SharedMeasure, { ink, soft }: Palette, width: number): Block {
+  const spans = [
+    { ...MEASURE_FONT, bold: true, text: title, fill: ink },
+    { ...MEASURE_FONT, text: basis, fill: soft },
+  ];
+  return layOutParagraph(spans, width, MAX_LINES);
 }
 
 /** For a picture that keeps one line free. The live value goes first if that is too short. */

@@ -127,7 +127,12 @@ function drawLine(surface: Surface, line: readonly Span[], at: Point): void {
 }
 
 /** A line break in a text is kept. Text beyond `maxLines` gives way to an ellipsis. */
-export function layOutParagraph(spans: readonly Span[], width: number, maxLines = Infinity): Paragraph {
+export function layOutParagraph(
+  spans: readonly Span[],
+  width: number,
+  maxLines = Infinity,
+  isCentred = false,
+): Paragraph {
   const all = breakLines(spans, width);
   const lines =
     all.length > maxLines ? [...all.slice(0, maxLines - 1), addEllipsis(all[maxLines - 1], width)] : all;
@@ -136,8 +141,10 @@ export function layOutParagraph(spans: readonly Span[], width: number, maxLines 
     lastLineWidth: inkWidth(lines.at(-1) ?? []),
     height: sum(lines, heightOf),
     draw(surface, { x, y }) {
-      for (const [i, line] of lines.entries())
-        drawLine(surface, line, { x, y: y + sum(lines.slice(0, i), heightOf) });
+      for (const [i, line] of lines.entries()) {
+        const indent = isCentred ? (width - inkWidth(line)) / 2 : 0;
+        drawLine(surface, line, { x: x + indent, y: y + sum(lines.slice(0, i), heightOf) });
+      }
     },
   };
 }

@@ -1,69 +1,56 @@
-import { max } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { mergeItems } from '../../drawing/draw/mergedLegend.ts';
-import type { Point, Size, Surface } from '../../drawing/draw/surface.ts';
-import { type Block, gap, pictureBlock, stack } from './block.ts';
-import type { ExportableFigure } from './figure.ts';
+import { condenseItems, mergeItems } from '../../drawing/draw/mergedLegend.ts';
+import type { Size } from '../../drawing/draw/surface.ts';
+import type { Block } from './block.ts';
+import type { ExportableFigure, GetFigure } from './figure.ts';
 import { layOutHeaders, type RunHeader } from './header.ts';
+import { fitPanes, layOutGrid } from './panes.ts';
 
-export const PANE_GAP = { width: 24, height: 10 };
-export const HEADER_GAP = 4;
 const MAX_COLUMNS = 3;
+/** The room in which ticked runs are laid out as on the page. */
+const PAGE_ROOM = { width: 960, height: 640 };
 
 export interface NamedFigure extends RunHeader {
-  figure: ExportableFigure;
+  getFigure: GetFigure;
 }
 
 /** The entries of all the legends, without duplicates. */
-export const mergeLegends = (figures: readonly ExportableFigure[]): LegendItem[] =>
-  mergeItems(figures.flatMap(({ legend }) => legend));
+export function mergeLegends(figures: readonly ExportableFigure[]): LegendItem[] {
+  const items = mergeItems(figures.flatMap(({ legend }) => legend));
+  const isBrief = figures[0].arrange?.(PAGE_ROOM).hasBriefLegend;
+  return isBrief ? condenseItems(items).filter(({ minor }) => !minor) : items;
+}
 
 /** What the figures' captions say after their runs' names: once if they all agree, or else for each run. */
-function listRemarks(runs: readonly NamedFigure[]): string[] {
-  const remarks = runs.map(({ figure }) => figure.remarks ?? figure.caption);
+function listRemarks(runs: readonly NamedFigure[], figures: readonly ExportableFigure[]): string[] {
+  const remarks = figures.map((figure) => figure.remarks ?? figure.caption);
   if (remarks.every((text) => text === remarks[0])) return [remarks[0]];
   return remarks.map((text, index) => text && `${runs[index].runName}: ${text}`);
 }
 
-/** Pictures under their headers, if they have any, in cells of one size. */
-export function layOutGrid(
-  figures: readonly ExportableFigure[],
-  headers: readonly Block[],
-  columns: number,
-): Block & Size {
-  const panes = figures.map((figure, i) =>
-    stack([...(headers[i] ? [headers[i], gap(HEADER_GAP)] : []), pictureBlock(figure)]),
-  );
-  const cell = {
-    width: (max(figures, ({ size }) => size.width) ?? 0) + PANE_GAP.width,
-    height: (max(panes, ({ height }) => height) ?? 0) + PANE_GAP.height,
-  };
-  return {
-    width: columns * cell.width - PANE_GAP.width,
-    height: Math.ceil(panes.length / columns) * cell.height - PANE_GAP.height,
-    draw(surface: Surface, { x, y }: Point) {
-      for (const [i, pane] of panes.entries())
-        pane.draw(surface, {
-          x: x + (i % columns) * cell.width,
-          y: y + Math.floor(i / columns) * cell.height,
-        });
-    },
-  };
+/** Each figure at its own size, or in the layout that the page has for what the runs differ in. */
+function layOutRuns(runs: readonly NamedFigure[]): { block: Block & Size; figures: ExportableFigure[] } {
+  const figures = runs.map(({ getFigure }) => getFigure());
+  const [{ palette, size, arrange }] = figures;
+  if (!arrange) {
+    const columns = runs.length === 4 ? 2 : Math.min(runs.length, MAX_COLUMNS);
+    return { block: layOutGrid(figures, layOutHeaders(runs, palette, size.width), columns), figures };
+  }
+  const pictures = runs.map(({ getFigure }) => getFigure);
+  const fitted = fitPanes({ pictures, headers: runs, palette }, arrange(PAGE_ROOM), PAGE_ROOM);
+  return { ...fitted, block: { ...fitted.block, width: PAGE_ROOM.width } };
 }
 
 /** The pictures of compared runs as one figure, each under its run's name and all under one legend. */
 export function joinFigures(runs: readonly NamedFigure[], caption: string): ExportableFigure {
-  const figures = runs.map(({ figure }) => figure);
-  const [{ palette, size }] = figures;
-  const columns = runs.length === 4 ? 2 : Math.min(runs.length, MAX_COLUMNS);
-  const grid = layOutGrid(figures, layOutHeaders(runs, palette, size.width), columns);
+  const { block, figures } = layOutRuns(runs);
   return {
-    title: [...new Set(runs.map(({ figure }) => figure.title))].join('; '),
-    caption: [caption, ...listRemarks(runs)].filter(Boolean).join(' '),
-    palette,
+    title: [...new Set(figures.map(({ title }) => title))].join('; '),
+    caption: [caption, ...listRemarks(runs, figures)].filter(Boolean).join(' '),
+    palette: figures[0].palette,
     legend: mergeLegends(figures),
-    size: { width: grid.width, height: grid.height },
-    draw: (surface) => grid.draw(surface, { x: 0, y: 0 }),
+    size: { width: block.width, height: block.height },
+    draw: (surface) => block.draw(surface, { x: 0, y: 0 }),
     tables: {},
   };
 }

@@ -33,7 +33,8 @@ import { hasRareLies } from './messageMarks.ts';
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import type { NetworkInputs } from './model.ts';
 import type { Selection } from '../../drawing/draw/selection.ts';
-import { tileLegend } from './tiles/legend.ts';
+import { discLegend, tileLegend } from './tiles/legend.ts';
+import { describeLoupe } from './tiles/loupe.ts';
 
 /** A longer legend loses the entries that the picture can do without. */
 const MAX_PLAIN_ENTRIES = 5;
@@ -178,7 +179,7 @@ function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendI
 /** Under tiles, the legend lists only what is on screen. Messages stay listed between rounds. */
 function listTileLegend(frame: NetworkFrame, inputs: NetworkInputs): LegendItem[] {
   const { data, palette, marks } = frame;
-  const legend = tileLegend(frame);
+  const legend = frame.projection.loupe ? discLegend(frame) : tileLegend(frame);
   if (inputs.sizeScale) legend.push({ label: inputs.sizeScale.label, mark: 'sizes', colour: palette.muted });
   if (data.recording.messages.count > 0)
     legend.push({ label: 'Message', mark: 'comet', colour: palette.live });
@@ -249,6 +250,8 @@ function describeStates(
 function describeGist(frame: NetworkFrame): string {
   const { data, colours } = frame;
   const target = data.glyphs.find(({ targetName }) => targetName)?.targetName;
+  if (target && frame.projection.loupe)
+    return `, in which each disc is as full as one agent’s guess at ${target} is good`;
   if (target) return `, in which each tile is one agent’s guess at ${target}`;
   const leader = findLeader(frame);
   const role = leader === undefined ? undefined : colours.categories?.[colours.classes[leader]];
@@ -291,6 +294,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
     description: describeNetwork(frame, [
       ...describeStates(frame, inputs, crashed, byzantine),
       ...describeStrips(frame),
+      ...describeLoupe(frame),
     ]),
     note: notes.filter(Boolean).join(' '),
   };

@@ -279,7 +279,7 @@ function drawTopology(surface: Surface, frame: NetworkFrame): void {
 export const meshSampling = ({ data: { n } }: NetworkFrame): number =>
   Math.ceil((n * (n - 1)) / 2 / MAX_MESH_LINKS);
 
-/** The links between all running agents, in the colour of the messages that crowd them. */
+/** The links between all running agents. Between tiles, they have the colour of the messages that crowd them. */
 function drawMesh(surface: Surface, frame: NetworkFrame): void {
   const { n } = frame.data;
   const isBlocked = blockedTest(frame.links, n);
@@ -290,10 +290,11 @@ function drawMesh(surface: Surface, frame: NetworkFrame): void {
       .filter((b) => a < b && isSampled(a * n + b, sampling) && !isBlocked(a, b))
       .map((b): Edge => [a, b]),
   );
-  strokeEdges(surface, frame, links, {
-    stroke: frame.palette.live,
-    opacity: 0.4 * edgeOpacity(frame, links),
-  });
+  const { live, muted } = frame.palette;
+  const opacity = edgeOpacity(frame, links);
+  const isBetweenTiles = frame.pixels && !frame.projection.loupe;
+  const style = isBetweenTiles ? { stroke: live, opacity: 0.4 * opacity } : { stroke: muted, opacity };
+  strokeEdges(surface, frame, links, style);
 }
 
 /** Everything under the nodes. It changes rarely, so the screen caches it. */

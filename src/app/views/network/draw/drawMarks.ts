@@ -199,7 +199,7 @@ export function drawMessages(surface: Surface, frame: NetworkFrame): void {
 function findSeat(frame: NetworkFrame, agent: number): Seat {
   const { x, y } = frame.projection;
   const seat = discSeat([agent], { x: x[agent], y: y[agent], radius: outerRadius(frame, agent) });
-  if (!frame.pixels) return seat;
+  if (!frame.pixels || frame.projection.loupe) return seat;
   return {
     ...seat,
     isSquare: !isLiar(frame, agent),

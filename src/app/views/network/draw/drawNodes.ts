@@ -7,6 +7,7 @@ import { GlyphPainter } from './drawGlyphs.ts';
 import { drawNames } from './drawNames.ts';
 import { drawStrips } from './drawStrips.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
+import { drawDiscs } from './tiles/drawDiscs.ts';
 import { drawTiles } from './tiles/drawTiles.ts';
 
 /** In a smaller circle a cross blurs into a grey dot, so the cross reaches beyond it. */
@@ -52,7 +53,9 @@ export function drawNodes(surface: Surface, frame: NetworkFrame): readonly Rect[
   const agents = range(frame.data.n).filter((agent) => frame.projection.onScreen[agent]);
   drawLeaving(surface, frame.palette, frame.leaving);
   if (frame.pixels) {
-    drawTiles(surface, frame, agents);
+    const { loupe } = frame.projection;
+    if (loupe) drawDiscs(surface, frame, agents, loupe);
+    else drawTiles(surface, frame, agents);
     return [];
   }
   const glyphs = new GlyphPainter(surface, frame);

@@ -39,7 +39,7 @@ export interface NetworkFrame {
   isBesideCounts?: boolean;
   /** The glyph that makes each agent a tile with a picture, if there is one. */
   pixels?: GlyphValues;
-  /** Tiles exchange messages between so many pairs that all links are drawn, in place of `traffic`. */
+  /** All links of a complete graph are drawn, in place of `traffic`: it is compared, or its tiles use most of them. */
   isMesh?: boolean;
   /** Factors on the node radius. */
   sizes?: Float32Array;

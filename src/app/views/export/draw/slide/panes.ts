@@ -3,9 +3,9 @@ import { shortenLegend } from '../../../drawing/draw/legend.ts';
 import type { Size } from '../../../drawing/draw/surface.ts';
 import { type Block, gap, stack } from '../block.ts';
 import type { ExportableFigure } from '../figure.ts';
-import { layOutHeaders } from '../header.ts';
 import { layOutLegend } from '../legend.ts';
-import { HEADER_GAP, layOutGrid, mergeLegends, PANE_GAP } from '../sideBySide.ts';
+import { fitPanes, HEADER_GAP } from '../panes.ts';
+import { mergeLegends } from '../sideBySide.ts';
 import type { Slide } from './slide.ts';
 import { layOutHeading } from './words.ts';
 
@@ -32,18 +32,11 @@ export function fitAboveLegend(
 }
 
 export function layOutPanes(slide: Slide, room: Size): Block {
-  const { pictures, palette } = slide;
-  const columns = slide.countColumns(room);
-  const rows = Math.ceil(pictures.length / columns);
-  const width = Math.floor((room.width - (columns - 1) * PANE_GAP.width) / columns);
-  const headers = layOutHeaders(slide.headers, palette, width);
-  const headerHeight = headers.length > 0 ? headers[0].height + HEADER_GAP : 0;
-  const tag = stack(slide.tag ? [layOutHeading(slide.tag, palette, room.width), gap(HEADER_GAP)] : []);
-  const panes = fitAboveLegend((available) => {
-    const cellHeight = (available - (rows - 1) * PANE_GAP.height) / rows;
-    const size = { width, height: Math.max(1, Math.floor(cellHeight - headerHeight)) };
-    const figures = pictures.map((getFigure) => getFigure(size));
-    return [layOutGrid(figures, headers, columns), layOutKey(figures, slide, room.width)];
+  const layout = slide.arrange(room);
+  const tag = stack(slide.tag ? [layOutHeading(slide.tag, slide.palette, room.width), gap(HEADER_GAP)] : []);
+  const panes = fitAboveLegend((height) => {
+    const { block, figures } = fitPanes(slide, layout, { ...room, height });
+    return [block, layOutKey(figures, slide, room.width)];
   }, room.height - tag.height);
   return stack([tag, panes]);
 }

@@ -3,7 +3,7 @@ import type { AnswerHeadline } from '../../../../../findings/answer.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import type { Size } from '../../../drawing/draw/surface.ts';
 import type { Block } from '../block.ts';
-import type { GetFigure } from '../figure.ts';
+import type { GetFigure, PaneLayout } from '../figure.ts';
 import type { RunHeader } from '../header.ts';
 
 export interface CauseRow {
@@ -58,7 +58,7 @@ export interface Slide {
   pictures: readonly GetFigure[];
   /** One for each picture, or none where the pictures have their own. */
   headers: readonly RunHeader[];
-  countColumns(room: Size): number;
+  arrange(room: Size): PaneLayout;
   curve?: GetFigure;
   causes?: SlideCauses;
   /** Lays out the selection's card. It takes the place of the causes, as on the page. */
