@@ -7,13 +7,17 @@ const CLOSE_TIMEOUT_MS = 20_000;
 
 const stoppedBecause = (reason: string): Error => new Error(`The simulation worker stopped: ${reason}.`);
 
-/** The page's end of a session worker. If the worker fails, calls reject instead of waiting forever. */
+/**
+ * The page's end of a session worker. Comlink's `wrap` turns each method of `SessionService` into an asynchronous call.
+ * Such a call would wait forever if the worker failed, so this class rejects it then.
+ */
 export class Connection {
   failure: Error | null = null;
-  /** A download has failed, so new runs need another worker. Those that are open play on. */
+  /** The worker has failed to download a module, so new runs need another worker. Its open runs play on. */
   isRetired = false;
   private readonly worker: Partial<Pick<Worker, 'terminate'>>;
   private readonly service: Remote<SessionService>;
+  /** The `reject` function of each call that has not been answered yet. */
   private readonly waiting = new Set<(error: Error) => void>();
   private readonly openIds = new Set<number>();
   private lastId = 0;
@@ -58,6 +62,7 @@ export class Connection {
     void this.service.close(id).then(() => clearTimeout(timeout));
   }
 
+  /** Terminates a retired worker once its last run has closed and its last call has been answered. */
   private releaseIfUnused(): void {
     if (this.isRetired && this.openIds.size === 0 && this.waiting.size === 0) this.fail(new DownloadError());
   }
