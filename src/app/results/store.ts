@@ -1,4 +1,10 @@
-/** Holds the results of all studies on the page, and decides which missing ones the workers compute next. */
+/**
+ * Holds the results of all studies on the page, and decides which missing ones the workers compute next.
+ *
+ * A study is a set of finished runs, such as those behind a curve. `splitStudy` divides it into parts, usually one for
+ * each point, so that studies which share a point compute it once. A view requests parts with a priority, and reads them
+ * whenever `changes` fires. Shipped results, which were computed for the examples in advance, need no worker.
+ */
 import {
   describeStudyError,
   joinParts,
@@ -27,22 +33,25 @@ import { areResultsAwaited } from './demand.ts';
 const MAX_ENTRIES = 4000;
 /** A point often takes less time than its messages to the worker, so several are under way at once. */
 const MAX_RUNNING = 6;
-/** Results are announced in groups. Redrawing for each would take processor time from the workers. */
+/** Views are told of new results at most this often. Redrawing for each result would take processor time from the workers. */
 const ANNOUNCE_INTERVAL_MS = 200;
 
+/** Parts that a view is waiting for. */
 interface Request {
   parts: readonly StudyPart[];
   priority: Priority;
+  /** Withdraws the request, and resolves its promise. */
   end(): void;
 }
 
 interface Job {
   part: StudyPart;
   priority: Priority;
+  /** Runs one seed only, which is enough to draw the point. A later job adds the other seeds. */
   isFirstSeedOnly: boolean;
 }
 
-/** The map, and whatever comes after it, is computed in the background. */
+/** Whether the user is waiting for a job. Those with the priority `map` or a lower one run in the background. */
 const isAwaited = ({ priority }: Job): boolean => PRIORITIES.indexOf(priority) < PRIORITIES.indexOf('map');
 
 function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sample[]): number {
@@ -52,9 +61,10 @@ function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sam
   return Math.min(0.99, samples.reduce((sum, { outcomes }) => sum + outcomes.length, 0) / (cells * seeds));
 }
 
+/** Adds a point that a worker has reported to a part's result. With only its first seed, a point is provisional. */
 function withPoint(known: StoredResult, { study, place }: StudyPart, point: Point): StoredResult {
   const sample = place ? roundSample(toSample(point)) : toSample(point);
-  // One seed is final if its run had no value and is not repeated.
+  // With `skipsUnfinished`, a point whose first run gave no value gets no further seeds, so it is final too.
   const isFinal = point.seeds === study.seeds || (point.seeds === 1 && study.skipsUnfinished && point.missed);
   if (place && isFinal) return { samples: [sample], progress: 1 };
   let { samples, provisional = [] } = known;
@@ -78,7 +88,7 @@ export class ResultStore {
     this.pool = pool;
   }
 
-  /** The same object until the part's result changes. */
+  /** A part's result so far. It is the same object until that result changes, so views can compare by identity. */
   readPart({ key, study }: StudyPart): StoredResult {
     const known = this.entries.get(key);
     if (known) return this.remember(key, known);
@@ -99,11 +109,11 @@ export class ResultStore {
     if (!this.shipped.has(file)) this.shipped.set(file, indexPoints(file));
   }
 
-  /** Supplies the precomputed results of a question's or the advisor's study. */
+  /** Stores a study's results that were loaded from another file, such as those that ship with a question. */
   provide(study: Study, samples: readonly Sample[]): void {
     for (const { key, place } of splitStudy(study)) {
-      const own = place ? samples.filter(({ at }) => at === place.at).map(roundSample) : samples;
-      if (this.entries.get(key)?.samples !== own) this.remember(key, { samples: own, progress: 1 });
+      const ofPart = place ? samples.filter(({ at }) => at === place.at).map(roundSample) : samples;
+      if (this.entries.get(key)?.samples !== ofPart) this.remember(key, { samples: ofPart, progress: 1 });
     }
     this.announce();
     this.scheduleSoon();
@@ -131,6 +141,7 @@ export class ResultStore {
     return this.readPart(part).progress === 1;
   }
 
+  /** Stores a result as the most recently used, and drops the least recently used one if the cache is full. */
   private remember(key: string, measurement: StoredResult): StoredResult {
     this.entries.delete(key);
     this.entries.set(key, measurement);
@@ -145,7 +156,10 @@ export class ResultStore {
     this.changes.setState((count) => count + 1);
   }
 
-  /** A component cancels its request and makes the next in one task. What both need goes on running. */
+  /**
+   * A component whose settings change cancels its request and makes a new one straight away. Scheduling is put off until
+   * it has done both, so that the jobs which both requests need are not aborted in between.
+   */
   private scheduleSoon(): void {
     queueMicrotask(() => this.schedule());
   }
@@ -154,6 +168,7 @@ export class ResultStore {
   private listJobs(): Job[] {
     const urgent = PRIORITIES.find((one) => [...this.requests].some(({ priority }) => priority === one));
     if (!urgent) return [];
+    // The point at the present settings shares its turn with the curves' first seeds, so that a curve appears early.
     const curves = urgent === 'point' ? [...this.listMissing('view'), ...this.listMissing('curve')] : [];
     return [...curves.filter((job) => job.isFirstSeedOnly), ...this.listMissing(urgent)];
   }
@@ -163,7 +178,8 @@ export class ResultStore {
       .flatMap((request) => (request.priority === priority ? request.parts : []))
       .filter((part) => !this.isFinal(part))
       .map((part) => {
-        // Whether an unfinished run is repeated must not depend on which worker answers first.
+        // Curves and maps start with one seed, so as to appear sooner. With `skipsUnfinished`, the first seed decides
+        // whether the others are run. It must run alone, or the result would depend on which worker answers first.
         const startsAlone = ['view', 'curve', 'map'].includes(priority) || part.study.skipsUnfinished;
         const isFirstSeedOnly = Boolean(part.place && startsAlone) && this.readPart(part).progress === 0;
         return { part, priority, isFirstSeedOnly };
@@ -171,12 +187,14 @@ export class ResultStore {
       .sort((a, b) => Number(b.isFirstSeedOnly) - Number(a.isFirstSeedOnly));
   }
 
+  /** Ends the requests that are complete, aborts the jobs that are not among the most urgent, and starts those that are. */
   private schedule(): void {
     const complete = [...this.requests].filter(({ parts }) => parts.every((part) => this.isFinal(part)));
     for (const request of complete) request.end();
     const jobs = this.listJobs();
     areResultsAwaited.setState(jobs.some(isAwaited), true);
     for (const [key, work] of this.running) {
+      // A job that has delivered its final result is about to end by itself.
       const isClosing = this.entries.get(key)?.progress === 1;
       if (isClosing || jobs.some(({ part }) => part.key === key)) continue;
       this.running.delete(key);

@@ -1,4 +1,8 @@
-/** Draws a chart's axes and series, on screen and in exports. `drawChart`, at the end, is the entry point. */
+/**
+ * Draws a chart's axes and series, on screen and in exports. `drawChart`, at the end, is the entry point. `layout.ts`
+ * has already made the D3 scales, and a `Surface` is a canvas or an SVG. The *setting* is the present value of the
+ * x-axis's slider, and *ghosts* are the lines from before the latest change.
+ */
 import { area, curveLinear, curveStepAfter, line, range, sort, sum } from 'd3';
 import { isRunColour, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
@@ -79,7 +83,7 @@ export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks:
   writeWithin(surface, right, title, right, bottom + TITLE_ROW, { fill: palette.soft, anchor: 'end' });
 }
 
-/** Draws the ticks of the setting and of the named value. Returns the stretches of the axis that their labels cover. */
+/** Labels the setting, and any value that the headline names, on the x-axis. Returns the stretches that they cover. */
 function drawMarkedTicks(surface: Surface, palette: Palette, layout: ChartLayout): [number, number][] {
   const { x, plot, spec, width } = layout;
   const values = listMarkedValues(layout);
@@ -118,7 +122,7 @@ function drawTitleRow(surface: Surface, palette: Palette, layout: ChartLayout): 
   drawGhostKey(surface, palette, layout, row, right - textWidth(title, style) - KEY_GAP);
 }
 
-/** A chart's x-axis. Ticks give way to the marked ones, and the title follows them in their row if there is room. */
+/** A chart's x-axis. A tick is left out if it would touch a marked one. The title joins the ticks' row if it fits. */
 function drawChartXAxis(surface: Surface, palette: Palette, layout: ChartLayout): void {
   const { x, plot, width } = layout;
   const marked = drawMarkedTicks(surface, palette, layout);
@@ -148,7 +152,7 @@ function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void
   });
   surface.axis({ side: 'left', scale, values, labels, position: plot.x, colour: palette.soft });
   drawChartXAxis(surface, palette, layout);
-  // Without a title of its own, the chart has the y-axis title as its heading.
+  // A chart without a `title` has the y-axis title as its heading, so that is not drawn here again.
   if (spec.title) surface.text(titleOf(y), 0, 9, { fill: palette.soft });
 }
 
@@ -167,7 +171,8 @@ function drawInterval(
   const defined = (i: number): boolean =>
     isPlottable(intervalX[i], x.log) && isPlottable(low[i]) && isPlottable(high[i], y.log);
   const pixelX = (i: number): number => x.scale(intervalX[i]);
-  // Between distant points, a band held within the plot would bend away from a line that leaves it.
+  // A band's corners are clamped to the plot, except at the top of a curve with few points. There, clamping would
+  // change the band's slope, and it would no longer surround its line.
   const top = series.mark === 'line+points' ? -Infinity : plot.y;
   // A limit that a log scale cannot show, such as 0, is drawn at the bottom of the plot.
   const pixelY = (value: number): number =>
@@ -240,7 +245,7 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
   });
 }
 
-/** A series that is still growing ends in a dot. One that would hide an earlier dot is small, and leaves a ring of it. */
+/** A series that is still growing ends in a dot. A dot on top of another is drawn smaller, so that both can be seen. */
 function drawLiveDots(surface: Surface, palette: Palette, layout: ChartLayout, styles: SeriesStyle[]): void {
   const dots = layout.series.flatMap((one, series) => {
     const at = one.live && positionOf(layout, { series, index: lastDefined(layout, one) });
