@@ -10,7 +10,13 @@ import type { Resumable } from './resumable.ts';
 export interface Channel<S = unknown, V = unknown> extends ChannelInfo {
   /** Replaces `categories` in legends when the labels depend on parameters. */
   categoryLabels?(this: void, values: V): readonly string[];
-  read(state: S, host: Host, values: V): ArrayLike<number> | Resumable<ArrayLike<number>>;
+  /** `hasStopped` says that the run's clock will not move on, so a category that only time would end must end now. */
+  read(
+    state: S,
+    host: Host,
+    values: V,
+    hasStopped?: boolean,
+  ): ArrayLike<number> | Resumable<ArrayLike<number>>;
 }
 
 /** Builds a channel's values from a function of the agent. */

@@ -148,6 +148,11 @@ export class World implements WorldContext {
     return this.queue.size <= (this.options.samples ? 1 : 0);
   }
 
+  /** Whether the run is over, by a verdict or because nothing is left to happen. */
+  get hasStopped(): boolean {
+    return this.isIdle || this.verdict !== null;
+  }
+
   get traits(): Traits {
     this.allocatedTraits ??= defaultTraits(this.n);
     return this.allocatedTraits;

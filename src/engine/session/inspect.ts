@@ -19,7 +19,7 @@ export function* inspectAgent(world: World, agent: number): Resumable<Inspection
     for (const channel of module.channels ?? []) {
       const isAlreadyListed = moduleDetails.some(({ label }) => label === channel.label);
       if (isAlreadyListed) continue;
-      const value = (yield* resultOf(channel.read(state, host, values)))[agent];
+      const value = (yield* resultOf(channel.read(state, host, values, world.hasStopped)))[agent];
       details.push({ label: channel.label, value: nameValue(layer, channel, value) });
     }
     details.push(...moduleDetails, ...actionValues(layer, agent));

@@ -11,7 +11,8 @@ export interface ChannelReader {
 }
 
 /** The channels of all layers (the run's modules), protocol first. Duplicate labels and ids get their module's name. */
-export function channelReaders({ layers }: World): ChannelReader[] {
+export function channelReaders(world: World): ChannelReader[] {
+  const { layers } = world;
   const labels = layers.flatMap(({ module }) => module.channels ?? []).map(({ label }) => label);
   const usedIds = new Set<string>();
   const readers: ChannelReader[] = [];
@@ -27,7 +28,8 @@ export function channelReaders({ layers }: World): ChannelReader[] {
       readers.push({
         info,
         *read() {
-          return new Float32Array(yield* resultOf(channel.read(layer.state, layer.host, layer.values)));
+          const values = channel.read(layer.state, layer.host, layer.values, world.hasStopped);
+          return new Float32Array(yield* resultOf(values));
         },
       });
     }

@@ -67,9 +67,9 @@ export const facts = defineEnvironment<typeof params, FactsState>({
       label: 'Latest update',
       categories: ['uninformed', 'newly informed', 'informed'],
       colours: ['grey', 'paleBlue', 'blue'],
-      read(state, host) {
-        // An agent counts as newly informed for one round trip.
-        const since = host.now - 2 * host.expectedLatencySeconds;
+      read(state, host, _values, hasStopped) {
+        // An agent counts as newly informed for one round trip, or until the run ends.
+        const since = hasStopped ? Infinity : host.now - 2 * host.expectedLatencySeconds;
         const receivedAt = readReceivedAt(state);
         const categories = new Float32Array(receivedAt.length);
         for (let agent = 0; agent < receivedAt.length; agent++) {
