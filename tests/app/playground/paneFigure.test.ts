@@ -49,6 +49,13 @@ it('a mean since the start is also read since a crash, which a trailing window s
   expect(readSince(crashed)).toBeUndefined();
 });
 
+it('a mean over finished work does not say “so far”, as if it covered the work under way', () => {
+  const bill = { ...metric, label: 'Cost', unit: '$', sinceStartOnly: true, period: 'finished tasks' };
+  const seeds = [{ metrics: [bill], series: level, seconds: 4, finished: false }];
+  const snapshot = takeSnapshot({ document: card, runs: [{ seeds }], time: 4, horizon: 20 });
+  expect(describePaneFigure(snapshot, 0, bill).measure).toBe('cost over finished tasks');
+});
+
 it('a run that is catching up has no figure', () => {
   const shown = new Map();
   expect(read(card, [share], shown)).toBe('30% requests missed so far');

@@ -50,6 +50,8 @@ function namePeriod(
   metric: MetricInfo,
   hasBefore: boolean,
 ): string {
+  // “So far” would claim that such a mean includes the work that the picture is still drawing.
+  if (metric.sinceStartOnly && metric.period) return `over ${metric.period}`;
   if (!span) {
     const isRate = metric.id.startsWith(RATE_PREFIX);
     const isTotal = metric.cumulative || (metric.id === mainFigureOf(document) && metric.unit !== '%');

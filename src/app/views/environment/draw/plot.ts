@@ -21,6 +21,7 @@ import {
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DataTable } from '../../export/draw/figure.ts';
+import { CORNER_WIDTH } from './heading.ts';
 import { measureShifts, shiftOf, type Shifts } from './live/plotMotion.ts';
 import { drawFlow } from './live/traffic.ts';
 import {
@@ -297,7 +298,8 @@ function listOwnLandmarks(context: PanelContext, scene: PlotScene): Landmarks {
 
 /**
  * Landmarks are texts at fixed places in the plot, each with an optional note under it. A text steps aside from the
- * `marks` next to it, and a note that would touch a mark or a text is left out. Returns the texts' boxes.
+ * `marks` next to it, and from the export button in the `corner`. A note that would touch a mark or a text is left out.
+ * Returns the texts' boxes.
  */
 function drawLandmarks(
   surface: Surface,
@@ -305,6 +307,7 @@ function drawLandmarks(
   landmarks: Landmarks,
   { plot, x, y }: PlotLayout,
   marks: readonly Rect[],
+  corner: Rect,
 ): Rect[] {
   const largeSize = clamp(Math.floor(plot.width / 25), FONT_SIZE, 18);
   const font = { fill: palette.ink, halo: palette.paper } as const;
@@ -312,7 +315,9 @@ function drawLandmarks(
   const placed = landmarks.map((landmark) => {
     const { at, text, note, colour, isLarge } = landmark;
     const anchor: TextStyle['anchor'] = landmark.anchor ?? 'middle';
-    const [left, wanted] = [x.scale(at[0]), y.scale(at[1])];
+    const wanted = y.scale(at[1]);
+    const isInCorner = anchor === 'end' && wanted < corner.y + corner.height;
+    const left = isInCorner ? Math.min(x.scale(at[0]), corner.x) : x.scale(at[0]);
     const plainSize = note ? FONT_SIZE + 2 : FONT_SIZE;
     const style: TextStyle = {
       ...font,
@@ -366,7 +371,13 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   const { areas, legend } = drawPoints(surface, palette, calmPoints(context, scene), layout, shifts);
   const marks = areas.map((area) => area.rect);
   drawTicks(surface, palette, scene, layout, marks);
-  const labels = drawLandmarks(surface, palette, listOwnLandmarks(context, scene), layout, marks);
+  const corner = {
+    x: rect.x + rect.width - CORNER_WIDTH,
+    y: rect.y,
+    width: CORNER_WIDTH,
+    height: CORNER_WIDTH,
+  };
+  const labels = drawLandmarks(surface, palette, listOwnLandmarks(context, scene), layout, marks, corner);
   return {
     areas,
     labels,

@@ -1,6 +1,7 @@
 import { cross, range, sum } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { subagentCostExamples } from '../../../../../src/content/examples/subagentCost.ts';
+import { formatMoney } from '../../../../../src/engine/contract/format.ts';
 import { atOnce } from '../../../../../src/engine/contract/resumable.ts';
 import type { PlotScene } from '../../../../../src/engine/contract/scene.ts';
 import { architectures } from '../../../../../src/engine/modules/architectures/index.ts';
@@ -61,6 +62,18 @@ it('subagent-cost draws each subagent’s calls, and explains the one under way'
   expect(sum(bars, (bar) => Number(bar['New (tokens)']))).toBe(312_200);
   // Three briefs, and the report of the worker that has one step fewer.
   expect(flows.flatMap(({ departures }) => departures)).toEqual([0, 0, 0, 166]);
+});
+
+it.each([
+  [0, 10.5, 3 * priceCalls(11)],
+  [1, 149.5, priceCalls(150)],
+  // The second task starts from nothing.
+  [1, 219.5, priceCalls(20)],
+])('run %d of subagent-cost prices the calls that it has drawn at second %d', (run, time, dollars) => {
+  const session = openSession(scenarioOf('subagent-cost', {}, run));
+  atOnce(session.seek(time));
+  const { landmarks = [] } = readScenes(session.world, 0)[0] as PlotScene;
+  expect(landmarks[0].text).toBe(`This task: ${formatMoney(dollars)} so far`);
 });
 
 it('subagent-cost stops drawing the calls of a subagent that crashes', () => {

@@ -1,5 +1,6 @@
 /** The record of an agent's LLM calls, from which its context is drawn and explained. It affects no result. */
 import type { CommonValues } from './commonValues.ts';
+import { priceTokens } from './promptCache.ts';
 import type { Team } from './state.ts';
 import type { Calls } from './trail.ts';
 
@@ -29,6 +30,27 @@ export function readTurn(
 /** The turn that is under way at a time between `from` and `to`, counted from 0. */
 export const turnAt = ({ turns, from, to }: Calls, time: number): number =>
   Math.floor((turns * (time - from)) / (to - from));
+
+/** How many of the turns have been made by a time. One that is under way counts. */
+export function countMade(calls: Calls, time: number): number {
+  if (time < calls.from) return 0;
+  return time < calls.to ? Math.min(calls.turns, turnAt(calls, time) + 1) : calls.turns;
+}
+
+/** What the turns made by a time have cost, in dollars. */
+export function priceCalls(all: readonly Calls[], values: CommonValues, time: number): number {
+  let dollars = 0;
+  for (const calls of all) {
+    const made = countMade(calls, time);
+    for (let turn = 0; turn < made; turn++) {
+      const { input, cached } = readTurn(calls, turn);
+      const cost = priceTokens(values, cached, input - cached, values.outputTokens);
+      // The last turn may be a fraction of one.
+      dollars += Math.min(1, made - turn) * (cost.cached + cost.added + cost.output);
+    }
+  }
+  return dollars;
+}
 
 export const findCallsAt = (calls: readonly Calls[], agent: number, time: number): Calls | undefined =>
   calls.findLast((one) => one.agent === agent && one.from <= time && time < one.to);

@@ -6,11 +6,10 @@ import { formatMoney } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotFlow, PlotLine, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { counted } from '../../../../contract/wording.ts';
-import { ratio } from '../../../../math/ratio.ts';
-import { readTurn, turnAt } from './calls.ts';
+import { countMade, priceCalls, readTurn } from './calls.ts';
+import type { CommonValues } from './commonValues.ts';
 import type { History } from './history.ts';
 import type { TaskRun } from './state.ts';
-import type { Totals } from './totals.ts';
 import type { Calls } from './trail.ts';
 
 const CALLS_PER_BAR = 5;
@@ -52,7 +51,7 @@ function listBars(calls: readonly Calls[], agent: number, time: number): Bar[] {
   const bars: Bar[] = [];
   for (const one of calls) {
     if (one.agent !== agent || one.from > time) continue;
-    const made = time < one.to ? Math.min(one.turns, turnAt(one, time) + 1) : one.turns;
+    const made = countMade(one, time);
     const size = Math.max(CALLS_PER_BAR, Math.ceil(one.turns / MAX_EXTRA_BARS));
     const isExtra = one.kind !== 'work';
     for (let turn = 0; turn < made; turn += size) {
@@ -186,7 +185,7 @@ const tabulate = (lanes: readonly Lane[], nameAgent: NameAgent): PlotScene['data
   );
 
 export function contextScene(
-  { run, history, totals }: { run: TaskRun | null; history: History; totals: Totals },
+  { run, history, common }: { run: TaskRun | null; history: History; common: CommonValues },
   { now }: Host,
   nameAgent: NameAgent,
 ): PlotScene {
@@ -197,7 +196,7 @@ export function contextScene(
   const [left, right] = [-LEAD_ROOM * calls, (1 + AGENT_GAP) * calls];
   const [floor, ceiling] = [FLOOR * peak, CEILING * peak];
   const team = drawTeam(run, previous, lanes, [left, floor], nameAgent);
-  const rereading = formatMoney(ratio(totals.rereadBill, totals.submittedTasks));
+  const bill = formatMoney(priceCalls(present, common, now));
   return {
     kind: 'plot',
     label: 'Contexts',
@@ -208,7 +207,7 @@ export function contextScene(
     ...team,
     lines: [...drawBars(lanes, calls > MAX_SPACED_CALLS ? 0 : BAR_GAP), ...team.lines],
     landmarks: [
-      { at: [left, ceiling], text: `Rereading: ${rereading}`, colour: 'blue', anchor: 'start' },
+      { at: [left, ceiling], text: `This task: ${bill} so far`, colour: 'blue', anchor: 'start' },
       { at: [right, ceiling], ...describeCalls([...present, ...previous]), anchor: 'end' },
       ...team.landmarks,
     ],

@@ -47,6 +47,7 @@ export const billMetrics: readonly Metric<{ totals: Totals }>[] = [
     help: 'Mean price of a task’s tokens, with a prompt cache that never misses.',
     better: 'less',
     sinceStartOnly: true,
+    period: 'finished tasks',
     read: ({ totals }) => ratio(totals.bill, totals.submittedTasks),
   },
   {
