@@ -118,6 +118,10 @@ interface Comparison {
 const compareRemedies = (a: Remedy, b: Remedy, rules: Rules): number =>
   finishedShare(a.trial) - finishedShare(b.trial) || scoreOf(a.trial, rules) - scoreOf(b.trial, rules);
 
+/** The best first. */
+export const rankRemedies = (remedies: readonly Remedy[], rules: Rules): Remedy[] =>
+  sort(remedies, (a, b) => compareRemedies(b, a, rules));
+
 /** Undefined if the present has no trial. */
 async function prepareComparison(
   runner: TrialRunner,
@@ -193,9 +197,9 @@ export async function findRemedies(
   const best = known?.best ?? [];
   let [tried, left] = [0, total];
   function summarize(now: Trial): Remedies {
-    const ranked = sort(
+    const ranked = rankRemedies(
       best.filter((one) => one !== undefined),
-      (a, b) => compareRemedies(b, a, rules),
+      rules,
     );
     return { now, tried, total, left, offered: ranked.slice(0, MAX_OFFERED) };
   }

@@ -39,7 +39,11 @@ test('Why? ranks the changes, and Try applies a remedy as one undo step', async 
 
   await expect(remediesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
   expect(await findings(page)).toEqual([]);
-  await expect(remediesOf(page).getByRole('button').last()).toHaveText(/^Without Liars \d+%/);
+  await expect(remediesOf(page).getByRole('button', { name: /^Without Liars \d+%/ })).toBeVisible();
+  // Undoing a change takes its place among the remedies by its figure.
+  const figures = (await remediesOf(page).getByRole('button').locator('b').allTextContents()).map(parseFloat);
+  expect(figures.length).toBeGreaterThan(1);
+  expect(figures).toEqual(figures.toSorted((a, b) => b - a));
   const csv = await playground.download('Rows as CSV');
   expect(csv).toMatch(/^change,Liars,[\d.]+,(\d+),\1,[\d.]+,true,,Neighbours$/m);
   expect(csv).toMatch(/^remedy,Drop outliers \+ Reconnect,/m);

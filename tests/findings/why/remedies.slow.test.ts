@@ -10,7 +10,12 @@ import { listCandidates } from '../../../src/findings/why/candidates.ts';
 import { wordPrice } from '../../../src/findings/why/price.ts';
 import { findRemedies } from '../../../src/findings/why/remedies.ts';
 import { setUpTrials } from '../../../src/findings/why/scenarioTrials.ts';
-import type { Trial, TrialRunner, TrialSetup } from '../../../src/findings/why/trials.ts';
+import {
+  meanOfTrial,
+  type Trial,
+  type TrialRunner,
+  type TrialSetup,
+} from '../../../src/findings/why/trials.ts';
 import { catalog } from '../../../src/node/generate/demos.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
 
@@ -81,6 +86,13 @@ it('does not offer load shedding whose runs use up their events at once', async 
   expect(candidates).toContain('Load shedding');
   expect(tried).toBeLessThan(candidates.length);
   expect(offered.map(({ label }) => label)).not.toContain('Load shedding');
+});
+
+it('offers compression to agents that share with everyone', async () => {
+  const { runner, setup } = await prepare(changeExample('hidden-picture', { 'topology.links': 'all' }));
+  const { offered } = (await findRemedies(runner, { ...setup, seeds: 2 }))!;
+  expect(offered[0].label).toMatch(/^Compression/);
+  expect(meanOfTrial(offered[0].trial)).toBeGreaterThan(80);
 });
 
 describe('the candidates', () => {

@@ -5,7 +5,7 @@ import { modulesOf } from '../../../document/parameters.ts';
 import { findAction } from '../../../document/settle.ts';
 import { findKeptStart } from '../../../document/start.ts';
 import type { Causes } from '../../../findings/why/causes.ts';
-import { findUndoing } from '../../../findings/why/remedies.ts';
+import { findUndoing, rankRemedies } from '../../../findings/why/remedies.ts';
 import type { TrialSetup } from '../../../findings/why/trials.ts';
 import { encodeCsv } from '../../../input/csv.ts';
 import { downloadFile } from '../../common/download.ts';
@@ -164,7 +164,8 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
     found && causes.setup.key === remedies?.setup.key
       ? findUndoing(found.designs[0], causes.setup)
       : undefined;
-  const offered = [...(remedies?.value?.offered ?? []), ...(undoing ? [undoing] : [])];
+  const tried = remedies?.value?.offered ?? [];
+  const offered = remedies && undoing ? rankRemedies([...tried, undoing], remedies.setup.rules) : tried;
   const remedyRows = remedies?.value
     ? listRemedyRows({ ...remedies.value, offered }, remedies.setup.label)
     : [];
@@ -195,7 +196,7 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
   const canGoOn = !seeksRemedies && Boolean(remedies?.value?.left);
   const described = causes?.setup ?? remedies?.setup;
   // The CSV has the undoing in its change's row.
-  const triedRows = undoing ? remedyRows.slice(0, -1) : remedyRows;
+  const triedRows = remedyRows.filter((_, index) => offered[index] !== undoing);
   const allRows = [...byDesign.slice(0, 1), triedRows, ...byDesign.slice(1)].flat();
 
   useSlidePart('why', {
