@@ -1,6 +1,7 @@
 /** The map of “When?”: the results of every design over a grid of two settings, whatever their source. */
 import { max, min } from 'd3';
 import type { SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
+import { formatPlotted } from '../../document/format.ts';
 import type { PointVerdict } from '../judge.ts';
 
 export interface MapTick {
@@ -41,6 +42,8 @@ export interface MapResult {
   half: number;
   seeds: number;
   unfinished: number;
+  /** The mean is a time that only says how long the runs were. */
+  isRunLength?: boolean;
 }
 
 export interface MapCell {
@@ -70,6 +73,10 @@ export interface DesignMap {
 }
 
 export const meanIn = ({ results }: MapCell, design: number): number => results[design]?.mean ?? NaN;
+
+/** A design's mean as a reader is told it. */
+export const formatMeanIn = ({ measure }: DesignMap, cell: MapCell, design: number): string =>
+  cell.results[design]?.isRunLength ? 'whole run' : formatPlotted(meanIn(cell, design), measure.unit);
 
 export const winnerOf = ({ verdict }: MapCell): number | undefined =>
   verdict?.kind === 'winner' ? verdict.line : undefined;

@@ -2,10 +2,17 @@
 import { greatest, least, max } from 'd3';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { named, type NoLead, say, type Wording } from '../../content/examples/finding.ts';
-import { formatPlotted } from '../../document/format.ts';
 import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
 import { listSpans } from '../curves/track.ts';
-import { type CellPlace, type DesignMap, type Lead, leadIn, type MapCell, meanIn } from './map.ts';
+import {
+  type CellPlace,
+  type DesignMap,
+  formatMeanIn,
+  type Lead,
+  leadIn,
+  type MapCell,
+  meanIn,
+} from './map.ts';
 
 /** A smaller ratio reads better as a percentage. */
 const MIN_FACTOR = 1.5;
@@ -53,8 +60,7 @@ export function describeCell(map: DesignMap, { row, column }: CellPlace): string
   const where = `${rows.label}: ${rows.isList ? tick.value : tick.label}, with ${columns.ticks[column].phrase}.`;
   if (!cell.isFinal) return `${where} Not measured yet.`;
   const means = designs.map(({ label }, design) => {
-    const mean = meanIn(cell, design);
-    const figure = Number.isNaN(mean) ? 'no result' : formatPlotted(mean, measure.unit);
+    const figure = Number.isNaN(meanIn(cell, design)) ? 'no result' : formatMeanIn(map, cell, design);
     return designs.length > 1 ? `${figure} for ${label}` : figure;
   });
   return `${where} ${measure.label}: ${means.join(', ')}. ${describeVerdict(map, cell)}`.trim();
@@ -74,14 +80,14 @@ export function describeShades(map: DesignMap, hasHalfwayGap: boolean): string {
 }
 
 function describeRange(map: DesignMap, column: number, design: number): Wording {
-  const { rows, cells, measure, designs } = map;
+  const { rows, cells, designs } = map;
   const values = cells
-    .map((row, i) => ({ mean: meanIn(row[column], design), tick: rows.ticks[i] }))
+    .map((row, i) => ({ mean: meanIn(row[column], design), cell: row[column], tick: rows.ticks[i] }))
     .filter(({ mean }) => !Number.isNaN(mean));
   const ends = [least(values, ({ mean }) => mean), greatest(values, ({ mean }) => mean)].flatMap((end) => {
     if (!end) return [];
     const setting = rows.isList ? end.tick.value : `${rows.label}: ${end.tick.label}`;
-    return `${formatPlotted(end.mean, measure.unit)} (${setting})`;
+    return `${formatMeanIn(map, end.cell, design)} (${setting})`;
   });
   if (ends.length === 0) return say`there is no result`;
   const subject = designs.length > 1 && say` for ${named(designs[design])}`;

@@ -1,10 +1,10 @@
 /** How a map's cells look: their colours, the regions that they form, and their figures. */
 import { extent, greatest, max, scaleLinear, scaleLog } from 'd3';
-import { formatPlotted } from '../../../../document/format.ts';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import type { PointVerdict } from '../../../../findings/judge.ts';
 import {
   type DesignMap,
+  formatMeanIn,
   isComplete,
   leadIn,
   listWinners,
@@ -95,7 +95,7 @@ function lookOfValues(map: DesignMap, palette: Palette, design: number): MapLook
     const fill = tinted(palette, colour, tintOf(mean));
     if (!cell.isFinal) return { fill };
     const region = hasGap && mean < HALFWAY ? 'low' : 'high';
-    return { fill, region, figure: formatPlotted(mean, map.measure.unit) };
+    return { fill, region, figure: formatMeanIn(map, cell, design) };
   }
   return { cells: map.cells.map((row) => row.map(lookOf)), printsFigures: true, labelOf: () => undefined };
 }
