@@ -36,7 +36,8 @@ const liveAndSummary = ({ compared, main, panel }: ViewSettings, summaryPanel = 
 
 function defineExample(spec: ExampleSpec): Example {
   const { id, listing, source, title, question, description, summary, keywords, ...behaviour } = spec;
-  const { answer, suggestion, action, nameRun, cause, hasRealAlternatives, caveat, ...content } = behaviour;
+  const { answer, suggestion, action, nameRun, cause, hasRealAlternatives, yardstick, caveat, ...content } =
+    behaviour;
   const {
     scenario: overrides,
     commands = [],
@@ -59,7 +60,7 @@ function defineExample(spec: ExampleSpec): Example {
   const viewWithCurve = { ...view, scaling: { tile: true, ...view.scaling } };
   return {
     ...{ id, listing, source, title, question, description, summary, keywords },
-    ...{ answer, suggestion, action, nameRun, cause, hasRealAlternatives, caveat },
+    ...{ answer, suggestion, action, nameRun, cause, hasRealAlternatives, yardstick, caveat },
     document: {
       example: id,
       scenario,

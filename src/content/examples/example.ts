@@ -1,3 +1,4 @@
+import type { Preset } from '../schema/display.ts';
 import type { PlaygroundDocument } from '../schema/document.ts';
 import type { FlowNote } from '../../engine/contract/flowPicture.ts';
 import type { Value } from '../../engine/contract/params.ts';
@@ -84,6 +85,11 @@ export interface Example {
   cause?: (run: LiveRun, others: readonly LiveRun[]) => CauseNote | undefined;
   /** The compared runs are real alternatives, so one may be offered as a remedy. None of them removes the problem. */
   hasRealAlternatives?: boolean;
+  /**
+   * A stronger setting of the last compared run, whose result must not depend on the curve's axis. The curve shows it as
+   * a level, which has no run on screen and no part in the verdict.
+   */
+  yardstick?: Preset;
   /** What its results assume, in place of its modules' caveats. `anchor` is the section of the team model's page with the details. */
   caveat?: { text: string; anchor: string };
   /** Extra search terms, separated by commas. */

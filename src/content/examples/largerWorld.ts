@@ -10,7 +10,7 @@ import {
   say,
   type Wording,
 } from './finding.ts';
-import { because, worsens } from './lines.ts';
+import { because, startsBlank, worsens } from './lines.ts';
 import { count, roughly } from './resultPhrases.ts';
 
 const STEPS = 'environment.stepsToKnow';
@@ -45,9 +45,9 @@ function wordGrowth(finding: CardFinding): Wording {
   const cause = because(
     finding,
     wanders && needsTripPerCell,
-    'trips get longer and each teaches only a little of the route',
+    'trips get longer and each teaches only a little',
   );
-  return say`A ${growth}${cause}.`;
+  return say`${startsBlank(current) ? 'From blank values, a' : 'A'} ${growth}${cause}.`;
 }
 
 function explainTrips(finding: Finding): Evidence {
@@ -55,8 +55,10 @@ function explainTrips(finding: Finding): Evidence {
     (grid) =>
       `${nameSize(grid.at)}, the route has ${routeLength(grid)} steps, and an agent makes ${count(grid.metric(TRIPS), 'trip')} of about ${count(roughly(grid.mean / grid.metric(TRIPS)), 'step')}`,
   );
+  const start =
+    startsBlank(finding.current) && ' It starts from blank values; optimistic ones would narrow the gap.';
   return {
-    phrase: say`An agent wanders until it meets news of the goal. On ${small}. On ${large}.`,
+    phrase: say`An agent wanders until it meets news of the goal. On ${small}. On ${large}.${start}`,
     metric: TRIPS,
   };
 }
@@ -83,7 +85,7 @@ export const largerWorldExamples: Example[] = defineExamples([
     description:
       'An agent wanders until it finds the goal, and only the goal pays. It may also replay steps that it remembers.',
     summary:
-      'Yes: a route that is five times as long takes over a hundred times the steps to learn. Replaying past steps saves most of them.',
+      'Yes: from blank values, a route that is five times as long takes over a hundred times the steps to learn. Replaying past steps saves most of them.',
     answer: { word: wordGrowth, why: explainTrips, metrics: [TRIPS] },
     cause: noteDistance,
     suggestion: 'raise Replays per step to 10.',

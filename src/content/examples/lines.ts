@@ -76,6 +76,9 @@ export const upToBend = ({ shape: { bend } }: DesignResult, noun?: string): Word
 export const beyondBend = ({ shape: { bend } }: DesignResult, noun = 'agent'): Wording | false =>
   bend !== undefined && say` Beyond about ${sizeOf(bend, noun)}, more add little.`;
 
+/** Whether a learner's values start at 0. Optimistic ones would draw it to untried moves, and so shorten its search. */
+export const startsBlank = ({ setting }: DesignResult): boolean => setting('learner.firstValue') === 0;
+
 /** The clause for a cause, if the example's settings are intact and its metrics bear it out. */
 export const because = (finding: Finding, holds: boolean, cause: Wording | string): Wording | false =>
   holds && !finding.hasOtherSettings && say`, because ${cause}`;

@@ -15,7 +15,7 @@ import { because, findEnough, firstPoint, lastPoint, pointAt, sizeOf } from './l
 const RECOVERED = 'environment.recovered';
 const CAPACITY = 'architecture.capacity';
 const BUDGET = 'architecture.retryBudget';
-const SPIKE = 'environment.spikeFactor';
+const TIMEOUT = 'architecture.timeoutSeconds';
 const TIMEOUTS = 'architecture.timeouts';
 const RETRIED = 'architecture.retried';
 /** A run has about 700 requests, and a storm over a thousand timeouts. */
@@ -64,7 +64,7 @@ function wordRecovery(finding: CardFinding): Wording | undefined {
   const retriesOf = (design: DesignResult): number => pointAt(design, withBudget).metric(RETRIED);
   const opening =
     !hasOtherSettings && retriesOf(free) > 2 * retriesOf(budgeted)
-      ? say`${named(free, 'Unchecked retries')} keep an overload going, so`
+      ? say`${named(free, 'Three quick retries')} keep an overload going, so`
       : say`With ${named(free, 'unchecked retries')},`;
   const need =
     without === undefined
@@ -93,7 +93,7 @@ export const retryStormExamples: Example[] = defineExamples([
     description:
       'Traffic spikes for two seconds. A call that waits too long is sent again, but the old one stays in the queue.',
     summary:
-      'A brief spike ends, but retries keep the services overloaded, unless a budget or short queues hold them back.',
+      'A brief spike ends, but three quick retries keep the services overloaded. A budget, short queues or a longer timeout hold them back.',
     answer: {
       word: wordRecovery,
       why: explainRetries,
@@ -104,10 +104,15 @@ export const retryStormExamples: Example[] = defineExamples([
     sliderStops: {
       agents: [6, 9, 12, 18, 24, 30, 36],
       [CAPACITY]: [3, 5, 7, 10, 12, 14, 17, 20],
-      [SPIKE]: [2, 3, 4, 6, 10],
+      [TIMEOUT]: [1, 1.5, 2, 2.5, 3],
     },
     curveRanges: { [RECOVERED]: [0, 100] },
-    labels: { agents: 'Servers', [CAPACITY]: 'Queue per server', [RECOVERED]: 'Runs that recover' },
+    labels: {
+      agents: 'Servers',
+      [TIMEOUT]: 'Timeout of a call',
+      [CAPACITY]: 'Queue per server',
+      [RECOVERED]: 'Runs that recover',
+    },
     nameRun(setting) {
       const budget = formatShare(Number(setting(BUDGET)), 2);
       return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;
@@ -142,7 +147,7 @@ export const retryStormExamples: Example[] = defineExamples([
       panel: 'Retry loop',
       charts: ['environment.availability', 'rate:architecture.retried'],
       events: ['spike'],
-      controls: ['agents', CAPACITY, SPIKE],
+      controls: ['agents', CAPACITY, TIMEOUT],
       scaling: { measure: RECOVERED, seconds: 38, seeds: 10, axes: 'linear' },
       // The spike begins at 10 s.
       start: 9,

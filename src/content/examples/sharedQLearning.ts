@@ -1,7 +1,7 @@
 import { defineExamples } from './define.ts';
 import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
-import { because, beyondBend, endsAhead, gains, lastPoint } from './lines.ts';
+import { because, beyondBend, endsAhead, gains, lastPoint, startsBlank } from './lines.ts';
 import { count, roughly } from './resultPhrases.ts';
 
 const STEPS = 'environment.stepsToKnow';
@@ -31,8 +31,10 @@ function wordSharing(finding: CardFinding): Wording | undefined {
       ? 'one lucky find teaches them all'
       : 'each also learns from the others’ trips';
   const cause = because(finding, savesTrips, lesson);
+  // If steps cost, values of 0 are optimistic.
+  const opening = startsBlank(sharing) && sharing.setting(STEP_REWARD) === 0 ? 'From blank values, a' : 'A';
   return sharing.shape.bend === undefined
-    ? say`A larger group learns the maze sooner if its agents ${named(sharing, 'share their trips')}${cause}.`
+    ? say`${opening} larger group learns the maze sooner if its agents ${named(sharing, 'share their trips')}${cause}.`
     : say`${named(sharing, 'Sharing')} speeds up learning${cause}.${beyondBend(sharing)}`;
 }
 
@@ -66,7 +68,7 @@ export const sharedQLearningExamples = defineExamples([
     description:
       'Each agent explores its own copy of a maze. One group shares its trips. Unless steps cost, only the goal pays.',
     summary:
-      'One agent’s lucky find teaches the rest, so sixteen that share their trips learn about ten times sooner.',
+      'One agent’s lucky find teaches the rest. From blank values, sixteen that share their trips learn about ten times sooner.',
     answer: {
       word: wordSharing,
       why: explainTrips,

@@ -30,7 +30,11 @@ function wordTeams(finding: CardFinding): Wording {
   const [large, small] = [findFinalLead(finding, narrow), findFirstLead(finding, broad)];
   if (large && small) {
     const findsExpert = !finding.hasOtherSettings && isBetterInSpecialty && partsLead > 0;
-    return say`${named(narrow, 'Specialists')} win in teams of ${marked(large.from)} or more${findsExpert && ', where the right expert is usually free'}. In teams of ${small.to}${small.from < small.to && ' or fewer'}, ${named(broad, 'generalists')} do better.`;
+    const opening = say`${named(narrow, 'Specialists')} win in teams of ${marked(large.from)} or more`;
+    const sizes = `teams of ${small.to}${small.from < small.to ? ' or fewer' : ''}`;
+    return findsExpert
+      ? say`${opening}, where the right expert is usually free. No part waits for one, so ${named(broad, 'generalists')} win in ${sizes}.`
+      : say`${opening}. In ${sizes}, ${named(broad, 'generalists')} do better.`;
   }
   if (!small) return finding.general;
   if (small.to !== lastPoint(broad).at) {
@@ -61,7 +65,7 @@ export const specialistExamples = defineExamples([
     description:
       'Every part needs one skill, shown as a shape. It goes astray if that is misjudged, or if its experts are busy.',
     summary:
-      'Specialists win if each part reaches the right one. In a small team, or with poor routing, generalists win.',
+      'Specialists win if each part reaches the right one. If no part waits for its expert, generalists win in a small team, as they do with poor routing.',
     answer: {
       word: wordTeams,
       why: explainParts,

@@ -6,6 +6,7 @@ import { because } from './lines.ts';
 import { effort, explainsChange, singleAgent, team, teamView } from './teamSettings.ts';
 
 const OVERLOOK = 'architecture.overlook';
+const PASSES = 'architecture.again';
 const TOKENS = 'environment.tokens';
 const OVERLOOKED = 'architecture.failedByOverlooked';
 const STATE_LOST = 'architecture.failedByStateLost';
@@ -21,13 +22,15 @@ function wordSimulated(finding: Finding): Wording {
   const [group, single] = finding.designs;
   const subject = say`A ${named(group, 'team')}`;
   const rival = named(single, 'one agent');
+  const isOnePass = single.setting(PASSES) === 1 && single.setting('architecture.tries') === 'once';
+  const effortOfRival = isOnePass ? named(single, 'one pass by one agent') : rival;
   const owesTo = (failure: string, cause: string): Wording | false =>
     because(finding, explainsChange(single.now, group.now, failure), cause);
   if (group.beats(single))
-    return say`${subject} beats ${rival}${owesTo(OVERLOOKED, 'it overlooks less') || owesTo(WRONG, 'fewer parts go wrong')}.`;
+    return say`${subject} beats ${effortOfRival}${owesTo(OVERLOOKED, 'it overlooks less') || owesTo(WRONG, 'fewer parts go wrong')}.`;
   if (single.beats(group))
     return say`${subject} loses to ${rival}${owesTo(STATE_LOST, 'handoffs lose track') || owesTo(WRONG, 'more parts go wrong')}.`;
-  return say`${subject} does about as well as ${rival}.`;
+  return say`${subject} does about as well as ${effortOfRival}.`;
 }
 
 function wordMeasured(real: RealTeam, agents: number): string {
@@ -35,7 +38,7 @@ function wordMeasured(real: RealTeam, agents: number): string {
   if (Math.abs(gain) <= real.margin) return 'Real teams showed no clear change here.';
   const change = `${gain > 0 ? 'gained' : 'lost'} ${Math.round(Math.abs(gain))} points`;
   const size = real.agents === agents ? '' : ` of ${real.agents}`;
-  return `Real teams${size} ${change} on this task${gain > RARE_GAIN ? ', but gains that large are rare' : ''}.`;
+  return `Real teams${size} ${change} on this task${gain > RARE_GAIN ? ', but such gains are rare' : ''}.`;
 }
 
 function wordTeam(finding: CardFinding): Wording | undefined {
@@ -98,6 +101,7 @@ export const teamDesignExamples = defineExamples([
     curveRanges: { success: [0, 100] },
     slidersReplayFrom: 0,
     hasRealAlternatives: true,
+    yardstick: { label: 'One agent, two passes', set: { [PASSES]: 2 } },
     keywords:
       'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
     scenario: {
@@ -118,6 +122,8 @@ export const teamDesignExamples = defineExamples([
       // Several tasks have leads of 5 to 8 points, which fewer runs would call a tie.
       scaling: { axes: 'linear', seeds: 60, seconds: teamView.duration },
       controls: ['agents', OVERLOOK],
+      // The team wins or loses by this, whereas the share of overlooked parts is a fitted constant.
+      mapRows: 'environment.parallelShare',
     },
   },
 ]);

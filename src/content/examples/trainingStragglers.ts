@@ -1,34 +1,54 @@
-import { formatNumber } from '../../engine/contract/format.ts';
+import { formatNumber, formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
-import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
+import {
+  type CardFinding,
+  type DesignResult,
+  type Evidence,
+  type Finding,
+  named,
+  say,
+  type Wording,
+} from './finding.ts';
 import { because, endsAhead, lastPoint, worsens } from './lines.ts';
 
 const ERROR = 'learner.off-optimum';
 const TIME = 'time-to-optimum';
 const WAITING = 'learner.waiting';
 const STALENESS = 'learner.staleness';
-const RATE = 'learner.rate';
+const TIMEOUT = 'learner.patienceSeconds';
 const SLOWDOWN = 'faults.0.times';
-const TARGET_ERROR = 0.25;
+const TARGET_ERROR = 0.1;
 /** Without stragglers, synchronous workers wait for less than this percentage of their time. */
 const LONG_WAIT = 25;
+/** The learning rate at which each design reaches the target soonest. At twice its rate, neither gets there. */
+const RATES = { synchronous: 1.6, asynchronous: 0.8 };
 
-/**
- * A synchronous round averages its updates. Dividing an asynchronous one by its staleness gives it about the same
- * weight, so that one learning rate suits both (Zhang, Gupta, Lian & Liu 2016).
- */
+/** An asynchronous update is divided by its staleness (Zhang, Gupta, Lian & Liu 2016). */
 const parameterServer = {
   id: 'parameter-server',
-  // A higher rate speeds up synchronous training, but leaves both designs less exact.
-  rate: 0.3,
   localSteps: 1,
   stepSeconds: 0.5,
   unsteadiness: 0.05,
   byStaleness: 'inverse',
+  // At the opening slowdown, a straggler's step takes 2.5 s, so every round waits for it.
+  patienceSeconds: 3,
 };
+
+/** Whether a synchronous round ends before a straggler has finished its step. */
+const dropsStragglers = ({ setting }: DesignResult): boolean =>
+  Number(setting(TIMEOUT)) < parameterServer.stepSeconds * Number(setting(SLOWDOWN));
+
+function wordTimeout(waiting: DesignResult, free: DesignResult): Wording {
+  const contest = free.beats(waiting)
+    ? say`${named(free, 'Asynchronous')} training still takes ${formatShare(1 - free.now.mean / waiting.now.mean)} less time.`
+    : say`It keeps up with ${named(free, 'asynchronous')} training.`;
+  return say`With this timeout, more machines do not slow ${named(waiting, 'synchronous')} training. ${contest}`;
+}
 
 function wordTraining(finding: CardFinding): Wording {
   const [waiting, free] = finding.designs;
+  if (!worsens(waiting) && dropsStragglers(waiting) && !waiting.beats(free) && !finding.hasOtherSettings)
+    return wordTimeout(waiting, free);
   if (worsens(free) || !endsAhead(free, waiting)) return finding.general;
   const synchronous = named(waiting, 'synchronous');
   if (!worsens(waiting))
@@ -40,14 +60,11 @@ function wordTraining(finding: CardFinding): Wording {
 
 function explainTraining({ designs: [waiting, free], hasOtherSettings }: Finding): Evidence {
   const staleness = formatNumber(free.now.metric(STALENESS), 2);
-  const isHeldUp = waiting.now.metric(WAITING) > LONG_WAIT;
-  const ending =
-    isHeldUp &&
-    free.beats(waiting) &&
+  const rates =
     !hasOtherSettings &&
-    ' Slower is not worse: in a long enough run, synchronous training ends more exact at the same learning rate.';
+    ` Each design has a learning rate that suits it: ${RATES.synchronous} and ${RATES.asynchronous}.`;
   return {
-    phrase: say`${named(waiting, 'Synchronous')} workers wait for ${Math.round(waiting.now.metric(WAITING))}% of their time. An ${named(free, 'asynchronous')} update comes from a model that is ${staleness} versions old on average. Its weight is divided by its age, so the first, fresh ones give a head start.${ending}`,
+    phrase: say`${named(waiting, 'Synchronous')} workers wait for ${Math.round(waiting.now.metric(WAITING))}% of their time. An ${named(free, 'asynchronous')} update comes from a model that is ${staleness} versions old on average, and its weight is divided by its age.${rates}`,
     metric: WAITING,
   };
 }
@@ -62,22 +79,27 @@ export const stragglerExamples = defineExamples([
     description:
       'One machine is also the server. A synchronous step averages all updates. An asynchronous update counts less if old.',
     summary:
-      'The more workers, the more often a slow one holds up a synchronous round. Asynchronous training gets near the best model sooner, but ends less exact.',
+      'The more workers, the more often a slow one holds up a synchronous round. Asynchronous training does not wait, and a short timeout does nearly as well.',
     answer: {
       word: wordTraining,
       why: explainTraining,
       metrics: [WAITING, STALENESS],
     },
-    suggestion: 'raise Learning rate to 0.5.',
-    action: { set: { [RATE]: 0.5 }, from: 16 },
-    labels: { agents: 'Machines', [ERROR]: 'Model error', [TIME]: `Time to an error of ${TARGET_ERROR}` },
+    suggestion: 'shorten the timeout to 650 ms.',
+    action: { set: { [TIMEOUT]: 0.65 } },
+    labels: {
+      agents: 'Machines',
+      [TIMEOUT]: 'Timeout of a round',
+      [ERROR]: 'Model error',
+      [TIME]: `Time to an error of ${TARGET_ERROR}`,
+    },
     sliderStops: {
       agents: [4, 8, 12, 16, 20, 24],
-      [RATE]: [0.1, 0.15, 0.2, 0.3, 0.5],
+      [TIMEOUT]: [0.65, 1, 1.4, 1.8, 2.2, 2.6, 3],
       [SLOWDOWN]: [1, 2, 3, 5, 10],
     },
-    curveRanges: { [TIME]: [0, 30], [ERROR]: [0, 0.25] },
-    stillAt: 8.2,
+    curveRanges: { [TIME]: [0, 20], [ERROR]: [0, 0.25] },
+    stillAt: 5.2,
     slidersReplayFrom: 0,
     hasRealAlternatives: true,
     keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
@@ -86,24 +108,36 @@ export const stragglerExamples = defineExamples([
       topology: { id: 'star' },
       network: { id: 'constant', meanSeconds: 0.01 },
       protocol: { id: 'broadcast' },
-      environment: { id: 'dataset', source: 'line', noise: 0.5, split: 'alike', model: 'linear', batch: 8 },
-      learner: { ...parameterServer, pace: 'together' },
+      // This problem takes several rounds at any size. One that a single large step solves would hide the stragglers.
+      environment: {
+        id: 'dataset',
+        source: 'moons',
+        noise: 0.15,
+        split: 'alike',
+        model: 'linear',
+        batch: 32,
+      },
+      learner: { ...parameterServer, pace: 'together', rate: RATES.synchronous },
       faults: [{ id: 'slow', times: 5, each: true, betweenSeconds: 10, lastsSeconds: 1.5 }],
     },
     label: 'Synchronous training',
-    pinned: { 'Asynchronous training': { learner: { ...parameterServer, pace: 'asynchronous' } } },
+    pinned: {
+      'Asynchronous training': {
+        learner: { ...parameterServer, pace: 'asynchronous', rate: RATES.asynchronous },
+      },
+    },
     winner: 'Asynchronous training',
     view: {
       main: 'environment',
       charts: [ERROR, STALENESS],
-      controls: [RATE, 'agents', SLOWDOWN],
+      controls: [TIMEOUT, 'agents', SLOWDOWN],
       scaling: { measure: TIME, target: TARGET_ERROR, seeds: 24, axes: 'linear' },
       window: 10,
       pace: 0.7,
       // By then, synchronous training has caught up.
-      duration: 40,
+      duration: 24,
       // A straggler holds up the synchronous round.
-      start: 4.8,
+      start: 2.6,
     },
   },
 ]);

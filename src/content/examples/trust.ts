@@ -44,7 +44,11 @@ function wordTrust(finding: CardFinding): Wording {
   const breaking = open.points.find(({ at }) => at > without);
   if (withIt > without && breaking) {
     const tests = Number(guarded.setting(CHECKED)) > 0 && 'tests its members and ';
-    return say`A team that ${tests}${named(guarded, 'shuts out liars')} ${limit}. ${named(open, 'Without that defence')}, it fails once ${spellShare(breaking.at)} of them lie.`;
+    const rival =
+      open.setting('architecture.voting') === MAJORITY_VOTE
+        ? say`A ${named(open, 'plain majority vote')}`
+        : say`${named(open, 'Without that defence')}, it`;
+    return say`A team that ${tests}${named(guarded, 'shuts out liars')} ${limit}. ${rival} fails once ${spellShare(breaking.at)} of them lie.`;
   }
   const beyond = guarded.points.find(({ at }) => at > withIt && at > 0.5);
   const trustsLiars = beyond && beyond.metric(TRUST_IN_LIARS) - beyond.metric(TRUST_IN_HONEST) > CLEAR_GAP;

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
-import { changeOf, holdsFor, expectClaims, exbaseline, listHeadlines, type Said } from './shipped.ts';
+import { changeOf, holdsFor, expectClaims, explainCard, listHeadlines, type Said } from './shipped.ts';
 
 const MEMORY = 'architecture.machineMemory';
 const CHAIN = 'environment.chainSteps';
+const TIMEOUT = 'architecture.timeoutSeconds';
 const CAPACITY = 'architecture.capacity';
 
 it('how-far states the peak that its points show, and a cap only at the rate of the lock', async () => {
@@ -18,7 +19,7 @@ it('how-far states the peak that its points show, and a cap only at the rate of 
 });
 
 it('“Why?” on how-far gives the ceiling of the lock', async () => {
-  expect(await exbaseline('how-far')).toMatch(
+  expect(await explainCard('how-far')).toMatch(
     /10% of the work needs it\. So .* at most 10 times the work of one/,
   );
 });
@@ -51,7 +52,7 @@ it.each<[ByPath, RegExp]>([
   [{}, /needs memory for every service.* monolith ends up with 16 workers/],
   [{ [MEMORY]: 32 }, /^On 8 machines.* keep some for the quiet ones/],
 ])('“Why?” on hot-service with %o gives the cause that applies', async (values, cause) => {
-  expect(await exbaseline('hot-service', values)).toMatch(cause);
+  expect(await explainCard('hot-service', values)).toMatch(cause);
 });
 
 it('larger-tasks says which chain gains from more agents, and blames waiting only where there is more', async () => {
@@ -99,11 +100,14 @@ it('retry-storm says how many servers each system needs, and blames retries only
   ]);
 });
 
-it('retry-storm needs no budget with short queues, or with enough servers', async () => {
+it('retry-storm needs no budget with short queues, a long timeout or enough servers', async () => {
   const opening = (await listHeadlines('retry-storm')).find(
-    ({ at, values }) => at === 12 && values[CAPACITY] === 20 && values['environment.spikeFactor'] === 6,
+    ({ at, values }) => at === 12 && values[CAPACITY] === 20 && values[TIMEOUT] === 1.5,
   );
-  expect([opening?.mean(0), opening?.meanWith(0, { [CAPACITY]: 3 }), opening?.mean(0, 36)]).toEqual([
-    0, 100, 100,
-  ]);
+  expect({
+    atOpening: opening?.mean(0),
+    withShortQueues: opening?.meanWith(0, { [CAPACITY]: 3 }),
+    withLongTimeout: opening?.meanWith(0, { [TIMEOUT]: 3 }),
+    withMoreServers: opening?.mean(0, 36),
+  }).toEqual({ atOpening: 0, withShortQueues: 100, withLongTimeout: 100, withMoreServers: 100 });
 });

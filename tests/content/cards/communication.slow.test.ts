@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
-import { changeOf, expectClaims, exbaseline, listHeadlines, type Said } from './shipped.ts';
+import { changeOf, expectClaims, explainCard, listHeadlines, type Said } from './shipped.ts';
 
 const BANDWIDTH = 'network.bandwidth';
 const BUNDLING = 'protocol.hubSeconds';
@@ -108,5 +108,5 @@ it.each([
   ['small-world-gossip', /two fronts/],
   ['raft', /a majority: 3 of the 5 votes.* split them.* 1\.\d of the 5 agents stand/],
 ])('“Why?” on %s gives the cause with its figures', async (id, cause) => {
-  expect(await exbaseline(id)).toMatch(cause);
+  expect(await explainCard(id)).toMatch(cause);
 });

@@ -1,19 +1,18 @@
-import { range, sum } from 'd3';
 import { expect, it } from 'vitest';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
 import { findExample } from '../../app/playground/tweaks.ts';
-import { experiment } from '../examples/experiment.ts';
 import {
   changeOf,
   finalGap,
   holdsFor,
   lineOf,
   expectClaims,
-  exbaseline,
+  explainCard,
   listHeadlines,
-  openCard,
   type Said,
 } from './shipped.ts';
+
+const TIMEOUT = 'learner.patienceSeconds';
 
 const numberOf = ({ values }: Said, path: string): number => Number(values[path]);
 const gap = ({ mean }: Said): number => Math.abs(mean(0) - mean(1));
@@ -48,7 +47,7 @@ it('trust credits an answer key only where there is one, and needs it against a 
   expect(Math.max(...unaided.map(({ mean }) => mean(0)))).toBe(0);
   expectClaims(all, [
     [/even if (\d+)% lie/, (said, percent) => holdsFor(said, 0, [0, percent / 100], (mean) => mean > 50)],
-    [/fails once half/, ({ mean }) => mean(1, 0.4) > 50 && mean(1, 0.5) <= 50],
+    [/plain majority vote fails once half/, ({ mean }) => mean(1, 0.4) > 50 && mean(1, 0.5) <= 50],
     [/tests its members/, (said) => checked(said) > 0],
     [/^With or without.* (\d+)% lie/, ({ mean }, percent) => mean(1, percent / 100) > 50],
     [/earns the trust/, (said) => checked(said) < 1],
@@ -82,36 +81,24 @@ it('training-stragglers says what more machines do to each design, and no run di
     [/^More machines make synchronous training slower/, (said) => changeOf(said, 0) > 0],
     [/does not slow down/, (said) => changeOf(said, 1) < 0.2 * lineOf(said, 1)[0] && finalGap(said) > 0],
     [/do not slow synchronous/, (said) => changeOf(said, 0) < 0.2 * lineOf(said, 0)[0]],
+    [/^With this timeout/, (said) => numberOf(said, TIMEOUT) < 0.5 * numberOf(said, 'faults.0.times')],
+    [/keeps up/, ({ mean }) => mean(0) < 1.2 * mean(1)],
+    [/takes (\d+)% less/, ({ mean }, percent) => Math.abs(100 * (1 - mean(1) / mean(0)) - percent) < 1],
     [/waits for the slowest/, (said) => numberOf(said, 'faults.0.times') > 1],
   ]);
   // Every size reaches the target at every stop.
   expect(all.filter(({ mean }) => !(mean(0) > 0 && mean(1) > 0))).toEqual([]);
 });
 
-it('training-stragglers opens where asynchronous training also leads with each design at its best rate', async () => {
-  const [waiting, free] = (await openCard('training-stragglers')).trackOf('learner.rate').lines;
-  expect(Math.min(...free.means)).toBeLessThan(0.9 * Math.min(...waiting.means));
+it('training-stragglers owes its whole gap to stragglers, and Try closes it', async () => {
+  const opening = (await listHeadlines('training-stragglers')).find(
+    ({ at, values }) => at === 16 && values[TIMEOUT] === 3 && values['faults.0.times'] === 5,
+  )!;
+  const ratioWith = (values: ByPath) => opening.meanWith(0, values) / opening.meanWith(1, values);
+  expect(ratioWith({})).toBeGreaterThan(2.5);
+  expect(ratioWith({ 'faults.0.times': 1 })).toBeLessThan(1);
+  expect(ratioWith(findExample('training-stragglers').action!.set!)).toBeLessThan(1.1);
 });
-
-it.each([
-  [4, 0.3, 5],
-  [16, 0.3, 5],
-  [24, 0.5, 10],
-  [8, 0.15, 3],
-  [24, 0.1, 10],
-])(
-  'synchronous training on %d machines at rate %d and slowdown %d ends more exact',
-  (agents, rate, times) => {
-    const set = { agents, 'learner.rate': rate, 'faults.0.times': times };
-    // The slower design is given the time to take as many steps as it needs.
-    const at = (5 * times) / rate;
-    const errorOf = (pinned?: string): number =>
-      sum(range(1, 9), (seed) =>
-        experiment(findExample('training-stragglers'), seed)('learner.off-optimum', { pinned, set, at }),
-      );
-    expect(errorOf()).toBeLessThan(errorOf('Asynchronous training'));
-  },
-);
 
 it.each<[string, ByPath, RegExp]>([
   ['commons', {}, /Of 24 boats.* is 1[23](\.\d)? if nobody pays, and 6\.\d if each pays/],
@@ -125,8 +112,8 @@ it.each<[string, ByPath, RegExp]>([
   [
     'training-stragglers',
     { agents: 8 },
-    /wait for [3-6]\d% of their time.* [56]\.\d versions old.* ends more exact/,
+    /wait for [3-6]\d% of their time.* [56]\.\d versions old.* suits it: 1\.6 and 0\.8/,
   ],
 ])('“Why?” on %s with %o gives the figures of its cause', async (id, values, cause) => {
-  expect(await exbaseline(id, values)).toMatch(cause);
+  expect(await explainCard(id, values)).toMatch(cause);
 });

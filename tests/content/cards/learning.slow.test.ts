@@ -8,7 +8,7 @@ import {
   changeOf,
   finalGap,
   expectClaims,
-  exbaseline,
+  explainCard,
   listHeadlines,
   type Said,
 } from './shipped.ts';
@@ -150,5 +150,5 @@ it.each<[string, ByPath, RegExp]>([
   ['larger-world', {}, /the route has 6 steps, .* the route has 30 steps/],
   ['changing-picture', { agents: 4 }, /sees 7 of the 49 pixels, and 4 agents see 28 between them/],
 ])('“Why?” on %s with %o gives the cause that applies', async (id, values, cause) => {
-  expect(await exbaseline(id, values)).toMatch(cause);
+  expect(await explainCard(id, values)).toMatch(cause);
 });

@@ -7,7 +7,7 @@ import {
   finalGap,
   holdsFor,
   expectClaims,
-  exbaseline,
+  explainCard,
   listHeadlines,
   type Said,
 } from './shipped.ts';
@@ -115,5 +115,5 @@ it.each<[string, RegExp]>([
   ['erasure-coding', /all 4 of its packets, so it crosses a link 52\.2% .* any 4 of 7, and 1[3-5] agents/],
   ['self-healing', /1\d% of the survivors stay connected.* uses \d+ new links, and connects 100%/],
 ])('“Why?” on %s gives the figures of its cause', async (id, cause) => {
-  expect(await exbaseline(id)).toMatch(cause);
+  expect(await explainCard(id)).toMatch(cause);
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
 import { headlineOf } from '../../../src/node/generate/headlines.ts';
 import { findExample, tweak } from '../../app/playground/tweaks.ts';
-import { expectClaims, exbaseline, finalGap, holdsFor, listHeadlines, openCard } from './shipped.ts';
+import { expectClaims, explainCard, finalGap, holdsFor, listHeadlines, openCard } from './shipped.ts';
 
 it('the start page says whether the picture is found, with any switches', async () => {
   expectClaims(await listHeadlines('hidden-picture'), [
@@ -31,7 +31,7 @@ it.each<[ByPath, RegExp]>([
   [{}, /only 6 kB a second, 48 agents complete 30 rounds with their neighbours, and only \d with everyone/],
   [{ agents: 7 }, /only part of the way\. Real LLM teams .* one agent that was told everything\.$/],
 ])('“Why?” on hidden-picture with %o gives the cause that applies', async (values, cause) => {
-  expect(await exbaseline('hidden-picture', values)).toMatch(cause);
+  expect(await explainCard('hidden-picture', values)).toMatch(cause);
 });
 
 it.each([

@@ -1,5 +1,11 @@
+import { mean } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
+import { readYardstick, yardstickStudies } from '../../../src/findings/curves/yardstick.ts';
+import { winnerOf } from '../../../src/findings/map/map.ts';
+import { planMap, readMap } from '../../../src/findings/map/plan.ts';
+import { presentStudies } from '../../../src/findings/points/studies.ts';
+import { withShownControls } from '../../../src/findings/points/withControls.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import { tweak } from '../../app/playground/tweaks.ts';
 import { tweakNamed } from '../../tweaks/tweaks.ts';
@@ -9,7 +15,7 @@ import {
   changeOf,
   finalGap,
   expectClaims,
-  exbaseline,
+  explainCard,
   listHeadlines,
   openCard,
   type Said,
@@ -98,7 +104,7 @@ describe('team-designs', () => {
     const owesTo = (failure: string) => (said: Said) =>
       (said.metric(1, failure) - said.metric(0, failure)) / lead(said) > 0.5;
     expectClaims(await listHeadlines('team-designs'), [
-      [/^In this simulation, .*a team beats/, (said) => lead(said) > 0],
+      [/^In this simulation, .*a team beats one pass by one agent/, (said) => lead(said) > 0],
       [/^In this simulation, .*a team loses/, (said) => lead(said) < 0],
       [/about as well/, (said) => Math.abs(lead(said)) < 5],
       [/overlooks less/, owesTo(OVERLOOKED)],
@@ -106,6 +112,35 @@ describe('team-designs', () => {
       [/parts go wrong/, owesTo(WRONG)],
     ]);
   }, 120_000);
+
+  it('shows that a second pass wins back most of the team’s lead', async () => {
+    const { setup, shipped } = await openCard('team-designs');
+    const levelsOf = (one: typeof setup) =>
+      readYardstick(
+        one,
+        yardstickStudies(one).map((study) => shipped.read(study)),
+      );
+    const [team, single] = presentStudies(setup).map(
+      (study) => mean(shipped.read(study).samples[0].outcomes)!,
+    );
+    const [{ label, y }] = levelsOf(setup);
+    expect(label).toBe('One agent, two passes');
+    expect((y - single) / (team - single)).toBeGreaterThan(0.75);
+    // It follows the sliders, from shipped results.
+    expect(levelsOf(withShownControls(setup, { [OVERLOOK]: 0 }))[0].y).toBeGreaterThan(y);
+    expect(levelsOf({ ...setup, variants: setup.variants.slice(0, 1) })).toEqual([]);
+  });
+
+  it('opens its map on shipped rows in which each design wins', async () => {
+    const { setup, shipped } = await openCard('team-designs');
+    const plan = planMap(setup, setup.document.view.mapRows!)!;
+    const { cells } = readMap(
+      plan,
+      plan.studies.map((study) => shipped.read(study)),
+    );
+    const winners = cells.map((row) => winnerOf(row[plan.columns.values.indexOf(4)]));
+    expect({ divisible: winners[0], chained: winners.at(-1) }).toEqual({ divisible: 0, chained: 1 });
+  });
 
   it('owes the team’s lead to overlooking', async () => {
     const byOverlooking = await winnersAlong('team-designs', OVERLOOK);
@@ -169,5 +204,5 @@ it.each<[string, RegExp]>([
   ['subagent-cost', /Rereading is \$7\.89 of one agent’s \$9\.81.*500 calls in place of 200/],
   ['sequential-task', /team fails [45]\d% of tasks at a handoff/],
 ])('“Why?” on %s gives the figures of its cause', async (id, cause) => {
-  expect(await exbaseline(id)).toMatch(cause);
+  expect(await explainCard(id)).toMatch(cause);
 });

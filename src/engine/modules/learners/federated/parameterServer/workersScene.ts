@@ -1,5 +1,6 @@
 /** Who computes and who waits, and what that costs. */
 import type { StarFlow } from '../../../../contract/flowPicture.ts';
+import { formatQuantity } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { FlowScene } from '../../../../contract/scene.ts';
 import type { ServerValues } from './params.ts';
@@ -11,6 +12,8 @@ import { divideTime } from './timeUse.ts';
 const SLOW_RATIO = 1.5;
 /** Waiting for more than this percentage of the time holds the workers back. */
 const LONG_WAIT = 25;
+/** A timeout below this many times the normal time leaves stragglers behind, and is no mere guard against lost updates. */
+const SHORT_TIMEOUT_RATIO = 5;
 
 function describeWorker(
   state: ParameterServerState,
@@ -29,14 +32,22 @@ function describeWorker(
   };
 }
 
+function nameWait(values: ServerValues): string {
+  const { pace, bound, patienceSeconds } = values;
+  if (pace === 'bounded') return `None may lead by over ${bound}`;
+  return patienceSeconds < SHORT_TIMEOUT_RATIO * normalSeconds(values)
+    ? `All wait at most ${formatQuantity(patienceSeconds, 's')}`
+    : 'All wait for the slowest';
+}
+
 function nameCause(
   state: ParameterServerState,
   host: Host,
-  { pace, bound }: ServerValues,
+  values: ServerValues,
 ): Pick<StarFlow, 'note' | 'drawback'> {
   if (!host.alive[SERVER])
     return { note: { text: 'The server is down', detail: 'no step is taken', isBad: true } };
-  if (pace === 'asynchronous') {
+  if (values.pace === 'asynchronous') {
     const age = Math.round(state.stalenessSum / Math.max(1, state.acceptedPushes));
     if (age < 2) return { note: { text: 'Nobody waits' } };
     return {
@@ -45,8 +56,7 @@ function nameCause(
     };
   }
   const idle = Math.round(divideTime(state, host).waiting || 0);
-  const text = pace === 'together' ? 'All wait for the slowest' : `None may lead by over ${bound}`;
-  const note = { text, detail: `idle ${idle}% of the time` };
+  const note = { text: nameWait(values), detail: `idle ${idle}% of the time` };
   return { note, drawback: { ...note, isBad: idle > LONG_WAIT } };
 }
 

@@ -1,0 +1,39 @@
+/** A featured example's yardstick is a stronger setting of its rival. The curve shows it as a level, with no run on screen. */
+import type { Study } from '../../analysis/studies/study.ts';
+import { exampleOf } from '../../document/links/exampleLink.ts';
+import { applySettings } from '../../document/presentation.ts';
+import type { CurveLayer } from '../answer.ts';
+import type { StoredResult } from '../points/measurement.ts';
+import type { PlannedVariant, ScalingSetup } from '../points/setup.ts';
+import { scalingStudies } from '../points/studies.ts';
+import { simulatedCurves } from './reading.ts';
+
+export type Level = Extract<CurveLayer, { kind: 'level' }>;
+
+/** Undefined once the rival is gone or has another name, and along another axis, where its result may not be level. */
+function planYardstick({ document, variants, axis }: ScalingSetup): PlannedVariant | undefined {
+  const example = exampleOf(document);
+  if (!example?.yardstick) return undefined;
+  const { pinned, view } = example.document;
+  const rival = variants.find(({ label }) => label === pinned.at(-1)?.label);
+  if (!rival || axis.path !== (view.scaling?.against ?? 'agents')) return undefined;
+  const scenario = applySettings(rival.along.scenario, example.yardstick);
+  return { ...rival, label: example.yardstick.label, along: { ...rival.along, scenario } };
+}
+
+/** The yardstick's one point, if there is a yardstick. */
+export function yardstickStudies(setup: ScalingSetup): Study[] {
+  const yardstick = planYardstick(setup);
+  if (!yardstick) return [];
+  // The first variant supplies the seed.
+  const pair = { ...setup, variants: [setup.variants[0], yardstick] };
+  return scalingStudies(pair, setup.axis.values.slice(0, 1)).slice(1);
+}
+
+/** `results` are those of `yardstickStudies`. There is no level until they are final. */
+export function readYardstick(setup: ScalingSetup, results: readonly StoredResult[]): Level[] {
+  const yardstick = planYardstick(setup);
+  if (!yardstick) return [];
+  const [{ label, points, isFinal }] = simulatedCurves({ ...setup, variants: [yardstick] }, results);
+  return isFinal ? points.slice(0, 1).map(({ mean }) => ({ kind: 'level', label, y: mean })) : [];
+}
