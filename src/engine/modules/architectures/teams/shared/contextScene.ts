@@ -147,7 +147,7 @@ function describeCalls(calls: readonly Calls[]): Pick<Landmark, 'text' | 'colour
   if (repeated) return { text: `Each repeats ${counted(repeated.turns, 'call')}`, colour: 'ochre' };
   return calls.some(({ kind }) => kind === 'compaction')
     ? { text: 'Restarts from a summary', colour: 'ochre' }
-    : { text: `A bar is the context, every ${CALLS_PER_BAR} calls` };
+    : { text: `Context, every ${CALLS_PER_BAR} calls` };
 }
 
 /** The agents stand on the `floor`: each worker under its bars, and any lead at the `left` edge. */
