@@ -42,6 +42,16 @@ export const crash = defineAgentFault({
   source:
     'The models of crash-recovery and crash-stop; Cachin, Guerraoui & Rodrigues 2011, section 2.2. Per-agent intervals give the churn model of Rhea et al., Handling churn in a DHT, USENIX 2004.',
   params,
+  profile: {
+    compareNotes: [
+      {
+        lists: ['protocol', 'protocol.mode'],
+        text: 'Who stays connected does not depend on the protocol',
+        measure: 'connected',
+        isUnranked: true,
+      },
+    ],
+  },
   metrics: [
     {
       id: 'connected',

@@ -32,6 +32,17 @@ const params = {
   }),
   generalists: number({
     label: 'Generalists',
+    compareNotes: [
+      {
+        lists: ['architecture'],
+        text: 'Would be one specialist',
+        when: [
+          { key: 'agents', is: [1] },
+          { key: 'population.generalists', not: 1 },
+        ],
+        isUnranked: true,
+      },
+    ],
     help: 'Percentage of agents with equal skill at every type of work and the same total skill as a specialist.',
     default: 0,
     min: 0,

@@ -81,7 +81,19 @@ export const heal = defineRemedy<typeof params, State>({
   words: 'self-healing topology, overlay repair, reconnect, rewire, churn, adaptation, resilience',
   source:
     'Repair after each crash follows Hayes, Rustagi, Saia & Trehan, The forgiving tree, PODC 2008, with a ring instead of a tree.',
-  profile: { needs: ['sparseTopology', 'neighbourMessages'] },
+  profile: {
+    needs: ['sparseTopology', 'neighbourMessages'],
+    compareNotes: [
+      {
+        lists: ['topology'],
+        text: 'Needs the healing once its hub is lost',
+        when: [
+          { key: 'topology', is: ['star'] },
+          { key: 'remedies.heal', is: ['with'] },
+        ],
+      },
+    ],
+  },
   params,
   messages: [{ id: 'envelope', label: 'Message', glyph: 'payload' }],
   rules: RULES,

@@ -16,6 +16,17 @@ const params = {
   ...orchestratorParams,
   levels: integer({
     label: 'Levels below the top',
+    compareNotes: [
+      {
+        lists: ['architecture'],
+        text: 'Has only one worker at this size',
+        when: [
+          { key: 'agents', is: [3] },
+          { key: 'architecture.levels', not: 1 },
+        ],
+        isUnranked: true,
+      },
+    ],
     help: 'Levels below the orchestrator; 1 is a centralized team. The fan-out is the smallest that fits all agents.',
     default: 2,
     min: 1,

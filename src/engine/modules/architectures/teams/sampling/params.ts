@@ -6,6 +6,13 @@ const forChecker = { when: { key: 'strategy', is: ['checker'] } };
 export const params = {
   strategy: choice<'vote' | 'lead' | 'checker' | 'cascade' | 'debate'>({
     label: 'Strategy',
+    compareNotes: [
+      {
+        lists: ['architecture.strategy'],
+        text: 'Ends with a stronger model',
+        when: [{ key: 'architecture.strategy', is: ['cascade'] }],
+      },
+    ],
     isDesign: true,
     words: 'majority vote, early stopping, best of n, verifier, cascade, routing',
     help: 'Who makes an attempt, and how one answer is chosen.',

@@ -55,7 +55,11 @@ export const rumour = defineProtocol<typeof params, RumourState>({
     'Agents spread a rumour until too many contacts already know it, so it can die out before reaching everyone.',
   words: 'rumor mongering, rumor spreading, complex epidemic, Demers',
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 1.4.',
-  profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }], charts: ['environment.spread'] },
+  profile: {
+    hasTimers: [{ key: 'timing', is: ['poisson'] }],
+    charts: ['environment.spread'],
+    compareNotes: [{ lists: ['protocol'], text: 'May stop before all know' }],
+  },
   demo: rumourDemo,
   params,
   scaling: residueScaling,
