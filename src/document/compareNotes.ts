@@ -1,0 +1,69 @@
+/** Reads what the modules declare about the rows of Compare: a remark beside a result, or a reason to give none. */
+import type { CompareNote } from '../engine/contract/comparing.ts';
+import { finderOf } from '../engine/contract/description.ts';
+import type { Condition, Value } from '../engine/contract/params.ts';
+import { holds } from '../engine/contract/prerequisites.ts';
+import { profileOf } from '../engine/contract/profile.ts';
+import type { Scenario } from '../engine/contract/scenario.ts';
+import { familyAt, optionOf } from './options.ts';
+import { type Catalog, findParameter, modulesOf, parametersOf, type ScenarioModule } from './parameters.ts';
+
+/** A row of one of Compare's lists. */
+export interface RowContext {
+  /** The path of the list. */
+  path: string;
+  scenario: Scenario;
+  /** The id of the measure that ranks the list, if it is known. */
+  measure?: string;
+}
+
+const notesOf = ({ description: { profile, params } }: ScenarioModule): CompareNote[] =>
+  [profile, ...Object.values(params)].flatMap((declaration) => declaration?.compareNotes ?? []);
+
+function readSetting(catalog: Catalog, scenario: Scenario, path: string): Value | undefined {
+  const family = familyAt(path);
+  if (family) return scenario[family]?.id;
+  return findParameter(catalog, scenario, path)?.value ?? optionOf(catalog, scenario, path);
+}
+
+function listNotes(catalog: Catalog, { path, scenario, measure }: RowContext): CompareNote[] {
+  function isMet(condition: Condition): boolean {
+    const value = readSetting(catalog, scenario, condition.key);
+    return value !== undefined && holds(condition, value);
+  }
+  return modulesOf(catalog, scenario).flatMap((module) =>
+    notesOf(module).filter(
+      ({ lists, when = [], unless = [], measure: id }) =>
+        lists.includes(path) &&
+        (id === undefined || measure === id || measure === `${module.path}.${id}`) &&
+        when.every(isMet) &&
+        !unless.some(isMet),
+    ),
+  );
+}
+
+/** The first idealization that the scenario's architecture makes at its settings, as a sentence. */
+export function findAssumption(catalog: Catalog, scenario: Scenario): string | undefined {
+  const { assumptions = [] } = profileOf(finderOf(catalog), scenario, 'architecture');
+  return assumptions.find(({ when }) =>
+    Object.keys(when).every((key) => readSetting(catalog, scenario, `architecture.${key}`) === when[key]),
+  )?.text;
+}
+
+/** What a reader must know beside a row's result, in texts without a full stop. */
+export function listRemarks(catalog: Catalog, row: RowContext): string[] {
+  const notes = listNotes(catalog, row).flatMap(({ text, isUnranked }) => (isUnranked ? [] : text));
+  const assumption = findAssumption(catalog, row.scenario);
+  return assumption ? [...notes, assumption.replace(/\.$/, '')] : notes;
+}
+
+/** Why a row gets no result, if that is so. `present` is the scenario whose alternatives the list has. */
+export function explainUnranked(catalog: Catalog, row: RowContext, present: Scenario): string | undefined {
+  const escaped = modulesOf(catalog, present)
+    .flatMap(parametersOf)
+    .find(
+      ({ path, param, value }) =>
+        param.escape && value !== param.default && !findParameter(catalog, row.scenario, path),
+    );
+  return escaped?.param.escape ?? listNotes(catalog, row).find(({ isUnranked }) => isUnranked)?.text;
+}
