@@ -1,5 +1,6 @@
 import type { ComponentType, ReactNode } from 'react';
 import { type HelpLocation, openHelp } from '../common/store/dialogs.ts';
+import { siteUrl } from '../common/siteUrl.ts';
 import { helpElementId, useScrollToAnchor } from './anchors.ts';
 import { glossary } from './store/glossary.ts';
 import { manualPages } from './store/manual.ts';
@@ -53,6 +54,14 @@ export function Help(location: HelpLocation): ReactNode {
         {manualPages.map(pageButton)}
         <h3>Reference</h3>
         {referencePages.map(pageButton)}
+        <a
+          className="menu-item"
+          href={new URL('licences.txt', siteUrl()).href}
+          target="_blank"
+          rel="noreferrer"
+        >
+          Licences
+        </a>
       </nav>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard */}
       <article key={page} tabIndex={0}>

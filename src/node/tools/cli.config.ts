@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import manifest from '../../../package.json' with { type: 'json' };
 import { buildConstants, nodeOutputOptions } from './build.mjs';
+import { collectLicences, writeLicences } from './licences.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const library = ['src/node/package/index.ts', 'src/node/package/testing.ts', 'src/node/package/thread.ts'];
@@ -28,6 +29,8 @@ export default defineConfig(({ mode }) => {
     root,
     publicDir: false,
     define: buildConstants(),
+    // The published library bundles code too, and may be packed without the page.
+    plugins: mode === 'production' ? [collectLicences(), writeLicences()] : [],
     // Everything but the runtime dependencies is bundled.
     ssr: { noExternal: true as const, external: Object.keys(manifest.dependencies) },
     build: {

@@ -1,6 +1,19 @@
-/** Collects the license texts of all bundled third-party packages. */
+/** Collects the notices that a build must carry: those of borrowed code and data, and of all bundled packages. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+
+/** @param {string} path */
+const readFromRoot = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+
+function creditTeamStudies() {
+  /** @type {Record<string, { credit: string, source: string }>} */
+  const studies = JSON.parse(readFromRoot('src/content/measuredTeams/studies.json'));
+  const lines = Object.values(studies).map(({ credit, source }) => `  ${credit}: ${source}\n`);
+  return `The scores of measured teams are quoted or computed from these studies:\n\n${lines.join('')}`;
+}
+
+/** Without it, a browser garbles the text if the host sends no charset. */
+const BYTE_ORDER_MARK = '\uFEFF';
 
 /** The folder of the package that a file belongs to, or null for the project's own files. @param {string} path */
 const packageOf = (path) => /^.*[/\\]node_modules[/\\](?:@[^/\\]+[/\\])?[^/\\]+/.exec(path)?.[0] ?? null;
@@ -38,7 +51,12 @@ export const writeLicences = () => ({
       const folder = packageOf(join(process.cwd(), file));
       if (folder) folders.add(folder);
     }
-    const texts = [readFileSync('LICENSE', 'utf8'), ...[...folders].toSorted().map(licenceOf)];
-    this.emitFile({ type: 'asset', fileName: 'licences.txt', source: texts.join(`\n${'─'.repeat(80)}\n\n`) });
+    const texts = [
+      readFromRoot('LICENSE'),
+      `${readFromRoot('src/node/tools/notices.txt')}\n${creditTeamStudies()}`,
+      ...[...folders].toSorted().map(licenceOf),
+    ];
+    const source = BYTE_ORDER_MARK + texts.join(`\n${'─'.repeat(80)}\n\n`);
+    this.emitFile({ type: 'asset', fileName: 'licences.txt', source });
   },
 });

@@ -74,6 +74,11 @@ beforeAll(() => {
   for (const [name, text] of examples) file(`tarball/${name}`, text);
 }, 400_000);
 
+it.each(['dist', 'dist-cli/package'])('%s carries the notices of its code and data', (folder) => {
+  const text = readFileSync(file(`tarball/node_modules/murmuration/${folder}/licences.txt`), 'utf8');
+  for (const notice of ['Sun Microsystems', 'CRUXEval Team', '\nd3-dsv ']) expect(text).toContain(notice);
+});
+
 describe.each(routes)('installed from %s', (project) => {
   it('runs a study from the command line', () => {
     const options = ['study', 'gossip', '--vary', 'agents=8', '--seeds', '2', '--threads', '1'];
