@@ -1,18 +1,9 @@
 /** What release 0.12 added must still be accepted. Its files are frozen in corpus/release-0.12. */
 import { csvParse } from 'd3';
 import { describe, expect, it } from 'vitest';
-import {
-  solutionKey,
-  toGradebook,
-  type Verification,
-} from '../../../src/app/lessons/results/store/grades.ts';
-import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { type Runners, verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
-import { checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
 import { progressKey } from '../../../src/app/lessons/store/progress.ts';
-import { encodeResultFile, readResult } from '../../../src/app/lessons/store/resultFile.ts';
+import { encodeResultFile } from '../../../src/app/lessons/store/resultFile.ts';
 import { workOf } from '../../../src/app/lessons/store/work.ts';
-import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import { mapTable } from '../../../src/app/views/sweep/draw/table.ts';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
@@ -21,14 +12,12 @@ import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { loadLesson, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
 import { releasedLessons } from '../../../src/teaching/lessons/released.ts';
 import { add } from '../../../src/engine/catalog.ts';
-import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { chooseRows, listRowPaths, planMap, readMap } from '../../../src/findings/map/plan.ts';
 import { scalingStudies } from '../../../src/findings/points/studies.ts';
-import { encodeCsv } from '../../../src/input/csv.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import * as library from '../../../src/node/package/index.ts';
-import { connect } from '../../app/session/helpers.ts';
+import { gradeResult } from './marks.ts';
 import { expectSavedResults, openRelease } from './releases.ts';
 
 const { file, readText, readJson, importProtocol } = openRelease('0.12');
@@ -116,13 +105,6 @@ it('an action still opens an agent’s card, in a lesson’s file and in a tour�
 describe.each(['learning', 'homework'])('the marks of %s', (name) => {
   const { link, local } = storage[name];
   const id = link.split('/')[1];
-  const runners: Runners = {
-    findAdjustments: () => Promise.resolve({}),
-    meetsGoals: async (challenge, attempt) =>
-      (await checkChallenge(challenge, attempt, new SeriesRun(connect(), attempt), describeCatalog()))
-        .isSolved,
-    passesCheck: () => Promise.reject(new Error('No exercise is run here.')),
-  };
 
   /** Runs the solutions again, as the class results do, and compares the gradebook with the stored one. */
   async function expectMarks(json: unknown): Promise<void> {
@@ -130,23 +112,7 @@ describe.each(['learning', 'homework'])('the marks of %s', (name) => {
       name === 'homework'
         ? (loadLesson(readJson('homework.lesson')).named?.versions ?? [])
         : [...builtInLessons.map(({ lesson }) => lesson), ...releasedLessons];
-    const result = readResult(json);
-    const { lesson, students, problems } = buildRoster([{ fileName: `${name}.result.json`, result }], known);
-    expect(problems).toEqual([]);
-    const verifications = new Map<string, Verification>();
-    const { signal } = new AbortController();
-    for (const [index, work] of result.steps.entries()) {
-      if (!work.isSolved) continue;
-      const verification = await verifySolution(
-        students[0].solvedSteps[index],
-        work,
-        result.models,
-        runners,
-        signal,
-      );
-      verifications.set(solutionKey(result, index), verification);
-    }
-    const [marks] = csvParse(encodeCsv(toGradebook(lesson!, students, verifications)));
+    const marks = await gradeResult(`${name}.result.json`, json, known);
     expect(marks).toMatchObject(csvParse(readText(`${name}.gradebook.csv`))[0]);
   }
 

@@ -151,6 +151,7 @@ export const quiet = define.protocol({
   file('tarball/pictured.mts', read('tests/document/links/corpus/release-0.5/pictured.txt'));
   file('tarball/alarm.mts', read('tests/document/links/corpus/release-0.6/alarm.txt'));
   file('tarball/jury.mts', read('tests/document/links/corpus/release-0.10/typed.txt'));
+  file('tarball/quota.mts', read('tests/document/links/corpus/release-0.13/quota.txt'));
   const flags = ['--strict', '--declaration', '--module', 'nodenext', '--target', 'es2023', '--types', ''];
   run(process.execPath, [
     join(root, 'node_modules/typescript/bin/tsc'),
@@ -160,6 +161,7 @@ export const quiet = define.protocol({
     'pictured.mts',
     'alarm.mts',
     'jury.mts',
+    'quota.mts',
   ]);
   expect(readFileSync(file('tarball/own.d.ts'), 'utf8')).toContain('import("murmuration").Protocol');
   const types = file(
