@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import type { TestProject } from 'vitest/node';
-import { buildConstants, hashFolders, nodeOutputOptions } from '../../src/node/tools/build.mjs';
+import { buildConstants, nameBuild, nodeOutputOptions } from '../../src/node/tools/build.mjs';
 import { removeStaleBuilds } from '../../src/node/tools/cli.mjs';
 
 /** None of them imports another folder of `src`. */
@@ -82,10 +82,7 @@ async function writeBundle(folder: string): Promise<void> {
 
 /** A bundle's folder is named by a hash of its sources, so an edit makes a new one. */
 async function updateBundle(): Promise<void> {
-  const folder = join(
-    bundles,
-    hashFolders([...bundledLayers.map((layer) => `src/${layer}`), 'tests/helpers']),
-  );
+  const folder = join(bundles, nameBuild([...bundledLayers.map((layer) => `src/${layer}`), 'tests/helpers']));
   if (existsSync(folder)) utimesSync(folder, new Date(), new Date());
   else {
     const draft = `${folder}.${process.pid}`;
