@@ -33,7 +33,10 @@ import { areResultsAwaited } from './demand.ts';
 const MAX_ENTRIES = 4000;
 /** A point often takes less time than its messages to the worker, so several are under way at once. */
 const MAX_RUNNING = 6;
-/** Views are told of new results at most this often. Redrawing for each result would take processor time from the workers. */
+/**
+ * Views are told of new results at most this often. Redrawing for each result would take processor time from
+ * the workers.
+ */
 const ANNOUNCE_INTERVAL_MS = 200;
 
 /** Parts that a view is waiting for. */
@@ -187,7 +190,10 @@ export class ResultStore {
       .sort((a, b) => Number(b.isFirstSeedOnly) - Number(a.isFirstSeedOnly));
   }
 
-  /** Ends the requests that are complete, aborts the jobs that are not among the most urgent, and starts those that are. */
+  /**
+   * Ends the requests that are complete, aborts the jobs that are not among the most urgent, and starts those
+   * that are.
+   */
   private schedule(): void {
     const complete = [...this.requests].filter(({ parts }) => parts.every((part) => this.isFinal(part)));
     for (const request of complete) request.end();

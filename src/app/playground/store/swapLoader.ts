@@ -14,7 +14,10 @@ import { keepValidCommands } from './revision.ts';
 import type { PlaygroundState } from './state.ts';
 import { findSwapTime, type SwapStart } from './swapStart.ts';
 
-/** If a slider's run takes longer than this to open, it gives way to the next value, or the page says that it is loading. */
+/**
+ * If a slider's run takes longer than this to open, it gives way to the next value, or the page says that it is
+ * loading.
+ */
 const SLOW_OPENING_MS = 800;
 
 interface LoaderParts {
