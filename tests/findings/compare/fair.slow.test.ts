@@ -103,7 +103,8 @@ describe('tuning', { timeout: 120_000 }, () => {
 describe('equal conditions', { timeout: 120_000 }, () => {
   it('make REINFORCE and Actor–critic equal on a bandit', async () => {
     const { rows } = await openList(open('team-reward'), 'learner');
-    expect([rows.REINFORCE.mean, rows['Actor–critic'].mean]).toEqual([462.5, 462.5]);
+    expect(rows.REINFORCE.mean).toBeCloseTo(462.5, 1);
+    expect(rows['Actor–critic'].outcomes).toEqual(rows.REINFORCE.outcomes);
   });
 
   it('give Primary-backup the heartbeat and the timeout of Raft', async () => {

@@ -146,7 +146,9 @@ describe('a ticked run', () => {
   });
 
   it('hides a slider that reaches one run only, and a chart that it lacks', () => {
-    const ticked = tick(cardOf('raft'), 'protocol', 'multi-paxos');
+    const following = tick(cardOf('raft'), 'protocol', 'multi-paxos');
+    expect(reachesOneRun(catalog, following, 'protocol.electionTimeoutMax')).toBe(false);
+    const ticked = tick(cardOf('raft'), 'protocol', 'pbft');
     expect(ticked.view.controls?.filter((path) => reachesOneRun(catalog, ticked, path))).toEqual([
       'protocol.electionTimeoutMax',
     ]);
