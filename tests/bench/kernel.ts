@@ -8,6 +8,7 @@ import { eventQueue } from './rows/event-queue.ts';
 import { exampleRecordingCost } from './rows/examples.ts';
 import { flooding } from './rows/flood.ts';
 import { gossipAgainstAgentscript, pushGossip, pushGossipStudy } from './rows/gossip.ts';
+import { compareLists } from './rows/lists.ts';
 import { engineMemory, longSession, recordingMemory } from './rows/memory.ts';
 import { churnCost, pushPull, recordingCost } from './rows/pushPull.ts';
 import { tabularQLearning } from './rows/qLearning.ts';
@@ -56,6 +57,7 @@ const extra: Rows = {
   memory: engineMemory,
   team: teamRun,
   map: firstQuestionMap,
+  lists: compareLists,
 };
 
 const name = process.argv[2];

@@ -1,4 +1,5 @@
 import { catalog } from '../../engine/catalog.ts';
+import type { CompareNote } from '../../engine/contract/comparing.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Param } from '../../engine/contract/params.ts';
@@ -12,7 +13,7 @@ Every module with its parameters and metrics. This page is generated from the ca
 
 Scenario files and the command line use ids, prefixed by the family: \`protocol.fanout\`, \`faults.0.many\`,
 \`environment.spread\`. Values are given as a file holds them, so a parameter that the page shows as 20% is 0.2.
-A live parameter can change during a run.`;
+A live parameter can change during a run. A role, a knob and a note [keep Compare fair](library.md#rank-fairly-in-compare).`;
 
 const parameterColumns = ['Parameter', 'Default', 'Values', 'Description'];
 const metricColumns = ['Metric', 'Unit', 'Description'];
@@ -44,10 +45,26 @@ function defaultAndValues(param: Param): [string, string] {
   }
 }
 
+const describeNote = ({ text, isUnranked }: CompareNote): string =>
+  `Compare may ${isUnranked ? 'leave a row unranked' : 'remark'}: “${text}”.`;
+
+/** What a parameter declares for Compare, as sentences. */
+function describeForCompare(param: Param): string[] {
+  const { role, escape, compareNotes = [] } = param;
+  const knob = param.kind === 'number' ? param.knob : undefined;
+  const tuned = knob?.of ? ` for ${code(knob.of.key)} ${knob.of.is.map(code).join(', ')}` : '';
+  return [
+    ...(role ? [`Role: ${role}.`] : []),
+    ...(knob ? [`Knob${tuned}: ${knob.values.join(', ')}.`] : []),
+    ...(escape ? [`In Compare, a module without it is unranked: “${escape}”.`] : []),
+    ...compareNotes.map(describeNote),
+  ];
+}
+
 const parameterRow = ([key, param]: [string, Param]): string[] => [
   code(key),
   ...defaultAndValues(param),
-  `**${param.label}**${param.live ? ' (live)' : ''}. ${param.help}`,
+  [`**${param.label}**${param.live ? ' (live)' : ''}.`, param.help, ...describeForCompare(param)].join(' '),
 ];
 
 /** A field that every item of a list has is listed once. */
@@ -104,6 +121,7 @@ function familyBlocks({ family, label, help, parts }: FamilyDescription): string
     ...moduleExceptions
       .filter((exception) => exception.modules.includes(`${family}.${module.id}`))
       .map(({ text }) => text),
+    ...(module.profile?.compareNotes ?? []).map(describeNote),
     `Source: ${catalog[family].get(module.id)?.source}`,
     ...listOnce(module.label, parameterColumns, parameterRows(module.params), listedBy),
     ...listOnce(module.label, metricColumns, module.metrics.map(metricRow), listedBy),

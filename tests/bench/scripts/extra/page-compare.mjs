@@ -2,7 +2,8 @@
 import { ascending, findSliderEnds, median, timeDrag } from '../../browser/dragLag.mjs';
 import { describeLatencies, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
-const CARDS = ['hidden-picture', 'gossip', 'hot-service'];
+/** The first list of `recommenders` is tuned. */
+const CARDS = ['hidden-picture', 'gossip', 'hot-service', 'recommenders'];
 const LOOK_MS = 3000;
 const ROUNDS = 2;
 
