@@ -111,14 +111,11 @@ describe('training', () => {
     expect(errors.at(-1)).toBe(metric('learner.off-optimum'));
   });
 
-  it('blames stale updates from Try to the end of the run', () => {
-    const { set, from = 0 } = findExample(CARDS.star).action ?? {};
-    for (const time of [from, 18, 20]) {
-      const runs = [0, 1].map((run) => look('star', time, { run, set }));
-      const [together, free] = runs.map(({ data, scene }) => readDescent(data, scene, time).recent);
-      expect(together).toBeLessThan(0.9 * free);
-      expect(runs[1].scene.drawback?.text).toBe('Updates are stale');
-    }
+  it('names the timeout after Try, and no longer blames the waiting', () => {
+    const { set } = findExample(CARDS.star).action ?? {};
+    const [together, free] = [0, 1].map((run) => look('star', 8.2, { run, set }).scene);
+    expect(together.drawback).toMatchObject({ text: 'All wait at most 650 ms', isBad: false });
+    expect(free.drawback?.text).toBe('Updates are stale');
   });
 
   it('blames a crashed server, and opens under its former title', () => {
