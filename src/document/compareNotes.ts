@@ -1,7 +1,7 @@
 /** Reads what the modules declare about the rows of Compare: a remark beside a result, or a reason to give none. */
-import type { CompareNote } from '../engine/contract/comparing.ts';
+import type { CompareNote, RowCondition } from '../engine/contract/comparing.ts';
 import { finderOf } from '../engine/contract/description.ts';
-import type { Condition, Value } from '../engine/contract/params.ts';
+import type { Value } from '../engine/contract/params.ts';
 import { holds } from '../engine/contract/prerequisites.ts';
 import { profileOf } from '../engine/contract/profile.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
@@ -27,7 +27,7 @@ function readSetting(catalog: Catalog, scenario: Scenario, path: string): Value 
 }
 
 function listNotes(catalog: Catalog, { path, scenario, measure }: RowContext): CompareNote[] {
-  function isMet(condition: Condition): boolean {
+  function isMet(condition: RowCondition): boolean {
     const value = readSetting(catalog, scenario, condition.key);
     return value !== undefined && holds(condition, value);
   }
