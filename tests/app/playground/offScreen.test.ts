@@ -11,5 +11,5 @@ it.each([
   { name: 'the present, if an action is still ahead', now: 50, actionTimes: [70], expected: 50 },
 ])('a slider’s new run takes over at $name', ({ now, actionTimes, expected }) => {
   const commands = actionTimes.map((time) => ({ time }));
-  expect(swapTime(now, 2, partial<PlaygroundDocument>({ view: { duration: 30 }, commands }))).toBe(expected);
+  expect(swapTime(now, 2, partial<PlaygroundDocument>({ commands }), 30)).toBe(expected);
 });

@@ -8,7 +8,7 @@ import type { OpenOptions } from './edit.ts';
 import type { KeyEvents } from './keyEvents.ts';
 import type { IncomingRuns, IncomingState, LiveRuns } from './liveRuns.ts';
 import { openingOf } from './offScreen.ts';
-import { playsWhenOpened, playsWhenRevised, readPlayhead } from './playhead.ts';
+import { playbackEnd, playsWhenOpened, playsWhenRevised, readPlayhead } from './playhead.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { chooseStill } from './runStart.ts';
 import type { SliderDrag } from './sliderDrag.ts';
@@ -73,8 +73,9 @@ export class RunPresenter {
     const { horizon, document: outgoing } = this.state;
     // The new runs can be shorter, so that they arrive at their duration. They pause there, unless the user has already
     // chosen to play on past the old duration.
-    const stopsAtDuration = readPlayhead(this.state, clock).isAtEnd || horizon === outgoing.view.duration;
-    const reachedDuration = stopsAtDuration && time === view.duration;
+    const stopsAtDuration =
+      readPlayhead(this.state, clock).isAtEnd || horizon === playbackEnd(this.state, outgoing);
+    const reachedDuration = stopsAtDuration && time === playbackEnd(this.state, state.document);
 
     slider.noteSwap();
     if (reachedDuration) clock.pause();

@@ -3,7 +3,7 @@ import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import { openingOf, swapTime } from './offScreen.ts';
-import { type Playhead, playsWhenRevised, readPlayhead } from './playhead.ts';
+import { playbackEnd, type Playhead, playsWhenRevised, readPlayhead } from './playhead.ts';
 import type { PlaygroundState } from './state.ts';
 
 /** How things stood before a drag, or before a single swap such as that of an arrow key. */
@@ -48,5 +48,5 @@ export function findSwapTime(
 ): number {
   // If an earlier value's run ended early, it pulled the clock back. Later values return to where the drag began.
   const time = now.isAtEnd ? Math.max(start.playhead.time, now.time) : now.time;
-  return swapTime(time, openingOf(document, session), document);
+  return swapTime(time, openingOf(document, session), document, playbackEnd(start.state, document));
 }
