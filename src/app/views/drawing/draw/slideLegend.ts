@@ -35,6 +35,8 @@ function keepLeading(items: readonly LegendItem[], count: number): SplitLegend {
   };
 }
 
+export const splitMinor = (items: readonly LegendItem[]): SplitLegend => keepLeading(items, Infinity);
+
 export const splitSlideLegend = (items: readonly LegendItem[]): SplitLegend =>
   items.length <= MAX_SLIDE_ENTRIES
     ? { shown: [...items], rest: [] }
@@ -66,10 +68,10 @@ export function fitLegend(items: readonly LegendItem[]): SplitLegend {
 }
 
 /** Puts the entries in the order of their ranks, and makes those minor that one row has no room for. */
-export function foldToOneLine(items: readonly LegendItem[]): LegendItem[] {
+export function foldToOneLine(items: readonly LegendItem[], width: number): LegendItem[] {
   const ranked = items.toSorted((a, b) => rankEntry(a) - rankEntry(b));
-  if (items.every(({ minor }) => !minor) && estimateWidth(items) <= WIDTH.row) return ranked;
+  if (items.every(({ minor }) => !minor) && estimateWidth(items) <= width) return ranked;
   const shown = ranked.filter(({ minor }) => !minor);
-  while (estimateWidth(shown) + WIDTH.button > WIDTH.row) shown.pop();
+  while (shown.length > 1 && estimateWidth(shown) + WIDTH.button > width) shown.pop();
   return ranked.map((item) => (shown.includes(item) ? item : { ...item, minor: true }));
 }
