@@ -15,6 +15,7 @@ import { MESSAGES_BY_OUTCOME, MESSAGES_BY_TYPE } from './scaling/causes.ts';
 import { type AxisPlan, measureOfMetric, type ScalingPlan } from './scaling/experiment.ts';
 import type { FormulaLine } from './scaling/curve.ts';
 import type { ByPath } from './study.ts';
+import type { SweepMetric } from './sweep/sweep.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 
 /** Where modules disagree, the earlier family wins. The families that are not listed come last. */
@@ -110,7 +111,10 @@ function listFallbackMeasures(
 export function planScaling(scenario: Scenario): ScalingPlan {
   const declared = declarationsOf(scenario);
   const infos = metricsOf(scenario) as Map<string, MetricInfo>;
-  const metrics = [...infos].map(([id, { label, unit, better = 'more' }]) => ({ id, label, unit, better }));
+  const metrics = [...infos].map(
+    ([id, { label, unit, better }]): SweepMetric =>
+      better ? { id, label, unit, better } : { id, label, unit, better: 'more', isNeutral: true },
+  );
   const recordable = studyMetricsOf(scenario);
   const refinements = mergeRefinements(declared);
 

@@ -122,6 +122,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
       id: 'done',
       label: 'Work completed',
       unit: 's',
+      better: 'more',
       help: 'Progress on current tasks. A crash rolls it back to the last checkpoint.',
       read: workDone,
     },

@@ -100,6 +100,7 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
       id: 'prediction',
       label: 'Partner predicted',
       unit: '%',
+      better: 'more',
       help: 'Probability that an agent’s counts gave to the action that its partner then took.',
     }),
   ],

@@ -36,6 +36,7 @@ export const teamErrorMetric = meanMetric({
   label: 'Error of the team value',
   short: 'Team value error',
   unit: '',
+  better: 'less',
   help: 'Mean size of the team’s TD error. It stays high if the members’ values cannot be combined to fit the payoffs.',
 });
 

@@ -32,5 +32,6 @@ export const tdErrorMetric = meanMetric({
   id: 'tdError',
   label: 'Absolute TD error',
   unit: '',
+  better: 'less',
   help: 'Absolute difference between an update’s target and the estimate that it corrects, averaged over all updates.',
 });

@@ -147,6 +147,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       id: 'potential',
       label: 'Potential',
       unit: 'log₁₀',
+      better: 'less',
       help: 'log₁₀ of Σ (s − w·mean)² over running agents, relative to its initial value.',
       intermittent: true,
       read: measurePotential,

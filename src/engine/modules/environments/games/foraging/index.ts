@@ -87,6 +87,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       id: 'gathered',
       label: 'Food collected',
       unit: '%',
+      better: 'more',
       help: 'Share of the food in completed episodes that was collected.',
       primary: true,
       count: ({ spawned }) => spawned,

@@ -85,6 +85,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     {
       ...episodeCount,
       label: 'Captures',
+      better: 'more',
       help: 'Completed episodes. Each capture ends one.',
       read: ({ episodes, hunters }) => episodes.reduce((sum, count) => sum + count, 0) / Math.max(1, hunters),
     },

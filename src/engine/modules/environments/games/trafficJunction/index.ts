@@ -108,6 +108,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       id: 'collisions',
       label: 'Collisions per car',
       unit: '/step',
+      better: 'less',
       help: 'Collisions per car and step on the road.',
       count: countCarSteps,
       read: (state) => ratio(state.collisions, countCarSteps(state)),

@@ -29,6 +29,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     id: 'operations',
     label: 'Operations completed',
     unit: '%',
+    better: 'more',
     help: 'Percentage of all operations that have finished.',
     primary: true,
     read: ({ operations, operationsDone }) => (operations === 0 ? 100 : (100 * operationsDone) / operations),
@@ -123,6 +124,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     id: 'held',
     label: 'Idle for the plan',
     unit: 'min',
+    better: 'less',
     help: 'Time in which the mean machine had a job in its queue, but waited for the planned one.',
     read: (state, { now }) =>
       sum(listHolds(state, now).map(({ from, to }) => to - from)) / state.shop.machines / 60,

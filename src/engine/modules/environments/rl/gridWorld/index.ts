@@ -81,7 +81,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
     // Only a goal ends an episode here.
     ...returnMetrics.map((metric) =>
       metric.id === 'episodes'
-        ? { ...metric, label: 'Goals reached per agent', short: 'Goals per agent' }
+        ? { ...metric, label: 'Goals reached per agent', short: 'Goals per agent', better: 'more' as const }
         : metric,
     ),
     {

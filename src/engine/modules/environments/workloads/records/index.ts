@@ -95,6 +95,7 @@ export const records = defineEnvironment<typeof params, State>({
       id: 'retried',
       label: 'Retries',
       unit: '',
+      better: 'less',
       help: 'Times a client timed out and tried another agent.',
       read: ({ retried }) => retried,
     },

@@ -126,6 +126,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'in-system',
     label: 'Requests in system',
     unit: '',
+    better: 'less',
     help: 'Number of requests L that are queued or in service.',
     read: ({ open }) => open.size,
   },

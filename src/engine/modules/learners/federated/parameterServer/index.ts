@@ -142,6 +142,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
       id: 'idle',
       label: 'Idle workers',
       unit: '%',
+      better: 'less',
       help: 'Percentage of running workers currently waiting for the server.',
       intermittent: true,
       read({ waiting }, { alive }) {

@@ -75,6 +75,7 @@ export const metrics: HotStuffProtocol['metrics'] = [
     id: 'timeouts',
     label: 'View timeouts',
     unit: '',
+    better: 'less',
     help: 'View timeouts at honest replicas, divided by the number of replicas.',
     read: ({ timeouts }, { n }) => timeouts / n,
   },

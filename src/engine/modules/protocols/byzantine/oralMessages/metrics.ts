@@ -111,6 +111,7 @@ export const metrics: OralProtocol['metrics'] = [
     id: 'oral',
     label: 'Oral messages',
     unit: '',
+    better: 'less',
     help: 'Messages sent; OM(m) among n generals sends (n−1) + (n−1)(n−2) + … with m + 1 terms.',
     primary: true,
     read: ({ sent }) => sent,

@@ -58,6 +58,7 @@ export const metrics: PbftProtocol['metrics'] = [
     id: 'viewChanges',
     label: 'View changes',
     unit: '',
+    better: 'less',
     help: 'New views entered by honest replicas, divided by the number of replicas.',
     read: ({ viewChanges }, { n }) => viewChanges / n,
   },

@@ -65,6 +65,7 @@ export const metrics: RaftProtocol['metrics'] = [
     label: 'Entries overwritten after reaching a majority',
     short: 'Entries lost',
     unit: '',
+    better: 'less',
     help: 'Uncommitted entries that a majority had stored when a later leader replaced them.',
     read: ({ majorityOverwrites }) => majorityOverwrites,
   },

@@ -50,6 +50,7 @@ export const metrics: TwoPhaseProtocol['metrics'] = [
     id: 'aborted',
     label: 'Aborted transactions',
     unit: '',
+    better: 'less',
     help: 'Transactions that the coordinator aborted.',
     read: ({ aborted }) => aborted,
   },

@@ -79,6 +79,7 @@ export const metrics: RumourProtocol['metrics'] = [
     id: 'traffic',
     label: 'Traffic',
     unit: 'messages per agent',
+    better: 'less',
     help: 'Rumour messages per agent and rumour.',
     sinceStartOnly: true,
     read({ rumoursSent }, host) {
@@ -92,6 +93,7 @@ export const metrics: RumourProtocol['metrics'] = [
     id: 'refused',
     label: 'Rejected connections',
     unit: '',
+    better: 'less',
     help: 'Contacts rejected by the connection limit.',
     read: ({ rejectedConnections }) => rejectedConnections,
   },

@@ -117,6 +117,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
       id: 'load',
       label: 'Heartbeats per agent',
       unit: '',
+      better: 'less',
       help: 'Heartbeats each agent sends per interval: n − 1.',
       read: ({ heartbeatRounds }, { n }) => (heartbeatRounds === 0 ? 0 : n - 1),
     },

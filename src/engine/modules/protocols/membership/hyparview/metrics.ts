@@ -36,6 +36,7 @@ export const metrics: HyParViewProtocol['metrics'] = [
     id: 'component',
     label: 'Largest component',
     unit: '%',
+    better: 'more',
     help: 'Share of running agents in the largest connected component of the overlay.',
     primary: true,
     intermittent: true,

@@ -85,6 +85,7 @@ export const roundMetrics: readonly Metric<RoundState>[] = [
     id: 'late',
     label: 'Late messages',
     unit: '',
+    better: 'less',
     help: 'Values ignored because they arrived after their round.',
     read: ({ late }) => late,
   },
