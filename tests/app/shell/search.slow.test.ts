@@ -35,6 +35,7 @@ it.each([
   ['topology', '-gossip'],
   ['fanout', 'fanout'],
   ['fan-out', 'fanout'],
+  ['gossip loss', 'infect-and-die'],
   ['packet loss', 'parameter=loss'],
   ['Q-learning', 'q-learning'],
   ['reinforcement learning', 'q-learning'],
@@ -148,6 +149,11 @@ it.each([
 ])('"%s" finds the example %s', (query, id) => {
   const found = search(query).slice(0, 6);
   expect(found.map(({ target }) => target)).toContain(`playground?example=${id}`);
+});
+
+it('finds the gossip that can miss agents by its fanout', () => {
+  const found = search('fanout').slice(0, 6);
+  expect(found.map(({ target }) => target)).toContain('playground?module=protocol.infect-and-die');
 });
 
 it('opens an ambiguous parameter in the module where an example features it', () => {

@@ -79,6 +79,8 @@ export const infectAndDieDemo: Demo = {
     main: 'network',
     charts: ['environment.spread', 'world.redundant'],
     controls: ['protocol.fanout', 'agents', 'network.loss'],
+    // Its map then shows where the update stops reaching everyone, by loss and fanout.
+    scaling: { measure: 'coverage', against: 'network.loss' },
     pace: 1,
     duration: 40,
   },
