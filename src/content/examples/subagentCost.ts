@@ -33,8 +33,6 @@ const calls = {
   report: 0,
 };
 
-/** Costs within this share of each other are about the same. */
-const MARGIN = 0.05;
 /** From this ratio on, a higher cost is a multiple and not a percentage. */
 const MULTIPLE = 1.5;
 
@@ -63,7 +61,7 @@ function wordSubagents(finding: Finding): Wording {
       ? say`${named(team, 'A subagent')} costs`
       : say`${named(team, `${nameCount(finding.at - 1)} subagents`)} cost`;
   const ratio = team.now.mean / single.now.mean;
-  if (Math.abs(ratio - 1) < MARGIN) return say`${subject} about as much as ${one}.`;
+  if (!team.beats(single) && !single.beats(team)) return say`${subject} about as much as ${one}.`;
   if (ratio < 1) {
     const rereadsLess = team.now.metric(REREADING) < single.now.metric(REREADING);
     return say`${subject} ${formatShare(1 - ratio)} less than ${one}${because(finding, rereadsLess, 'each rereads a shorter context')}.`;
@@ -112,7 +110,7 @@ export const subagentCostExamples = defineExamples([
     suggestion: 'lower Repeated work to 2%.',
     action: { set: { [REPEATED]: 0.02 } },
     caveat: {
-      text: 'Assumes equal quality, also after compacting. The 50% is fitted to one study, and the savings are calculated.',
+      text: 'Assumes equal quality, also after compacting. The default of 50% is fitted to one study, and the savings are calculated.',
       anchor: 'the-cost-of-subagents',
     },
     labels: { agents: 'Agents, including the lead', [LENGTH]: 'Calls per task' },

@@ -22,7 +22,7 @@ it('the team model’s caveat stands only under the examples that rank designs',
 
 it('an example’s own caveat replaces that of its modules', () => {
   const caveats = listCaveats(catalog, tweakNamed('subagent-cost'));
-  expect(caveats).toEqual([expect.stringContaining('The 50% is fitted')]);
+  expect(caveats).toEqual([expect.stringContaining('The default of 50% is fitted')]);
 });
 
 const perfect = tweak(

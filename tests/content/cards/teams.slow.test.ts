@@ -1,5 +1,6 @@
 import { mean } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { RELATIVE_MARGIN } from '../../../src/analysis/statistics/relation.ts';
 import type { ByPath } from '../../../src/analysis/studies/study.ts';
 import { readYardstick, yardstickStudies } from '../../../src/findings/curves/yardstick.ts';
 import { winnerOf } from '../../../src/findings/map/map.ts';
@@ -161,7 +162,7 @@ describe('subagent-cost', () => {
       [/about twice as much/, (said) => Math.abs(ratio(said) - 2) < 0.2],
       [/(\d+)% more than/, (said, percent) => Math.round(100 * (ratio(said) - 1)) === percent],
       [/(\d+)% less than/, (said, percent) => Math.round(100 * (1 - ratio(said))) === percent],
-      [/about as much/, (said) => Math.abs(ratio(said) - 1) < 0.05],
+      [/about as much/, (said) => Math.abs(Math.log(ratio(said))) <= Math.log(1 + RELATIVE_MARGIN)],
       [/a shorter context/, rereadsLess],
       [/Compacting is cheapest/, ({ mean }) => mean(2) < Math.min(mean(0), mean(1))],
       [/also beat compacting/, ({ mean }) => mean(0) < mean(2) && mean(2) < mean(1)],
