@@ -46,14 +46,30 @@ export function listParameters(
 export const isNumeric = (one: ScenarioParameter): one is ScenarioParameter<NumberParam> =>
   one.param.kind === 'number';
 
-/** A range around the current value. The declared limits are usually far outside the interesting region. */
-export function defaultRange({ path, param, value }: ScenarioParameter<NumberParam>): SweepRange {
-  const { min, max, integer, scale } = param;
+/** A range that starts from “No limit” spans this ratio, since any order of magnitude may be the one that matters. */
+const OPEN_RATIO = 1e4;
+
+/**
+ * A range around the current value. The declared limits are usually far outside the interesting region. Runs are read
+ * after `seconds`, so a time goes up to half of that: what starts later would hardly show. A 0 that stands for
+ * something else, such as “No limit”, is left out.
+ */
+export function defaultRange(
+  { path, param, value }: ScenarioParameter<NumberParam>,
+  seconds = Infinity,
+): SweepRange {
+  const { min, integer, scale, zeroLabel } = param;
   const current = Number(value);
+  const isWithinRun = param.unit === 's' && current < seconds && min < seconds / 2;
+  const max = isWithinRun ? Math.min(param.max, Math.max(current, seconds / 2)) : param.max;
+  if (zeroLabel && current === 0) {
+    const from = integer ? 1 : Math.min(1, max / 100);
+    return { path, from, to: Math.min(max, from * OPEN_RATIO), steps: 5, log: true };
+  }
   if (holdsShare(param, current))
     return { path, from: current / 4, to: Math.min(MAX_SHARE, current * 4), steps: 5, log: true };
   // From a quarter to four times the value, unless that is not positive or the parameter is a linear share of 1.
-  if (current > 0 && (max > 1 || scale === 'log')) {
+  if (current > 0 && (param.max > 1 || scale === 'log' || zeroLabel)) {
     const from = Math.max(min, integer ? Math.ceil(current / 4) : current / 4);
     return { path, from, to: Math.min(max, current * 4), steps: 5, log: true };
   }
