@@ -18,8 +18,27 @@ export function dropGlosses<Run extends { label: string }>(runs: readonly Run[])
   return areDistinct ? short : runs;
 }
 
+/** The words that make a label a phrase, which cannot stand before or after a number as a noun can. */
+const LINKING_WORD =
+  /[,:(]| (a|after|an|at|below|between|every|for|from|in|of|on|per|that|to|when|with)( |$)/;
+/** The marks of a label that is a clause, and so takes no article: "Failed: crash" or "Found but not chosen". */
+const CLAUSE = /[,:]| (after|at|every|it|to)$| not |^Some /;
+
+export const quote = (label: string): string => `“${label}”`;
+
+/** Whether a name is a label in quotes, which takes no article and counts as a singular. */
+export const isQuoted = (name: string): boolean => name.startsWith('“');
+
+/** A parameter's label for use beside its value: "packet loss", "steps per task" or “Each agent crashes every”. */
+export function nameSettingLabel(label: string): string {
+  const noun = label.replace(/s per \w+$/, 's');
+  return LINKING_WORD.test(noun) || CLAUSE.test(noun) ? quote(label) : inSentence(label);
+}
+
 /** "the throughput", "the share of tasks solved" or "the share failed or late". */
 export function nameMeasure({ label, format }: Measured): string {
+  if (isQuoted(label)) return label;
+  if (CLAUSE.test(label)) return quote(label);
   const name = inSentence(label);
   const isShare = format(1).endsWith('%');
   if (isShare && isPlural(name)) return `the share of ${name}`;
@@ -33,8 +52,10 @@ export function nameMeasure({ label, format }: Measured): string {
 }
 
 /** Whether that name takes a plural verb, as "the tonnes caught" does. */
-export const isMeasurePlural = (subject: Measured): boolean =>
-  isPlural(nameMeasure(subject).replace('the ', ''));
+export function isMeasurePlural(subject: Measured): boolean {
+  const name = nameMeasure(subject);
+  return !isQuoted(name) && isPlural(name.replace('the ', ''));
+}
 
 /** "the throughput is" or "the tonnes caught average". */
 export const wordMeasure = (subject: Subject): string =>

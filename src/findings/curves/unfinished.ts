@@ -1,3 +1,4 @@
+import { extent } from 'd3';
 import { isFinished } from '../../analysis/studies/scaling/curve.ts';
 import { explainMissing } from '../../analysis/studies/scaling/shortfalls.ts';
 import type { CurveLayer } from '../answer.ts';
@@ -14,11 +15,23 @@ function listUnfinished({ samples, failing }: SimulatedCurve): number[] {
 }
 
 /** Why a curve lacks points, as clauses. The crosses say where. */
-function listReasons({ axis }: ScalingSetup, { variant, samples, failing }: SimulatedCurve): string[] {
+export function listReasons({ axis }: ScalingSetup, { variant, samples, failing }: SimulatedCurve): string[] {
   const { measure, scenario } = variant;
   const reasons = failing.length > 0 ? [`too many ${measure.failures?.label ?? 'runs'} fail`] : [];
   if (samples.every(isFinished)) return reasons;
   return [...reasons, explainMissing(measure, samples, axis.path, Boolean(scenario.learner))];
+}
+
+/** How many runs are behind the partial points, if there are any. */
+function countFinished({ sampling }: ScalingSetup, curves: readonly SimulatedCurve[]): string | undefined {
+  const counts = curves.flatMap(({ samples, partial }) =>
+    samples
+      .filter(({ at }) => partial.some(({ n }) => n === at))
+      .map(({ outcomes }) => outcomes.filter((outcome) => outcome !== null).length),
+  );
+  if (counts.length === 0) return undefined;
+  const range = [...new Set(extent(counts))].join(' to ');
+  return `Means of the finished runs: ${range} of ${sampling.seeds}.`;
 }
 
 /** Marks the sizes up to `reach` whose runs fail or have no result. The note gives the reason, if there is just one. */
@@ -32,10 +45,13 @@ export function markUnfinished(
     .filter(({ x }) => x <= reach);
   if (sizes.length === 0) return [];
   const [reason, ...others] = new Set(curves.flatMap((curve) => listReasons(setup, curve)));
-  const isPartial = curves.some(({ samples }) =>
-    samples.some((sample) => !isFinished(sample) && sample.outcomes.some((outcome) => outcome !== null)),
-  );
-  const note = capitalize(`${isPartial ? 'in some runs, ' : ''}${reason}.`);
+  const note = capitalize(`${reason}.`);
   const isBrief = others.length === 0 && note.length <= MAX_NOTE_LENGTH;
-  return [{ kind: 'unfinished', sizes, note: isBrief ? note : 'Here, runs fail or do not finish.' }];
+  return [
+    {
+      kind: 'unfinished',
+      sizes,
+      note: countFinished(setup, curves) ?? (isBrief ? note : 'Here, runs fail or do not finish.'),
+    },
+  ];
 }

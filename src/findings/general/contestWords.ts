@@ -33,12 +33,12 @@ function wordGaps({ topic }: Facts, { unit, at, values }: Gaps, spansAxis: boole
   return say`by ${least !== most && 'up to '}${most}`;
 }
 
-function wordDraw(facts: Facts, { kind, pair: [a, b], shared }: Draw): Wording {
+function wordDraw(facts: Facts, { kind, pair: [a, b], shared }: Draw, namesPlace: boolean): Wording {
   const { rules, topic, sizes } = facts;
   const [first, second] = [nameDesign(a), nameRival(b, a)];
-  const where = wordWhere(facts, shared);
-  if (kind === 'tie') return say`${first} and ${second} tie ${where}.`;
-  const limit = (shared.length < sizes.length || shared.length === 1) && say` ${where}`;
+  const where = namesPlace && say` ${wordWhere(facts, shared)}`;
+  if (kind === 'tie') return say`${first} and ${second} tie${where}.`;
+  const limit = (shared.length < sizes.length || shared.length === 1) && where;
   if (kind === 'unclear') return say`Neither ${first} nor ${second} is clearly ahead${limit}.`;
   const declaredMargin = rules.margin === undefined ? 'a tenth' : topic.format(rules.margin);
   const margin = rules.isPercent ? formatCount(rules.margin ?? PERCENT_MARGIN, 'point') : declaredMargin;
@@ -61,14 +61,21 @@ function wordCrossing(facts: Facts, { pair: [a, b], wins, losses }: Crossing): W
   return say`${wordWin(facts, a, b)} ${wordWhere(facts, wins)}, but ${loses} ${wordWhere(facts, losses, true)}.`;
 }
 
-function wordLead(facts: Facts, { winner, loser, wins, isBlurred, gaps }: ClearLead): Wording {
+function wordLead(
+  facts: Facts,
+  { winner, loser, wins, isBlurred, gaps }: ClearLead,
+  namesPlace: boolean,
+): Wording {
   const win = wordWin(facts, winner, loser);
   const gap = gaps && wordGaps(facts, gaps, wins.length === facts.sizes.length);
-  if (isBlurred) return say`${win}${gap && say` ${gap}`}.`;
+  if (isBlurred || !namesPlace) return say`${win}${gap && say` ${gap}`}.`;
   return say`${win} ${wordWhere(facts, wins)}${gap && say`, ${gap}`}.`;
 }
 
-export function wordContest(facts: Facts, contest: Contest): Wording {
-  if (contest.kind === 'lead') return asSentence(wordLead(facts, contest));
-  return asSentence(contest.kind === 'crossing' ? wordCrossing(facts, contest) : wordDraw(facts, contest));
+/** Where the axis plays no part, no place on it is worth naming. */
+export function wordContest(facts: Facts, contest: Contest, namesPlace = true): Wording {
+  if (contest.kind === 'lead') return asSentence(wordLead(facts, contest, namesPlace));
+  return asSentence(
+    contest.kind === 'crossing' ? wordCrossing(facts, contest) : wordDraw(facts, contest, namesPlace),
+  );
 }

@@ -14,10 +14,19 @@ export interface Topic extends Subject {
   growth?: string;
 }
 
+/** Why a design has no result at one value of the axis. */
+export interface Lack {
+  at: number;
+  /** A clause: "no read finishes". */
+  reason: string;
+  /** Some of its runs did give a result. */
+  isPartial?: boolean;
+}
+
 /** One line of the chart. Its figures are those at the visitor's size. */
 export interface Design extends Line {
-  /** Why it has no result there, as a clause. */
-  lack?: string;
+  /** In ascending order of the axis. */
+  lacks?: readonly Lack[];
   /** The values of the axis at which it was stopped as unsafe or diverging, and whether only in some runs at the visitor's. */
   violations?: { sizes: readonly number[]; isPartial: boolean };
   /** In the unit of the facts' `cost`. */
@@ -48,6 +57,13 @@ export interface Facts {
   setback?: string;
   /** A violation is a model that diverges. */
   isLearning?: boolean;
+  /** The labels of the faults that the visitor has added to an example, if they have moved its results. */
+  addedFaults?: readonly string[];
+  /** The sizes at which a fault's share of the agents rounds to none. */
+  sparedSizes?: readonly number[];
   /** A sentence without which the results would mislead. */
   caveat?: string;
 }
+
+export const lackAt = ({ lacks }: Design, at: number): Lack | undefined =>
+  lacks?.find((one) => one.at === at);

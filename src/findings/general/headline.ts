@@ -3,18 +3,21 @@ import { type DesignResult, plainText, say, type Wording } from '../../content/e
 import { meanAt, outcomesAt } from '../curves/reading.ts';
 import { readFinding } from '../finding.ts';
 import { isBetter } from '../judge.ts';
+import { isQuoted } from '../phrases.ts';
 import { findShapeOfRuns } from '../shape.ts';
 import { type Contest, findContest } from './contest.ts';
 import { wordContest } from './contestWords.ts';
-import type { Design, Facts } from './facts.ts';
+import { type Design, type Facts, lackAt } from './facts.ts';
 import { asSentence, nameDesign, wordWhere } from './names.ts';
-import { wordTrend, wordTrends } from './trend.ts';
+import { wordIdleAxis, wordTrend, wordTrends } from './trend.ts';
 import {
   wordEnd,
+  wordFaults,
   wordHiddenPrice,
   wordIgnoredLies,
   wordLack,
   wordOtherSizes,
+  wordSpared,
   wordViolation,
 } from './warnings.ts';
 
@@ -34,7 +37,9 @@ function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
   const scoreOf = (design: Design): number => sign * (meanAt(design, at) ?? sign * Infinity);
   return (asked ?? designs)
     .filter(({ ignoresLies }) => !ignoresLies)
-    .filter((design) => (asked ? !design.lack && design.points.length > 0 : meanAt(design, at) !== undefined))
+    .filter((design) =>
+      asked ? !lackAt(design, at) && design.points.length > 0 : meanAt(design, at) !== undefined,
+    )
     .toSorted((a, b) => scoreOf(a) - scoreOf(b));
 }
 
@@ -53,21 +58,26 @@ function wordLeader(facts: Facts, best: Design, compared: readonly Design[]): Wo
   return asSentence(say`${nameDesign(best)} leads both ${wordWhere(facts, [at])}.`);
 }
 
+const withoutSizes = (design: Design, sizes: readonly number[]): Design => ({
+  ...design,
+  points: design.points.filter(({ n }) => !sizes.includes(n)),
+  measurements: design.measurements.filter(([n]) => !sizes.includes(n)),
+});
+
 /** A peak is a lone bump, and no trend, if the line has none without that point. */
-function dropLoneBump(line: DesignResult, { points, measurements }: Design, { rules }: Facts): DesignResult {
+function dropLoneBump(line: DesignResult, design: Design, { rules }: Facts): DesignResult {
   const { peak } = line.shape;
   if (peak === undefined) return line;
-  const rest = {
-    points: points.filter(({ n }) => n !== peak),
-    measurements: measurements.filter(([n]) => n !== peak),
-  };
-  const { kind } = findShapeOfRuns(rest, rules);
+  const { kind } = findShapeOfRuns(withoutSizes(design, [peak]), rules);
   return kind === 'flat' || kind === 'unclear' ? { ...line, shape: { kind: 'unclear' } } : line;
 }
 
 function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest): Wording {
-  const { designs } = readFinding(compared, facts.rules, facts.at);
-  const lines = designs.map((line, i) => dropLoneBump(line, compared[i], facts));
+  // A trend that began at a size which the fault spares would blame the size for the fault's first victim.
+  const hit = compared.map((design) => withoutSizes(design, facts.sparedSizes ?? []));
+  if (hit.some(({ points }) => points.length === 0)) return [];
+  const { designs } = readFinding(hit, facts.rules, facts.at);
+  const lines = designs.map((line, i) => dropLoneBump(line, hit[i], facts));
   const curves = lines.filter(({ points }) => points.length > 1);
   if (facts.designs.length === 1) return wordTrend(facts, lines[0]);
   const areAlike = contest?.kind === 'tie' || contest?.kind === 'close';
@@ -81,6 +91,13 @@ const dropEmpty = (sentences: Sentences): Wording[] => sentences.flatMap((one) =
 const join = (sentences: Sentences): Wording =>
   dropEmpty(sentences).flatMap((sentence, i) => say`${i > 0 && ' '}${sentence}`);
 
+/** A quoted label is long, so a sentence that follows one with it speaks only of "higher values". */
+function withoutRepeatedName(facts: Facts, earlier: Wording): Facts {
+  const name = facts.topic.parameter?.name ?? '';
+  const isNamed = isQuoted(name) && plainText(earlier).includes(name);
+  return isNamed ? { ...facts, topic: { ...facts.topic, growth: 'Higher values' } } : facts;
+}
+
 /** `reply` answers the page's title, and comes first. */
 export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
   const ranked = rankDesigns(facts);
@@ -91,15 +108,19 @@ export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
     const sentences = failure ? [failure, wordOtherSizes(facts)] : [say`Too few points for a curve.`];
     return { wording: join(sentences), compared };
   }
-  const warning = wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared) ?? say`${facts.caveat}`;
-  const opening = [say`${reply}`, wordIgnoredLies(facts), failure, contest && wordContest(facts, contest)];
-  const [before, after] = [opening, [warning]].map(dropEmpty);
-  const hasRoom = before.length + after.length < MAX_SENTENCES;
+  const idleAxis = wordIdleAxis(facts, compared);
+  const before = dropEmpty([
+    say`${reply}`,
+    wordIgnoredLies(facts),
+    failure ?? wordFaults(facts, compared),
+    idleAxis,
+    contest && wordContest(facts, contest, !idleAxis),
+  ]);
+  const warning = wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
+  const after = dropEmpty([warning ?? say`${facts.caveat}`]);
+  const growth = idleAxis ? [] : wordGrowth(withoutRepeatedName(facts, join(before)), compared, contest);
   // To be shorter, a headline drops a whole sentence, whose content the chart shows anyway.
-  const middle = hasRoom
-    ? (wordLeader(facts, ranked[0], compared) ?? wordGrowth(facts, compared, contest))
-    : [];
-  const whole = join([...before, middle, ...after]);
-  const wording = plainText(whole).length <= MAX_CHARACTERS ? whole : join([...before, ...after]);
-  return { wording, compared, contest };
+  const whole = join([...before, wordLeader(facts, ranked[0], compared) ?? growth, ...after]);
+  const fits = before.length + after.length < MAX_SENTENCES && plainText(whole).length <= MAX_CHARACTERS;
+  return { wording: fits ? whole : join([...before, ...after]), compared, contest };
 }

@@ -5,6 +5,7 @@ import { type DesignResult, marked, named, say, type Wording } from '../../conte
 import { capitalize } from '../../document/format.ts';
 import { CURRENT, KEPT } from '../../document/shortNames.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
+import { quote } from '../phrases.ts';
 import type { Facts, Topic } from './facts.ts';
 
 /** Up to this many scattered sizes are listed. */
@@ -38,18 +39,28 @@ export function asSentence([first, ...rest]: Wording): Wording {
 export const formatBare = ({ parameter }: Topic, at: number): string =>
   parameter ? parameter.format(at) : formatNumber(at);
 
-/** "at every size", "from 8 agents on", "from 3 to 8 agents" or "at 16 agents". With `isBare`, "at 16". */
-export function wordWhere({ topic, sizes }: Facts, places: readonly number[], isBare = false): Wording {
+/** Opens a sentence: "At 8 agents" or "With fanout 3". Added faults follow: "At 8 agents and with “Crashes” added". */
+export function wordPlace(topic: Topic, at: number, addedFaults: readonly string[] = []): string {
+  const place = `${topic.parameter?.isNamedFirst ? 'With' : 'At'} ${topic.formatSize(at)}`;
+  return addedFaults.length > 0 ? `${place} and with ${list.format(addedFaults.map(quote))} added` : place;
+}
+
+/**
+ * "at every size", "from 8 agents on", "from 3 to 8 agents", "at 16 agents" or "with fanout from 2 to 4". With
+ * `isBare`, "at 16".
+ */
+export function wordWhere(facts: Facts, places: readonly number[], isBare = false): Wording {
+  const { topic, sizes } = facts;
   const [from, to] = [places[0], places[places.length - 1]];
+  const isScattered = sizes.filter((at) => at >= from && at <= to).length > places.length;
+  if (isScattered && places.length > MAX_LISTED)
+    return say`at ${2 * places.length > sizes.length ? 'most' : 'some'} ${topic.parameter ? 'values' : 'sizes'}`;
+  if (topic.parameter?.isNamedFirst && !isBare)
+    return say`with ${topic.parameter.name} ${wordWhere(facts, places, true)}`;
   const bare = (at: number): string => formatBare(topic, at);
   const format = (at: number): string => (isBare ? bare(at) : topic.formatSize(at));
   if (from === to) return say`at ${format(to)}`;
-  if (sizes.filter((at) => at >= from && at <= to).length > places.length) {
-    const noun = topic.parameter ? 'values' : 'sizes';
-    if (places.length > MAX_LISTED)
-      return say`at ${2 * places.length > sizes.length ? 'most' : 'some'} ${noun}`;
-    return say`at ${format(to).replace(bare(to), () => list.format(places.map(bare)))}`;
-  }
+  if (isScattered) return say`at ${format(to).replace(bare(to), () => list.format(places.map(bare)))}`;
   const [isFirst, isLast] = [from === sizes[0], to === sizes.at(-1)];
   // Along another axis, a range also says what is varied.
   if (isFirst && isLast && !topic.parameter) return say`at every size`;

@@ -11,9 +11,9 @@ import {
 import { firstPoint, gains, lastPoint, pointAt, wholeFactor } from '../../content/examples/lines.ts';
 import { formatRoughly } from '../../document/format.ts';
 import { marginOf, type Rules } from '../judge.ts';
-import { nameMeasure, wordMeasure } from '../phrases.ts';
-import type { Facts, Topic } from './facts.ts';
-import { formatBare, nameDesign } from './names.ts';
+import { isMeasurePlural, nameMeasure, wordMeasure } from '../phrases.ts';
+import type { Design, Facts, Topic } from './facts.ts';
+import { asSentence, formatBare, nameDesign, wordPlace } from './names.ts';
 
 const DOUBLING_VERBS = [
   [0.5, 'halves'],
@@ -140,14 +140,26 @@ function wordFlat(topic: Topic): Wording {
   return say`${more} make${s} little difference to ${nameMeasure(topic)}.`;
 }
 
+/** For a parameter at whose every value each design has the very same result. One design's result is given. */
+export function wordIdleAxis({ topic }: Facts, designs: readonly Design[]): Wording | undefined {
+  const isLevel = ({ points }: Design): boolean =>
+    points.length > 1 && points.every(({ mean }) => mean === points[0].mean);
+  if (!topic.parameter || !designs.every(isLevel)) return undefined;
+  const { name, format } = topic.parameter;
+  const verb = isMeasurePlural({ label: name, format }) ? 'play' : 'plays';
+  const result =
+    designs.length === 1 &&
+    `: ${wordMeasure(topic)} ${roughen(topic).format(designs[0].points[0].mean)} at every value`;
+  return asSentence(say`${nameParameter(topic.parameter)} ${verb} no part here${result}.`);
+}
+
 /** For one line, or for two that are alike. */
 export function wordTrend({ topic, rules }: Facts, line: DesignResult): Wording {
   const [first, last] = [firstPoint(line), lastPoint(line)];
   const [low, high] = rangeOf(line);
   const { format } = roughen(topic, low, high);
   const measure = nameMeasure(topic);
-  if (first === last)
-    return say`At ${topic.formatSize(last.at)}, ${wordMeasure(topic)} ${format(last.mean)}.`;
+  if (first === last) return say`${wordPlace(topic, last.at)}, ${wordMeasure(topic)} ${format(last.mean)}.`;
   if (isFlat(line, rules)) return wordFlat(topic);
   if (!moves(line, rules))
     return say`There is no clear trend: results range from ${format(low)} to ${format(high)}.`;
@@ -166,7 +178,10 @@ export function wordTrend({ topic, rules }: Facts, line: DesignResult): Wording 
   if (topic.kind === 'time' && !topic.parameter && rises && first.mean > 0 && end === last)
     return say`A group ${formatRoughly(last.at / first.at)} times as large takes ${formatRoughly(wholeFactor(line))} times as long.`;
   const [from, to] = [start, end].map(({ mean }) => roughen(topic, start.mean, end.mean).format(mean));
-  return say`Going from ${describeRange(start.at, end.at, topic)} ${rises ? 'raises' : 'lowers'} ${measure} from ${from} to ${to}.`;
+  const move = topic.parameter?.isNamedFirst
+    ? `Increasing ${nameParameter(topic.parameter)} from ${formatBare(topic, start.at)} to ${formatBare(topic, end.at)}`
+    : `Going from ${describeRange(start.at, end.at, topic)}`;
+  return say`${move} ${rises ? 'raises' : 'lowers'} ${measure} from ${from} to ${to}.`;
 }
 
 /** Undefined unless the steeper line has such a factor, since the other's alone would understate the growth. */

@@ -1,10 +1,13 @@
 /** What a general headline must say besides its comparison: runs that are unsafe or have no result, and hidden prices. */
+import { groups } from 'd3';
+import { describeRange, roughen } from '../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import { formatPlotted, formatReading } from '../../document/format.ts';
-import { lookAlike } from '../phrases.ts';
-import type { Design, Facts } from './facts.ts';
-import { asSentence, nameDesign, nameRival } from './names.ts';
+import { meanAt } from '../curves/reading.ts';
+import { lookAlike, wordMeasure } from '../phrases.ts';
+import { type Design, type Facts, type Lack, lackAt } from './facts.ts';
+import { formatBare, nameDesign, nameRival, wordPlace, wordWhere } from './names.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
 const FEW_SOLVED = 25;
@@ -28,11 +31,15 @@ export function wordViolation(facts: Facts): Wording | undefined {
   const at = sizes.includes(facts.at) ? facts.at : Math.min(...sizes);
   const affected = designs.filter(({ violations }) => violations?.sizes.includes(at));
   const isEverywhere = affected.every(({ violations }) => violations?.sizes.length === facts.sizes.length);
-  const where =
-    isEverywhere && facts.sizes.length > 1 && !topic.parameter ? 'every size' : topic.formatSize(at);
+  const isAtEverySize = isEverywhere && facts.sizes.length > 1 && !topic.parameter;
+  const where = wordPlace(
+    isAtEverySize ? { ...topic, formatSize: () => 'every size' } : topic,
+    at,
+    facts.addedFaults,
+  );
   const isPartial = at === facts.at && affected.some(({ violations }) => violations?.isPartial);
   const event = isLearning ? 'learning diverges' : 'safety is violated';
-  return say`At ${where}, ${event}${wordAffected(facts, affected)}${isPartial && ' in some runs'}.`;
+  return say`${where}, ${event}${wordAffected(facts, affected)}${isPartial && ' in some runs'}.`;
 }
 
 /** The designs that are out of the contest, because the liars cannot act on them. */
@@ -42,18 +49,31 @@ export function wordIgnoredLies(facts: Facts): Wording | undefined {
   return say`Lies are not modelled${wordAffected(facts, exempt)}, so ${exempt.length > 1 ? 'they are' : 'it is'} not ranked.`;
 }
 
+/** "no read finishes in some runs for Hub, and there is too much to simulate for Ring". */
+function listLacks(facts: Facts, lacks: readonly (readonly [Design, Lack])[]): Wording {
+  return groups(lacks, ([, { reason }]) => reason).flatMap(([reason, alike], i) => {
+    const partial = alike.filter(([, { isPartial }]) => isPartial).length;
+    const runs = partial > 0 && ` in some ${partial < alike.length ? 'or all ' : ''}runs`;
+    const affected = alike.map(([design]) => design);
+    return say`${i > 0 && ', and '}${reason}${runs}${wordAffected(facts, affected)}`;
+  });
+}
+
 /** The designs without a result at the visitor's size, unless a violation explains that. */
 export function wordLack(facts: Facts): Wording | undefined {
-  const { designs, topic, at } = facts;
-  const lacking = designs.filter(({ lack, violations }) => lack && !violations?.sizes.includes(at));
-  if (lacking.length === 0) return undefined;
-  const [reason, ...others] = new Set(lacking.map(({ lack }) => lack));
-  const event = others.length > 0 ? 'runs fail or do not finish' : reason;
-  return say`At ${topic.formatSize(at)}, ${event}${wordAffected(facts, lacking)}.`;
+  const { designs, topic, at, addedFaults } = facts;
+  const lacks = designs.flatMap((design) => {
+    const lack = lackAt(design, at);
+    return lack && !design.violations?.sizes.includes(at) ? [[design, lack] as const] : [];
+  });
+  return lacks.length > 0
+    ? say`${wordPlace(topic, at, addedFaults)}, ${listLacks(facts, lacks)}.`
+    : undefined;
 }
 
 /** Where there are results, if no design has one at the visitor's size. */
-export function wordOtherSizes({ designs, topic, sizes, at }: Facts): Wording | undefined {
+export function wordOtherSizes(facts: Facts): Wording | undefined {
+  const { designs, topic, sizes, at } = facts;
   if (sizes.length < 2) return undefined;
   const noun = topic.parameter ? 'value' : 'size';
   const finished = designs.flatMap(({ points }) => points.map(({ n }) => n));
@@ -61,9 +81,9 @@ export function wordOtherSizes({ designs, topic, sizes, at }: Facts): Wording | 
   // A lone point makes no curve, and may be luck.
   if (designs.every(({ points }) => points.length < 2)) return undefined;
   const [first, last] = [Math.min(...finished), Math.max(...finished)];
-  if (last < at) return say`It still works at ${topic.formatSize(last)}.`;
+  if (last < at) return say`It still works ${wordWhere(facts, [last])}.`;
   return first > at
-    ? say`The curve begins at ${topic.formatSize(first)}.`
+    ? say`The curve begins ${wordWhere(facts, [first])}.`
     : say`Some other ${noun}s give a result.`;
 }
 
@@ -79,7 +99,7 @@ function listFigures(designs: readonly Design[], figures: readonly string[], cla
 /** Lost work or a higher cost behind the results of the compared designs. */
 export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wording | undefined {
   const { topic, at, cost, setback } = facts;
-  const place = `At ${topic.formatSize(at)},`;
+  const place = `${wordPlace(topic, at)},`;
   const asShares = (values: number[]): string[] => values.map((value) => formatReading(value, '%'));
   const solved = designs.map((design) => design.solved ?? NaN);
   const [fewest, most] = [Math.min(...solved), Math.max(...solved)];
@@ -95,13 +115,39 @@ export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wordi
   return say`${place} the ${inSentence(cost.label)} is ${listFigures(designs, prices)}.`;
 }
 
-/** That a line stops short of the end of the axis. A kept run that is a single point has no line to stop. */
-export function wordEnd({ topic, sizes }: Facts, designs: readonly Design[]): Wording | undefined {
-  const lines = designs.filter(({ points }) => points.length > 1 || designs.length === 1);
-  const ends = lines.map(({ points }) => points[points.length - 1].n);
-  const end = Math.min(...ends);
+/** The results at the visitor's size, with the faults that the visitor has added. Undefined without such faults. */
+export function wordFaults(facts: Facts, designs: readonly Design[]): Wording | undefined {
+  const { topic, at, addedFaults } = facts;
+  if (!addedFaults?.length) return undefined;
+  const figures = designs.map((design) => roughen(topic).format(meanAt(design, at) ?? NaN));
+  return say`${wordPlace(topic, at, addedFaults)}, ${wordMeasure(topic)} ${listFigures(designs, figures)}.`;
+}
+
+/** That the smallest groups only seem to withstand a fault. */
+export function wordSpared({ topic, sparedSizes = [] }: Facts): Wording | undefined {
+  if (sparedSizes.length === 0) return undefined;
+  const sizes = describeRange(sparedSizes[0], sparedSizes[sparedSizes.length - 1], topic);
+  return say`With ${sizes}, the fault’s share is too small to hit anyone.`;
+}
+
+/** That a line stops short of the end of the axis, and why. A kept run that is a single point has no line to stop. */
+export function wordEnd(facts: Facts, designs: readonly Design[]): Wording | undefined {
+  const { topic, sizes } = facts;
+  const lines = designs.filter(
+    ({ points, lacks }) => points.length > 1 || lacks?.length || designs.length === 1,
+  );
+  const endOf = ({ points }: Design): number => points[points.length - 1].n;
+  const end = Math.min(...lines.map(endOf));
   if (end >= sizes[sizes.length - 1]) return undefined;
-  const isShared = lines.length === designs.length && ends.every((one) => one === end);
-  const subject = isShared ? say`There is` : asSentence(say`${nameDesign(lines[ends.indexOf(end)])} has`);
-  return say`${subject} no result beyond ${topic.formatSize(end)}.`;
+  const ending = lines.filter((design) => endOf(design) === end);
+  const lacks = ending.flatMap((design) => {
+    const lack = design.lacks?.find(({ at }) => at > end);
+    return lack ? [[design, lack] as const] : [];
+  });
+  const beyond = topic.parameter?.isNamedFirst
+    ? `With ${topic.parameter.name} above ${formatBare(topic, end)}`
+    : `Beyond ${topic.formatSize(end)}`;
+  const event =
+    lacks.length > 0 ? listLacks(facts, lacks) : say`there is no result${wordAffected(facts, ending)}`;
+  return say`${beyond}, ${event}.`;
 }

@@ -8,7 +8,7 @@ import type { Question } from '../../content/questions/question.ts';
 import { askedPairs, replies } from '../../content/questions/replies.ts';
 import { formatPlotted } from '../../document/format.ts';
 import { CURRENT, KEPT } from '../../document/shortNames.ts';
-import type { Design, Topic } from '../general/facts.ts';
+import type { Design, Lack, Topic } from '../general/facts.ts';
 import { wordGeneral } from '../general/headline.ts';
 import { type Comparison, findResult, rulesFor } from './comparison.ts';
 import { curveOf, findDuel, promptedDesign, readQuestionFinding, sweptResults } from './question.ts';
@@ -62,11 +62,11 @@ const asDesign = (line: ReturnType<typeof curveOf>, colourIndex: number): Design
   samples: [],
 });
 
-function readLack({ metric }: Question, comparison: Comparison, id: string, at: number): Design['lack'] {
+function readLacks({ metric }: Question, comparison: Comparison, id: string, at: number): Lack[] {
   const result = findResult(comparison, id, at);
-  if (!result?.unfinished) return undefined;
-  const missing = metric.missing ?? 'there is no result';
-  return result.unfinished < result.sample.outcomes.length ? `${missing} in some runs` : missing;
+  if (!result?.unfinished) return [];
+  const isPartial = result.unfinished < result.sample.outcomes.length;
+  return [{ at, reason: metric.missing ?? 'there is no result', isPartial }];
 }
 
 /** The yes or no to the title, which compares `pair`. */
@@ -116,7 +116,7 @@ export function wordQuestion(
   const lines = competing.map((design, i): Design => {
     const label = kept && i === 0 ? CURRENT : design.label;
     const line = asDesign(curveOf(label, sweptResults(comparison, design)), runs.indexOf(design.id));
-    return { ...line, lack: readLack(question, comparison, design.id, at) };
+    return { ...line, lacks: readLacks(question, comparison, design.id, at) };
   });
   // A kept run has a single point, which may not be at the visitor's size.
   const asked = kept && [lines[0], asDesign(curveOf(KEPT, [kept]), kept.colourIndex)];

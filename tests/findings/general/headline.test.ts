@@ -22,6 +22,11 @@ const loss: Measure = {
   parameter: { name: 'packet loss', format: (at) => `${at}%` },
 };
 const affected: Measure = { ...loss, parameter: { name: 'affected agents', format: (at) => `${at}%` } };
+const fanout: Measure = {
+  ...throughput,
+  formatSize: (at) => `fanout ${at}`,
+  parameter: { name: 'fanout', format: String, isNamedFirst: true },
+};
 const neutral: Measure = { ...throughput, label: 'Queue length', isNeutral: true };
 
 describe('one design', () => {
@@ -47,11 +52,13 @@ describe('one design', () => {
     [success, [50, 51, 70, 50, 49], 'There is no clear trend: results range from 49% to 70%.'],
     [
       affected,
-      [9, 9, 9],
+      [9, 9.1, 9],
       'Increasing the share of affected agents makes little difference to the throughput.',
     ],
     [loss, [90, 80, 30], 'Going from 1% to 4% packet loss lowers the throughput from 90 to 30.'],
-    [loss, [90, 90, 90], 'Increasing the packet loss makes little difference to the throughput.'],
+    [loss, [90, 91, 90], 'Increasing the packet loss makes little difference to the throughput.'],
+    [loss, [90, 90, 90], 'The packet loss plays no part here: the throughput is 90 at every value.'],
+    [fanout, [90, 80, 30], 'Increasing the fanout from 1 to 4 lowers the throughput from 90 to 30.'],
     [
       neutral,
       [1, 9, 9, 9],
@@ -196,13 +203,30 @@ describe('warnings', () => {
   });
 
   it('put a missing result first, and compare the other designs', () => {
-    const lacking = lineOf('C', [1], { lack: 'nothing is decided' });
+    const lacking = lineOf('C', [1], { lacks: [{ at: 2, reason: 'nothing is decided' }] });
     expect(headlineOf(time, [lacking, a, b])).toMatch(/^At 2 agents, nothing is decided for C\. A beats B/);
   });
 
   it('claim nothing beyond the end of a line', () => {
     expect(textOf(throughput, { A: [80, 80], B: [20, 20, 20] })).toMatch(
-      /^A beats B from 1 to 2 agents, by 4×\. .* A has no result beyond 2 agents\.$/,
+      /^A beats B from 1 to 2 agents, by 4×\. .* Beyond 2 agents, there is no result for A\.$/,
+    );
+  });
+
+  it('start no trend at a size that a fault spares', () => {
+    const line = lineOf('A', [100, 60, 61, 60]);
+    expect(headlineOf(success, [line])).toMatch(/^Going from 1 to 2 agents lowers/);
+    expect(headlineOf(success, [line], { sparedSizes: [1] })).toBe(
+      'More agents make little difference to the success. With 1 agent, the fault’s share is too small to hit anyone.',
+    );
+  });
+
+  it('give each design’s reason for having no result', () => {
+    const [x, y] = ['no read finishes', 'there is too much to simulate'].map((reason, i) =>
+      lineOf('XY'[i], [1], { lacks: [{ at: 2, reason, isPartial: i === 0 }] }),
+    );
+    expect(headlineOf(time, [x, y, a])).toMatch(
+      /^At 2 agents, no read finishes in some runs for X, and there is too much to simulate for Y\./,
     );
   });
 

@@ -3,6 +3,7 @@
  * much of their work failed. A sample holds the runs at one axis value, `at`.
  */
 import type { ScalingMeasure } from '../../../engine/contract/scaling.ts';
+import type { Measurement } from '../../statistics/scaling/sizes.ts';
 import { isFinished } from './curve.ts';
 import { type MeasuredSample, meanOfQuantity } from './quantity.ts';
 
@@ -26,6 +27,14 @@ export const isFailing = (measure: ScalingMeasure, sample: MeasuredSample): bool
 export const soundSamples = (measure: ScalingMeasure, samples: readonly MeasuredSample[]): MeasuredSample[] =>
   ascending(samples).filter((sample) => isFinished(sample) && !isFailing(measure, sample));
 
+/** The results of the finished runs at the values where others have none. An unsafe design gets no such point. */
+export const partialMeasurements = (samples: readonly MeasuredSample[]): Measurement[] =>
+  samples
+    .filter((sample) => !isFinished(sample) && !sample.violated)
+    .flatMap(({ at, outcomes }) =>
+      outcomes.filter((value) => value !== null).map((value): Measurement => [Number(at), value]),
+    );
+
 const ascending = (samples: readonly MeasuredSample[]): MeasuredSample[] =>
   samples.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
 
@@ -46,7 +55,7 @@ export function explainMissing(
   if (search) return 'even the lightest load misses the target';
   if (typeof until === 'object') return 'the target is not reached in time';
   if (until === 'settled') return 'no steady value is reached in time';
-  return until === 'verdict' ? 'the work is not finished' : 'there is no result';
+  return until === 'verdict' ? 'the work is not finished' : 'the event that is measured never happens';
 }
 
 const countMissing = ({ outcomes }: MeasuredSample): number =>
