@@ -68,7 +68,9 @@ export function readSlide(sources: SlideSources): Slide {
   const { catalog, document } = state;
   const pictures = listFigures(findView(sources.page));
   const { palette, shape, arrange } = pictures[0]();
-  const { title, question = title } = headingOf(catalog, document);
+  const { title, question = title, description } = headingOf(catalog, document);
+  // A map's title claims more than a headline, so the slide keeps the assumption that the description states.
+  const premise = parts.mapTitle && description ? [description] : [];
   const headline = parts.headline?.wording.some(({ text }) => text) ? parts.headline : undefined;
   return {
     palette,
@@ -82,7 +84,7 @@ export function readSlide(sources: SlideSources): Slide {
     curve: findCurve(sources),
     causes: readCauses(parts),
     card: readCard(state, palette),
-    caveat: [...listCaveats(catalog, document), ...listAssumptions(catalog, document)].join(' '),
+    caveat: [...premise, ...listCaveats(catalog, document), ...listAssumptions(catalog, document)].join(' '),
     tag: parts.tag,
     method:
       parts.footer?.method ??
