@@ -109,3 +109,8 @@ export const listWinners = ({ cells }: DesignMap): number[] => [
 ];
 
 export const isComplete = ({ cells }: DesignMap): boolean => cells.flat().every(({ isFinal }) => isFinal);
+
+/** Whether all runs are done, and no cell has a result. */
+export const isEmpty = (map: DesignMap): boolean =>
+  isComplete(map) &&
+  map.cells.flat().every(({ results }) => results.every((one) => Number.isNaN(one?.mean ?? NaN)));
