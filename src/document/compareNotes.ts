@@ -5,6 +5,7 @@ import type { Value } from '../engine/contract/params.ts';
 import { holds } from '../engine/contract/prerequisites.ts';
 import { profileOf } from '../engine/contract/profile.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
+import { guaranteeOf } from './guarantee.ts';
 import { familyAt, optionOf } from './options.ts';
 import { type Catalog, findParameter, modulesOf, parametersOf, type ScenarioModule } from './parameters.ts';
 
@@ -57,6 +58,17 @@ export function listRemarks(catalog: Catalog, row: RowContext): string[] {
   return assumption ? [...notes, assumption.replace(/\.$/, '')] : notes;
 }
 
+/** A majority outlasts one crash from 3 agents on, and one liar needs 3f + 1. */
+const SMALLEST_GROUPS = { crashes: { agents: 3, fault: 'a crash' }, liars: { agents: 4, fault: 'a liar' } };
+
+/** Consensus protocols are grouped by what they survive, which is nothing in too small a group. */
+function explainTooFew(catalog: Catalog, { path, scenario }: RowContext): string | undefined {
+  const guarantee = path === 'protocol' ? guaranteeOf(catalog, scenario) : undefined;
+  if (!guarantee || guarantee === 'none') return undefined;
+  const { agents, fault } = SMALLEST_GROUPS[guarantee];
+  return scenario.agents < agents ? `Needs ${agents} agents to survive ${fault}` : undefined;
+}
+
 /** Why a row gets no result, if that is so. `present` is the scenario whose alternatives the list has. */
 export function explainUnranked(catalog: Catalog, row: RowContext, present: Scenario): string | undefined {
   const escaped = modulesOf(catalog, present)
@@ -65,5 +77,9 @@ export function explainUnranked(catalog: Catalog, row: RowContext, present: Scen
       ({ path, param, value }) =>
         param.escape && value !== param.default && !findParameter(catalog, row.scenario, path),
     );
-  return escaped?.param.escape ?? listNotes(catalog, row).find(({ isUnranked }) => isUnranked)?.text;
+  return (
+    escaped?.param.escape ??
+    listNotes(catalog, row).find(({ isUnranked }) => isUnranked)?.text ??
+    explainTooFew(catalog, row)
+  );
 }

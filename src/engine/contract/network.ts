@@ -69,6 +69,13 @@ export const common = {
   }),
   bandwidth: number({
     label: 'Bandwidth',
+    compareNotes: [
+      {
+        lists: ['topology', 'protocol', 'protocol.mode'],
+        text: 'Each agent has a sending limit',
+        when: [{ key: 'network.bandwidth', not: 0 }],
+      },
+    ],
     zeroLabel: 'No limit',
     help: 'Outgoing bytes per second per agent. Excess messages are queued. 0 means unlimited.',
     default: 0,

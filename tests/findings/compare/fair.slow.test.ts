@@ -33,7 +33,7 @@ describe('tuning', { timeout: 120_000 }, () => {
     ]);
     expect([table.groups[0].rows[0].name, qsgd.remark]).toEqual([qsgd.name, 'consensus step size γ = 1']);
     expect(table.note).toBe(
-      'Quantization (QSGD) ties with No compression, on 8% of the bytes. Only the settings shown were tuned.',
+      'Quantization (QSGD) ties with No compression, on 8% of the bytes. The settings shown were tuned.',
     );
 
     expect(resolveTick(setup, {}, 'qsgd')).toBeUndefined();
@@ -51,6 +51,7 @@ describe('tuning', { timeout: 120_000 }, () => {
     const card = open('larger-world');
     const { rows } = await openList(card, 'learner');
     expect([rows['Tuned Dyna-Q'].figure, rows['Dyna-Q'].figure]).toEqual(['2,878', '28,808']);
+    expect(rows['Dyna-Q'].remark).toBe('planning steps = 0, untuned');
     const ticked = tick(card, 'learner', rows['Tuned Dyna-Q'].option.id);
     expect(runLabels(catalog, ticked)).toEqual(['Dyna-Q', 'Tuned Dyna-Q']);
     expect([ticked.scenario, ticked.pinned[0].scenario.learner?.planning]).toEqual([card.scenario, 10]);
@@ -189,6 +190,15 @@ describe('a row without a rank', { timeout: 120_000 }, () => {
     expect((await openList(open('gossip'), 'protocol')).rows['Spanning tree'].lack).toBe(
       'Too much to simulate',
     );
+  });
+
+  it('is too small a group for what its heading promises', async () => {
+    const { options } = await setUpList(tweak(open('raft'), 'agents', 3), 'protocol');
+    const reasonOf = (id: string) => options.find((option) => option.id === id)?.unranked;
+    expect([reasonOf('multi-paxos'), reasonOf('pbft')]).toEqual([
+      undefined,
+      'Needs 4 agents to survive a liar',
+    ]);
   });
 
   it('escapes the problem', async () => {

@@ -51,6 +51,13 @@ const params = {
   }),
   checked: percentage({
     label: 'Tasks with an answer key',
+    compareNotes: [
+      {
+        lists: ['architecture', 'architecture.voting'],
+        text: 'Liars are put in quarantine',
+        when: [{ key: 'remedies.quarantine', is: ['with'] }],
+      },
+    ],
     words: 'ground truth, spot checks, gold questions, audit',
     help: 'Share of tasks whose true answer becomes known and grades the agents. On the others, a result passes if it is the same as the team’s answer, and a call to a service is not graded.',
     default: 1,

@@ -71,7 +71,13 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
     words: 'Paxos, consensus, state machine replication, SMR, leader election, Lamport, database',
     source:
       'Lamport, Paxos Made Simple, 2001; van Renesse & Altinbuken, Paxos Made Moderately Complex, ACM Computing Surveys 47(3), 2015.',
-    profile: { sendsToNeighbours: false, guarantee: 'crashes' },
+    profile: {
+      sendsToNeighbours: false,
+      guarantee: 'crashes',
+      compareNotes: [
+        { lists: ['protocol'], text: 'Announces each commit separately', measure: 'messages-per-commit' },
+      ],
+    },
     demo: paxosDemo,
     params,
     timers,

@@ -49,7 +49,11 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
     'Messages are pushed along a spanning tree and only announced on other links, which are grafted into the tree when a message is missing.',
   words: 'epidemic broadcast tree, multicast, eager push, lazy push, gossip',
   source: 'Leitão, Pereira & Rodrigues, Epidemic broadcast trees, SRDS 2007, algorithms 1 and 2.',
-  profile: { maxAgentsIfComplete: 1000, charts: ['environment.spread'] },
+  profile: {
+    maxAgentsIfComplete: 1000,
+    charts: ['environment.spread'],
+    compareNotes: [{ lists: ['protocol'], text: 'Floods a few peers until its tree has formed' }],
+  },
   demo: plumtreeDemo,
   params,
   scaling: plumtreeScaling,

@@ -60,7 +60,14 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   words: 'tree broadcast, multicast tree, overlay, STP',
   source:
     'Perlman, An algorithm for distributed computation of a spanning tree, SIGCOMM 1985; Lynch, Distributed Algorithms, 1996, 15.3.',
-  profile: { maxAgentsIfComplete: 1000, charts: ['environment.spread'] },
+  profile: {
+    maxAgentsIfComplete: 1000,
+    charts: ['environment.spread'],
+    compareNotes: [
+      { lists: ['protocol'], text: 'Builds its tree first' },
+      { lists: ['protocol'], text: 'Resends', when: [{ key: 'network.loss', not: 0 }] },
+    ],
+  },
   demo: spanningTreeDemo,
   params,
   messages,
