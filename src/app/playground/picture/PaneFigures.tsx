@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
+import { runsOf } from '../../../document/designs.ts';
 import { mainFigureOf } from '../../../document/presentation.ts';
 import { chartMetric } from '../../../findings/runs/chartMetric.ts';
 import { formatQuantity } from '../../common/format.ts';
@@ -8,9 +9,10 @@ import { useCharts, useOptionalSession, usePlayground, useRunLabels, useSession 
 import { useHeadlineMetric } from '../headline/useHeadlineMetric.ts';
 import { useScores } from '../headline/useScores.ts';
 import { useSnapshot } from '../headline/useSnapshot.ts';
+import { keyOf } from '../store/offScreen.ts';
 import { CauseNote } from './CauseNote.tsx';
 import type { PaneFigure } from './paneFigure.ts';
-import { describeHeader } from './scoreFigure.ts';
+import { describeHeader, describeLack } from './scoreFigure.ts';
 import './header.css';
 
 interface PaneFiguresProps {
@@ -34,8 +36,14 @@ export function useHeaders(): (run: number) => PaneFigure | undefined {
   const snapshot = useSnapshot();
   const metrics = useMetrics();
   const scores = useScores();
-  return (run) =>
-    snapshot && metrics.length > 0 ? describeHeader(snapshot, run, metrics, scores) : undefined;
+  const document = usePlayground('document');
+  const lacks = usePlayground('rowLacks');
+  return (run) => {
+    const spec = document.comparison && runsOf(document).at(run);
+    const lack = spec && lacks[keyOf(spec)];
+    if (lack) return describeLack(lack);
+    return snapshot && metrics.length > 0 ? describeHeader(snapshot, run, metrics, scores) : undefined;
+  };
 }
 
 /** By run: how the example says that it works. */
@@ -73,7 +81,7 @@ export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
   const header = useSteadyHeader(useHeaders()(run), isCatchingUp);
   const { figures = [], labels = {} } = usePlayground('document').display ?? {};
   const rule = useRules().at(run);
-  const lines = figures
+  const lines = (header?.isLack ? [] : figures)
     .flatMap((figure) => metrics.filter(({ id }) => id === figure && id !== header?.liveMetric))
     .map(({ id, label, unit, help }) => {
       const { value = NaN, isStale } = snapshot?.read(run, id) ?? {};

@@ -26,6 +26,8 @@ export interface PaneFigure extends HeaderFigure {
   liveMetric?: string;
   /** The measure as a heading, without its basis. Absent if `measure` says why there is no figure. */
   title?: string;
+  /** It only says why the run's row in Compare has no figure. */
+  isLack?: boolean;
 }
 
 export const nameMetric = ({ display }: PlaygroundDocument, { id, short, label }: MetricInfo): string =>

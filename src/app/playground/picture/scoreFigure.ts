@@ -84,3 +84,16 @@ export function findSharedMeasure(headers: readonly (PaneFigure | undefined)[]):
     return undefined;
   return { title: first.title, basis: first.basis ?? '', said: first.measure };
 }
+
+/** The header of a ticked run whose row has no figure. It has no live value, which would pass for a result. */
+export function describeLack(lack: string): PaneFigure {
+  return {
+    value: '–',
+    measure: lack,
+    absence: lack,
+    method: '',
+    isStale: false,
+    hasBefore: false,
+    isLack: true,
+  };
+}
