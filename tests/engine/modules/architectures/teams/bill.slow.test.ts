@@ -73,7 +73,7 @@ it.each([
   const session = openSession(scenarioOf('subagent-cost', {}, run));
   atOnce(session.seek(time));
   const { landmarks = [] } = readScenes(session.world, 0)[0] as PlotScene;
-  expect(landmarks[0].text).toBe(`This task: ${formatMoney(dollars)} so far`);
+  expect(landmarks[0].text).toBe(`This task: ${formatMoney(dollars)}`);
 });
 
 it('subagent-cost stops drawing the calls of a subagent that crashes', () => {

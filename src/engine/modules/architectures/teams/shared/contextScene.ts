@@ -207,7 +207,7 @@ export function contextScene(
     ...team,
     lines: [...drawBars(lanes, calls > MAX_SPACED_CALLS ? 0 : BAR_GAP), ...team.lines],
     landmarks: [
-      { at: [left, ceiling], text: `This task: ${bill} so far`, colour: 'blue', anchor: 'start' },
+      { at: [left, ceiling], text: `This task: ${bill}`, colour: 'blue', anchor: 'start' },
       { at: [right, ceiling], ...describeCalls([...present, ...previous]), anchor: 'end' },
       ...team.landmarks,
     ],
