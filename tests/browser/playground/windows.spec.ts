@@ -47,6 +47,16 @@ for (const id of sampled(KINDS, String, 3))
     await expectFrame(page, id, [LAPTOP, PHONE, ...OTHER_WINDOWS]);
   });
 
+// These have the most rows and the longest title of a curve, and so the least room.
+for (const id of ['how-far', 'training-stragglers'])
+  test(`${id} keeps its picture and its curve in sight on a slightly lower phone`, async ({
+    playground,
+    page,
+  }) => {
+    await playground.open(`playground?example=${id}`);
+    await expectFrame(page, id, [{ width: 393, height: 659 }]);
+  });
+
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
