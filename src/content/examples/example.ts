@@ -87,7 +87,7 @@ export interface Example {
   hasRealAlternatives?: boolean;
   /**
    * A stronger setting of the last compared run, whose result must not depend on the curve's axis. The curve shows it as
-   * a level, which has no run on screen and no part in the verdict.
+   * a flat line, which has no run on screen and no part in the verdict.
    */
   yardstick?: Preset;
   /** What its results assume, in place of its modules' caveats. `anchor` is the section of the team model's page with the details. */

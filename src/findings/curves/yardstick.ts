@@ -1,4 +1,4 @@
-/** A featured example's yardstick is a stronger setting of its rival. The curve shows it as a level, with no run on screen. */
+/** A featured example's yardstick is a stronger setting of its rival. The curve shows it as a flat line, with no run on screen. */
 import type { Study } from '../../analysis/studies/study.ts';
 import { exampleOf } from '../../document/links/exampleLink.ts';
 import { applySettings } from '../../document/presentation.ts';
@@ -7,8 +7,6 @@ import type { StoredResult } from '../points/measurement.ts';
 import type { PlannedVariant, ScalingSetup } from '../points/setup.ts';
 import { scalingStudies } from '../points/studies.ts';
 import { simulatedCurves } from './reading.ts';
-
-export type Level = Extract<CurveLayer, { kind: 'level' }>;
 
 /** Undefined once the rival is gone or has another name, and along another axis, where its result may not be level. */
 function planYardstick({ document, variants, axis }: ScalingSetup): PlannedVariant | undefined {
@@ -30,10 +28,12 @@ export function yardstickStudies(setup: ScalingSetup): Study[] {
   return scalingStudies(pair, setup.axis.values.slice(0, 1)).slice(1);
 }
 
-/** `results` are those of `yardstickStudies`. There is no level until they are final. */
-export function readYardstick(setup: ScalingSetup, results: readonly StoredResult[]): Level[] {
+/** `results` are those of `yardstickStudies`. There is no line until they are final. */
+export function readYardstick(setup: ScalingSetup, results: readonly StoredResult[]): CurveLayer[] {
   const yardstick = planYardstick(setup);
   if (!yardstick) return [];
   const [{ label, points, isFinal }] = simulatedCurves({ ...setup, variants: [yardstick] }, results);
-  return isFinal ? points.slice(0, 1).map(({ mean }) => ({ kind: 'level', label, y: mean })) : [];
+  if (!isFinal || points.length === 0) return [];
+  const x = [...setup.axis.values];
+  return [{ kind: 'law', label, x, y: x.map(() => points[0].mean) }];
 }

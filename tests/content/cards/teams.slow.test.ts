@@ -116,20 +116,25 @@ describe('team-designs', () => {
 
   it('shows that a second pass wins back most of the team’s lead', async () => {
     const { setup, shipped } = await openCard('team-designs');
-    const levelsOf = (one: typeof setup) =>
+    const linesOf = (one: typeof setup) =>
       readYardstick(
         one,
         yardstickStudies(one).map((study) => shipped.read(study)),
-      );
+      ).filter((layer) => layer.kind === 'law');
     const [team, single] = presentStudies(setup).map(
       (study) => mean(shipped.read(study).samples[0].outcomes)!,
     );
-    const [{ label, y }] = levelsOf(setup);
+    const [
+      {
+        label,
+        y: [y],
+      },
+    ] = linesOf(setup);
     expect(label).toBe('One agent, two passes');
     expect((y - single) / (team - single)).toBeGreaterThan(0.75);
     // It follows the sliders, from shipped results.
-    expect(levelsOf(withShownControls(setup, { [OVERLOOK]: 0 }))[0].y).toBeGreaterThan(y);
-    expect(levelsOf({ ...setup, variants: setup.variants.slice(0, 1) })).toEqual([]);
+    expect(linesOf(withShownControls(setup, { [OVERLOOK]: 0 }))[0].y[0]).toBeGreaterThan(y);
+    expect(linesOf({ ...setup, variants: setup.variants.slice(0, 1) })).toEqual([]);
   });
 
   it('opens its map on shipped rows in which each design wins', async () => {

@@ -77,7 +77,7 @@ const steps: readonly Step[] = [
       outcome: 'Now one agent wins: chained parts cannot be overlooked, and team handoffs drop details.',
     },
     notes:
-      'These are simulated language models, and the team uses about 1.6 times the tokens. The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. Few other studies found so large a gain. A single agent cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
+      'These are simulated language models, and the team uses about 1.6 times the tokens. The single agent makes one pass, and a second would overlook less. The model is fitted to one study, and did not predict two later benchmarks. In that study, real teams gained on research that divides, and lost on planning, where each step needs the last. Few other studies found so large a gain. A single agent cannot overlook a part that the next one needs. Only the team has a checker, its orchestrator, and here it loses even so.',
   },
   {
     chapter: 'Architecture',
