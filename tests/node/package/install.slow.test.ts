@@ -112,7 +112,19 @@ it('runs a custom protocol in worker threads and records it in the table', () =>
   expect(rows).toHaveLength(200);
 });
 
-const standalone = [...examples.keys()].filter((name) => !['shout.js', 'register.js'].includes(name));
+it('compiles the declarations for Compare, and the module that has them meets the contract', () => {
+  file('tarball/fair.mts', examples.get('fair.js'));
+  const flags = ['--strict', '--noEmit', '--allowJs', '--module', 'nodenext', '--types', ''];
+  run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), ...flags, 'fair.mts']);
+  const script = `import { contract } from 'murmuration/testing';
+    import { fairShout } from './fair.js';
+    for (const { check } of contract(fairShout)) await check();`;
+  run(process.execPath, ['--input-type=module', '-e', script]);
+  expect(run(COMMAND, ['--register', 'fair.js', 'describe', 'protocol.fair-shout'])).toContain('farShare');
+}, 240_000);
+
+const testedAbove = ['shout.js', 'register.js', 'fair.js'];
+const standalone = [...examples.keys()].filter((name) => !testedAbove.includes(name));
 
 it.each(sampled(standalone, String, 2))(
   'runs the example %s',
