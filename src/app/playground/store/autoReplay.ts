@@ -14,6 +14,12 @@ export function hasEarlyEvent({ display = {}, scenario }: PlaygroundDocument): b
   return slidersReplayFrom > 0 || (slidersResumeAt ?? replayAt ?? scenario.learner) !== undefined;
 }
 
+interface ReplayPlan {
+  from: number;
+  /** Replays a run that is well past `from` but still playing. Otherwise only a run that has ended is replayed. */
+  evenInMidRun: boolean;
+}
+
 /** Plays a run again by itself, shortly after a slider has swapped it in past its event or at its end. */
 export class AutoReplay {
   readonly phase = createStore<'due' | null>(() => null);
@@ -21,7 +27,7 @@ export class AutoReplay {
   isAutomatic = true;
   private readonly clock: PlaybackClock;
   private readonly store: StoreApi<PlaygroundState>;
-  private planned: { from: number; isEarly: boolean } | null = null;
+  private planned: ReplayPlan | null = null;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(clock: PlaybackClock, store: StoreApi<PlaygroundState>) {
@@ -38,9 +44,9 @@ export class AutoReplay {
   }
 
   /** Waits for the slider's release. A pause, a jump, an action or a selection calls the replay off. */
-  plan(from: number, isEarly: boolean): void {
+  plan(plan: ReplayPlan): void {
     this.cancel();
-    if (this.isAutomatic && !prefersReducedMotion()) this.planned = { from, isEarly };
+    if (this.isAutomatic && !prefersReducedMotion()) this.planned = plan;
     this.reviewSoon();
   }
 
@@ -69,7 +75,7 @@ export class AutoReplay {
 
   private review(): void {
     if (!this.planned) return;
-    const { from, isEarly } = this.planned;
+    const { from, evenInMidRun } = this.planned;
     const { dragged, edits, reachedDuration } = this.store.getState();
     const { playing, ended, caughtUp, pace } = this.clock.status.getState();
     const isAtEnd = ended || reachedDuration;
@@ -77,7 +83,7 @@ export class AutoReplay {
     if (dragged || edits.length > 0) return this.enter(null);
     if (caughtUp !== null || this.phase.getState() === 'due') return;
     // Within its first second of playback, a run has its event still to come.
-    if (isAtEnd || (isEarly && this.clock.time > from + pace)) this.enter('due', () => this.start(from));
+    if (isAtEnd || (evenInMidRun && this.clock.time > from + pace)) this.enter('due', () => this.start(from));
     else this.cancel();
   }
 }

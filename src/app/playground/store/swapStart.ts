@@ -10,33 +10,39 @@ import type { PlaygroundState } from './state.ts';
 export interface SwapStart {
   state: PlaygroundState;
   playhead: Playhead;
-  /** Whether a revised run would have played, instead of staying paused. */
-  plays: boolean;
+  /** False if the user had paused playback, or if it had ended and may not start by itself, as with reduced motion. */
+  mayPlay: boolean;
 }
 
-/** What the swaps of one drag share. `SliderDrag` makes one for each drag, and only `RunSwapper` writes to it. */
-export interface DragProgress {
-  /**
-   * Every swap builds on the state before the drag, and not on the swap before it. Otherwise a drag from 10 agents
-   * down to 3 and back would lose the crash of agent 7.
-   */
-  start?: SwapStart;
+/**
+ * What the swaps of one drag share. Every swap builds on the state before the drag, and not on the swap before it.
+ * Otherwise a drag from 10 agents down to 3 and back would lose the crash of agent 7. If another edit changes the runs
+ * in mid-drag, the next swap counts as a first step again, and builds on that edit.
+ */
+export class DragProgress {
+  private start: SwapStart | undefined;
   /** The document that the drag last put on screen. */
-  shown?: PlaygroundDocument;
-}
+  private shown: PlaygroundDocument | undefined;
 
-/** Whether the runs on screen are those that a drag put there. False again once another edit has changed them. */
-export const isShowingDrag = ({ document }: PlaygroundState, { shown }: DragProgress): boolean =>
-  shown?.commands === document.commands && shown.pinned === document.pinned;
+  /** What the drag's next swap would build on. */
+  findStart(state: PlaygroundState, clock: PlaybackClock): SwapStart {
+    if (this.start && this.isOnScreen(state)) return this.start;
+    return { state, playhead: readPlayhead(state, clock), mayPlay: playsWhenRevised(state, clock) };
+  }
 
-/** How things stood when the drag began. Without a drag, or if another edit has come between, how they stand now. */
-export function findSwapStart(
-  state: PlaygroundState,
-  clock: PlaybackClock,
-  drag: DragProgress = {},
-): SwapStart {
-  if (drag.start && isShowingDrag(state, drag)) return drag.start;
-  return { state, playhead: readPlayhead(state, clock), plays: playsWhenRevised(state, clock) };
+  /** Begins a swap, and remembers its start for the swaps that follow. */
+  beginStep(state: PlaygroundState, clock: PlaybackClock): { start: SwapStart; isFirstStep: boolean } {
+    this.start = this.findStart(state, clock);
+    return { start: this.start, isFirstStep: !this.isOnScreen(state) };
+  }
+
+  finishStep(shown: PlaygroundDocument): void {
+    this.shown = shown;
+  }
+
+  private isOnScreen({ document }: PlaygroundState): boolean {
+    return this.shown?.commands === document.commands && this.shown.pinned === document.pinned;
+  }
 }
 
 /** The simulated time at which a swap shows a document's session. */
