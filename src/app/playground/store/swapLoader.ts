@@ -14,10 +14,7 @@ import { keepValidCommands } from './revision.ts';
 import type { PlaygroundState } from './state.ts';
 import { findSwapTime, type SwapStart } from './swapStart.ts';
 
-/**
- * If a slider's run takes longer than this to open, it gives way to the next value, or the page says that it is
- * loading.
- */
+/** A run that takes longer than this to open counts as slow. */
 const SLOW_OPENING_MS = 800;
 
 interface LoaderParts {
@@ -44,6 +41,7 @@ export class SwapLoader {
    *
    * If every run of a drag's step is ready, `show` must be called before this method returns, so that React renders the
    * runs together with the slider's new value. That is why `show` is a callback, and why each `await` has a condition.
+   * Nothing may wait between `SliderDrag.move` and this call either. `readyRuns.slow.test.ts` checks the whole path.
    */
   async load(
     { signal, drag }: EditRequest,
@@ -63,8 +61,8 @@ export class SwapLoader {
 
     const changedPins = listChangedPins(document, this.state);
     let pins = changedPins.map((run) => run && ready.take(run, horizon));
-    if (changedPins.some((run, index) => run && !pins[index]))
-      pins = await openMissingPins(changedPins, pins, { signal, horizon });
+    const lacksPins = changedPins.some((run, index) => run && !pins[index]);
+    if (lacksPins) pins = await openMissingPins(changedPins, pins, { signal, horizon });
 
     const sessions = [current, ...pins.filter((pin) => pin !== undefined)];
     // The time is found anew after each wait, because the clock may have moved meanwhile.
@@ -81,16 +79,14 @@ export class SwapLoader {
   }
 
   /**
-   * Unlike `RunOpener`, this sets the state's `draft` only if the run is slow to open. The queue lets a newer value
-   * replace an edit that has a draft, so with a draft at every step, a steady drag would never show a run.
+   * A run that opens quickly is shown even if the slider has moved on, or else a steady drag would never show one. Only
+   * a slow run gives way to a newer value: to one that is waiting already, or, through its draft, to the next that comes.
    */
   private openCurrentRun(document: PlaygroundDocument, signal: AbortSignal): Promise<LiveSession> {
+    const { queue } = this.parts;
     const timer = setTimeout(() => {
       if (signal.aborted) return;
-      const { edits } = this.state;
-      const hasNewerValue = edits.length > 1 && edits[1].key === edits[0].key;
-      if (hasNewerValue) this.parts.queue.cancel([edits[0]]);
-      else this.parts.store.setState({ draft: document });
+      if (!queue.skipToNewer()) queue.announceDraft(document);
     }, SLOW_OPENING_MS);
     const options = { signal, horizon: document.view.duration, skipsInvalidCommands: true };
     return openSession(document, options).finally(() => clearTimeout(timer));
