@@ -171,7 +171,8 @@ export class ResultStore {
   private listJobs(): Job[] {
     const urgent = PRIORITIES.find((one) => [...this.requests].some(({ priority }) => priority === one));
     if (!urgent) return [];
-    // The point at the present settings shares its turn with the curves' first seeds, so that a curve appears early.
+    // The priority 'point' is the result at the present settings. While that is missing, curves would get no worker and
+    // stay blank, so the first seed of each of their points is run ahead of it.
     const curves = urgent === 'point' ? [...this.listMissing('view'), ...this.listMissing('curve')] : [];
     return [...curves.filter((job) => job.isFirstSeedOnly), ...this.listMissing(urgent)];
   }

@@ -43,7 +43,16 @@ import type { EventTimes } from './recording/eventTimes.ts';
 import { Transport } from './transport/transport.ts';
 import { listWarnings } from './warnings.ts';
 
-/** A running simulation, fully determined by scenario, seed and commands. Time passes only within `advance`. */
+/**
+ * A running simulation, fully determined by scenario, seed and commands. Time passes only within `advance`.
+ *
+ * Events run in order of time, then of type (messages, timers, rounds, metric samples, commands), and then of creation.
+ * `queue.sequence` counts creations, and a message's serial number is its place in that count. A shortcut must leave the
+ * count as plain queueing would, as `skipAhead`, batches and `transport/outbox.ts` do. `tests/reference` checks results.
+ *
+ * Fields are public for the rest of the kernel, and modules see only a `Host`. `transport` sets `now` and `sentAt` as
+ * it delivers, `transport` and `host` add to `handled`, and `snapshot.ts` restores the state after a rewind.
+ */
 export class World implements WorldContext {
   readonly parts: Parts;
   readonly scenario: Scenario;
@@ -65,9 +74,12 @@ export class World implements WorldContext {
   now = NaN;
   /** Events handled so far, excluding cancelled timers and metric samples. */
   events = 0;
-  /** Units of work done so far, in which limits are set: one per event and per hop sent, and n per round or sample. */
+  /**
+   * The work done so far, which stands in for processor time in all limits. An event counts 1, and so does each link
+   * that a sent message crosses. A metric sample or a round, which is a module's step for all agents, counts `n`.
+   */
   handled = 0;
-  /** The value of `handled` beyond which the current event throws. */
+  /** The value of `handled` beyond which sending throws. It ends a runaway event, which `maxWork` cannot interrupt. */
   eventWorkLimit = Infinity;
   /** When the message that is being delivered was sent. */
   sentAt = NaN;
@@ -99,7 +111,7 @@ export class World implements WorldContext {
   readonly startup: Startup;
   /** The event that is being handled. One object is reused for all events, whether or not they are messages. */
   private readonly event = new Message();
-  /** The time and work up to which `skipAhead` may go. */
+  /** The limits of the present `advance`, which `skipAhead` must respect too. */
   private readonly skipLimit = { time: NaN, work: NaN };
 
   constructor(parts: Parts, commands: readonly Command[] = [], options: WorldOptions = {}) {
@@ -176,7 +188,8 @@ export class World implements WorldContext {
     while (at > this.acted && this.commands[at - 1].time > command.time) at -= 1;
     this.commands.splice(at, 0, command);
     this.queue.schedule(COMMAND, command.time);
-    // Commands added after startup take no sequence number, so that messages keep their serial numbers after a rewind.
+    // A rewind adds the later commands again, at another point in the count. They give their sequence number back, so
+    // that within one session a message has the same serial number before and after a rewind.
     if (this.startup.isOver) this.queue.sequence -= 1;
   }
 
@@ -189,7 +202,7 @@ export class World implements WorldContext {
 
   /**
    * Handles events up to and including `until`, or until `stop` returns true. Returns false if `maxWork` units
-   * of work ran out or an invariant was violated.
+   * of work ran out or an invariant was violated. `maxWork` only pauses the run between events, and changes no result.
    */
   advance(
     until: number,
@@ -202,7 +215,8 @@ export class World implements WorldContext {
     if (!this.startup.advance(maxWork)) return false;
     // The messages that one event sends are collected, and queued together when it ends.
     this.transport.buffer.isHolding = true;
-    // Only a check by 'chunk' may stop late. The others must see every event, so they allow no `skipAhead`.
+    // `skipAhead` fires a timer many times without returning to the loop, where `stop` is tested. It is therefore
+    // allowed only if `check` is 'chunk', by which the caller says that testing `stop` now and then is enough.
     this.skipLimit.time = check === 'chunk' ? until : -Infinity;
     this.skipLimit.work = workLimit;
     try {
@@ -303,7 +317,8 @@ export class World implements WorldContext {
     }
     // The event of a command only marks its time. The command itself is the next in the list.
     const command = this.commands[this.acted];
-    // Serial numbers can differ in a replay, so a drop is stored with the message's ends and arrival time instead.
+    // Serial numbers hold within one session only: a run from a link also counts its initial commands, and one without
+    // charts counts no samples. So a command that drops a message is stored with its ends and arrival time instead.
     if (command.do === 'drop') this.commands[this.acted] = portableDrop(queue, command) ?? command;
     applyCommand(this, this.commands[this.acted++]);
   }

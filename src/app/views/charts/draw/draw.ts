@@ -209,7 +209,7 @@ function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, co
       // Bars are narrower where the axis crowds them.
       const room = Math.min(centre - (centres[i - 1] ?? -Infinity), (centres[i + 1] ?? Infinity) - centre);
       const width = Math.min(MAX_BAR_WIDTH, BAR_SHARE * room);
-      // The gap separates neighbouring parts without relying on their colours.
+      // Half a pixel is left free above and below, so that stacked bars are told apart even without their colours.
       if (bottom - top > 1) path.rect(centre - width / 2, top + 0.5, width, bottom - top - 1);
     }
   });
@@ -316,7 +316,7 @@ export function drawChart(
     drawProminentPoints(surface, palette, layout, styles);
     drawGaps(surface, palette, layout);
   });
-  // With `hasDirectLabels`, the names of the series stand either at their lines or in the right margin.
+  // Series are named on their lines ('ends'), in the right margin (`drawDirectLabels`), or in a legend drawn elsewhere.
   const hasEndLabels = spec.labels === 'ends';
   // The names of lines may reach into the margins above and beside the plot.
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x - 5, height: plot.height + 8 };
