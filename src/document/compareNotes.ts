@@ -28,19 +28,21 @@ function readSetting(catalog: Catalog, scenario: Scenario, path: string): Value 
 }
 
 function listNotes(catalog: Catalog, { path, scenario, measure }: RowContext): CompareNote[] {
-  function isMet(condition: RowCondition): boolean {
-    const value = readSetting(catalog, scenario, condition.key);
-    return value !== undefined && holds(condition, value);
-  }
-  return modulesOf(catalog, scenario).flatMap((module) =>
-    notesOf(module).filter(
+  return modulesOf(catalog, scenario).flatMap((module) => {
+    function isMet(condition: RowCondition): boolean {
+      const { key } = condition;
+      const isOfModule = Object.hasOwn(module.description.params, key);
+      const value = readSetting(catalog, scenario, isOfModule ? `${module.path}.${key}` : key);
+      return value !== undefined && holds(condition, value);
+    }
+    return notesOf(module).filter(
       ({ lists, when = [], unless = [], measure: id }) =>
         lists.includes(path) &&
         (id === undefined || measure === id || measure === `${module.path}.${id}`) &&
         when.every(isMet) &&
         !unless.some(isMet),
-    ),
-  );
+    );
+  });
 }
 
 /** The first idealization that the scenario's architecture makes at its settings, as a sentence. */

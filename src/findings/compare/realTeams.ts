@@ -1,9 +1,9 @@
 /** Sets the results of real teams beside a list of simulated ones, where a study has measured the same task. */
 import { findRealTeam } from '../../content/measuredTeams/tasks.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
-import { offersStudies, originalOf } from '../../document/links/exampleLink.ts';
 import { variantId, worksAlone } from '../../document/options.ts';
 import { realTeamOf } from '../curves/realTeams.ts';
+import { ranksMisfitTeams } from '../curves/unranked.ts';
 import type { ListedOption, RankingSetup } from './setup.ts';
 
 /** The percentage of tasks that real agents of this design solved. */
@@ -19,24 +19,13 @@ export function findRealResult(
   return id === variantId(scenario.architecture?.id ?? '') ? undefined : study.single;
 }
 
-/**
- * Says that the list names no winner, if the simulation orders two designs the other way round than the real teams.
- * After an edit that the study did not measure, the model is no more to be trusted than before.
- */
+/** Says that the list names no winner. That holds after an edit too, although no real results are then shown. */
 export function noteRealTeams(
-  { scaling: { document, measure }, choice }: RankingSetup,
-  rows: readonly { mean?: number; real?: number }[],
+  { scaling, choice }: RankingSetup,
+  rows: readonly { real?: number }[],
 ): string | undefined {
-  if (choice.path !== 'architecture' || measure.id !== 'success') return undefined;
-  const known = rows.flatMap(({ mean, real }) =>
-    mean === undefined || real === undefined ? [] : { mean, real },
-  );
-  if (known.length === 0)
-    return offersStudies(originalOf(document) ?? document)
-      ? 'The model does not reproduce the order of real teams, so it names no winner.'
-      : undefined;
-  const isReversed = known.some((a) => known.some((b) => a.mean > b.mean && a.real < b.real));
-  return isReversed
-    ? 'In the order of real LLM teams. The model does not reproduce it, so it names no winner.'
-    : undefined;
+  if (!ranksMisfitTeams(scaling, choice.path)) return undefined;
+  return rows.some(({ real }) => real !== undefined)
+    ? 'In the order of real LLM teams on this task. The model does not reproduce it, so it names no winner.'
+    : 'The model does not reproduce the order of real teams, so it names no winner.';
 }

@@ -54,8 +54,11 @@ const params = {
     compareNotes: [
       {
         lists: ['architecture', 'architecture.voting'],
-        text: 'Liars are put in quarantine',
-        when: [{ key: 'remedies.quarantine', is: ['with'] }],
+        text: 'In every row, the quarantine is told the right answers',
+        when: [
+          { key: 'remedies.quarantine', is: ['with'] },
+          { key: 'checked', not: 0 },
+        ],
       },
     ],
     words: 'ground truth, spot checks, gold questions, audit',

@@ -79,7 +79,14 @@ export function createHotStuff(
     words:
       'BFT, Byzantine fault tolerance, blockchain, consensus, quorum certificate, state machine replication',
     source: `Yin, Malkhi, Reiter, Golan Gueta & Abraham, HotStuff, PODC 2019 (arXiv 1803.05069), Algorithm ${chained ? 3 : 2}.`,
-    profile: { sendsToNeighbours: false, isFalsifiable: true, guarantee: 'liars' },
+    profile: {
+      sendsToNeighbours: false,
+      isFalsifiable: true,
+      guarantee: 'liars',
+      compareNotes: [
+        { lists: ['protocol'], text: 'Waiting requests share a block', measure: 'messages-per-commit' },
+      ],
+    },
     demo: chained ? chainedHotstuffDemo : basicHotstuffDemo,
     params: createParams(chained),
     timers,
