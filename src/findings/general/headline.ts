@@ -118,7 +118,9 @@ export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
   ]);
   const warning = wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
   const after = dropEmpty([warning ?? say`${facts.caveat}`]);
-  const growth = idleAxis ? [] : wordGrowth(withoutRepeatedName(facts, join(before)), compared, contest);
+  // The sentence on added faults is long, and with a contest it already fills the headline.
+  const hasTrend = !idleAxis && !(contest && facts.addedFaults?.length);
+  const growth = hasTrend ? wordGrowth(withoutRepeatedName(facts, join(before)), compared, contest) : [];
   // To be shorter, a headline drops a whole sentence, whose content the chart shows anyway.
   const whole = join([...before, wordLeader(facts, ranked[0], compared) ?? growth, ...after]);
   const fits = before.length + after.length < MAX_SENTENCES && plainText(whole).length <= MAX_CHARACTERS;

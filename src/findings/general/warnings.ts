@@ -120,7 +120,8 @@ export function wordFaults(facts: Facts, designs: readonly Design[]): Wording | 
   const { topic, at, addedFaults } = facts;
   if (!addedFaults?.length) return undefined;
   const figures = designs.map((design) => roughen(topic).format(meanAt(design, at) ?? NaN));
-  return say`${wordPlace(topic, at, addedFaults)}, ${wordMeasure(topic)} ${listFigures(designs, figures)}.`;
+  const isShared = designs.length > 1 && figures[0] === figures[1];
+  return say`${wordPlace(topic, at, addedFaults)}, ${wordMeasure(topic)} ${listFigures(designs, figures)}${isShared && ' for both'}.`;
 }
 
 /** That the smallest groups only seem to withstand a fault. */

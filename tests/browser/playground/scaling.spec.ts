@@ -54,6 +54,20 @@ test('When? swaps the curves for a map of a second parameter, whose cells can be
   await expect(playground.chart('Map')).toBeHidden();
 });
 
+test('an undefined metric is folded away, and its empty chart offers a way on', async ({ playground }) => {
+  const answer = playground.view.locator('.scaling-answer[aria-busy=false]');
+  await playground.openExample('talk');
+  await playground.show('Scaling');
+  const menu = playground.picker('Measure');
+  await expect(menu).toContainText('constant or undefined');
+  await expect(menu).not.toContainText('Mean time to failure');
+  await menu.selectOption('');
+  await menu.selectOption('world.timeToFailure');
+  await expect(answer).toContainText('the event that is measured never happens');
+  await playground.click('Plot “Messages until all know” instead');
+  await expect(answer).toContainText('doubling the group quadruples the messages');
+});
+
 test('a vote is drawn beside its recorded curve, and can be plotted against cost', async ({
   playground,
   page,

@@ -57,7 +57,10 @@ test('a slide states the rule of each design, as its page does', { tag: '@all' }
   expect(await readSlide(page)).toMatch(/The last forecast decides.*The majority decides/);
 });
 
-test('a slide shows the map, and has its description for a title', async ({ playground, page }) => {
+test('a slide shows the map, says where each design wins, and keeps the example’s premise', async ({
+  playground,
+  page,
+}) => {
   await watchSlide(page);
   await playground.openExample('gossip');
   await playground.click('When?');
@@ -65,9 +68,9 @@ test('a slide shows the map, and has its description for a title', async ({ play
   await playground.click('Export Map');
   await playground.download('Slide');
   const texts = await readSlide(page);
-  expect(texts).toMatch(
-    /With 1,000.agents, the winner is\s+Gossip.*Broadcast\s+at 1.MB\/s.*up to 31× better/,
-  );
+  expect(texts).toMatch(/Gossip\s+wins with more agents and lower sending.*up to 31× better/);
+  expect(texts).toMatch(/Broadcast\s+wins with fewer agents/);
+  expect(texts).toContain('One agent tells everyone');
   expect(texts).not.toContain('Drag the dot');
 });
 

@@ -89,7 +89,7 @@ describe.each(teamTasks)('$label', (task) => {
     const verdict = lead > 0 ? 'beats' : 'loses to';
     const allowed = Math.abs(lead) <= 3 ? `${verdict}|does about as well as` : verdict;
     const opening = `In this simulation${task.isFitted ? '' : ', which is not fitted to this task'}`;
-    expect(first).toMatch(new RegExp(`^${opening}, a team (${allowed}) one agent`));
+    expect(first).toMatch(new RegExp(`^${opening}, a team (${allowed}) (one pass by )?one agent`));
     expect(second).toBe(
       `Real teams ${clearChanges[`${task.label} ${team.design}`] ?? 'showed no clear change here'}.`,
     );
@@ -106,12 +106,14 @@ it('misses the unfitted tasks by about 8.2 points, where no change misses by 3.1
 });
 
 it('says first that it is simulated, also with a fault and in the general words', async () => {
-  const faulty = reviseDocument(catalog, card, { ...card.scenario, faults: [{ id: 'crash' }] });
-  const own = (await computeHeadline(faulty)).text;
+  const withFault = (id: string) => reviseDocument(catalog, card, { ...card.scenario, faults: [{ id }] });
+  const harmless = (await computeHeadline(withFault('crash'))).text;
+  const harmful = (await computeHeadline(withFault('byzantine'))).text;
   const general = (await computeHeadline(tick(card, 'architecture', 'hybrid'))).text;
-  expect(own).toMatch(/^In this simulation, /);
+  expect(harmless).toMatch(/^In this simulation, /);
+  expect(harmful).toMatch(/^Simulated: /);
   expect(general).toMatch(/^Simulated: /);
-  expect(own + general).not.toContain('Real teams');
+  expect(harmful + general).not.toContain('Real teams');
 });
 
 it('labels the real single agent', () => {
