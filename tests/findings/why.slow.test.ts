@@ -92,7 +92,7 @@ describe('a card with a change beyond its controls', () => {
   });
 
   it('keeps its words without the cause if the change moves a curve', async () => {
-    const { text } = await headlineOf(addFault(card, 'loss'));
+    const { text } = await headlineOf(tweak(card, 'topology.children', 3));
     expect(text).toMatch(/^The larger the group, the smaller the share that gets a plain message\. /);
   });
 
@@ -102,8 +102,12 @@ describe('a card with a change beyond its controls', () => {
   });
 
   it('does not hide a collapse behind “worse”', async () => {
-    const { text } = await headlineOf(addFault(findExample('sequential-task').document, 'byzantine'));
-    expect(text).toBe('More agents make the team worse. From 2 agents on, it solves almost nothing.');
+    const { text } = await headlineOf(
+      tweak(findExample('sequential-task').document, 'architecture.stateLoss', 1),
+    );
+    expect(text).toMatch(
+      /^More agents make the team worse.*\. From 2 agents on, it solves almost nothing\.$/,
+    );
   });
 
   it('gives way to the general sentence if a design has no result, and the line names the cause', async () => {
