@@ -40,7 +40,7 @@ export interface Column {
   verdict?: Verdict;
 }
 
-export interface Comparison {
+export interface SweepTable {
   sweep: Sweep;
   columns: readonly Column[];
 }
@@ -84,7 +84,7 @@ function judgeColumn(metric: SweepMetric, results: readonly Result[]): Verdict |
   return { kind: verdict.kind, leader, rival: ranked[verdict.lines[1]] };
 }
 
-export function compareDesigns(sweep: Sweep, samples: readonly Sample[]): Comparison {
+export function compareDesigns(sweep: Sweep, samples: readonly Sample[]): SweepTable {
   const { axis, baselines = [], metric } = sweep;
   const columns = axis.values.map((at): Column => {
     // Baselines, such as a single agent, compete at every value. At `baselineAt` they run alone.
@@ -105,9 +105,9 @@ export function compareDesigns(sweep: Sweep, samples: readonly Sample[]): Compar
 }
 
 /** The measured results of one design along the axis. */
-export function resultsOf({ columns }: Comparison, design: string): Result[] {
+export function resultsOf({ columns }: SweepTable, design: string): Result[] {
   return columns.flatMap(({ results }) => results.filter((result) => result.design.id === design));
 }
 
-export const findResult = (comparison: Comparison, design: string, at: number): Result | undefined =>
+export const findResult = (comparison: SweepTable, design: string, at: number): Result | undefined =>
   resultsOf(comparison, design).find((result) => result.at === at);

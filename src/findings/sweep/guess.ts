@@ -4,7 +4,7 @@ import { axisPhrase, formatMetricValue } from '../../analysis/studies/sweep/form
 import { allDesigns, type SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import type { Question } from '../../content/questions/question.ts';
 import { formatReading } from '../../document/format.ts';
-import { beats, type Column, type Comparison, findResult, rankResults, type Result } from './comparison.ts';
+import { beats, type Column, type SweepTable, findResult, rankResults, type Result } from './comparison.ts';
 import { promptedDesign, readQuestionFinding } from './question.ts';
 
 /** The field names are those of the stored format. */
@@ -25,7 +25,7 @@ export function describeGuess(question: Question, { at, value, side }: Guess): s
 }
 
 /** The axis value that answers a guess of one: where the prompted design peaks, levels off or breaks down. */
-export function findTurn(question: Question, comparison: Comparison): number | undefined {
+export function findTurn(question: Question, comparison: SweepTable): number | undefined {
   const line = readQuestionFinding(question, comparison, question.guess.at)?.line(promptedDesign(question));
   const { peak, bend, holdsTo = Infinity } = line?.shape ?? {};
   return peak ?? bend ?? line?.points.find(({ at }) => at > holdsTo)?.at;
@@ -41,7 +41,7 @@ function gradeValue({ margin, unit }: SweepMetric, guess: number, { mean, half }
 }
 
 /** An axis value is right if it is the turn, or if its result cannot be told from the turn's. */
-function gradeTurn(question: Question, comparison: Comparison, at: number): string | undefined {
+function gradeTurn(question: Question, comparison: SweepTable, at: number): string | undefined {
   const turn = findTurn(question, comparison);
   if (turn === undefined) return undefined;
   const { values } = question.axis;
@@ -67,7 +67,7 @@ function gradeDesign(metric: SweepMetric, { results }: Column, id: string): stri
 }
 
 /** Whether the guess was right. */
-export function gradeGuess(question: Question, guess: Guess, comparison: Comparison): string {
+export function gradeGuess(question: Question, guess: Guess, comparison: SweepTable): string {
   const { axis, metric } = question;
   // `guess.at` is an index into the axis values, and `at` the value itself, such as 6 agents.
   const column = comparison.columns[guess.at];

@@ -10,7 +10,7 @@ import { formatPlotted } from '../../document/format.ts';
 import { CURRENT, KEPT } from '../../document/shortNames.ts';
 import type { Design, Lack, Topic } from '../general/facts.ts';
 import { wordGeneral } from '../general/headline.ts';
-import { type Comparison, findResult, rulesFor } from './comparison.ts';
+import { type SweepTable, findResult, rulesFor } from './comparison.ts';
 import { curveOf, findDuel, promptedDesign, readQuestionFinding, sweptResults } from './question.ts';
 
 /** The result of a run that the visitor has kept, at the settings that it had then. */
@@ -62,7 +62,7 @@ const asDesign = (line: ReturnType<typeof curveOf>, colourIndex: number): Design
   samples: [],
 });
 
-function readLacks({ metric }: Question, comparison: Comparison, id: string, at: number): Lack[] {
+function readLacks({ metric }: Question, comparison: SweepTable, id: string, at: number): Lack[] {
   const result = findResult(comparison, id, at);
   if (!result?.unfinished) return [];
   const isPartial = result.unfinished < result.sample.outcomes.length;
@@ -72,7 +72,7 @@ function readLacks({ metric }: Question, comparison: Comparison, id: string, at:
 /** The yes or no to the title, which compares `pair`. */
 function findReply(
   question: Question,
-  comparison: Comparison,
+  comparison: SweepTable,
   present: number,
   pair: readonly DesignLabel[],
 ): string | undefined {
@@ -88,7 +88,7 @@ function findReply(
 }
 
 /** The best team and the stronger single agent, or the two designs that the title names. Empty for other titles. */
-function findAsked(question: Question, comparison: Comparison, at: number): readonly DesignLabel[] {
+function findAsked(question: Question, comparison: SweepTable, at: number): readonly DesignLabel[] {
   const named = (askedPairs[question.id] ?? []).flatMap((id) =>
     question.designs.filter((one) => one.id === id),
   );
@@ -98,7 +98,7 @@ function findAsked(question: Question, comparison: Comparison, at: number): read
 /** Undefined until every design has been measured at the value of the axis that is nearest to `present`. */
 export function wordQuestion(
   question: Question,
-  comparison: Comparison,
+  comparison: SweepTable,
   present: number,
   { runs = [], kept, isChanged, caveat, isProvisional }: Circumstances = {},
 ): QuestionHeadline | undefined {

@@ -4,7 +4,7 @@ import { allDesigns, sweptValues } from '../../analysis/studies/sweep/sweep.ts';
 import { roundNoise } from '../../document/quantity.ts';
 import type { PointVerdict } from '../judge.ts';
 import type { DesignMap, MapCell, MapRows } from '../map/map.ts';
-import type { Column, Comparison, Result } from './comparison.ts';
+import type { Column, SweepTable, Result } from './comparison.ts';
 
 interface SweepMapOptions {
   /** The design of each run on screen, which has that run's colour. */
@@ -16,7 +16,7 @@ interface SweepMapOptions {
 /** `comparisons` has one for each row. */
 export function mapComparisons(
   rows: MapRows,
-  comparisons: readonly Comparison[],
+  comparisons: readonly SweepTable[],
   { runs, shaded }: SweepMapOptions,
 ): DesignMap {
   const [{ sweep }] = comparisons;

@@ -4,7 +4,7 @@ import { type DesignLabel, sweptValues } from '../../analysis/studies/sweep/swee
 import type { DesignResult, Finding } from '../../content/examples/finding.ts';
 import type { Question } from '../../content/questions/question.ts';
 import { type Line, readFinding } from '../finding.ts';
-import { type Comparison, findResult, rankResults, type Result, resultsOf, rulesFor } from './comparison.ts';
+import { type SweepTable, findResult, rankResults, type Result, resultsOf, rulesFor } from './comparison.ts';
 
 export const curveOf = (label: string, results: readonly Pick<Result, 'at' | 'outcomes'>[]): ScalingCurve =>
   createCurve(
@@ -13,13 +13,13 @@ export const curveOf = (label: string, results: readonly Pick<Result, 'at' | 'ou
   );
 
 /** A design's results where all designs run. */
-export function sweptResults(comparison: Comparison, { id }: DesignLabel): Result[] {
+export function sweptResults(comparison: SweepTable, { id }: DesignLabel): Result[] {
   const values = sweptValues(comparison.sweep.axis);
   return resultsOf(comparison, id).filter(({ at }) => values.includes(at));
 }
 
 /** Those of some designs that have a result at an axis value, the best first. */
-function rankDesigns(comparison: Comparison, designs: readonly DesignLabel[], at: number): DesignLabel[] {
+function rankDesigns(comparison: SweepTable, designs: readonly DesignLabel[], at: number): DesignLabel[] {
   const results = designs.flatMap(({ id }) => findResult(comparison, id, at) ?? []);
   return rankResults(comparison.sweep.metric, results)
     .filter(({ unfinished }) => unfinished === 0)
@@ -29,7 +29,7 @@ function rankDesigns(comparison: Comparison, designs: readonly DesignLabel[], at
 /** A question whose axis starts with a single agent asks whether the best team beats the stronger such agent. */
 export function findDuel(
   question: Question,
-  comparison: Comparison,
+  comparison: SweepTable,
   present: number,
 ): DesignLabel[] | undefined {
   const { axis, designs, baselines = [], guess } = question;
@@ -55,7 +55,7 @@ export interface QuestionReading {
  */
 export function readQuestionFinding(
   question: Question,
-  comparison: Comparison,
+  comparison: SweepTable,
   present: number,
   runs: readonly (string | undefined)[] = [],
 ): QuestionReading | undefined {

@@ -2,7 +2,7 @@
 import { meanOf } from '../../analysis/statistics/interval.ts';
 import { formatPlotted } from '../../document/format.ts';
 import { markWinner, type Score, type Scores, scoreUnfinished } from '../scores.ts';
-import { type Comparison, findResult, rulesFor } from './comparison.ts';
+import { type SweepTable, findResult, rulesFor } from './comparison.ts';
 import type { KeptResult } from './headline.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { KeptResult } from './headline.ts';
  * too, as in the headline. Undefined if some run has no place on the curve.
  */
 export function scoreSweep(
-  comparison: Comparison,
+  comparison: SweepTable,
   at: number,
   runs: readonly (string | undefined)[],
   kept: readonly KeptResult[],

@@ -9,7 +9,7 @@ import {
 import type { Sweep, SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import type { NoLead } from '../../content/examples/finding.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
-import type { Column, Comparison, Result, Verdict } from './comparison.ts';
+import type { Column, SweepTable, Result, Verdict } from './comparison.ts';
 
 /** Whether a lead is stated as a ratio. A percentage, and a metric with a margin for ties, keep their unit. */
 const hasRatio = ({ unit, margin }: SweepMetric, { leader, rival }: Verdict): boolean =>
@@ -55,7 +55,7 @@ export function describeColumn({ axis, metric }: Sweep, { at, results, verdict }
 }
 
 /** How many seeds stand behind the chart. */
-export function describeSeeds({ columns }: Comparison): string {
+export function describeSeeds({ columns }: SweepTable): string {
   const counts = columns.flatMap(({ results }) => results.map(({ sample }) => sample.outcomes.length));
   if (counts.length === 0) return '';
   const [least, most] = [Math.min(...counts), Math.max(...counts)];

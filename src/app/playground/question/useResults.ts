@@ -3,7 +3,7 @@ import { withSample } from '../../../analysis/studies/sweep/sweep.ts';
 import { findCaveat } from '../../../content/questions/answers.ts';
 import { hasChanges } from '../../../content/questions/setting.ts';
 import { interactiveStudy } from '../../../content/questions/study.ts';
-import { type Comparison, compareDesigns } from '../../../findings/sweep/comparison.ts';
+import { type SweepTable, compareDesigns } from '../../../findings/sweep/comparison.ts';
 import { type KeptResult, type QuestionHeadline, wordQuestion } from '../../../findings/sweep/headline.ts';
 import type { TrialSetup } from '../../../findings/why/trials.ts';
 import { useAsync } from '../../common/useAsync.ts';
@@ -18,7 +18,7 @@ import { setUpQuestionTrials } from './store/trials.ts';
 export interface Results {
   measuring: Measuring;
   /** A first seed stands in for a point until more have run. */
-  comparison: Comparison;
+  comparison: SweepTable;
   kept: readonly KeptResult[];
   /** Provisional until every point is measured, and absent until the present one is. */
   headline?: QuestionHeadline;

@@ -5,7 +5,7 @@ import { designsAt } from '../../../../content/questions/setting.ts';
 import { interactiveStudy, questionStudy } from '../../../../content/questions/study.ts';
 import { type Catalog, findParameter, withLiveValues } from '../../../../document/parameters.ts';
 import type { StoredResult } from '../../../../findings/points/measurement.ts';
-import { type Comparison, findResult } from '../../../../findings/sweep/comparison.ts';
+import { type SweepTable, findResult } from '../../../../findings/sweep/comparison.ts';
 import type { KeptResult } from '../../../../findings/sweep/headline.ts';
 import { designScenario, type Experiment, isSameSystem, readSetting, shownQuestion } from './experiment.ts';
 
@@ -46,7 +46,7 @@ export function listKeptRuns(
 /** Those that have a mean. `results` are those of their studies, in order. */
 export function readKeptRuns(
   runs: readonly KeptRun[],
-  comparison: Comparison,
+  comparison: SweepTable,
   results: readonly StoredResult[],
 ): KeptResult[] {
   const measured = runs.filter(({ study }) => study);
