@@ -35,7 +35,7 @@ export interface Turn extends MeasuredPoint {
   promised: number;
 }
 
-export interface Comparison {
+export interface MeasuredFit {
   process: Process;
   points: readonly MeasuredPoint[];
   /** The point of the most agents. */
@@ -87,7 +87,7 @@ export function forecastRate(smaller: MeasuredPoint, larger: MeasuredPoint, agen
 }
 
 /** The value at a size within the measurements. From one to the next, the time that a task takes changes evenly. */
-function interpolate({ process, points }: Comparison, agents: number): number | undefined {
+function interpolate({ process, points }: MeasuredFit, agents: number): number | undefined {
   const below = points.findLast((point) => point.agents <= agents);
   const above = points.find((point) => point.agents >= agents);
   if (!below || !above) return undefined;
@@ -98,7 +98,7 @@ function interpolate({ process, points }: Comparison, agents: number): number | 
 }
 
 /** The point of a size that lies between two measurements, unless these are in doubt or confirm the steps. */
-export function estimateBetween(comparison: Comparison, agents: number): MeasuredPoint | undefined {
+export function estimateBetween(comparison: MeasuredFit, agents: number): MeasuredPoint | undefined {
   const { points, confirms, suspect, exceeded, spent } = comparison;
   if (confirms || suspect || exceeded || spent || points.some((point) => point.agents === agents))
     return undefined;
@@ -148,7 +148,7 @@ function findSpent(process: Process, { agents, value }: MeasuredPoint, seconds: 
   return least(spent, ({ perHour }) => perHour);
 }
 
-function findExceeded(process: Process, points: readonly MeasuredPoint[]): Comparison['exceeded'] {
+function findExceeded(process: Process, points: readonly MeasuredPoint[]): MeasuredFit['exceeded'] {
   const exceeded = points.flatMap((by) =>
     listRateLimits(process, by.agents)
       .filter(({ perHour }) => convert(process, by.value) > TIE * perHour)
@@ -159,8 +159,8 @@ function findExceeded(process: Process, points: readonly MeasuredPoint[]): Compa
 
 async function findForecast(
   gauge: Pick<Gauge, 'rate'>,
-  { process, points, largest, ratio, standsAlone }: Comparison,
-): Promise<Comparison['forecast']> {
+  { process, points, largest, ratio, standsAlone }: MeasuredFit,
+): Promise<MeasuredFit['forecast']> {
   const smaller = points.findLast((point) => point.agents <= largest.agents / MIN_SIZE_RATIO);
   const agents = Math.min(2 * largest.agents, largestSize(process));
   if (!smaller || agents <= largest.agents) return undefined;
@@ -186,7 +186,7 @@ export async function compareMeasured(
   process: Process,
   points: readonly MeasuredPoint[],
   periodSeconds = Infinity,
-): Promise<Comparison> {
+): Promise<MeasuredFit> {
   const largest = points[points.length - 1];
   const spent = findSpent(process, largest, periodSeconds);
   // The steps give the output in the long run.
@@ -209,7 +209,7 @@ export async function compareMeasured(
   const confirms = agrees && !exceeded && ratios.every((one) => factorBetween(one, ratio) <= TIE);
   const standsAlone = hasUneditedSteps(process) && !(agrees && !exceeded && ratios.every(isTolerable));
   const basis = { process, points, largest, ratio, standsAlone };
-  const comparison: Comparison = standsAlone
+  const comparison: MeasuredFit = standsAlone
     ? { ...basis, agrees: false, confirms: false, turn: measuredTurn }
     : { ...basis, agrees, confirms, turn, suspect, exceeded, spent };
   if (comparison.turn || comparison.suspect || comparison.spent) return comparison;
@@ -220,7 +220,7 @@ export async function compareMeasured(
  * Drops the changes of size that go beyond a turn, or whose gain is not what was measured between those sizes.
  * Steps that miss a turn lack the real limit, so changes to them go too.
  */
-export function withoutContradicted(help: Help, comparison: Comparison, agents: number): Help {
+export function withoutContradicted(help: Help, comparison: MeasuredFit, agents: number): Help {
   const { confirms, turn, standsAlone } = comparison;
   if (standsAlone) return { ...help, gains: [] };
   const before = confirms ? undefined : interpolate(comparison, agents);

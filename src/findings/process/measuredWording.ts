@@ -7,7 +7,7 @@ import { countAgents } from './changes.ts';
 import type { ProcessFinding } from './finding.ts';
 import type { Limit } from './limits.ts';
 import {
-  type Comparison,
+  type MeasuredFit,
   convert,
   estimateBetween,
   isForeseen,
@@ -44,7 +44,7 @@ function formatGain({ tasks }: Process, gain: number): string {
   return `${change} ${factor > 1 ? 'more' : 'less'}${tasks > 0 ? ' time' : ''}`;
 }
 
-function wordTurn({ process, largest }: Comparison, { kind, agents, gain }: Turn): Wording {
+function wordTurn({ process, largest }: MeasuredFit, { kind, agents, gain }: Turn): Wording {
   const course =
     process.tasks > 0
       ? { falls: 'more take longer', levels: 'more save little' }
@@ -53,14 +53,14 @@ function wordTurn({ process, largest }: Comparison, { kind, agents, gain }: Turn
 }
 
 /** What was measured, if the steps have no part in the answer. */
-function wordMeasured({ process, points, largest }: Comparison, period: Period): Wording {
+function wordMeasured({ process, points, largest }: MeasuredFit, period: Period): Wording {
   const [size, before] = [countAgents(largest.agents), points.at(-2)];
   if (!before) return say`You measured ${bold(formatValue(process, largest.value, period))} with ${size}.`;
   const gain = convert(process, largest.value) / convert(process, before.value);
   return say`From ${formatNumber(before.agents)} to ${size}, you measured ${bold(formatGain(process, gain))}.`;
 }
 
-function wordLimit({ process, largest }: Comparison, { step, perHour }: Limit): Wording {
+function wordLimit({ process, largest }: MeasuredFit, { step, perHour }: Limit): Wording {
   const { name, rate, rateSeconds, uses } = process.steps[step];
   const limit = formatRate(rate, rateSeconds);
   if (process.tasks === 0)
@@ -70,7 +70,7 @@ function wordLimit({ process, largest }: Comparison, { step, perHour }: Limit): 
   return say`${bold(name)} uses ${needed} in all, so at ${limit} it takes about ${bold(formatStepTime(convert(process, perHour), 2))}.`;
 }
 
-function wordAgreement({ process, largest: { agents }, ratio }: Comparison): Wording {
+function wordAgreement({ process, largest: { agents }, ratio }: MeasuredFit): Wording {
   const agrees = isTolerable(ratio);
   const yours = (plural: string, singular: string): string =>
     agents === 1 ? `Your agent ${singular}` : `Your ${countAgents(agents)} ${plural}`;
@@ -90,7 +90,7 @@ function wordAgreement({ process, largest: { agents }, ratio }: Comparison): Wor
   return say`${yours('finish', 'finishes')} ${shortfall} these steps allow.`;
 }
 
-function wordForecast(comparison: Comparison, period: Period): Wording {
+function wordForecast(comparison: MeasuredFit, period: Period): Wording {
   const { process, largest, forecast, standsAlone } = comparison;
   const { agents } = largest;
   const limit = largestSize(process);
@@ -111,7 +111,7 @@ function wordForecast(comparison: Comparison, period: Period): Wording {
 }
 
 /** What holds for the size that is set, or else what to try next. `own` is the steps' point at that size. */
-function wordOutlook(comparison: Comparison, period: Period, own?: MeasuredPoint): Wording {
+function wordOutlook(comparison: MeasuredFit, period: Period, own?: MeasuredPoint): Wording {
   const { process, points, agrees, turn, suspect, spent, forecast } = comparison;
   const isBatch = process.tasks > 0;
   const format = ({ value }: MeasuredPoint): Wording => bold(formatValue(process, value, period));
@@ -135,11 +135,11 @@ function wordOutlook(comparison: Comparison, period: Period, own?: MeasuredPoint
 }
 
 /** Whether the steps name a limit and a size that the measurements bear out. A measured fall speaks for itself. */
-export const isBorneOut = ({ confirms, turn }: Comparison, { diagnosis, size }: ProcessFinding): boolean =>
+export const isBorneOut = ({ confirms, turn }: MeasuredFit, { diagnosis, size }: ProcessFinding): boolean =>
   confirms && turn?.kind !== 'falls' && diagnosis.cause !== undefined && size < Infinity;
 
 /** No hidden limit is named, since two sizes seldom reveal one. */
-export function wordComparison(comparison: Comparison, period: Period, finding?: ProcessFinding): Wording {
+export function wordComparison(comparison: MeasuredFit, period: Period, finding?: ProcessFinding): Wording {
   const { process, largest, turn, exceeded, standsAlone } = comparison;
   if (exceeded) {
     const limit = wordLimit(comparison, exceeded);

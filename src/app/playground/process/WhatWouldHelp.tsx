@@ -4,7 +4,7 @@ import { formatNumber } from '../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../engine/contract/processText.ts';
 import type { Gain, Help } from '../../../findings/process/help.ts';
 import { listLimits } from '../../../findings/process/limits.ts';
-import type { Comparison } from '../../../findings/process/measured.ts';
+import type { MeasuredFit } from '../../../findings/process/measured.ts';
 import { formatOutput, periodOfArrivals } from '../../../findings/process/wording.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController } from '../context.ts';
@@ -33,7 +33,7 @@ function describePresent(help: Help, { process, periodSeconds }: System): string
 }
 
 /** What stands in for the caption if the steps miss the measurements. `changeCount` is undefined until it is known. */
-function describeDoubt({ standsAlone }: Comparison, changeCount?: number): string {
+function describeDoubt({ standsAlone }: MeasuredFit, changeCount?: number): string {
   if (standsAlone)
     return 'The starting steps do not match your measurements, so the answer leaves them out. Type your own steps to find out.';
   return changeCount === 0

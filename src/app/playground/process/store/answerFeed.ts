@@ -18,7 +18,7 @@ import { findProcess, type ProcessFinding } from '../../../../findings/process/f
 import { findHelp, type Help } from '../../../../findings/process/help.ts';
 import {
   compareMeasured,
-  type Comparison,
+  type MeasuredFit,
   type MeasuredPoint,
   withoutContradicted,
 } from '../../../../findings/process/measured.ts';
@@ -57,7 +57,7 @@ export interface Answer {
   own?: number;
   finding?: ProcessFinding;
   /** Of the steps with the visitor's measurements. It arrives with the finding. */
-  comparison?: Comparison;
+  comparison?: MeasuredFit;
   curve?: Curve;
   help?: Help;
   /** A sentence on how far the named size moves if the times are off. */
@@ -177,7 +177,7 @@ class AnswerFeed {
   private async measureCurve(
     gauge: Gauge,
     finding: ProcessFinding,
-    comparison: Comparison | undefined,
+    comparison: MeasuredFit | undefined,
     designs: Design[],
     isDragging: boolean,
   ): Promise<Curve> {
