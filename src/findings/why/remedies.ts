@@ -108,7 +108,7 @@ const onSeedsOfCurve = (trial: Trial, { seeds }: TrialSetup): Trial =>
 type RunTrial = (scenario: Scenario, seeds: number) => Promise<Trial | undefined>;
 
 /** Holds candidates against the present result. */
-interface Comparison {
+interface RemedyTester {
   now: Trial;
   /** The best of a group that helps, and how many of the group were run to the end. */
   tryGroup(group: CandidateGroup): Promise<{ best?: Remedy; tried: number }>;
@@ -123,11 +123,11 @@ export const rankRemedies = (remedies: readonly Remedy[], rules: Rules): Remedy[
   sort(remedies, (a, b) => compareRemedies(b, a, rules));
 
 /** Undefined if the present has no trial. */
-async function prepareComparison(
+async function prepareTester(
   runner: TrialRunner,
   setup: TrialSetup,
   run: RunTrial,
-): Promise<Comparison | undefined> {
+): Promise<RemedyTester | undefined> {
   const { present, start, rules } = setup;
   const [before, usual] = await Promise.all([setup.run(runner, start), run(present, setup.seeds)]);
   if (!usual) return undefined;
@@ -143,7 +143,7 @@ async function prepareComparison(
     if (!more || !moreNow) return false;
     return gainsEnough(more, moreNow, before, rules) && leads(more, moreNow, rules);
   }
-  async function tryGroup(group: CandidateGroup): ReturnType<Comparison['tryGroup']> {
+  async function tryGroup(group: CandidateGroup): ReturnType<RemedyTester['tryGroup']> {
     let tried = 0;
     async function tryCandidate(candidate: Candidate): Promise<Remedy[]> {
       const trial = await run(candidate.scenario, now.outcomes.length);
@@ -167,12 +167,12 @@ async function readKnown(
   const read = runner.read?.bind(runner);
   if (!read) return undefined;
   const reader: TrialRunner = { ...runner, measure: async (study) => read(study) };
-  const comparison = await prepareComparison(reader, setup, (scenario, seeds) =>
+  const tester = await prepareTester(reader, setup, (scenario, seeds) =>
     setup.run(reader, scenario, { seeds }),
   );
-  if (!comparison) return undefined;
-  const results = await Promise.all(groups.map((group) => comparison.tryGroup(group)));
-  return { now: comparison.now, best: results.map(({ best }) => best) };
+  if (!tester) return undefined;
+  const results = await Promise.all(groups.map((group) => tester.tryGroup(group)));
+  return { now: tester.now, best: results.map(({ best }) => best) };
 }
 
 export interface RemedySearch {
@@ -206,7 +206,7 @@ export async function findRemedies(
   if (known && portions === 1) report?.(summarize(known.now));
 
   let work = 0;
-  const comparison = await prepareComparison(runner, setup, async (scenario, seeds) => {
+  const tester = await prepareTester(runner, setup, async (scenario, seeds) => {
     const trial = await setup.run(runner, scenario, {
       seeds,
       metrics: [DURATION, SENT, ...listPriceMetrics(setup, scenario)],
@@ -214,7 +214,7 @@ export async function findRemedies(
     work += seeds * (trial?.means[SENT] ?? 0);
     return trial;
   });
-  if (!comparison) return undefined;
+  if (!tester) return undefined;
   let portion = 1;
   for (const [i, group] of groups.entries()) {
     // What the page shows is always tried, so that the result does not depend on what was known beforehand.
@@ -222,11 +222,11 @@ export async function findRemedies(
       if (portion === portions) break;
       [portion, work] = [portion + 1, 0];
     }
-    const result = await comparison.tryGroup(group);
+    const result = await tester.tryGroup(group);
     best[i] = result.best;
     tried += result.tried;
     left -= group.length;
-    if (portion === portions) report?.(summarize(comparison.now));
+    if (portion === portions) report?.(summarize(tester.now));
   }
-  return summarize(comparison.now);
+  return summarize(tester.now);
 }
