@@ -53,7 +53,7 @@ export interface ComparedRun {
   edges: readonly WeightedEdge[];
 }
 
-export interface Comparison {
+export interface RunRows {
   runs: readonly ComparedRun[];
   columns: readonly Column[];
 }
@@ -226,7 +226,7 @@ const layOutNarrowRow = (y: number, height: number): RowLayout => ({
 export function drawRows(
   target: Surface,
   palette: Palette,
-  { runs, columns }: Comparison,
+  { runs, columns }: RunRows,
   size: Size,
   highlighted = -1,
 ): Rect[] {
@@ -266,7 +266,7 @@ function describeMeasurement({ title, unit, parts }: Column, bar: Measurement): 
   return `${title} ${formatValue(bar.value, unit)}${details.length > 0 ? ` (${details.join(', ')})` : ''}`;
 }
 
-export const describeRows = ({ runs, columns }: Comparison): string =>
+export const describeRows = ({ runs, columns }: RunRows): string =>
   runs
     .map((run, row) => {
       const values = columns.map((column) => describeMeasurement(column, column.measurements[row]));
@@ -274,7 +274,7 @@ export const describeRows = ({ runs, columns }: Comparison): string =>
     })
     .join(' ');
 
-export function rowsTable({ runs, columns }: Comparison): DataTable {
+export function rowsTable({ runs, columns }: RunRows): DataTable {
   const toCell = (value = NaN): number | string => (Number.isNaN(value) ? '' : value);
   return {
     headers: ['Run', 'Measure', 'Value', '95% low', '95% high'],
