@@ -4,7 +4,7 @@ import type { Process, Step } from '../../engine/contract/processSteps.ts';
 import { formatLimit } from '../../engine/contract/processText.ts';
 import type { Limit } from './limits.ts';
 
-export interface Change {
+export interface Proposal {
   /** Its row under “What would help?”, and the name of its line. */
   label: string;
   /** Its name within the headline. */
@@ -18,25 +18,25 @@ export interface Change {
   agents?: number;
 }
 
-export function changeStep(process: Process, index: number, values: Partial<Step>, short: string): Change {
+export function changeStep(process: Process, index: number, values: Partial<Step>, short: string): Proposal {
   const step = process.steps[index];
   const steps = process.steps.with(index, { ...step, ...values });
   return { label: `${step.name}: ${short}`, short, step: step.name, process: { ...process, steps } };
 }
 
-export const dropSlowdown = (process: Process, index: number): Change => ({
+export const dropSlowdown = (process: Process, index: number): Proposal => ({
   ...changeStep(process, index, { extraSeconds: 0 }, 'no slowdown'),
   action: 'Removing that slowdown',
 });
 
 /** Halves the odds of a conflict, at every size. */
-export function halveConflicts(process: Process, index: number): Change {
+export function halveConflicts(process: Process, index: number): Proposal {
   const { back } = process.steps[index];
   const change = changeStep(process, index, { back: back / (2 - back) }, 'half as many conflicts');
   return { ...change, action: 'Halving the conflicts' };
 }
 
-export const halveStart = (process: Process): Change => ({
+export const halveStart = (process: Process): Proposal => ({
   label: 'Start twice as fast',
   short: 'a start twice as fast',
   process: { ...process, startSeconds: process.startSeconds / 2 },
@@ -47,7 +47,7 @@ function changeLimits(
   limits: readonly Limit[],
   raise: (value: number, limit: Limit) => number,
   verbs: [string, string],
-): Change {
+): Proposal {
   let { steps } = process;
   for (const limit of limits) {
     const step = steps[limit.step];
@@ -63,13 +63,13 @@ function changeLimits(
   return { label: `${order} ${which} limits`, short: `${which} ${result}`, process: { ...process, steps } };
 }
 
-export const doubleLimits = (process: Process, limits: readonly Limit[]): Change => ({
+export const doubleLimits = (process: Process, limits: readonly Limit[]): Proposal => ({
   ...changeLimits(process, limits, (value) => 2 * value, ['Double', 'doubled']),
   action: limits.length === 1 ? 'Doubling that step’s limit' : 'Doubling those limits',
 });
 
 /** Raises each limit to the first whole number, of two significant digits for a rate, that allows `perHour`. */
-export function raiseLimits(process: Process, limits: readonly Limit[], perHour: number): Change {
+export function raiseLimits(process: Process, limits: readonly Limit[], perHour: number): Proposal {
   function raise(value: number, limit: Limit): number {
     const needed = (value * perHour) / limit.perHour;
     const unit = limit.key === 'rate' ? Math.max(1, 10 ** Math.floor(Math.log10(needed) - 1)) : 1;
@@ -81,7 +81,7 @@ export function raiseLimits(process: Process, limits: readonly Limit[], perHour:
 export const countAgents = (agents: number): string =>
   `${formatNumber(agents)} agent${agents === 1 ? '' : 's'}`;
 
-export const resize = (process: Process, agents: number, label: string): Change => ({
+export const resize = (process: Process, agents: number, label: string): Proposal => ({
   label,
   short: label,
   process,

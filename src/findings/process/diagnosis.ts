@@ -11,7 +11,7 @@ import {
   workSeconds,
 } from '../../engine/contract/processSteps.ts';
 import { losesMuch } from '../shape.ts';
-import { type Change, changeStep, doubleLimits, dropSlowdown, halveConflicts } from './changes.ts';
+import { type Proposal, changeStep, doubleLimits, dropSlowdown, halveConflicts } from './changes.ts';
 import {
   agentSeconds,
   allowedPerHour,
@@ -35,7 +35,7 @@ interface Cause {
   /** "clog": work that conflicts is redone at a limit. "conflicts": it only takes the agents' time. */
   kind: 'queue' | 'slowdown' | 'clog' | 'conflicts';
   steps: number[];
-  fix: Change;
+  fix: Proposal;
 }
 
 export interface Diagnosis extends Survey {

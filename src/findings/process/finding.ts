@@ -1,7 +1,7 @@
 /** The finding of a process, as data: how many agents are worth running, where the rest wait, and what a fix does. */
 import type { System } from '../../content/process/starts.ts';
 import { agentStepCount, MAX_PROCESS_AGENTS, type Process } from '../../engine/contract/processSteps.ts';
-import { type Change, doubleLimits, raiseLimits } from './changes.ts';
+import { type Proposal, doubleLimits, raiseLimits } from './changes.ts';
 import { type Diagnosis, diagnose, sizeOf } from './diagnosis.ts';
 import { ceilingOf, type Limit, listLimits, tightestOf } from './limits.ts';
 import { BACKLOG_PER_HOUR, differClearly, type Gauge, isCalculated, type Reading } from './points.ts';
@@ -30,7 +30,7 @@ interface Basis extends System {
   isCalculated: boolean;
   /** The size that the headline names. Infinity if it names none. */
   size: number;
-  fix?: Change;
+  fix?: Proposal;
 }
 
 /** Work never runs out, and each task keeps its agent or finds no tighter limit after leaving it. */
@@ -71,7 +71,7 @@ export type ProcessFinding = EndlessFinding | BatchFinding | ArrivalsFinding | P
 async function raiseToDemand(
   gauge: Gauge,
   { process, agents, diagnosis }: Basis,
-): Promise<Change | undefined> {
+): Promise<Proposal | undefined> {
   const kind = diagnosis.cause?.kind;
   if (kind !== 'queue' && kind !== 'clog') return undefined;
   const wanted = process.arrivalsPerHour / (kind === 'clog' ? MAX_CLOGGED_LOAD : MAX_STEADY_LOAD);

@@ -9,7 +9,7 @@ import {
   withUsualConflicts,
   workSeconds,
 } from '../../engine/contract/processSteps.ts';
-import { type Change, changeStep, countAgents, doubleLimits, halveStart, resize } from './changes.ts';
+import { type Proposal, changeStep, countAgents, doubleLimits, halveStart, resize } from './changes.ts';
 import { readCurvePoint } from './curve.ts';
 import { blameCrowding, NEARLY_AS_MANY } from './diagnosis.ts';
 import { measurePileGrowth, type ProcessFinding } from './finding.ts';
@@ -24,7 +24,7 @@ const MIN_SIMULATED_GAIN = 0.005;
 const MAX_CHANGES = 4;
 
 export interface Gain {
-  change: Change;
+  change: Proposal;
   /** The relative change of the measure, such as 0.79. Absent if it is within the noise. */
   share?: number;
 }
@@ -42,7 +42,7 @@ export interface Help {
 }
 
 /** A better number of agents, if the finding names one. */
-function proposeSize(finding: ProcessFinding): Change | undefined {
+function proposeSize(finding: ProcessFinding): Proposal | undefined {
   const { process, agents, size, diagnosis } = finding;
   if (finding.work === 'arrivals' && finding.keepsUp)
     return agents < MAX_PROCESS_AGENTS ? resize(process, agents + 1, 'One more agent') : undefined;
@@ -53,10 +53,10 @@ function proposeSize(finding: ProcessFinding): Change | undefined {
 }
 
 /** Up to four changes. Their order does not depend on their gains, so that the rows hold still during a drag. */
-function listChanges(finding: ProcessFinding): Change[] {
+function listChanges(finding: ProcessFinding): Proposal[] {
   const { process, agents, fix, size } = finding;
   const { steps } = process;
-  const speedUp = (index: number): Change | undefined =>
+  const speedUp = (index: number): Proposal | undefined =>
     steps[index].seconds >= 2 * MIN_SECONDS
       ? changeStep(process, index, { seconds: steps[index].seconds / 2 }, 'twice as fast')
       : undefined;
@@ -140,7 +140,7 @@ export async function findHelp(gauge: Gauge, finding: ProcessFinding): Promise<H
   const { process, agents } = finding;
   const measure = chooseMeasure(finding);
   const now = await readMeasure(gauge, finding, finding);
-  async function measureGain(change: Change): Promise<Gain[]> {
+  async function measureGain(change: Proposal): Promise<Gain[]> {
     const system = { process: change.process, agents: change.agents ?? agents };
     // More agents can hinder each other so much that arrivals have no mean time any more.
     if (measure === 'taskTime' && !(await keepsUp(gauge, system))) return [];

@@ -17,7 +17,7 @@ import {
   guessPeriodSeconds,
   MAX_READABLE_COUNT,
 } from '../../engine/contract/processText.ts';
-import { type Change, countAgents } from './changes.ts';
+import { type Proposal, countAgents } from './changes.ts';
 import { WORTHWHILE } from './diagnosis.ts';
 import type {
   ArrivalsFinding,
@@ -183,7 +183,7 @@ function wordBatch(finding: BatchFinding): Wording {
 }
 
 /** The fix for too many arrivals may also raise limits at steps that the headline has not blamed. */
-function nameRemedy(finding: ArrivalsFinding, fix: Change, colour: number): Wording {
+function nameRemedy(finding: ArrivalsFinding, fix: Proposal, colour: number): Wording {
   const { process, diagnosis } = finding;
   const changed = [...process.steps.keys()].filter(
     (index) => fix.process.steps[index] !== process.steps[index],
@@ -292,7 +292,7 @@ export function wordProcess(finding: ProcessFinding, hasFixLine = true): Wording
 }
 
 /** For a headline without the table of steps beside it: "With 2 at once in Review". */
-export function nameStepOfFix(wording: Wording, fix?: Change): Wording {
+export function nameStepOfFix(wording: Wording, fix?: Proposal): Wording {
   if (fix?.step === undefined) return wording;
   const named = `${fix.short} in ${fix.step}`;
   return wording.map((piece) =>
