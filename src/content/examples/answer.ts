@@ -48,7 +48,7 @@ export interface Conclusion {
 /** Takes the example's own run and then each pinned run. Undefined leaves the sentence to the general wording. */
 export type ResultStatement = (...runs: Reading[]) => Conclusion | string | undefined;
 
-export interface Answer {
+export interface ExampleAnswer {
   /**
    * Words the finding of the scaling curve, for Run and Scaling alike: what more agents do, and why. With
    * `sliderStops` it follows a drag. Undefined says that an edit has made the runs other than those it speaks of.

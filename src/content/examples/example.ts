@@ -3,7 +3,7 @@ import type { PlaygroundDocument } from '../schema/document.ts';
 import type { FlowNote } from '../../engine/contract/flowPicture.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { ReadSetting } from '../schema/setting.ts';
-import type { Answer } from './answer.ts';
+import type { ExampleAnswer } from './answer.ts';
 
 /** What an example's Try button does. */
 export interface TryAction {
@@ -68,7 +68,7 @@ export interface Example {
   /** The finding with the settings as they ship, for the gallery. */
   summary: string;
   /** Answers `question` at the user's settings. */
-  answer: Answer;
+  answer: ExampleAnswer;
   /** One thing to try, shown after "Try:". */
   suggestion: string;
   /** Makes the suggestion a button. */

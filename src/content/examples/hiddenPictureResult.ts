@@ -1,6 +1,6 @@
 /** The start page's answer: how much of the picture the agents find, and what its switches do to them. */
 import { PIXEL_COUNT } from '../../engine/contract/pixels.ts';
-import type { Answer, Reading } from './answer.ts';
+import type { ExampleAnswer, Reading } from './answer.ts';
 import type { NamedLimit, NamedSwitch, Obstacle } from '../schema/display.ts';
 import type { CauseNote } from './example.ts';
 import {
@@ -212,7 +212,7 @@ function explainSharing(
   };
 }
 
-export const answerHiddenPicture = (obstacles: readonly Obstacle[]): Answer => ({
+export const answerHiddenPicture = (obstacles: readonly Obstacle[]): ExampleAnswer => ({
   word: (finding) => wordSharing(finding, obstacles),
   why: (finding) => explainSharing(finding, obstacles),
   metrics: [ROUNDS],
