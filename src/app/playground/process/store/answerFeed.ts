@@ -50,7 +50,7 @@ export interface Curve {
 }
 
 /** Parts that are stale belong to earlier settings, and stay in sight until they are replaced. */
-export interface Answer {
+export interface ProcessAnswer {
   system: System;
   measured?: MeasuredPoint[];
   /** The visitor's own point, which comes first. */
@@ -111,8 +111,8 @@ async function measure(study: Study, signal: AbortSignal): Promise<Sample> {
 class AnswerFeed {
   private readonly controller: PlaygroundController;
   private readonly listeners = new Set<() => void>();
-  private shown: Answer;
-  private latest: Answer;
+  private shown: ProcessAnswer;
+  private latest: ProcessAnswer;
   /** The curve of the latest settings that were not under the finger. */
   private released?: Curve;
   private request = { key: '', work: new AbortController() };
@@ -125,7 +125,7 @@ class AnswerFeed {
     this.shown = this.latest;
   }
 
-  readonly getSnapshot = (): Answer => this.shown;
+  readonly getSnapshot = (): ProcessAnswer => this.shown;
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener);
@@ -161,14 +161,14 @@ class AnswerFeed {
     for (const listener of this.listeners) listener();
   }
 
-  private record(parts: Partial<Answer>): void {
+  private record(parts: Partial<ProcessAnswer>): void {
     const stale = this.latest.stale.filter((name) => !(name in parts));
     this.latest = { ...this.latest, stale, ...parts };
     this.showTimer ??= setTimeout(() => this.show(), SHOW_DELAY_MS);
   }
 
   /** The line that stays behind a changed one. A change of the size alone keeps the one that is there. */
-  private findEarlier({ process }: System): Answer['earlier'] {
+  private findEarlier({ process }: System): ProcessAnswer['earlier'] {
     const before = this.released?.lines[0];
     if (!before || isSameProcess(before.process, process)) return this.latest.earlier;
     return isRelated(before.process, process) ? before : undefined;
@@ -204,7 +204,7 @@ class AnswerFeed {
     const [{ process, agents, periodSeconds, measured }] = designs;
     const system = { process, agents, periodSeconds };
     const gauge = createGauge((study) => measure(study, signal));
-    const record = (parts: Partial<Answer>): void => {
+    const record = (parts: Partial<ProcessAnswer>): void => {
       signal.throwIfAborted();
       this.record(parts);
     };

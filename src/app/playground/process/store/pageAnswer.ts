@@ -29,7 +29,7 @@ import type {
   PageAnswer,
 } from '../../../../findings/answer.ts';
 import { runColour } from '../../../../document/runColour.ts';
-import { type Answer, type Curve, hasSameMeasure, isSameProcess } from './answerFeed.ts';
+import { type ProcessAnswer, type Curve, hasSameMeasure, isSameProcess } from './answerFeed.ts';
 import { readDuration } from '../../store/steps/phrases.ts';
 import { joinTable, lacksTokens, type Row } from '../../store/steps/table.ts';
 import { unitOfTime } from '../../store/steps/typing.ts';
@@ -47,35 +47,35 @@ type DesignLine = Curve['lines'][number];
 const valueAtSize = ({ sizes, values, agents }: DesignLine): number => values[sizes.indexOf(agents)];
 
 /** The lines that hold for the present steps. A change of the size alone leaves them true while its point is simulated. */
-function listValidLines(answer: Answer): DesignLine[] {
+function listValidLines(answer: ProcessAnswer): DesignLine[] {
   const { curve, system, stale } = answer;
   if (!curve || showsOnlyMeasured(answer)) return [];
   return !stale.includes('curve') || isSameProcess(curve.lines[0].process, system.process) ? curve.lines : [];
 }
 
 /** Like the lines, it outlasts a change of the size alone. */
-const validComparison = ({ comparison, measured, system }: Answer): Answer['comparison'] =>
+const validComparison = ({ comparison, measured, system }: ProcessAnswer): ProcessAnswer['comparison'] =>
   measured && comparison && isSameProcess(comparison.process, system.process) ? comparison : undefined;
 
 /** Steps that have no part in the answer are not drawn, unless they are compared with a kept run. */
-const showsOnlyMeasured = (answer: Answer): boolean =>
+const showsOnlyMeasured = (answer: ProcessAnswer): boolean =>
   validComparison(answer)?.standsAlone === true &&
   (answer.curve?.hasFix || (answer.curve?.lines.length ?? 1) === 1);
 
-function estimateOwn(answer: Answer): MeasuredPoint | undefined {
+function estimateOwn(answer: ProcessAnswer): MeasuredPoint | undefined {
   const comparison = validComparison(answer);
   return comparison && estimateBetween(comparison, answer.system.agents);
 }
 
 /** The visitor's own period, or else one that suits the curve. */
-export function periodOfAnswer(answer: Answer): Period {
+export function periodOfAnswer(answer: ProcessAnswer): Period {
   const { process, periodSeconds } = answer.system;
   if (periodSeconds || process.arrivalsPerHour > 0)
     return periodOfArrivals(process.arrivalsPerHour, periodSeconds);
   return periodOf(max(listValidLines(answer).at(0)?.values ?? []) ?? (findTop(answer, []) || 1));
 }
 
-function findTop(answer: Answer, lines: readonly DesignLine[]): number {
+function findTop(answer: ProcessAnswer, lines: readonly DesignLine[]): number {
   const { system, own, earlier, measured = [] } = answer;
   const { tasks, arrivalsPerHour } = system.process;
   const ownValues = [own ?? 0, arrivalsPerHour, ...(tasks > 0 ? [] : (lines.at(0)?.values ?? []))];
@@ -100,7 +100,7 @@ function describeLeftOut({ scenario, commands }: PlaygroundDocument): string | u
 }
 
 /** Says whether the lines are calculated or simulated, and what they assume. */
-function describeBasis(answer: Answer, leftOut?: string): string | undefined {
+function describeBasis(answer: ProcessAnswer, leftOut?: string): string | undefined {
   const { curve, system, error } = answer;
   if (!curve || error || showsOnlyMeasured(answer)) return undefined;
   const calculated = curve.lines.filter(({ isCalculated }) => isCalculated).length;
@@ -111,7 +111,7 @@ function describeBasis(answer: Answer, leftOut?: string): string | undefined {
 }
 
 function listLayers(
-  answer: Answer,
+  answer: ProcessAnswer,
   scale: (value: number) => number,
   format: (value: number) => string,
 ): CurveLayer[] {
@@ -139,10 +139,10 @@ function listLayers(
   return [dots, { kind: 'forecast', from: place(largest), to, note: RANGE_NOTE, intervalLabel: RANGE_LABEL }];
 }
 
-const findStepLackingTokens = ({ system }: Answer, { view }: PlaygroundDocument): Row | undefined =>
+const findStepLackingTokens = ({ system }: ProcessAnswer, { view }: PlaygroundDocument): Row | undefined =>
   joinTable(system.process, view.table).steps.find(lacksTokens);
 
-function curveOf(given: Answer, document: PlaygroundDocument): AnswerCurve {
+function curveOf(given: ProcessAnswer, document: PlaygroundDocument): AnswerCurve {
   const isOnlyMeasured = showsOnlyMeasured(given);
   const answer = isOnlyMeasured ? { ...given, earlier: undefined } : given;
   const { system, own, finding, curve, earlier, stale } = answer;
@@ -220,7 +220,7 @@ function curveOf(given: Answer, document: PlaygroundDocument): AnswerCurve {
   };
 }
 
-function headlineOf(answer: Answer, document: PlaygroundDocument): AnswerHeadline {
+function headlineOf(answer: ProcessAnswer, document: PlaygroundDocument): AnswerHeadline {
   const { finding, comparison, stale, error } = answer;
   if (error) return { wording: say`There is no answer for these steps. ${error}`, isStale: false };
   const lacking = findStepLackingTokens(answer, document);
@@ -237,7 +237,7 @@ function headlineOf(answer: Answer, document: PlaygroundDocument): AnswerHeadlin
   };
 }
 
-export const pageAnswerOf = (answer: Answer, document: PlaygroundDocument): PageAnswer => ({
+export const pageAnswerOf = (answer: ProcessAnswer, document: PlaygroundDocument): PageAnswer => ({
   headline: headlineOf(answer, document),
   curve: curveOf(answer, document),
 });
