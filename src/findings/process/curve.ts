@@ -2,7 +2,7 @@
 import { range, scalePow } from 'd3';
 import type { System } from '../../content/process/starts.ts';
 import { MAX_PROCESS_AGENTS } from '../../engine/contract/processSteps.ts';
-import type { ProcessFinding } from './finding.ts';
+import type { ProcessFinding } from './teamSize.ts';
 import { ceilingOf, handsOff, listLimits } from './limits.ts';
 import { type Gauge, isCalculated, type Reading } from './points.ts';
 

@@ -12,7 +12,7 @@ import {
 import { type Proposal, changeStep, countAgents, doubleLimits, halveStart, resize } from './changes.ts';
 import { readCurvePoint } from './curve.ts';
 import { blameCrowding, NEARLY_AS_MANY } from './diagnosis.ts';
-import { measurePileGrowth, type ProcessFinding } from './finding.ts';
+import { measurePileGrowth, type ProcessFinding } from './teamSize.ts';
 import { canBypassPile, ceilingOf, handsOff, listLimits, tightestOf } from './limits.ts';
 import { calculatedReading, differClearly, type Gauge, isCalculated, type Reading } from './points.ts';
 import { keepsUp } from './waits.ts';

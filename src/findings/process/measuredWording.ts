@@ -4,7 +4,7 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import { passesPerTask, type Process } from '../../engine/contract/processSteps.ts';
 import { formatAmount, formatRate, formatStepTime } from '../../engine/contract/processText.ts';
 import { countAgents } from './changes.ts';
-import type { ProcessFinding } from './finding.ts';
+import type { ProcessFinding } from './teamSize.ts';
 import type { Limit } from './limits.ts';
 import {
   type MeasuredFit,

@@ -3,7 +3,7 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import { MAX_PROCESS_AGENTS, type Process } from '../../engine/contract/processSteps.ts';
 import { changeStep, countAgents } from './changes.ts';
 import { type Diagnosis, diagnose, sizeOf } from './diagnosis.ts';
-import type { ProcessFinding } from './finding.ts';
+import type { ProcessFinding } from './teamSize.ts';
 import type { Gauge } from './points.ts';
 import { findNeededSize } from './waits.ts';
 

@@ -25,7 +25,7 @@ import type {
   EndlessFinding,
   PileFinding,
   ProcessFinding,
-} from './finding.ts';
+} from './teamSize.ts';
 import type { Waits } from './waits.ts';
 
 /** The colours of the fix's line, and of plain ink. */

@@ -1,6 +1,6 @@
 import { plainText } from '../../../src/content/examples/finding.ts';
 import { defineProcess, type System } from '../../../src/content/process/starts.ts';
-import { findProcess } from '../../../src/findings/process/finding.ts';
+import { findProcess } from '../../../src/findings/process/teamSize.ts';
 import { findHelp } from '../../../src/findings/process/help.ts';
 import { createGauge } from '../../../src/findings/process/points.ts';
 import { wordProcess } from '../../../src/findings/process/wording.ts';

@@ -14,7 +14,7 @@ import {
   readCurvePoint,
   showsFix,
 } from '../../../../findings/process/curve.ts';
-import { findProcess, type ProcessFinding } from '../../../../findings/process/finding.ts';
+import { findProcess, type ProcessFinding } from '../../../../findings/process/teamSize.ts';
 import { findHelp, type Help } from '../../../../findings/process/help.ts';
 import {
   compareMeasured,
