@@ -107,7 +107,7 @@ describe('the legend of ticked networks', () => {
   });
 
   it('keeps the agents’ states on a short line', () => {
-    expect(split(230)[0]).toEqual(['Follower', 'Primary']);
+    expect(split(240)[0]).toEqual(['Follower', 'Primary']);
   });
 });
 

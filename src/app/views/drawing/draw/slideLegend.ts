@@ -70,8 +70,10 @@ export function fitLegend(items: readonly LegendItem[]): SplitLegend {
 /** Puts the entries in the order of their ranks, and makes those minor that one row has no room for. */
 export function foldToOneLine(items: readonly LegendItem[], width: number): LegendItem[] {
   const ranked = items.toSorted((a, b) => rankEntry(a) - rankEntry(b));
-  if (items.every(({ minor }) => !minor) && estimateWidth(items) <= width) return ranked;
+  // Widths are estimates, and a line that wraps would resize the pictures.
+  const room = 0.95 * width;
+  if (items.every(({ minor }) => !minor) && estimateWidth(items) <= room) return ranked;
   const shown = ranked.filter(({ minor }) => !minor);
-  while (shown.length > 1 && estimateWidth(shown) + WIDTH.button > width) shown.pop();
+  while (shown.length > 1 && estimateWidth(shown) + WIDTH.button > room) shown.pop();
   return ranked.map((item) => (shown.includes(item) ? item : { ...item, minor: true }));
 }
