@@ -10,11 +10,19 @@ import { usePlayground } from '../context.ts';
 import { useSlidePart } from '../slideParts.ts';
 import './causePlace.css';
 
-/** Keeps the room for the line under the headline. One that `yields` leaves a small window to the picture. */
-export function CausePlace({ yields, children }: { yields: boolean; children: ReactNode }): ReactNode {
+interface CausePlaceProps {
+  /** It leaves a small window to the picture. */
+  yields: boolean;
+  /** It has room for the reason for a gap, which is longer and in larger type. */
+  isForReason?: boolean;
+  children: ReactNode;
+}
+
+/** Keeps the room for the line under the headline. */
+export function CausePlace({ yields, isForReason, children }: CausePlaceProps): ReactNode {
   return (
     useOffersWhy() && (
-      <p className="playground-cause" data-yields={yields}>
+      <p className="playground-cause" data-yields={yields} data-for-reason={isForReason}>
         {children}
       </p>
     )
@@ -32,8 +40,8 @@ function mayHaveChanged(document: PlaygroundDocument): boolean {
 
 const AWAITED = { wording: [], isBusy: true };
 
-/** Has a slide wait for the line's code. */
-function AwaitedCause(): null {
+/** Has a slide wait for the line. */
+export function AwaitedCause(): null {
   useSlidePart('cause', AWAITED);
   return null;
 }

@@ -10,7 +10,7 @@ const files = import.meta.glob<Partial<Record<string, Ranking>>>('./*.json', {
 });
 
 /** The list that ships with a featured example for these settings, if there is one and it arrives. */
-async function loadShipped({ key, scaling }: RankingSetup): Promise<Ranking | undefined> {
+export async function loadShipped({ key, scaling }: RankingSetup): Promise<Ranking | undefined> {
   const lists = await files[`./${scaling.document.example}.json`]?.().catch(() => undefined);
   return lists?.[key];
 }

@@ -10,9 +10,24 @@ const LEARNING_TASKS = 200;
 
 const activityParts = (prefix: 'time' | 'tokens'): Breakdown['parts'] => [
   { metric: `architecture.${prefix}FirstAttempts`, label: 'Work', colour: 'blue' },
-  { metric: `architecture.${prefix}Understanding`, label: 'Reading the task', colour: 'paleBlue' },
-  { metric: `architecture.${prefix}Listening`, label: 'Coordination', colour: 'pink' },
-  { metric: `architecture.${prefix}Rework`, label: 'Rework', colour: 'paleWrong' },
+  {
+    metric: `architecture.${prefix}Understanding`,
+    label: 'Reading the task',
+    colour: 'paleBlue',
+    clause: `its agents spend {share} of their ${prefix} reading the task`,
+  },
+  {
+    metric: `architecture.${prefix}Listening`,
+    label: 'Coordination',
+    colour: 'pink',
+    clause: `its agents spend {share} of their ${prefix} coordinating`,
+  },
+  {
+    metric: `architecture.${prefix}Rework`,
+    label: 'Rework',
+    colour: 'paleWrong',
+    clause: `its agents spend {share} of their ${prefix} redoing work`,
+  },
 ];
 
 /** Where a team's time and tokens go, and why its tasks fail. The parts of each breakdown are disjoint. */
@@ -22,7 +37,15 @@ export const teamBreakdowns: readonly Breakdown[] = [
     label: 'Where the time goes',
     total: 'team time',
     isCapacity: true,
-    parts: [...activityParts('time'), { metric: 'architecture.timeWaiting', label: 'Idle', isSpare: true }],
+    parts: [
+      ...activityParts('time'),
+      {
+        metric: 'architecture.timeWaiting',
+        label: 'Idle',
+        isSpare: true,
+        clause: 'its agents are idle {share} of the time',
+      },
+    ],
   },
   {
     id: 'team-tokens',
@@ -37,11 +60,36 @@ export const teamBreakdowns: readonly Breakdown[] = [
     total: 'failed tasks',
     parts: [
       { metric: 'architecture.failedByError', label: 'Wrong step', colour: 'wrong' },
-      { metric: 'architecture.failedByOverlooked', label: 'Subtask that no agent noticed', colour: 'ink' },
-      { metric: 'architecture.failedByStateLost', label: 'State lost at a handoff', colour: 'purple' },
-      { metric: 'architecture.failedByDeadline', label: 'Deadline', colour: 'ochre' },
-      { metric: 'architecture.failedByBudget', label: 'Token budget', colour: 'green' },
-      { metric: 'architecture.failedByCrash', label: 'Crash', colour: 'grey' },
+      {
+        metric: 'architecture.failedByOverlooked',
+        label: 'Subtask that no agent noticed',
+        colour: 'ink',
+        clause: '{share} of its tasks fail on a subtask that no agent noticed',
+      },
+      {
+        metric: 'architecture.failedByStateLost',
+        label: 'State lost at a handoff',
+        colour: 'purple',
+        clause: '{share} of its tasks fail when state is lost at a handoff',
+      },
+      {
+        metric: 'architecture.failedByDeadline',
+        label: 'Deadline',
+        colour: 'ochre',
+        clause: '{share} of its tasks miss the deadline',
+      },
+      {
+        metric: 'architecture.failedByBudget',
+        label: 'Token budget',
+        colour: 'green',
+        clause: '{share} of its tasks run out of tokens',
+      },
+      {
+        metric: 'architecture.failedByCrash',
+        label: 'Crash',
+        colour: 'grey',
+        clause: '{share} of its tasks fail when an agent crashes',
+      },
     ],
   },
 ];

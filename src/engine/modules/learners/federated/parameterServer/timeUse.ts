@@ -102,7 +102,7 @@ export function parameterServerScaling(values: ServerValues, scenario: Scenario)
     values.pace === 'asynchronous' ? 'Waiting for the server' : 'Waiting for the slowest worker';
   const losses = [
     { metric: 'learner.slowed', label: 'Straggling' },
-    { metric: 'learner.waiting', label: waiting },
+    { metric: 'learner.waiting', label: waiting, clause: 'its workers wait {share} of the time' },
   ] as const;
   return {
     ...training,

@@ -1,0 +1,64 @@
+import { type ReactNode, useMemo } from 'react';
+import { say, type Wording } from '../../../content/examples/finding.ts';
+import { setUpReason } from '../../../findings/compare/reasons/setup.ts';
+import { hasGeneralWords } from '../../../findings/curves/finding.ts';
+import { simulatedCurves } from '../../../findings/curves/reading.ts';
+import { wordNote } from '../../../findings/general/note.ts';
+import { hasCurve } from '../../../findings/points/setup.ts';
+import { readsCurves } from '../../../findings/runs/sentence.ts';
+import { usePlayground } from '../context.ts';
+import { Phrase } from '../headline/Phrase.tsx';
+import { type Scaling, useScaling } from '../scaling/useScaling.ts';
+import { useSmallCurveResults } from '../scaling/useSmallCurves.ts';
+import { useSlidePart } from '../slideParts.ts';
+import { AwaitedCause } from '../why/CausePlace.tsx';
+import { ScenarioCause } from '../why/ScenarioCause.tsx';
+import { useTrials } from '../why/useTrials.ts';
+import { reasonJobs } from './store/reasonJobs.ts';
+
+/** The reason for the present settings, followed by what its loser survives. Undefined until it is known, and empty if there is none. */
+function useReason(scaling: Scaling): Wording | undefined {
+  const { setup, results, isMeasuring } = useSmallCurveResults(scaling);
+  const isReady = usePlayground('dragged') === null && !isMeasuring;
+  const asked = useMemo(() => {
+    if (!isReady || !hasGeneralWords(setup)) return undefined;
+    const curves = simulatedCurves(setup, results);
+    return { pair: setUpReason(setup, curves), guarantee: wordNote(setup, curves).guarantee };
+  }, [setup, results, isReady]);
+  const outcome = useTrials(reasonJobs, asked?.pair);
+  return useMemo(() => {
+    if (!isReady || (asked?.pair && !outcome)) return undefined;
+    if (!asked || !outcome?.value?.length || outcome.isCutShort) return [];
+    return say`${outcome.value}${asked.guarantee.length > 0 && say` ${asked.guarantee}`}`;
+  }, [isReady, asked, outcome]);
+}
+
+function Reason({ wording }: { wording: Wording }): ReactNode {
+  useSlidePart(
+    'cause',
+    useMemo(() => ({ wording, isBusy: false }), [wording]),
+  );
+  return <Phrase phrase={wording} />;
+}
+
+/** A reason goes as soon as a setting changes, since it may be wrong for the new one. */
+function CurveReason({ scaling }: { scaling: Scaling }): ReactNode {
+  const reason = useReason(scaling);
+  return (
+    <>
+      <span className="playground-reason" aria-live="polite" aria-atomic data-awaited={!reason}>
+        {reason && reason.length > 0 && <Reason wording={reason} />}
+      </span>
+      {!reason && <AwaitedCause />}
+      {reason?.length === 0 && <ScenarioCause />}
+    </>
+  );
+}
+
+/** The line under the headline while a row is ticked: the reason for the gap, or else the usual line. */
+export function ReasonLine(): ReactNode {
+  const { scaling, error } = useScaling();
+  const isFromCurve = readsCurves(usePlayground('catalog'), usePlayground('document'));
+  if (!scaling || error || !isFromCurve || !hasCurve(scaling)) return null;
+  return <CurveReason scaling={scaling} />;
+}

@@ -1,0 +1,164 @@
+import { describe, expect, test } from 'vitest';
+import { meanOf } from '../../../src/analysis/statistics/interval.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import { toggleOption } from '../../../src/document/comparison.ts';
+import { withValue } from '../../../src/document/parameters.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { planLine } from '../../../src/findings/compare/line.ts';
+import type { ReasonSetup } from '../../../src/findings/compare/reasons/setup.ts';
+import { outcomesAt } from '../../../src/findings/curves/reading.ts';
+import { trialRunnerFor } from '../../../src/node/generate/exampleLists.ts';
+import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
+import { catalog } from '../../app/playground/tweaks.ts';
+import { tick } from './lists.ts';
+import { readReason } from './reasons.ts';
+
+const documentOf = (id: string) => examples.find((example) => example.id === id)!.document;
+
+const reasonOf = (id: string, path: string, ...rows: string[]) =>
+  readReason(tick(documentOf(id), path, ...rows));
+
+/** The example plots the time without a leader, which most rows lack, so a tick changes the measure. */
+function tickOnRaft(row: string) {
+  const measure = { id: 'messages-per-commit', insteadOf: 'protocol.leaderless' };
+  return toggleOption(catalog, documentOf('raft'), { path: 'protocol', measure }, row);
+}
+
+/** The results of the design that is behind and of the one ahead, with some settings changed in both. */
+async function rerun(
+  setup: ReasonSetup | undefined,
+  values: Record<string, number | string>,
+  metrics: string[] = [],
+) {
+  const { list, contenders } = setup!;
+  const runner = trialRunnerFor(list.scaling.document);
+  const change = (scenario: Scenario) =>
+    Object.entries(values).reduce((one, [path, value]) => withValue(one, path, value), scenario);
+  return Promise.all(
+    contenders.map(async ({ row }) => {
+      const line = (await planLine(runner, list.scaling, change(row.scenario)))!;
+      const curve = await line.measure([line.at], { metrics });
+      return { mean: meanOf(outcomesAt(curve, line.at)), means: curve.samples[0].means };
+    }),
+  );
+}
+
+describe('a reason', () => {
+  test('blames the hub for Star on the start page, which the sending limit does not explain', async () => {
+    const { text, setup } = await reasonOf('hidden-picture', 'topology', 'ring', 'star');
+    expect(text).toBe(
+      'Star is behind because its hub must divide its attention among 47 neighbours, against at most 6 for Grid.',
+    );
+    const [star, grid] = await rerun(setup, { 'network.bandwidth': 0 });
+    expect(star.mean).toBeLessThan(grid.mean / 2);
+  });
+
+  test('blames the sending limit for Complete graph, which wins without it', async () => {
+    const { text, setup } = await reasonOf('hidden-picture', 'topology', 'complete');
+    const [complete, grid] = await rerun(setup, { 'network.bandwidth': 0 });
+    expect(complete.mean).toBeGreaterThan(grid.mean);
+    // An agent has 47 neighbours instead of 6.
+    expect(text).toBe(
+      `Complete graph is behind because of the sending limit: its busiest agent has ${(47 / 6).toFixed(1)} times as much to send. ` +
+        `Without the limit, it has ${Math.round(complete.mean)}%, against ${Math.round(grid.mean)}% for Grid.`,
+    );
+  });
+
+  test('counts the Prepare and Commit messages of PBFT', async () => {
+    const { text, setup } = await readReason(tickOnRaft('pbft'));
+    const votes = ['protocol.sent:prepare', 'protocol.sent:commit'];
+    const { list, contenders } = setup!;
+    const line = (await planLine(
+      trialRunnerFor(list.scaling.document),
+      list.scaling,
+      contenders[0].row.scenario,
+    ))!;
+    const [{ means }] = (await line.measure([line.at], { metrics: votes })).samples;
+    const share = Math.round((100 * (means[votes[0]] + means[votes[1]])) / means['world.sent']);
+    expect(text).toBe(
+      `PBFT is behind because it spends ${share}% of its messages on all-to-all Prepare and Commit.`,
+    );
+  });
+
+  test('counts the hops of a grid', async () => {
+    const { text } = await reasonOf('gossip', 'topology', 'grid');
+    // On a square grid, two agents are two thirds of a side apart on average.
+    const hops = Math.round((2 / 3) * Math.sqrt(1000));
+    expect(text).toBe(
+      `Grid is behind because its agents are ${hops} hops apart on average, against 1 for Complete graph.`,
+    );
+  });
+
+  test('blames packet loss for Direct broadcast, which reaches everyone without it', async () => {
+    const { text, setup } = await reasonOf('erasure-coding', 'protocol', 'broadcast');
+    expect(text).toBe(
+      'Direct broadcast is behind because of packet loss: it loses 40% of its messages, against 15%. Without loss, both have 100%.',
+    );
+    expect((await rerun(setup, { 'network.loss': 0 })).map(({ mean }) => mean)).toEqual([100, 100]);
+  });
+
+  test('counts the neighbours of the hub where agents share what they learn', async () => {
+    const { text } = await reasonOf('shared-learning', 'topology', 'star');
+    const { scenario } = documentOf('shared-learning');
+    const { mostLinks } = scenarioService.measureGraph(scenario);
+    expect(text).toBe(
+      `Star is behind because its hub must divide its attention among ${scenario.agents - 1} neighbours, against at most ${mostLinks} for Small world.`,
+    );
+  });
+
+  test('is about the visitor’s run if that is behind, and blames waiting that a shorter period removes', async () => {
+    const { text, setup } = await reasonOf('small-world-gossip', 'protocol', 'flooding');
+    expect(text).toMatch(/^Gossip is behind because it waits before sending\./);
+    const { list, contenders } = setup!;
+    const eager = withValue(contenders[0].row.scenario, 'protocol.periodSeconds', 0.05);
+    const line = (await planLine(trialRunnerFor(list.scaling.document), list.scaling, eager))!;
+    const mean = meanOf(outcomesAt(await line.measure([line.at]), line.at));
+    expect(mean).toBeLessThan(1.5 * contenders[1].mean);
+  });
+
+  test('names the time that a team loses', async () => {
+    const { text, setup } = await reasonOf('larger-tasks', 'architecture', 'centralized');
+    const teams = await rerun(setup, {}, ['architecture.timeWaiting', 'architecture.timeTotal']);
+    const [more, less] = teams.map(({ means }) =>
+      Math.round((100 * means['architecture.timeWaiting']) / means['architecture.timeTotal']),
+    );
+    expect(text).toBe(
+      `Centralized is behind because its agents are idle ${more}% of the time, against ${less}% for Decentralized.`,
+    );
+  });
+
+  test('names a cause of failure whose removal closes the gap', async () => {
+    const { text, setup } = await reasonOf('sequential-task', 'architecture', 'single:variant');
+    expect(text).toMatch(/^Pipeline is behind because 46% of its tasks fail when state is lost at a handoff/);
+    const [pipeline, single] = await rerun(setup, { 'architecture.stateLoss': 0 });
+    expect(single.mean - pipeline.mean).toBeLessThan(10);
+  });
+});
+
+describe('a clear lead gets no reason', () => {
+  test.each([
+    ['if it only suffers from the example’s fault', 'self-healing', 'topology', 'tree'],
+    ['if the tasks of a cause would mostly fail anyway', 'trust', 'architecture', 'hierarchy'],
+    ['if its messages are the useful ones', 'talk', 'protocol', 'spanning-tree'],
+    ['if its topology has another number of agents', 'gossip', 'topology', 'hypercube'],
+  ])('%s', async (_, id, path, row) => {
+    const { text, setup } = await reasonOf(id, path, row);
+    expect(setup).toBeDefined();
+    expect(text).toBe('');
+  });
+
+  test('if a stored tick has settings of its own', async () => {
+    const document = tick(documentOf('small-world-gossip'), 'topology', 'star');
+    expect((await readReason(document)).text).toMatch(/^Star is behind/);
+    const pinned = document.pinned.map((run) =>
+      run.option ? { ...run, scenario: withValue(run.scenario, 'network.meanSeconds', 2) } : run,
+    );
+    const stored: PlaygroundDocument = { ...document, pinned };
+    expect(await readReason(stored)).toEqual({ text: '' });
+  });
+});
+
+test('a tie gets no reason', async () => {
+  expect(await readReason(tickOnRaft('primary-backup'))).toEqual({ text: '' });
+});
