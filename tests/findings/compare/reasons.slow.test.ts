@@ -148,6 +148,21 @@ describe('a clear lead gets no reason', () => {
     expect(text).toBe('');
   });
 
+  test('if the design that is behind would clearly gain from tuning', async () => {
+    const example = documentOf('training-stragglers');
+    const blame = async (document: PlaygroundDocument) =>
+      readReason(tick(document, 'learner.pace', 'bounded'));
+    expect((await blame(example)).text).toMatch(/^Synchronous \(BSP\) is behind because of stragglers/);
+    const slowed = withValue(example.scenario, 'learner.rate', 0.8);
+    const { text, setup } = await blame({ ...example, scenario: slowed });
+    expect(setup).toBeDefined();
+    expect(text).toBe('');
+  });
+
+  test('if its row is not ranked', async () => {
+    expect(await reasonOf('larger-tasks', 'architecture', 'independent')).toEqual({ text: '' });
+  });
+
   test('if a stored tick has settings of its own', async () => {
     const document = tick(documentOf('small-world-gossip'), 'topology', 'star');
     expect((await readReason(document)).text).toMatch(/^Star is behind/);

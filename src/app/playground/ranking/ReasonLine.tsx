@@ -16,7 +16,7 @@ import { ScenarioCause } from '../why/ScenarioCause.tsx';
 import { useTrials } from '../why/useTrials.ts';
 import { reasonJobs } from './store/reasonJobs.ts';
 
-/** The reason for the present settings, followed by what its loser survives. Undefined until it is known, and empty if there is none. */
+/** The reason, followed by what its loser survives. It is undefined until it is known, and empty if there is none. */
 function useReason(scaling: Scaling): Wording | undefined {
   const { setup, results, isMeasuring } = useSmallCurveResults(scaling);
   const isReady = usePlayground('dragged') === null && !isMeasuring;
@@ -46,7 +46,7 @@ function CurveReason({ scaling }: { scaling: Scaling }): ReactNode {
   const reason = useReason(scaling);
   return (
     <>
-      <span className="playground-reason" aria-live="polite" aria-atomic data-awaited={!reason}>
+      <span className="playground-reason" aria-live="polite" aria-atomic data-stale={!reason}>
         {reason && reason.length > 0 && <Reason wording={reason} />}
       </span>
       {!reason && <AwaitedCause />}
