@@ -148,15 +148,16 @@ describe('a clear lead gets no reason', () => {
     expect(text).toBe('');
   });
 
-  test('if the design that is behind would clearly gain from tuning', async () => {
-    const example = documentOf('training-stragglers');
-    const blame = async (document: PlaygroundDocument) =>
-      readReason(tick(document, 'learner.pace', 'bounded'));
-    expect((await blame(example)).text).toMatch(/^Synchronous \(BSP\) is behind because of stragglers/);
-    const slowed = withValue(example.scenario, 'learner.rate', 0.8);
-    const { text, setup } = await blame({ ...example, scenario: slowed });
+  test('if another value of a design’s knob is clearly better', async () => {
+    const tuned = await reasonOf('training-stragglers', 'learner.pace', 'bounded@0.8');
+    expect(tuned.text).toMatch(/^Synchronous \(BSP\) is behind because of stragglers: its workers wait/);
+    const { text, setup } = await reasonOf('training-stragglers', 'learner.pace', 'bounded@0.4');
     expect(setup).toBeDefined();
     expect(text).toBe('');
+  });
+
+  test('among teams whose order the model does not reproduce', async () => {
+    expect(await reasonOf('team-designs', 'architecture', 'chain')).toEqual({ text: '' });
   });
 
   test('if its row is not ranked', async () => {
