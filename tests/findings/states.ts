@@ -2,7 +2,7 @@
 import { plainText } from '../../src/content/examples/finding.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../src/content/schema/document.ts';
 import { settle } from '../../src/document/settle.ts';
-import { wordFinding } from '../../src/findings/curves/finding.ts';
+import { wordFinding } from '../../src/findings/curves/words.ts';
 import { simulatedCurves } from '../../src/findings/curves/reading.ts';
 import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
