@@ -32,10 +32,10 @@ describe('the layout', () => {
   const { document } = findExample('small-world-gossip');
   const withLayout = (one: PlaygroundDocument, layout: string) => ({ ...one, view: { ...one.view, layout } });
 
-  it('of an example gives way to ticked topologies, also in their link, and then comes back', async () => {
+  it('of an example gives way to ticked topologies, also in their link, and then comes back', () => {
     const ticked = tick(document, 'topology', 'grid');
     expect([document.view.layout, ticked.view.layout]).toEqual(['ring', undefined]);
-    expect((await loadLink(encodeLink(ticked))).document.view.layout).toBeUndefined();
+    expect(loadLink(encodeLink(ticked)).document.view.layout).toBeUndefined();
     expect(tick(ticked, 'topology', 'grid').view).toEqual(document.view);
   });
 
