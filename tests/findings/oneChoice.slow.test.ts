@@ -149,7 +149,7 @@ describe('an empty chart offers a step that gives a result:', () => {
     const { setup, curves } = await readState(plotting('erasure-coding', { measure: 'messages' }));
     expect(findWayOn(setup, curves)).toMatchObject({ measure: 'coverage' });
     const undefinedHere = await readState(plotting('talk', { measure: 'world.timeToFailure' }), [16]);
-    expect(undefinedHere.text).toBe('At 16 agents, the event that is measured never happens.');
+    expect(undefinedHere.text).toBe('At 16 agents, the event that is measured does not happen.');
     expect(findWayOn(undefinedHere.setup, undefinedHere.curves)).toMatchObject({ measure: 'messages' });
   });
 

@@ -45,7 +45,10 @@ export function markUnfinished(
     .filter(({ x }) => x <= reach);
   if (sizes.length === 0) return [];
   const [reason, ...others] = new Set(curves.flatMap((curve) => listReasons(setup, curve)));
-  const note = capitalize(`${reason}.`);
+  const isPartial = curves.some(({ samples }) =>
+    samples.some((sample) => !isFinished(sample) && sample.outcomes.some((outcome) => outcome !== null)),
+  );
+  const note = capitalize(`${isPartial ? 'in some runs, ' : ''}${reason}.`);
   const isBrief = others.length === 0 && note.length <= MAX_NOTE_LENGTH;
   return [
     {

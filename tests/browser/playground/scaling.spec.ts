@@ -63,7 +63,7 @@ test('an undefined metric is folded away, and its empty chart offers a way on', 
   await expect(menu).not.toContainText('Mean time to failure');
   await menu.selectOption('');
   await menu.selectOption('world.timeToFailure');
-  await expect(answer).toContainText('the event that is measured never happens');
+  await expect(answer).toContainText('the event that is measured does not happen');
   await playground.click('Plot “Messages until all know” instead');
   await expect(answer).toContainText('doubling the group quadruples the messages');
 });

@@ -168,6 +168,10 @@ describe('subagent-cost', () => {
       [/(\d+)% more than/, (said, percent) => Math.round(100 * (ratio(said) - 1)) === percent],
       [/(\d+)% less than/, (said, percent) => Math.round(100 * (1 - ratio(said))) === percent],
       [/about as much/, (said) => Math.abs(Math.log(ratio(said))) <= Math.log(1 + RELATIVE_MARGIN)],
+      [
+        /(less|more) than one agent/,
+        (said) => Math.abs(Math.log(ratio(said))) > Math.log(1 + RELATIVE_MARGIN),
+      ],
       [/a shorter context/, rereadsLess],
       [/Compacting is cheapest/, ({ mean }) => mean(2) < Math.min(mean(0), mean(1))],
       [/also beat compacting/, ({ mean }) => mean(0) < mean(2) && mean(2) < mean(1)],

@@ -55,7 +55,7 @@ export function explainMissing(
   if (search) return 'even the lightest load misses the target';
   if (typeof until === 'object') return 'the target is not reached in time';
   if (until === 'settled') return 'no steady value is reached in time';
-  return until === 'verdict' ? 'the work is not finished' : 'the event that is measured never happens';
+  return until === 'verdict' ? 'the work is not finished' : 'the event that is measured does not happen';
 }
 
 const countMissing = ({ outcomes }: MeasuredSample): number =>
