@@ -20,17 +20,19 @@ import { reasonJobs } from './store/reasonJobs.ts';
 function useReason(scaling: Scaling): Wording | undefined {
   const { setup, results, isMeasuring } = useSmallCurveResults(scaling);
   const isReady = usePlayground('dragged') === null && !isMeasuring;
-  const asked = useMemo(() => {
-    if (!isReady || !hasGeneralWords(setup)) return undefined;
+  const { pair, guarantee } = useMemo(() => {
+    if (!isReady || !hasGeneralWords(setup)) return {};
     const curves = simulatedCurves(setup, results);
     return { pair: setUpReason(setup, curves), guarantee: wordNote(setup, curves).guarantee };
   }, [setup, results, isReady]);
-  const outcome = useTrials(reasonJobs, asked?.pair);
-  return useMemo(() => {
-    if (!isReady || (asked?.pair && !outcome)) return undefined;
-    if (!asked || !outcome?.value?.length || outcome.isCutShort) return [];
-    return say`${outcome.value}${asked.guarantee.length > 0 && say` ${asked.guarantee}`}`;
-  }, [isReady, asked, outcome]);
+  const outcome = useTrials(reasonJobs, pair);
+  const reason = outcome?.isCutShort ? undefined : outcome?.value;
+  const wording = useMemo(
+    () => (reason?.length && guarantee?.length ? say`${reason} ${guarantee}` : (reason ?? [])),
+    [reason, guarantee],
+  );
+  const isAwaited = !isReady || (pair !== undefined && !outcome);
+  return isAwaited ? undefined : wording;
 }
 
 function Reason({ wording }: { wording: Wording }): ReactNode {
