@@ -37,6 +37,8 @@ export interface Design extends Line {
   setback?: number;
   /** The liars that harm other designs cannot act on it, so its results would flatter it. */
   ignoresLies?: boolean;
+  /** Why its list in Compare does not rank it, as a text without a full stop. */
+  unranked?: string;
 }
 
 export interface Facts {

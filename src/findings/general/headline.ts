@@ -18,6 +18,7 @@ import {
   wordLack,
   wordOtherSizes,
   wordSpared,
+  wordUnranked,
   wordViolation,
 } from './warnings.ts';
 
@@ -36,7 +37,7 @@ function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
   const sign = rules.better === 'more' ? -1 : 1;
   const scoreOf = (design: Design): number => sign * (meanAt(design, at) ?? sign * Infinity);
   return (asked ?? designs)
-    .filter(({ ignoresLies }) => !ignoresLies)
+    .filter(({ ignoresLies, unranked }) => !ignoresLies && !unranked)
     .filter((design) =>
       asked ? !lackAt(design, at) && design.points.length > 0 : meanAt(design, at) !== undefined,
     )
@@ -111,7 +112,7 @@ export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
   const idleAxis = wordIdleAxis(facts, compared);
   const before = dropEmpty([
     say`${reply}`,
-    wordIgnoredLies(facts),
+    wordIgnoredLies(facts) ?? wordUnranked(facts),
     failure ?? wordFaults(facts, compared),
     idleAxis,
     contest && wordContest(facts, contest, !idleAxis),

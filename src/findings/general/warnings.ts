@@ -1,13 +1,13 @@
 /** What a general headline must say besides its comparison: runs that are unsafe or have no result, and hidden prices. */
 import { groups } from 'd3';
 import { describeRange, roughen } from '../../analysis/studies/scaling/findings.ts';
-import { inSentence } from '../../analysis/studies/sweep/format.ts';
+import { asClause, inSentence } from '../../analysis/studies/sweep/format.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import { formatPlotted, formatReading } from '../../document/format.ts';
 import { meanAt } from '../curves/reading.ts';
 import { lookAlike, wordMeasure } from '../phrases.ts';
 import { type Design, type Facts, type Lack, lackAt } from './facts.ts';
-import { formatBare, nameDesign, nameRival, wordPlace, wordWhere } from './names.ts';
+import { asSentence, formatBare, nameDesign, nameRival, wordPlace, wordWhere } from './names.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
 const FEW_SOLVED = 25;
@@ -47,6 +47,13 @@ export function wordIgnoredLies(facts: Facts): Wording | undefined {
   const exempt = facts.designs.filter(({ ignoresLies }) => ignoresLies);
   if (exempt.length === 0) return undefined;
   return say`Lies are not modelled${wordAffected(facts, exempt)}, so ${exempt.length > 1 ? 'they are' : 'it is'} not ranked.`;
+}
+
+/** "Single agent is not ranked: a lone agent never lies." */
+export function wordUnranked({ designs, ticked }: Facts): Wording | undefined {
+  const design = ticked?.unranked ? ticked : designs.find(({ unranked }) => unranked);
+  if (!design?.unranked) return undefined;
+  return asSentence(say`${nameDesign(design)} is not ranked: ${asClause(design.unranked)}.`);
 }
 
 /** "no read finishes in some runs for Hub, and there is too much to simulate for Ring". */

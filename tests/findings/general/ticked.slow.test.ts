@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { findExample, tweak } from '../../app/playground/tweaks.ts';
+import { readHeaders } from '../compare/headers.ts';
 import { tick } from '../compare/lists.ts';
 import { readState, withFault, withScaling } from '../states.ts';
 
@@ -42,4 +43,13 @@ it('leaves Raft out of a contest with equivocators, but not of one with silent a
   expect(text).toMatch(/^Lies are not modelled for Raft, so it is not ranked\. .*HotStuff/);
   expect(text.match(/Raft/g)).toHaveLength(1);
   expect(await read('silent')).not.toContain('not modelled');
+});
+
+it.each([
+  ['trust', 'single', /^“Single agent” is not ranked: a lone agent never lies\./],
+  ['team-designs', 'hybrid', /Hybrid is not ranked: the model does not reproduce the order of real teams\./],
+])('names no winner against a row that the list of %s does not rank', async (id, option, sentence) => {
+  const ticked = tick(findExample(id).document, 'architecture', option);
+  expect((await readState(ticked)).text).toMatch(sentence);
+  expect((await readHeaders(ticked)).runs.flatMap(({ mark }) => mark ?? [])).toEqual([]);
 });

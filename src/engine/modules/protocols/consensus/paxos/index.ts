@@ -74,9 +74,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
     profile: {
       sendsToNeighbours: false,
       guarantee: 'crashes',
-      compareNotes: [
-        { lists: ['protocol'], text: 'Announces each commit separately', measure: 'messages-per-commit' },
-      ],
+      compareNotes: [{ lists: ['protocol'], text: 'Announces each commit', measure: 'messages-per-commit' }],
     },
     demo: paxosDemo,
     params,

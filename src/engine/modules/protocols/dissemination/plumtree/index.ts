@@ -52,7 +52,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   profile: {
     maxAgentsIfComplete: 1000,
     charts: ['environment.spread'],
-    compareNotes: [{ lists: ['protocol'], text: 'Floods a few peers until its tree has formed' }],
+    compareNotes: [{ lists: ['protocol'], text: 'Floods a few peers until it has a tree' }],
   },
   demo: plumtreeDemo,
   params,
