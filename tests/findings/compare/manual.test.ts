@@ -11,7 +11,7 @@ import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { define } from '../../../src/node/package/define.ts';
-import { read } from '../../helpers/source.ts';
+import { writeFairShout } from '../../helpers/manualExamples.ts';
 
 const path = 'protocol';
 const gossip: Scenario = {
@@ -27,9 +27,8 @@ let catalog: Catalog;
 let shout: Scenario;
 
 beforeAll(() => {
-  const blocks = read('public/docs/library.md').matchAll(/```js\n\/\/ (?:shout|fair)\.js\n([^]*?)```/g);
-  const source = [...blocks].map(([, text]) => text.replaceAll(/^import .*|^export /gm, '')).join('');
-  const create = compileFunction(`${source}return fairShout;`, ['define', 'integer', 'number']);
+  const source = writeFairShout().replaceAll(/^import .*|^export /gm, '');
+  const create = compileFunction(`${source}return shout;`, ['define', 'integer', 'number']);
   add(path, create(define, integer, number));
   catalog = describeCatalog();
   shout = withOption(catalog, gossip, path, 'fair-shout');

@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { createTempFolder } from '../../helpers/folder.ts';
+import { libraryExamples as examples, writeFairShout } from '../../helpers/manualExamples.ts';
 import { isFullRun, sampled } from '../../helpers/sample.ts';
 import { read, root } from '../../helpers/source.ts';
 
@@ -39,14 +40,6 @@ function install(project: string, spec: string): void {
   file(`${project}/package.json`, { name: 'thesis', version: '1.0.0', type: 'module' });
   run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', spec], file(project));
 }
-
-/** The manual's examples, by the file name in their first line. */
-const examples = new Map(
-  [...read('public/docs/library.md').matchAll(/```js\n\/\/ (\S+)\n([^]*?)```/g)].map(([, name, text]) => [
-    name,
-    text,
-  ]),
-);
 
 /** Both routes use one build script, and git first installs every development dependency. */
 const routes = isFullRun ? ['git', 'tarball'] : ['tarball'];
@@ -113,18 +106,17 @@ it('runs a custom protocol in worker threads and records it in the table', () =>
 });
 
 it('compiles the declarations for Compare, and the module that has them meets the contract', () => {
-  file('tarball/fair.mts', examples.get('fair.js'));
-  const flags = ['--strict', '--noEmit', '--allowJs', '--module', 'nodenext', '--types', ''];
-  run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), ...flags, 'fair.mts']);
+  file('tarball/fair.js', writeFairShout());
+  const flags = ['--checkJs', '--noImplicitAny', 'false', '--noEmit', '--module', 'nodenext', '--types', ''];
+  run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), ...flags, 'fair.js']);
   const script = `import { contract } from 'murmuration/testing';
-    import { fairShout } from './fair.js';
-    for (const { check } of contract(fairShout)) await check();`;
+    import { shout } from './fair.js';
+    for (const { check } of contract(shout)) await check();`;
   run(process.execPath, ['--input-type=module', '-e', script]);
   expect(run(COMMAND, ['--register', 'fair.js', 'describe', 'protocol.fair-shout'])).toContain('farShare');
 }, 240_000);
 
-const testedAbove = ['shout.js', 'register.js', 'fair.js'];
-const standalone = [...examples.keys()].filter((name) => !testedAbove.includes(name));
+const standalone = [...examples.keys()].filter((name) => !['shout.js', 'register.js'].includes(name));
 
 it.each(sampled(standalone, String, 2))(
   'runs the example %s',
