@@ -71,12 +71,13 @@ const pictures: Record<string, Arrange> = {
   },
   compare: async (playground, page) => {
     await page.setViewportSize(README_WINDOW);
-    await playground.open('playground?example=raft&compare=protocol');
-    for (const name of ['Multi-Paxos', 'PBFT']) {
+    await playground.open('playground?example=hidden-picture&compare=topology');
+    for (const name of ['Ring', 'Star']) {
       await page.getByRole('checkbox', { name }).click();
       await playground.settle();
     }
-    await playground.seek(0.17);
+    await playground.seek(0.6);
+    await page.getByText('is behind because').first().waitFor();
   },
   'edit-network': async (playground, page) => {
     await playground.openExample('scale-free-gossip');
