@@ -8,7 +8,8 @@ import { textWidth } from '../../../drawing/draw/text.ts';
 import { type NetworkFrame, nodeRadius } from '../frame.ts';
 import { glyphReading } from '../glyphs.ts';
 import { isStraggler, mixColours, type TileColours } from './drawTiles.ts';
-import { CAPTION_HEIGHT, findTypicalAgent, hasLoupeCaption, matchOf, stateOf } from './loupe.ts';
+import { findTypicalAgent, matchOf, stateOf } from './loupe.ts';
+import { CAPTION_HEIGHT, hasLoupeCaption } from './loupePlace.ts';
 
 /** In radii of a disc. A triangle looks smaller than a circle of the same radius. */
 const LIAR_SIZE = 1.45;
