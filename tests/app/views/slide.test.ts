@@ -170,7 +170,7 @@ describe('a slide', () => {
 
   it('counts the last causes, if they have no room', () => {
     const page = composeSlide({ ...makeSlide(1, 1), causes: manyCauses });
-    const [, before, hidden] = /Change (\d+) \d+% (\d+) more changes/.exec(readText(page)) ?? [];
+    const [, before, hidden] = /Change (\d+) \d+% (\d+) more rows/.exec(readText(page)) ?? [];
     expect(Number(before) + 1 + Number(hidden)).toBe(30);
     const rows = listBoxes(page).filter(({ text }) => text.startsWith('Change'));
     expect(pairs(rows).every(([a, b]) => a.y < b.y)).toBe(true);

@@ -101,6 +101,6 @@ export function layOutCauses(causes: SlideCauses, palette: Palette, { width, hei
   const fewest = table ? 3 : 2;
   let block = layOut(all);
   for (let count = 2; block.height > height && count <= all.length - fewest; count++)
-    block = layOut([...all.slice(0, -count), layOutResult({ label: `${count} more changes`, value: '' })]);
+    block = layOut([...all.slice(0, -count), layOutResult({ label: `${count} more rows`, value: '' })]);
   return block;
 }
