@@ -22,16 +22,16 @@ export function hashFolders(folders, base = root) {
   return hash.digest('hex').slice(0, 12);
 }
 
-/** @type {string} */
-const version = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version;
+/** The generators bundle this file, and `root` is then wrong, so nothing is read until it is needed. @returns {string} */
+const readVersion = () => JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version;
 
 /** Names a cached build of some folders. The version counts too, since it is built in. @param {string[]} folders */
-export const nameBuild = (folders) => `${version}-${hashFolders(folders)}`;
+export const nameBuild = (folders) => `${readVersion()}-${hashFolders(folders)}`;
 
 /** Build constants for Vite's `define`. Results tables record the version and the engine digest. */
 export const buildConstants = () => ({
   __BUILD__: JSON.stringify({
-    version,
+    version: readVersion(),
     engine: hashFolders(['src/engine', 'src/input', 'src/programs', 'src/analysis/studies']),
   }),
 });
