@@ -318,7 +318,7 @@ export class World implements WorldContext {
     // The event of a command only marks its time. The command itself is the next in the list.
     const command = this.commands[this.acted];
     // Serial numbers hold within one session only: a run from a link also counts its initial commands, and one without
-    // charts counts no samples. So a command that drops a message is stored with its ends and arrival time instead.
+    // charts counts no samples. So a dropped message is stored by its sender, receiver and arrival time instead.
     if (command.do === 'drop') this.commands[this.acted] = portableDrop(queue, command) ?? command;
     applyCommand(this, this.commands[this.acted++]);
   }

@@ -80,7 +80,8 @@ export class SwapLoader {
 
   /**
    * A run that opens quickly is shown even if the slider has moved on, or else a steady drag would never show one. Only
-   * a slow run gives way to a newer value: to one that is waiting already, or, through its draft, to the next that comes.
+   * a slow run gives way to a newer value: to one that is waiting already, or else to the next that comes, since the queue
+   * cancels an edit that has announced a draft when a newer value for the same control arrives.
    */
   private openCurrentRun(document: PlaygroundDocument, signal: AbortSignal): Promise<LiveSession> {
     const { queue } = this.parts;
