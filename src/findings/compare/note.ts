@@ -84,7 +84,7 @@ export function noteLeaders(
 
 export function noteTuning({ tuning }: Ranking, rows: readonly NotedRow[]): string {
   if (rows.some(({ option }) => readOptionId(option.id).value !== undefined))
-    return 'Tuning tried the settings shown.';
+    return 'Each design is tuned in the setting shown.';
   return Object.keys(tuning).length > 0 ? 'Tuning one setting did not clearly help.' : 'None is tuned.';
 }
 
