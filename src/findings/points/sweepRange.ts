@@ -1,3 +1,4 @@
+import { ticks } from 'd3';
 import { type FamilyDescription, findDescription } from '../../engine/contract/description.ts';
 import type { NumberParam, Param, Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
@@ -73,7 +74,11 @@ export function defaultRange(
     const from = Math.max(min, integer ? Math.ceil(current / 4) : current / 4);
     return { path, from, to: Math.min(max, current * 4), steps: 5, log: true };
   }
-  return { path, from: Math.max(min, current - 10), to: Math.min(max, current + 10), steps: 5, log: false };
+  const [from, to] = [Math.max(min, current - 10), Math.min(max, current + 10)];
+  // A limit just short of the whole, such as 95%, would give steps of 23.75%.
+  const isNearlyWhole = to > 0.9 && to < 1;
+  const roundEnd = Math.max(current, ...ticks(from, to, 4));
+  return { path, from, to: isNearlyWhole && from === 0 ? roundEnd : to, steps: 5, log: false };
 }
 
 /** Distinct, rounded values in ascending order. */
