@@ -67,9 +67,9 @@ describe('an axis', () => {
     expect(broadcast.map((mean) => 10 * Math.round(mean / 10))).toEqual([100, 50, 10]);
   });
 
-  it('is said to play no part if all its points are equal', async () => {
+  it('is said not to affect the measure if all its points are equal', async () => {
     expect(await textOf(plotting('votes-level-off', { against: 'environment.price' }))).toMatch(
-      /^“Price per attempt” plays no part here: the task success is \d+% at every value\.$/,
+      /^Here, “Price per attempt” does not affect the task success, which stays at \d+%\.$/,
     );
   });
 
@@ -104,8 +104,13 @@ describe('an axis', () => {
     const lossy = plotting('erasure-coding', { measure: 'messages', seeds: 6 });
     expect(await textOf(tweak(lossy, 'agents', 3))).toMatch(/the update does not reach every agent/);
     expect(await textOf(plotting('talk', { against: 'network.loss', seeds: 3 }), [0, 0.5])).toMatch(
-      /Beyond 0% packet loss, the update does not reach every agent for Hub/,
+      /At 50% packet loss, the update does not reach every agent for Hub and All-to-all\.$/,
     );
+  });
+
+  it('has round values of packet loss', async () => {
+    const { axis } = await setUp(plotting('talk', { against: 'network.loss' }));
+    expect(axis.values).toEqual([0, 0.2, 0.4, 0.6, 0.8]);
   });
 });
 
@@ -127,6 +132,18 @@ describe('a measure', () => {
   it('gives the reason for its missing points', async () => {
     expect(await textOf(plotting('erasure-coding', { measure: 'messages' }))).toBe(
       'At 31 agents, the update does not reach every agent in some or all runs.',
+    );
+  });
+
+  it('is named if it is not the example’s, with the tasks that it counts', async () => {
+    expect(await textOf(plotting('trust', { measure: 'architecture.bill', seeds: 3 }), [0.6])).toMatch(
+      /^Measured by the cost per task, Quarantine beats .* of the first 10 tasks are solved for Quarantine /,
+    );
+  });
+
+  it('keeps the picture fixed if it reads the match at one instant', async () => {
+    expect(await textOf(plotting('changing-picture', { measure: 'match', seeds: 2 }), [15])).toMatch(
+      /^Measured by the match with the picture, “With neighbours” beats Alone /,
     );
   });
 

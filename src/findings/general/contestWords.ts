@@ -3,6 +3,7 @@ import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import { formatCount, formatRoughly } from '../../document/format.ts';
 import type { Rules } from '../judge.ts';
+import { nameMeasure } from '../phrases.ts';
 import type { ClearLead, Contest, Crossing, Draw, Gaps } from './contest.ts';
 import type { Design, Facts } from './facts.ts';
 import { asSentence, formatBare, nameDesign, nameRival, wordWhere } from './names.ts';
@@ -72,10 +73,17 @@ function wordLead(
   return say`${win} ${wordWhere(facts, wins)}${gap && say`, ${gap}`}.`;
 }
 
-/** Where the axis plays no part, no place on it is worth naming. */
-export function wordContest(facts: Facts, contest: Contest, namesPlace = true): Wording {
-  if (contest.kind === 'lead') return asSentence(wordLead(facts, contest, namesPlace));
-  return asSentence(
-    contest.kind === 'crossing' ? wordCrossing(facts, contest) : wordDraw(facts, contest, namesPlace),
-  );
+function wordOutcome(facts: Facts, contest: Contest, namesPlace: boolean): Wording {
+  if (contest.kind === 'lead') return wordLead(facts, contest, namesPlace);
+  return contest.kind === 'crossing' ? wordCrossing(facts, contest) : wordDraw(facts, contest, namesPlace);
+}
+
+/**
+ * A chosen measure is named, or a win would seem to answer the example's title. After the sentence on an idle axis,
+ * the measure has been named already, and no place on the axis is worth naming.
+ */
+export function wordContest(facts: Facts, contest: Contest, isAxisIdle = false): Wording {
+  const { topic } = facts;
+  const basis = topic.isChosen && !isAxisIdle && `Measured by ${nameMeasure(topic)}, `;
+  return asSentence(say`${basis}${wordOutcome(facts, contest, !isAxisIdle)}`);
 }

@@ -12,6 +12,10 @@ export interface Topic extends Subject {
   isTraffic?: boolean;
   /** Names higher values of the axis in the plural, if not "More" and what it counts: "Larger spikes". */
   growth?: string;
+  /** The visitor has chosen another measure than the one that the example's title asks about. */
+  isChosen?: boolean;
+  /** Stands for the measure once an earlier sentence has named it. */
+  shortName?: string;
 }
 
 /** Why a design has no result at one value of the axis. */
@@ -55,6 +59,8 @@ export interface Facts {
   /** The design of the row that was ticked last in Compare. The headline is about it. */
   ticked?: Design;
   cost?: MetricLabel;
+  /** The number of tasks after which the measure ends a run, if it does. */
+  taskLimit?: number;
   /** What befalls some work although the measure looks good: "of operations time out". */
   setback?: string;
   /** A violation is a model that diverges. */

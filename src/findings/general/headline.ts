@@ -3,7 +3,7 @@ import { type DesignResult, plainText, say, type Wording } from '../../content/e
 import { meanAt, outcomesAt } from '../curves/reading.ts';
 import { readFinding } from '../finding.ts';
 import { isBetter } from '../judge.ts';
-import { isQuoted } from '../phrases.ts';
+import { nameMeasure } from '../phrases.ts';
 import { findShapeOfRuns } from '../shape.ts';
 import { type Contest, findContest } from './contest.ts';
 import { wordContest } from './contestWords.ts';
@@ -92,11 +92,14 @@ const dropEmpty = (sentences: Sentences): Wording[] => sentences.flatMap((one) =
 const join = (sentences: Sentences): Wording =>
   dropEmpty(sentences).flatMap((sentence, i) => say`${i > 0 && ' '}${sentence}`);
 
-/** A quoted label is long, so a sentence that follows one with it speaks only of "higher values". */
-function withoutRepeatedName(facts: Facts, earlier: Wording): Facts {
-  const name = facts.topic.parameter?.name ?? '';
-  const isNamed = isQuoted(name) && plainText(earlier).includes(name);
-  return isNamed ? { ...facts, topic: { ...facts.topic, growth: 'Higher values' } } : facts;
+/** Labels fit badly into a sentence, so one that has been given is followed by "higher values" or "this figure". */
+function withoutRepeatedNames(facts: Facts, earlier: Wording): Facts {
+  const { topic } = facts;
+  const text = plainText(earlier);
+  const isAxisNamed = topic.parameter?.isNamedFirst && text.includes(topic.parameter.name);
+  const growth = isAxisNamed ? 'Higher values' : topic.growth;
+  const shortName = topic.isChosen && text.includes(nameMeasure(topic)) ? 'this figure' : undefined;
+  return { ...facts, topic: { ...topic, growth, shortName } };
 }
 
 /** `reply` answers the page's title, and comes first. */
@@ -115,13 +118,13 @@ export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
     wordIgnoredLies(facts) ?? wordUnranked(facts),
     failure ?? wordFaults(facts, compared),
     idleAxis,
-    contest && wordContest(facts, contest, !idleAxis),
+    contest && wordContest(facts, contest, idleAxis !== undefined),
   ]);
   const warning = wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
   const after = dropEmpty([warning ?? say`${facts.caveat}`]);
   // The sentence on added faults is long, and with a contest it already fills the headline.
   const hasTrend = !idleAxis && !(contest && facts.addedFaults?.length);
-  const growth = hasTrend ? wordGrowth(withoutRepeatedName(facts, join(before)), compared, contest) : [];
+  const growth = hasTrend ? wordGrowth(withoutRepeatedNames(facts, join(before)), compared, contest) : [];
   // To be shorter, a headline drops a whole sentence, whose content the chart shows anyway.
   const whole = join([...before, wordLeader(facts, ranked[0], compared) ?? growth, ...after]);
   const fits = before.length + after.length < MAX_SENTENCES && plainText(whole).length <= MAX_CHARACTERS;

@@ -11,9 +11,9 @@ import {
 import { firstPoint, gains, lastPoint, pointAt, wholeFactor } from '../../content/examples/lines.ts';
 import { formatRoughly } from '../../document/format.ts';
 import { marginOf, type Rules } from '../judge.ts';
-import { isMeasurePlural, nameMeasure, wordMeasure } from '../phrases.ts';
+import { isMeasurePlural, nameMeasure, quote, wordMeasure } from '../phrases.ts';
 import type { Design, Facts, Topic } from './facts.ts';
-import { asSentence, formatBare, nameDesign, wordPlace } from './names.ts';
+import { formatBare, nameDesign, wordPlace } from './names.ts';
 
 const DOUBLING_VERBS = [
   [0.5, 'halves'],
@@ -118,17 +118,22 @@ function nameDoubled(topic: Topic): string {
   return `Doubling ${nameCounted(topic) === parameter.name ? `the number of ${parameter.name}` : nameParameter(parameter)}`;
 }
 
-/** Beside the names of two designs, the measure's own name would be too long. */
-const nameBriefly = (topic: Topic): string => (topic.isTraffic ? 'the cost' : nameMeasure(topic));
+const nameResult = (topic: Topic): string => topic.shortName ?? nameMeasure(topic);
 
-/** A measure without a better direction only rises or falls, and fewer messages need not be a help. */
-const mayHelp = ({ isNeutral, isTraffic }: Topic): boolean => !isNeutral && !isTraffic;
+/** Beside the names of two designs, the measure's own name would be too long. */
+const nameBriefly = (topic: Topic): string => (topic.isTraffic ? 'the cost' : nameResult(topic));
+
+/**
+ * A measure without a better direction only rises or falls, and fewer messages need not be a help. Nor need a gain in
+ * a chosen measure, which may be a total that merely grows with the group.
+ */
+const mayHelp = ({ isNeutral, isTraffic, isChosen }: Topic): boolean => !isNeutral && !isTraffic && !isChosen;
 
 /** What growth does to its object: "help", "slow down" or "raise the cost for". */
 function nameEffect(topic: Topic, isGain: boolean, measure = nameBriefly(topic)): string {
   const { s } = nameGrowth(topic);
   if (isGain && mayHelp(topic)) return `help${s}`;
-  if (topic.isNeutral || topic.kind === 'cost')
+  if (topic.isNeutral || topic.isChosen || topic.kind === 'cost')
     return `${isGain === (topic.better === 'more') ? 'raise' : 'lower'}${s} ${measure} for`;
   return topic.kind === 'time' ? `slow${s} down` : `hurt${s}`;
 }
@@ -137,7 +142,7 @@ const markBare = (topic: Topic, at: number): Wording => marked(at, formatBare(to
 
 function wordFlat(topic: Topic): Wording {
   const { more, s } = nameGrowth(topic);
-  return say`${more} make${s} little difference to ${nameMeasure(topic)}.`;
+  return say`${more} make${s} little difference to ${nameResult(topic)}.`;
 }
 
 /** For a parameter at whose every value each design has the very same result. One design's result is given. */
@@ -146,11 +151,11 @@ export function wordIdleAxis({ topic }: Facts, designs: readonly Design[]): Word
     points.length > 1 && points.every(({ mean }) => mean === points[0].mean);
   if (!topic.parameter || !designs.every(isLevel)) return undefined;
   const { name, format } = topic.parameter;
-  const verb = isMeasurePlural({ label: name, format }) ? 'play' : 'plays';
+  const verb = isMeasurePlural({ label: name, format }) ? 'do' : 'does';
   const result =
     designs.length === 1 &&
-    `: ${wordMeasure(topic)} ${roughen(topic).format(designs[0].points[0].mean)} at every value`;
-  return asSentence(say`${nameParameter(topic.parameter)} ${verb} no part here${result}.`);
+    `, which ${isMeasurePlural(topic) ? 'stay' : 'stays'} at ${roughen(topic).format(designs[0].points[0].mean)}`;
+  return say`Here, ${nameParameter(topic.parameter)} ${verb} not affect ${nameMeasure(topic)}${result}.`;
 }
 
 /** For one line, or for two that are alike. */
@@ -158,7 +163,8 @@ export function wordTrend({ topic, rules }: Facts, line: DesignResult): Wording 
   const [first, last] = [firstPoint(line), lastPoint(line)];
   const [low, high] = rangeOf(line);
   const { format } = roughen(topic, low, high);
-  const measure = nameMeasure(topic);
+  // A number in the label, as in "Time to an error of 0.1", would run into the figures that follow it.
+  const measure = topic.shortName ?? (/ \d/.test(topic.label) ? quote(topic.label) : nameMeasure(topic));
   if (first === last) return say`${wordPlace(topic, last.at)}, ${wordMeasure(topic)} ${format(last.mean)}.`;
   if (isFlat(line, rules)) return wordFlat(topic);
   if (!moves(line, rules))
@@ -175,7 +181,8 @@ export function wordTrend({ topic, rules }: Facts, line: DesignResult): Wording 
   if (doubling) return say`${nameDoubled(topic)} roughly ${doubling} ${measure}.`;
   const rises = last.mean > first.mean;
   const [start, end] = findMove(line, rules);
-  if (topic.kind === 'time' && !topic.parameter && rises && first.mean > 0 && end === last)
+  const isUsualTime = topic.kind === 'time' && !topic.isChosen;
+  if (isUsualTime && !topic.parameter && rises && first.mean > 0 && end === last)
     return say`A group ${formatRoughly(last.at / first.at)} times as large takes ${formatRoughly(wholeFactor(line))} times as long.`;
   const [from, to] = [start, end].map(({ mean }) => roughen(topic, start.mean, end.mean).format(mean));
   const move = topic.parameter?.isNamedFirst

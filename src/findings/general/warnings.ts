@@ -2,12 +2,12 @@
 import { groups } from 'd3';
 import { describeRange, roughen } from '../../analysis/studies/scaling/findings.ts';
 import { asClause, inSentence } from '../../analysis/studies/sweep/format.ts';
-import { say, type Wording } from '../../content/examples/finding.ts';
-import { formatPlotted, formatReading } from '../../document/format.ts';
+import { plainText, say, type Wording } from '../../content/examples/finding.ts';
+import { capitalize, formatPlotted, formatReading } from '../../document/format.ts';
 import { meanAt } from '../curves/reading.ts';
 import { lookAlike, wordMeasure } from '../phrases.ts';
 import { type Design, type Facts, type Lack, lackAt } from './facts.ts';
-import { asSentence, formatBare, nameDesign, nameRival, wordPlace, wordWhere } from './names.ts';
+import { asSentence, nameDesign, nameRival, wordPlace, wordWhere } from './names.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
 const FEW_SOLVED = 25;
@@ -105,14 +105,16 @@ function listFigures(designs: readonly Design[], figures: readonly string[], cla
 
 /** Lost work or a higher cost behind the results of the compared designs. */
 export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wording | undefined {
-  const { topic, at, cost, setback } = facts;
+  const { topic, at, cost, setback, taskLimit = 0 } = facts;
   const place = `${wordPlace(topic, at)},`;
   const asShares = (values: number[]): string[] => values.map((value) => formatReading(value, '%'));
   const solved = designs.map((design) => design.solved ?? NaN);
   const [fewest, most] = [Math.min(...solved), Math.max(...solved)];
+  // A team that learns does worse on its first tasks than over a whole run.
+  const tasks = topic.isChosen && taskLimit > 1 ? `the first ${taskLimit} tasks` : 'tasks';
   if (most === 0) return say`${place} no task is solved.`;
   if (fewest < FEW_SOLVED || most - fewest > UNEQUAL_SUCCESS)
-    return say`${place} ${most < FEW_SOLVED && 'only '}${listFigures(designs, asShares(solved), 'of tasks are solved')}.`;
+    return say`${place} ${most < FEW_SOLVED && 'only '}${listFigures(designs, asShares(solved), `of ${tasks} are solved`)}.`;
   const setbacks = designs.map((design) => design.setback ?? 0);
   if (Math.max(...setbacks) >= HIGH_SETBACK)
     return say`${place} ${listFigures(designs, asShares(setbacks), setback)}.`;
@@ -140,7 +142,7 @@ export function wordSpared({ topic, sparedSizes = [] }: Facts): Wording | undefi
 
 /** That a line stops short of the end of the axis, and why. A kept run that is a single point has no line to stop. */
 export function wordEnd(facts: Facts, designs: readonly Design[]): Wording | undefined {
-  const { topic, sizes } = facts;
+  const { sizes } = facts;
   const lines = designs.filter(
     ({ points, lacks }) => points.length > 1 || lacks?.length || designs.length === 1,
   );
@@ -148,14 +150,16 @@ export function wordEnd(facts: Facts, designs: readonly Design[]): Wording | und
   const end = Math.min(...lines.map(endOf));
   if (end >= sizes[sizes.length - 1]) return undefined;
   const ending = lines.filter((design) => endOf(design) === end);
-  const lacks = ending.flatMap((design) => {
+  // Designs that are not compared count too, or they would seem to be spared.
+  const stopped = facts.designs.filter(({ points }) => points.every(({ n }) => n <= end));
+  const lacks = stopped.flatMap((design) => {
     const lack = design.lacks?.find(({ at }) => at > end);
     return lack ? [[design, lack] as const] : [];
   });
-  const beyond = topic.parameter?.isNamedFirst
-    ? `With ${topic.parameter.name} above ${formatBare(topic, end)}`
-    : `Beyond ${topic.formatSize(end)}`;
+  // Nothing is known of the values between the line's end and the next that was run.
+  const later = sizes.filter((at) => at > end);
+  const where = capitalize(plainText(wordWhere(facts, later)));
   const event =
     lacks.length > 0 ? listLacks(facts, lacks) : say`there is no result${wordAffected(facts, ending)}`;
-  return say`${beyond}, ${event}.`;
+  return say`${where}, ${event}.`;
 }

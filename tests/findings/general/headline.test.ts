@@ -57,7 +57,12 @@ describe('one design', () => {
     ],
     [loss, [90, 80, 30], 'Going from 1% to 4% packet loss lowers the throughput from 90 to 30.'],
     [loss, [90, 91, 90], 'Increasing the packet loss makes little difference to the throughput.'],
-    [loss, [90, 90, 90], 'The packet loss plays no part here: the throughput is 90 at every value.'],
+    [loss, [90, 90, 90], 'Here, the packet loss does not affect the throughput, which stays at 90.'],
+    [
+      { ...fanout, label: 'Tries until 80% agree' },
+      [90, 80, 30],
+      'Increasing the fanout from 1 to 4 lowers “Tries until 80% agree” from 90 to 30.',
+    ],
     [fanout, [90, 80, 30], 'Increasing the fanout from 1 to 4 lowers the throughput from 90 to 30.'],
     [
       neutral,
@@ -172,6 +177,48 @@ describe('two designs', () => {
   });
 });
 
+describe('a measure that the visitor has chosen', () => {
+  const chosen = (measure: Measure): Measure => ({ ...measure, isChosen: true });
+
+  it.each<[Measure, Record<string, Results>, string]>([
+    [
+      throughput,
+      { Current: [10, 20, 40], Kept: [5, 10, 20] },
+      'Measured by the throughput, the current setup beats the earlier one at every size, by 2×. More agents raise this figure for both.',
+    ],
+    [
+      success,
+      { A: [50, 50], B: [50, 50] },
+      'Measured by the success, A and B tie at every size. More agents make little difference to this figure.',
+    ],
+    [
+      loss,
+      { A: [8, 8], B: [4, 4] },
+      'Here, the packet loss does not affect the throughput. A beats B by 2×.',
+    ],
+    [time, { A: [2, 3, 4, 5] }, 'Going from 1 to 8 agents raises the time from 2 to 5.'],
+    [
+      success,
+      { A: [10, 50, 90, 91, 90] },
+      'More agents raise the success up to about 4, where the curve levels off near 90%.',
+    ],
+  ])('is named once, and only rises or falls (%#)', (measure, lines, text) =>
+    expect(textOf(chosen(measure), lines)).toBe(text),
+  );
+
+  it('says which tasks were counted if it ends the run early', () => {
+    expect(headlineOf(chosen(time), [lineOf('A', [2, 3], { solved: 12 })], { taskLimit: 10 })).toMatch(
+      / only 12% of the first 10 tasks are solved\.$/,
+    );
+  });
+});
+
+it('does not repeat the label of an axis as the object of a verb', () => {
+  expect(textOf(fanout, { A: [80, 80, 80], B: [10, 20, 40] })).toMatch(
+    /^A beats B with fanout from 1 to 4, .*\. Higher values help B\.$/,
+  );
+});
+
 describe('a ticked design', () => {
   const [grid, ring, star] = [lineOf('Grid', [8, 8]), lineOf('Ring', [4, 4]), lineOf('Star', [2, 2])];
 
@@ -209,8 +256,18 @@ describe('warnings', () => {
 
   it('claim nothing beyond the end of a line', () => {
     expect(textOf(throughput, { A: [80, 80], B: [20, 20, 20] })).toMatch(
-      /^A beats B from 1 to 2 agents, by 4×\. .* Beyond 2 agents, there is no result for A\.$/,
+      /^A beats B from 1 to 2 agents, by 4×\. .* At 4 agents, there is no result for A\.$/,
     );
+  });
+
+  it('name every design that fails, from the first value at which it was run', () => {
+    const lacks = [4, 8].map((at) => ({ at, reason: 'nothing is decided' }));
+    const designs = [
+      lineOf('A', [9, 9], { lacks }),
+      lineOf('B', [5, 5, 5, 5]),
+      lineOf('C', [1, 1], { lacks }),
+    ];
+    expect(headlineOf(loss, designs)).toMatch(/ From 4% packet loss on, nothing is decided for A and C\.$/);
   });
 
   it('start no trend at a size that a fault spares', () => {
