@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listParameterOptions } from '../../src/app/playground/scaling/parameterMenu.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
+import { reviseDocument } from '../../src/document/revise.ts';
 import { withLaw, withPartialPoints } from '../../src/findings/curves/reading.ts';
 import { markUnfinished } from '../../src/findings/curves/unfinished.ts';
 import { findWayOn } from '../../src/findings/curves/wayOn.ts';
@@ -10,7 +11,7 @@ import { withShownValues } from '../../src/findings/points/setup.ts';
 import { describeAgreement } from '../../src/analysis/studies/scaling/formula.ts';
 import { scaling } from '../../src/teaching/lessons/library/scaling.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
-import { findExample, tweak } from '../app/playground/tweaks.ts';
+import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
 import { plotting, readState, setUp, withFault, withScaling } from './states.ts';
 
 const textOf = async (document: PlaygroundDocument, values?: number[]) =>
@@ -55,6 +56,15 @@ describe('a fault', () => {
     const documents = [findExample('subagent-cost').document, hanging, withScaling(hanging, { seeds: 6 })];
     const setups = await Promise.all(documents.map(setUp));
     expect(setups.map(({ sampling }) => sampling.seeds)).toEqual([2, 12, 6]);
+  });
+
+  it('leaves a stored number of seeds alone, and gives the example its few back when it goes', async () => {
+    const { document } = findExample('subagent-cost');
+    const hanging = withFault('subagent-cost', 'hang');
+    const stored = { ...hanging, view: document.view };
+    const healed = reviseDocument(catalog, hanging, document.scenario);
+    const setups = await Promise.all([stored, tweak(stored, 'agents', 2), healed].map(setUp));
+    expect(setups.map(({ sampling }) => sampling.seeds)).toEqual([2, 2, 2]);
   });
 });
 

@@ -1,18 +1,20 @@
 /** States that are one choice away from an example, read as the page reads them. */
 import { plainText } from '../../src/content/examples/finding.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../src/content/schema/document.ts';
+import { withEnoughSeeds } from '../../src/document/seeds.ts';
 import { settle } from '../../src/document/settle.ts';
 import { wordFinding } from '../../src/findings/curves/words.ts';
 import { simulatedCurves } from '../../src/findings/curves/reading.ts';
 import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
-import { findExample } from '../app/playground/tweaks.ts';
+import { catalog, findExample } from '../app/playground/tweaks.ts';
 import { addFault } from './walks.ts';
 
-export const withScaling = (document: PlaygroundDocument, chosen: ScalingSettings): PlaygroundDocument => ({
-  ...document,
-  view: { ...document.view, scaling: { ...document.view.scaling, ...chosen } },
-});
+export const withScaling = (document: PlaygroundDocument, chosen: ScalingSettings): PlaygroundDocument =>
+  withEnoughSeeds(catalog, document, {
+    ...document,
+    view: { ...document.view, scaling: { ...document.view.scaling, ...chosen } },
+  });
 
 export const plotting = (id: string, chosen: ScalingSettings) =>
   withScaling(findExample(id).document, chosen);

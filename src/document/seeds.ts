@@ -1,0 +1,37 @@
+/** Gives a featured example more seeds once the visitor leaves the settings for which it needs only a few. */
+import type { PlaygroundDocument, ScalingSettings } from '../content/schema/document.ts';
+import { changesBeyondControls } from './differences.ts';
+import { originalOf } from './links/exampleLink.ts';
+import type { Catalog } from './parameters.ts';
+
+const ENOUGH_SEEDS = 12;
+
+const axisOf = ({ against = 'agents' }: ScalingSettings = {}): string => against;
+
+/**
+ * `after` is what an edit has made of `before`. An example may declare as few as 2 seeds, because its runs hardly vary,
+ * which need not hold with a fault, another measure or another axis. The edit stores the number, so a link or file
+ * always keeps the one that it has.
+ */
+export function withEnoughSeeds(
+  catalog: Catalog,
+  before: PlaygroundDocument,
+  after: PlaygroundDocument,
+): PlaygroundDocument {
+  const original = originalOf(after);
+  const shipped = original?.display?.sliderStops && original.view.scaling;
+  if (!shipped?.seeds || shipped.seeds >= ENOUGH_SEEDS) return after;
+  function countUsualSeeds({ view: { scaling }, scenario }: PlaygroundDocument): number | undefined {
+    const isAsShipped =
+      scaling?.measure === shipped?.measure &&
+      axisOf(scaling) === axisOf(shipped) &&
+      changesBeyondControls(catalog, original, scenario).length === 0;
+    return isAsShipped ? shipped?.seeds : ENOUGH_SEEDS;
+  }
+  const { scaling } = after.view;
+  const isChosen =
+    scaling?.seeds !== before.view.scaling?.seeds || scaling?.seeds !== countUsualSeeds(before);
+  const seeds = countUsualSeeds(after);
+  if (isChosen || seeds === scaling?.seeds) return after;
+  return { ...after, view: { ...after.view, scaling: { ...scaling, seeds } } };
+}
