@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { listParameterOptions } from '../../src/app/playground/scaling/parameterMenu.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
-import { reviseDocument } from '../../src/document/revise.ts';
 import { withLaw, withPartialPoints } from '../../src/findings/curves/reading.ts';
 import { markUnfinished } from '../../src/findings/curves/unfinished.ts';
 import { findWayOn } from '../../src/findings/curves/wayOn.ts';
@@ -11,7 +10,7 @@ import { withShownValues } from '../../src/findings/points/setup.ts';
 import { describeAgreement } from '../../src/analysis/studies/scaling/formula.ts';
 import { scaling } from '../../src/teaching/lessons/library/scaling.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
-import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
+import { findExample, tweak } from '../app/playground/tweaks.ts';
 import { plotting, readState, setUp, withFault, withScaling } from './states.ts';
 
 const textOf = async (document: PlaygroundDocument, values?: number[]) =>
@@ -58,12 +57,12 @@ describe('a fault', () => {
     expect(setups.map(({ sampling }) => sampling.seeds)).toEqual([2, 12, 6]);
   });
 
-  it('leaves a stored number of seeds alone, and gives the example its few back when it goes', async () => {
+  it('leaves a stored number of seeds alone, and gives the example its few back with its axis', async () => {
     const { document } = findExample('subagent-cost');
     const hanging = withFault('subagent-cost', 'hang');
     const stored = { ...hanging, view: document.view };
-    const healed = reviseDocument(catalog, hanging, document.scenario);
-    const setups = await Promise.all([stored, tweak(stored, 'agents', 2), healed].map(setUp));
+    const back = withScaling(withScaling(document, { against: 'network.loss' }), { against: 'agents' });
+    const setups = await Promise.all([stored, tweak(stored, 'agents', 2), back].map(setUp));
     expect(setups.map(({ sampling }) => sampling.seeds)).toEqual([2, 2, 2]);
   });
 });
