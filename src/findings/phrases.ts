@@ -22,7 +22,7 @@ export function dropGlosses<Run extends { label: string }>(runs: readonly Run[])
 const LINKING_WORD =
   /[,:(]| (a|after|an|at|below|between|every|for|from|in|of|on|per|that|to|when|with)( |$)/;
 /** The marks of a label that is a clause, and so takes no article: "Failed: crash" or "Found but not chosen". */
-const CLAUSE = /[,:]| (after|at|every|it|to)$| not |^Some /;
+const CLAUSE = /[,:]| (after|at|every|it|picked|to)$| not |^Some /;
 
 export const quote = (label: string): string => `“${label}”`;
 
@@ -42,7 +42,6 @@ export function nameMeasure({ label, format }: Measured): string {
   const name = inSentence(label);
   const isShare = format(1).endsWith('%');
   if (isShare && isPlural(name)) return `the share of ${name}`;
-  if (isShare && name.endsWith(' picked')) return `the share with the ${name}`;
   const counted = /^(mean )?((?:messages|steps|rounds|updates|tasks|requests|agents|jobs|patients) .*)/.exec(
     name,
   );

@@ -25,7 +25,7 @@ const BEND_SHARE = 0.9;
 /** After a bend, a doubling gains at most this share of what one gained before it. */
 const MAX_LATER_PACE = 1 / 3;
 /** A line that goes back by this share of its whole range has no single direction. */
-const MAX_SETBACK = 0.25;
+export const MAX_SETBACK = 0.25;
 /** Noisy points are flat if they, with their noise, span at most this many margins. */
 const FLAT_MARGINS = 3;
 /** Fewer repeats of a size say too little about its own noise. */

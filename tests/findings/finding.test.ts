@@ -53,7 +53,7 @@ describe('figures and measures in a sentence', () => {
   it.each([
     ['Failed or late', 'the share failed or late is'],
     ['Runs that recover', 'the share of runs that recover is'],
-    ['Favourite picked', 'the share with the favourite picked is'],
+    ['Favourite picked', '“Favourite picked” is'],
     ['Intended cooperation', 'the intended cooperation is'],
   ])('makes a subject of “%s”', (label, words) => {
     expect(wordMeasure({ ...success, label })).toBe(words);

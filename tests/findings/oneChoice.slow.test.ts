@@ -91,11 +91,11 @@ describe('an axis', () => {
     expect((await listOthers('votes-level-off')).at(-1)).toMatch(/^network\./);
   });
 
-  it('is named once if its label is no noun, and otherwise by its noun alone', async () => {
+  it('is quoted if its label is no noun, and otherwise named by its noun alone', async () => {
     expect(
       await textOf(plotting('more-failures', { against: 'faults.0.betweenSeconds' }), [15, 60, 120]),
     ).toMatch(
-      /^“Majority needed” beats “All needed” with “Each agent crashes every” from 15\ss to 120\ss, by .*\. Higher values help /,
+      /^“Majority needed” beats “All needed” when “Each agent crashes every” is between 15\ss and 120\ss, by .*\. Increasing “Each agent crashes every” helps /,
     );
     expect(await textOf(plotting('subagent-cost', { measure: 'tokens-per-task', seeds: 3 }))).toMatch(
       / at 1 agent and .* More agents raise /,
@@ -146,19 +146,19 @@ describe('a measure', () => {
 
   it('is named if it is not the example’s, with the tasks that it counts', async () => {
     expect(await textOf(plotting('trust', { measure: 'architecture.bill', seeds: 3 }), [0.6])).toMatch(
-      /^Measured by the cost per task, Quarantine beats .* of the first 10 tasks are solved for Quarantine /,
+      /^The cost per task is lower for Quarantine than .* of the first 10 tasks are solved for Quarantine /,
     );
   });
 
   it('keeps the picture fixed if it reads the match at one instant', async () => {
     expect(await textOf(plotting('changing-picture', { measure: 'match', seeds: 2 }), [15])).toMatch(
-      /^Measured by the match with the picture, “With neighbours” beats Alone /,
+      /^The match with the picture is higher for “With neighbours” than for Alone /,
     );
   });
 
   it('has no winner without a declared direction', async () => {
     const text = await textOf(plotting('shared-q-learning', { measure: 'environment.steps' }), [16]);
-    expect(text).toMatch(/ is (above|below) /);
+    expect(text).toMatch(/ is (higher|lower) for /);
     expect(text).not.toContain('beats');
   });
 });

@@ -2,8 +2,7 @@
 import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import { formatCount, formatRoughly } from '../../document/format.ts';
-import type { Rules } from '../judge.ts';
-import { nameMeasure } from '../phrases.ts';
+import { isMeasurePlural, nameMeasure } from '../phrases.ts';
 import type { ClearLead, Contest, Crossing, Draw, Gaps } from './contest.ts';
 import type { Design, Facts } from './facts.ts';
 import { asSentence, formatBare, nameDesign, nameRival, wordWhere } from './names.ts';
@@ -46,19 +45,29 @@ function wordDraw(facts: Facts, { kind, pair: [a, b], shared }: Draw, namesPlace
   return say`${first} and ${second} stay within ${margin} of each other${limit}.`;
 }
 
-/** Without a better direction, a design is only above or below another. */
-function chooseVerbs({ isNeutral, better }: Rules): { beats: string; loses: string } {
-  if (!isNeutral) return { beats: 'beats', loses: 'loses' };
-  return better === 'more'
+/**
+ * Without a better direction, a design is only above or below another. A chosen measure is only higher or lower, since
+ * the design that is ahead in it may well be the worse one.
+ */
+function chooseVerbs({ topic, rules }: Facts): { opening?: string; beats: string; loses: string } {
+  if (topic.isChosen) {
+    const [ahead, loses] = rules.better === 'more' ? ['higher', 'lower'] : ['lower', 'higher'];
+    const opening = `${nameMeasure(topic)} ${isMeasurePlural(topic) ? 'are' : 'is'} ${ahead} for `;
+    return { opening, beats: 'than for', loses };
+  }
+  if (!rules.isNeutral) return { beats: 'beats', loses: 'loses' };
+  return rules.better === 'more'
     ? { beats: 'is above', loses: 'below it' }
     : { beats: 'is below', loses: 'above it' };
 }
 
-const wordWin = ({ rules }: Facts, winner: Design, loser: Design): Wording =>
-  say`${nameDesign(winner)} ${chooseVerbs(rules).beats} ${nameRival(loser, winner)}`;
+function wordWin(facts: Facts, winner: Design, loser: Design): Wording {
+  const { opening, beats } = chooseVerbs(facts);
+  return say`${opening}${nameDesign(winner)} ${beats} ${nameRival(loser, winner)}`;
+}
 
 function wordCrossing(facts: Facts, { pair: [a, b], wins, losses }: Crossing): Wording {
-  const { loses } = chooseVerbs(facts.rules);
+  const { loses } = chooseVerbs(facts);
   return say`${wordWin(facts, a, b)} ${wordWhere(facts, wins)}, but ${loses} ${wordWhere(facts, losses, true)}.`;
 }
 
@@ -79,11 +88,12 @@ function wordOutcome(facts: Facts, contest: Contest, namesPlace: boolean): Wordi
 }
 
 /**
- * A chosen measure is named, or a win would seem to answer the example's title. After the sentence on an idle axis,
+ * A chosen measure is named, or a draw would seem to answer the example's title. After the sentence on an idle axis,
  * the measure has been named already, and no place on the axis is worth naming.
  */
 export function wordContest(facts: Facts, contest: Contest, isAxisIdle = false): Wording {
   const { topic } = facts;
-  const basis = topic.isChosen && !isAxisIdle && `Measured by ${nameMeasure(topic)}, `;
+  const isDraw = contest.kind !== 'lead' && contest.kind !== 'crossing';
+  const basis = topic.isChosen && isDraw && !isAxisIdle && `Measured by ${nameMeasure(topic)}, `;
   return asSentence(say`${basis}${wordOutcome(facts, contest, !isAxisIdle)}`);
 }

@@ -1,15 +1,17 @@
 /** The headline of any comparison: who wins where, and what more agents do. It gives no cause. */
+import { cross } from 'd3';
 import { type DesignResult, plainText, say, type Wording } from '../../content/examples/finding.ts';
+import { gains } from '../../content/examples/lines.ts';
 import { meanAt, outcomesAt } from '../curves/reading.ts';
 import { readFinding } from '../finding.ts';
 import { isBetter } from '../judge.ts';
 import { nameMeasure } from '../phrases.ts';
-import { findShapeOfRuns } from '../shape.ts';
+import { findShapeOfRuns, MAX_SETBACK } from '../shape.ts';
 import { type Contest, findContest } from './contest.ts';
 import { wordContest } from './contestWords.ts';
 import { type Design, type Facts, lackAt } from './facts.ts';
 import { asSentence, nameDesign, wordWhere } from './names.ts';
-import { wordIdleAxis, wordTrend, wordTrends } from './trend.ts';
+import { rangeOf, wordIdleAxis, wordTrend, wordTrends } from './trend.ts';
 import {
   wordEnd,
   wordFaults,
@@ -66,11 +68,23 @@ const withoutSizes = (design: Design, sizes: readonly number[]): Design => ({
 });
 
 /** A peak is a lone bump, and no trend, if the line has none without that point. */
-function dropLoneBump(line: DesignResult, design: Design, { rules }: Facts): DesignResult {
-  const { peak } = line.shape;
-  if (peak === undefined) return line;
+function isLoneBump({ shape: { peak } }: DesignResult, design: Design, { rules }: Facts): boolean {
+  if (peak === undefined) return false;
   const { kind } = findShapeOfRuns(withoutSizes(design, [peak]), rules);
-  return kind === 'flat' || kind === 'unclear' ? { ...line, shape: { kind: 'unclear' } } : line;
+  return kind === 'flat' || kind === 'unclear';
+}
+
+/** Whether a line, as it is drawn, clearly goes far against its trend. A peak has one trend on each side. */
+function goesBack(line: DesignResult, design: Design, { rules }: Facts): boolean {
+  const [low, high] = rangeOf(line);
+  const turn = line.shape.peak ?? (gains(line) ? Infinity : -Infinity);
+  // On either side of the turn, the point that is nearer to it should be the better one.
+  return cross(line.points, line.points).some(
+    ([far, near]) =>
+      ((far.at < near.at && near.at <= turn) || (turn <= near.at && near.at < far.at)) &&
+      Math.abs(far.mean - near.mean) > MAX_SETBACK * (high - low) &&
+      isBetter(outcomesAt(design, far.at), outcomesAt(design, near.at), rules),
+  );
 }
 
 function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest): Wording {
@@ -78,7 +92,10 @@ function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest
   const hit = compared.map((design) => withoutSizes(design, facts.sparedSizes ?? []));
   if (hit.some(({ points }) => points.length === 0)) return [];
   const { designs } = readFinding(hit, facts.rules, facts.at);
-  const lines = designs.map((line, i) => dropLoneBump(line, hit[i], facts));
+  const lines = designs.map((line, i): DesignResult => {
+    const hasNoTrend = isLoneBump(line, hit[i], facts) || goesBack(line, hit[i], facts);
+    return hasNoTrend ? { ...line, shape: { kind: 'unclear' } } : line;
+  });
   const curves = lines.filter(({ points }) => points.length > 1);
   if (facts.designs.length === 1) return wordTrend(facts, lines[0]);
   const areAlike = contest?.kind === 'tie' || contest?.kind === 'close';
@@ -92,14 +109,12 @@ const dropEmpty = (sentences: Sentences): Wording[] => sentences.flatMap((one) =
 const join = (sentences: Sentences): Wording =>
   dropEmpty(sentences).flatMap((sentence, i) => say`${i > 0 && ' '}${sentence}`);
 
-/** Labels fit badly into a sentence, so one that has been given is followed by "higher values" or "this figure". */
+/** Labels fit badly into a sentence, so a chosen measure that has been named is then called "this figure". */
 function withoutRepeatedNames(facts: Facts, earlier: Wording): Facts {
   const { topic } = facts;
-  const text = plainText(earlier);
-  const isAxisNamed = topic.parameter?.isNamedFirst && text.includes(topic.parameter.name);
-  const growth = isAxisNamed ? 'Higher values' : topic.growth;
-  const shortName = topic.isChosen && text.includes(nameMeasure(topic)) ? 'this figure' : undefined;
-  return { ...facts, topic: { ...topic, growth, shortName } };
+  const isNamed =
+    topic.isChosen && plainText(earlier).toLowerCase().includes(nameMeasure(topic).toLowerCase());
+  return isNamed ? { ...facts, topic: { ...topic, shortName: 'this figure' } } : facts;
 }
 
 /** `reply` answers the page's title, and comes first. */

@@ -5,13 +5,14 @@ import { type DesignResult, marked, named, say, type Wording } from '../../conte
 import { capitalize } from '../../document/format.ts';
 import { CURRENT, KEPT } from '../../document/shortNames.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
-import { quote } from '../phrases.ts';
+import { isMeasurePlural, nameMeasure, quote } from '../phrases.ts';
 import type { Facts, Topic } from './facts.ts';
 
 /** Up to this many scattered sizes are listed. */
 const MAX_LISTED = 3;
 
 const list = new Intl.ListFormat('en-GB');
+const alternatives = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 type Named = Pick<DesignResult, 'label' | 'colourIndex' | 'isNamedBySetting'>;
 
@@ -35,6 +36,10 @@ export function asSentence([first, ...rest]: Wording): Wording {
   return [first.isLabel ? first : { ...first, text: capitalize(first.text) }, ...rest];
 }
 
+/** "the fanout" or "the share of affected agents". */
+export const nameParameter = ({ name, format }: NonNullable<Topic['parameter']>): string =>
+  nameMeasure({ label: name, format });
+
 /** A size without its noun, for a sentence that has named the axis already. */
 export const formatBare = ({ parameter }: Topic, at: number): string =>
   parameter ? parameter.format(at) : formatNumber(at);
@@ -46,8 +51,8 @@ export function wordPlace(topic: Topic, at: number, addedFaults: readonly string
 }
 
 /**
- * "at every size", "from 8 agents on", "from 3 to 8 agents", "at 16 agents" or "with fanout from 2 to 4". With
- * `isBare`, "at 16".
+ * "at every size", "from 8 agents on", "from 3 to 8 agents", "at 16 agents" or "when the fanout is between 2 and 4".
+ * With `isBare`, "at 16".
  */
 export function wordWhere(facts: Facts, places: readonly number[], isBare = false): Wording {
   const { topic, sizes } = facts;
@@ -55,13 +60,18 @@ export function wordWhere(facts: Facts, places: readonly number[], isBare = fals
   const isScattered = sizes.filter((at) => at >= from && at <= to).length > places.length;
   if (isScattered && places.length > MAX_LISTED)
     return say`at ${2 * places.length > sizes.length ? 'most' : 'some'} ${topic.parameter ? 'values' : 'sizes'}`;
-  if (topic.parameter?.isNamedFirst && !isBare)
-    return say`with ${topic.parameter.name} ${wordWhere(facts, places, true)}`;
   const bare = (at: number): string => formatBare(topic, at);
+  const [isFirst, isLast] = [from === sizes[0], to === sizes.at(-1)];
+  if (topic.parameter?.isNamedFirst && !isBare) {
+    const verb = isMeasurePlural({ ...topic.parameter, label: topic.parameter.name }) ? 'are' : 'is';
+    const when = `when ${nameParameter(topic.parameter)} ${verb}`;
+    if (from === to || isScattered) return say`${when} ${alternatives.format(places.map(bare))}`;
+    if (isLast && !isFirst) return say`${when} ${marked(from, bare(from))} or more`;
+    return say`${when} between ${bare(from)} and ${bare(to)}`;
+  }
   const format = (at: number): string => (isBare ? bare(at) : topic.formatSize(at));
   if (from === to) return say`at ${format(to)}`;
   if (isScattered) return say`at ${format(to).replace(bare(to), () => list.format(places.map(bare)))}`;
-  const [isFirst, isLast] = [from === sizes[0], to === sizes.at(-1)];
   // Along another axis, a range also says what is varied.
   if (isFirst && isLast && !topic.parameter) return say`at every size`;
   if (isLast && !isFirst) return say`from ${marked(from, format(from))} on`;

@@ -13,7 +13,7 @@ import { formatRoughly } from '../../document/format.ts';
 import { marginOf, type Rules } from '../judge.ts';
 import { isMeasurePlural, nameMeasure, quote, wordMeasure } from '../phrases.ts';
 import type { Design, Facts, Topic } from './facts.ts';
-import { formatBare, nameDesign, wordPlace } from './names.ts';
+import { formatBare, nameDesign, nameParameter, wordPlace } from './names.ts';
 
 const DOUBLING_VERBS = [
   [0.5, 'halves'],
@@ -33,7 +33,7 @@ const REST = 0.1;
 /** A level stretch has at least this many steps, since one small step may be chance. */
 const LEVEL_STEPS = 2;
 
-function rangeOf({ points }: DesignResult): [number, number] {
+export function rangeOf({ points }: DesignResult): [number, number] {
   const [low = NaN, high = NaN] = extent(points, ({ mean }) => mean);
   return [low, high];
 }
@@ -97,10 +97,6 @@ function nameDoubling({ points }: DesignResult): string | undefined {
 
 /** What the axis counts, if anything: "agents" or "Byzantine agents". */
 const nameCounted = ({ formatSize }: Topic): string | undefined => /^2 (.+)/.exec(formatSize(2))?.[1];
-
-/** "the fanout" or "the share of affected agents". */
-const nameParameter = ({ name, format }: NonNullable<Topic['parameter']>): string =>
-  nameMeasure({ label: name, format });
 
 /** The subject for a move along the axis, and the ending that its verbs take. */
 function nameGrowth(topic: Topic): { more: string; s: string } {

@@ -184,7 +184,12 @@ describe('a measure that the visitor has chosen', () => {
     [
       throughput,
       { Current: [10, 20, 40], Kept: [5, 10, 20] },
-      'Measured by the throughput, the current setup beats the earlier one at every size, by 2×. More agents raise this figure for both.',
+      'The throughput is higher for the current setup than for the earlier one at every size, by 2×. More agents raise this figure for both.',
+    ],
+    [
+      time,
+      { A: [10, 10, 10], B: [20, 20, 5] },
+      'The time is lower for A than for B from 1 to 2 agents, but higher at 4. More agents lower this figure for B.',
     ],
     [
       success,
@@ -194,7 +199,7 @@ describe('a measure that the visitor has chosen', () => {
     [
       loss,
       { A: [8, 8], B: [4, 4] },
-      'Here, the packet loss does not affect the throughput. A beats B by 2×.',
+      'Here, the packet loss does not affect the throughput. The throughput is higher for A than for B by 2×.',
     ],
     [time, { A: [2, 3, 4, 5] }, 'Going from 1 to 8 agents raises the time from 2 to 5.'],
     [
@@ -213,10 +218,32 @@ describe('a measure that the visitor has chosen', () => {
   });
 });
 
-it('does not repeat the label of an axis as the object of a verb', () => {
-  expect(textOf(fanout, { A: [80, 80, 80], B: [10, 20, 40] })).toMatch(
-    /^A beats B with fanout from 1 to 4, .*\. Higher values help B\.$/,
-  );
+it.each<[Results, string]>([
+  [[10, 20, 40], 'between 1 and 4, by 8× at 1 and 2× at 4. Increasing the fanout helps B.'],
+  [[80, 40, 40], '2 or more, by 2×. Increasing the fanout hurts B.'],
+  [[40, 80, 40, 80], '1 or 4, by 2×.'],
+  [[40, 80, 160], '1, but loses at 4. Increasing the fanout helps B.'],
+])('gives an axis whose name comes before its values a clause (%#)', (B, ending) => {
+  expect(textOf(fanout, { A: B.map(() => 80), B })).toBe(`A beats B when the fanout is ${ending}`);
+});
+
+describe('a line that clearly goes against its trend', () => {
+  const storm = [8120, 9610, 11_800, 17_000, 3230, 3140, 3130];
+
+  it('has none beside another line', () => {
+    expect(textOf(messages, { A: storm, B: storm.map(() => 3100) })).toBe(
+      'B beats A from 1 to 8 agents, by up to 5.5×.',
+    );
+  });
+
+  it.each<[string, Measure, Results]>([
+    ['before it falls', messages, storm],
+    ['while it rises', messages, [1, 90, 20, 100]],
+    ['before its peak', throughput, [50, 10, 80, 100, 70]],
+    ['after its peak', throughput, [10, 80, 100, 20, 70]],
+  ])('has no clear one if it does so %s', (_, measure, A) => {
+    expect(textOf(measure, { A })).toMatch(/^There is no clear trend/);
+  });
 });
 
 describe('a ticked design', () => {
