@@ -45,3 +45,13 @@ test('a link opens a list that is no longer offered, with the reason', async ({ 
   await expect(listOf(page)).toContainText('whoever learns worst would look best');
   await expect(rowOf(page, 'SARSA')).toContainText('Not ranked');
 });
+
+test('another example does not inherit the tuning of the same list', async ({ playground, page }) => {
+  await playground.open('playground?example=hidden-picture&compare=learner.compression');
+  await expect(rowOf(page, 'Top-k')).toContainText('γ = 0.6', PATIENCE);
+  await page.evaluate(() => {
+    location.hash = '#playground?example=changing-picture&compare=learner.compression';
+  });
+  await expect(rowOf(page, 'Top-k')).toContainText('γ = 0.3', PATIENCE);
+  await expect(playground.button('Tune again')).toHaveCount(0);
+});
