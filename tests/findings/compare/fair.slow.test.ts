@@ -249,6 +249,11 @@ it('sets real teams beside simulated ones, and names no winner where the model m
   expect(listCells(setup, ranking, table)[0].at(-1)).toBe('Real teams (%)');
 });
 
+it('tells two rivals with one option apart by their labels', () => {
+  const ticked = tick(open('subagent-cost'), 'architecture', 'hierarchy');
+  expect(runLabels(catalog, ticked)).toEqual(['Centralized', 'One agent', 'Compacting', 'Hierarchical']);
+});
+
 it('lets a rival keep its name where its module’s would mislead', async () => {
   const card = open('shared-learning');
   expect((await setUpList(card, 'topology')).options.map(({ name }) => name)).toContain('No communication');
