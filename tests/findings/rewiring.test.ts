@@ -28,11 +28,15 @@ it.each(examples)(
     const rewired = rewire(document, 'path');
     expect(headingOf(catalog, rewired).question).toBe(question);
     expect(rewired.example).toBe(example.id);
-    expect(rewired.view.scaling).toEqual(document.view.scaling);
+    // A featured example gets 12 seeds while it differs from its own settings.
+    const { scaling } = document.view;
+    const needsSeeds = document.display?.sliderStops && scaling?.seeds && scaling.seeds < 12;
+    expect(rewired.view.scaling).toEqual(needsSeeds ? { ...scaling, seeds: 12 } : scaling);
     expect(locateDesigns(rewired)).toEqual(locateDesigns(document));
 
     const restored = reviseDocument(catalog, rewired, document.scenario, document.commands);
     expect(restored.display).toEqual(document.display);
+    expect(restored.view.scaling).toEqual(scaling);
     expect(restored.view.controls?.toSorted()).toEqual(document.view.controls?.toSorted());
     expect(runLabels(catalog, restored)).toEqual(runLabels(catalog, document));
     expect(headingOf(catalog, restored).description).toBe(example.description);
