@@ -29,7 +29,10 @@ export const records = defineEnvironment<typeof params, State>({
   words: 'KV store, state machine, linearizability, total order, registers, records, database, bank accounts',
   source:
     'F. Schneider, Implementing fault-tolerant services using the state machine approach, ACM Computing Surveys 22(4), 1990.',
-  profile: { maxAgents: 200 },
+  profile: {
+    compareNotes: [{ lists: ['protocol'], text: 'Heartbeats count too', measure: 'messages-per-commit' }],
+    maxAgents: 200,
+  },
   demo: recordsDemo,
   params,
   timers: ['arrival', 'patience'],

@@ -83,9 +83,7 @@ export function createHotStuff(
       sendsToNeighbours: false,
       isFalsifiable: true,
       guarantee: 'liars',
-      compareNotes: [
-        { lists: ['protocol'], text: 'Waiting requests share a block', measure: 'messages-per-commit' },
-      ],
+      compareNotes: [{ lists: ['protocol'], text: 'Batches more', measure: 'messages-per-commit' }],
     },
     demo: chained ? chainedHotstuffDemo : basicHotstuffDemo,
     params: createParams(chained),
