@@ -38,7 +38,7 @@ function wordMeasured(real: RealTeam, agents: number): string {
   if (Math.abs(gain) <= real.margin) return 'Real teams showed no clear change here.';
   const change = `${gain > 0 ? 'gained' : 'lost'} ${Math.round(Math.abs(gain))} points`;
   const size = real.agents === agents ? '' : ` of ${real.agents}`;
-  return `Real teams${size} ${change} on this task${gain > RARE_GAIN ? ', but such gains are rare' : ''}.`;
+  return `Real teams${size} ${change} on this task${gain > RARE_GAIN ? ', a rare result' : ''}.`;
 }
 
 function wordTeam(finding: CardFinding): Wording | undefined {

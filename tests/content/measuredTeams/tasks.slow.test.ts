@@ -38,9 +38,9 @@ const figures: Record<string, { measured: number[]; simulated: number[] }> = {
 
 /** Every other interval includes zero. */
 const clearChanges: Partial<Record<string, string>> = {
-  'Financial research decentralized': 'gained 26 points on this task, but such gains are rare',
-  'Financial research centralized': 'gained 28 points on this task, but such gains are rare',
-  'Financial research hybrid': 'gained 26 points on this task, but such gains are rare',
+  'Financial research decentralized': 'gained 26 points on this task, a rare result',
+  'Financial research centralized': 'gained 28 points on this task, a rare result',
+  'Financial research hybrid': 'gained 26 points on this task, a rare result',
   'Web search independent': 'lost 11 points on this task',
   'Planning independent': 'lost 40 points on this task',
   'Planning decentralized': 'lost 24 points on this task',
