@@ -1,6 +1,7 @@
 /** The sentences under a list: what to know about its order, and what was tuned. */
 import { extent } from 'd3';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
+import { listOf } from '../../content/examples/resultPhrases.ts';
 import { scenarioDifferences } from '../../document/differences.ts';
 import { readOptionId } from '../../document/options.ts';
 import { withLiveValues } from '../../document/parameters.ts';
@@ -26,13 +27,11 @@ interface NotedRow extends Row {
   isTied?: boolean;
 }
 
-const listWithAnd = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
-
 export function noteTie(rows: readonly NotedRow[]): string | undefined {
   const names = rows.flatMap(({ name, isTied }) => (isTied ? name : []));
   if (names.length === 0) return undefined;
   if (names.length > MAX_NAMED) return `No clear lead among ${names.length} of these.`;
-  return `No clear lead ${names.length === 2 ? 'between' : 'among'} ${listWithAnd(names)}.`;
+  return `No clear lead ${names.length === 2 ? 'between' : 'among'} ${listOf(names)}.`;
 }
 
 /** For rows with equal results: the value of the axis, nearest to the present one, at which their curves are apart. */
@@ -103,5 +102,5 @@ export function noteEarlierTuning(
   if (differences.length === 0) return undefined;
   if (differences.length > MAX_SETTINGS) return 'Tuned at earlier settings.';
   const names = differences.map((one) => inSentence(nameSetting(catalog, document.display, then, one)));
-  return `Tuned with ${listWithAnd(names)}.`;
+  return `Tuned with ${listOf(names)}.`;
 }
