@@ -50,7 +50,7 @@ function noteEquality(
   return `The results are equal here, but their curves part at ${subjectOf(scaling).formatSize(nearest)}.`;
 }
 
-/** "Episodes ties with Transitions, on 1% of the messages." The cheapest of the tied leaders stands first in `tied`. */
+/** "Episodes ties with Transitions, but needs 1% of the messages." The cheapest of the tied leaders stands first in `tied`. */
 function noteBargain({ rules, price }: Ranking, tied: readonly NotedRow[]): string | undefined {
   const sign = rules.better === 'more' ? -1 : 1;
   const cheapest = tied.at(0);
@@ -59,7 +59,7 @@ function noteBargain({ rules, price }: Ranking, tied: readonly NotedRow[]): stri
   const share = cheapest.price / best.price;
   if (share > MAX_PRICE_SHARE) return undefined;
   const percent = share < 0.005 ? 'under 1%' : `${Math.round(100 * share)}%`;
-  return `${cheapest.name} ties with ${best.name}, on ${percent} of the ${inSentence(price.label)}.`;
+  return `${cheapest.name} ties with ${best.name}, but needs ${percent} of the ${inSentence(price.label)}.`;
 }
 
 /** `rows` are ranked. */
@@ -84,7 +84,7 @@ export function noteLeaders(
 export function noteTuning({ tuning }: Ranking, rows: readonly NotedRow[]): string {
   if (rows.some(({ option }) => readOptionId(option.id).value !== undefined))
     return 'Each design is tuned in the setting shown.';
-  return Object.keys(tuning).length > 0 ? 'Tuning one setting did not clearly help.' : 'None is tuned.';
+  return Object.keys(tuning).length > 0 ? 'Tuning one setting did not clearly help.' : 'No design is tuned.';
 }
 
 /** "Tuned with 48 agents.", if the settings have changed since the list was tuned as `earlier`. */

@@ -33,7 +33,7 @@ describe('tuning', { timeout: 120_000 }, () => {
     ]);
     expect([table.groups[0].rows[0].name, qsgd.remark]).toEqual([qsgd.name, 'consensus step size γ = 1']);
     expect(table.note).toBe(
-      'Quantization (QSGD) ties with No compression, on 8% of the bytes. Each design is tuned in the setting shown.',
+      'Quantization (QSGD) ties with No compression, but needs 8% of the bytes. Each design is tuned in the setting shown.',
     );
 
     expect(resolveTick(setup, {}, 'qsgd')).toBeUndefined();
