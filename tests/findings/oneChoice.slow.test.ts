@@ -38,7 +38,7 @@ describe('a fault', () => {
     expect(hub.partial.length).toBeGreaterThan(1);
     expect(withPartialPoints(hub).points).toHaveLength(hub.points.length + hub.partial.length);
     expect(markUnfinished(setup, curves)).toMatchObject([
-      { note: expect.stringMatching(/^Points here average only \d+ to \d+ of 12 runs\.$/) },
+      { note: expect.stringMatching(/^Marked points average only \d+ to \d+ of 12 runs\.$/) },
     ]);
     expect(text).toContain('“Crashes” added, the update does not reach every agent in some runs for Hub');
     expect(text).not.toContain('beats');

@@ -31,7 +31,7 @@ function countFinished({ sampling }: ScalingSetup, curves: readonly SimulatedCur
   );
   if (counts.length === 0) return undefined;
   const range = [...new Set(extent(counts))].join(' to ');
-  return `Points here average only ${range} of ${sampling.seeds} runs.`;
+  return `Marked points average only ${range} of ${sampling.seeds} runs.`;
 }
 
 /** Marks the sizes up to `reach` whose runs fail or have no result. The note gives the reason, if there is just one. */
