@@ -49,6 +49,20 @@ function rejectBareId(path: string, value: unknown): void {
     );
 }
 
+/** Throws a RangeError for "faults.crash.many". A list has no entry "crash", so the value would be lost unnoticed. */
+function rejectNamedEntry(path: string): void {
+  const [family, index, ...rest] = path.split('.');
+  if (several.some((name) => name === family) && rest.length > 0 && !/^\d+$/.test(index))
+    throw new RangeError(
+      `${path}: ${show(index)}; expected a position in the list of ${family}, as in ${family}.0.${rest.join('.')}`,
+    );
+}
+
+function checkPath(path: string, value: unknown): void {
+  rejectBareId(path, value);
+  rejectNamedEntry(path);
+}
+
 const toText = (value: Value): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 /** The value as the first of the `scenarios` that has the parameter takes it. It is text if any takes text. */
@@ -59,7 +73,7 @@ function typedValue(scenarios: readonly unknown[], path: string, value: Value): 
 
 /** Gives each value the type that its parameter takes. Modules that `values` selects count too. */
 export function typedValues(scenario: unknown, values: ByPath): ByPath {
-  for (const [path, value] of Object.entries(values)) rejectBareId(path, value);
+  for (const [path, value] of Object.entries(values)) checkPath(path, value);
   const target = patched(scenario, values);
   return Object.fromEntries(
     Object.entries(values).map(([path, value]) => [path, typedValue([target], path, value)]),
@@ -87,7 +101,7 @@ export function typedAxes(
   designs: Readonly<Record<string, ByPath>>,
   axes: Readonly<Record<string, readonly Value[]>>,
 ): Record<string, readonly Value[]> {
-  for (const [path, values] of Object.entries(axes)) rejectBareId(path, values?.[0]);
+  for (const [path, values] of Object.entries(axes)) checkPath(path, values?.[0]);
   const scenarios = scenariosOf(scenario, designs);
   return Object.fromEntries(
     Object.entries(axes).map(([path, values]) => [

@@ -11,6 +11,11 @@ it('suggests the path of the id when a module is given by name', () => {
 
 const scenario = { ...smallScenario, agents: 20, faults: [{ id: 'crash', law: 'once', lastsSeconds: 0 }] };
 
+it('refuses a fault or mitigation that is addressed by its id instead of its position', () => {
+  expect(() => typedValues(scenario, { 'faults.crash.many': 3 })).toThrow('as in faults.0.many');
+  expect(() => typedAxes(scenario, {}, { 'remedies.hedge.x': [1, 2] })).toThrow('as in remedies.0.x');
+});
+
 it('reads a percentage for a share or a probability, and for nothing else', () => {
   const given = {
     'faults.0.many': '10%',
