@@ -50,7 +50,10 @@ function noteEquality(
   return `The results are equal here, but their curves part at ${subjectOf(scaling).formatSize(nearest)}.`;
 }
 
-/** "Episodes ties with Transitions, but needs 1% of the messages." The cheapest of the tied leaders stands first in `tied`. */
+/**
+ * "Episodes ties with Transitions, but needs 1% of the messages." The cheapest of the tied leaders stands first in
+ * `tied`.
+ */
 function noteBargain({ rules, price }: Ranking, tied: readonly NotedRow[]): string | undefined {
   const sign = rules.better === 'more' ? -1 : 1;
   const cheapest = tied.at(0);
