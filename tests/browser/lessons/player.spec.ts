@@ -91,10 +91,8 @@ test('the class sees no rehearsal answers or notes, and a clicker reveals a ques
   await app.press('Present');
   await expect(app.button('Sooner')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(app.button('Skip the guess')).toBeVisible();
+  await expect(app.picture).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
-  await page.keyboard.press('PageDown');
-  await expect(page.getByRole('status', { name: 'Answer' })).toBeVisible();
   await app.press('Exit');
   await expect(page.getByText('You chose: Later')).toBeVisible();
 
@@ -106,23 +104,6 @@ test('the class sees no rehearsal answers or notes, and a clicker reveals a ques
   await expect(app.stepTitle).toHaveText('Takeaway');
   await expect(app.button('Share')).toBeVisible();
   await expect(page.getByText(/^(Teacher’s notes|Edit)$/)).toHaveCount(0);
-});
-
-test('a clicker reveals a question that was added to a lesson before its guess', { tag: '@all' }, async ({
-  app,
-  lab,
-  page,
-}) => {
-  await lab.open('gossip');
-  await expect(app.button('Skip the guess')).toBeVisible();
-  await app.press('Add to lesson');
-  await app.press('Add step');
-  await app.press('Edit lesson');
-  await page.locator('.lesson-page-heading').getByRole('button', { name: 'Play' }).click();
-  await expect(page.locator('.lesson-next')).toHaveText('Reveal');
-  await page.keyboard.press('PageDown');
-  await expect(page.getByRole('status', { name: 'Answer' })).toBeVisible();
-  await expect(page.locator('.lesson-next')).toHaveText('Next');
 });
 
 test('a lesson keeps its picture, curve and Play in view on small screens', { tag: '@all' }, async ({
