@@ -3,7 +3,7 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 murmuration="node $root/src/node/tools/cli.mjs murmuration"
 shards=8
-study="study how-many --vary agents=2,4,8 --measure stepsRight,turns --seeds 40"
+study="study how-many --vary agents=2,4,8 --metric stepsRight,turns --seeds 40"
 folder=$(mktemp -d -t murmuration-cluster-XXXXXX)
 chmod 755 "$folder"
 servers=()

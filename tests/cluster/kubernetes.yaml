@@ -23,7 +23,7 @@ spec:
             - >-
               shard=$((JOB_COMPLETION_INDEX + 1));
               exec flock part-$shard.lock
-              npx murmuration study scenario.json --vary agents=1,2,4,8 --measure environment.stepsRight --seeds 10000
+              npx murmuration study scenario.json --vary agents=1,2,4,8 --metric environment.stepsRight --seeds 10000
               --threads 1 --shard $shard/64 --out part-$shard.csv
           resources:
             requests: { cpu: "1", memory: 512Mi }

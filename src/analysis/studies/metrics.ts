@@ -1,6 +1,5 @@
 /** Lists the metrics that a study can measure, resolves their names, and reads them from a run. */
 import type { catalog } from '../../engine/catalog.ts';
-import { legacyMetric } from '../../engine/scenario/legacyMetrics.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Environment } from '../../engine/contract/environment.ts';
 import { describeMetric } from '../../engine/contract/metric.ts';
@@ -53,8 +52,6 @@ export function resolveMetricId(name: string, all: readonly string[]): string {
   if (all.includes(name)) return name;
   const found = all.filter((one) => one.slice(one.lastIndexOf('.') + 1) === name);
   if (found.length === 1) return found[0];
-  const legacy = legacyMetric(name, all);
-  if (legacy) return legacy.name;
   if (found.length > 1)
     throw new RangeError(`measure: ${name}; ambiguous metric; expected one of ${found.join(', ')}`);
   const choices = all.filter((id) => !isMessageCount(id));
@@ -63,7 +60,7 @@ export function resolveMetricId(name: string, all: readonly string[]): string {
 
 /** Whether a full or short metric id exists. */
 export const hasMetric = (name: string, all: readonly string[]): boolean =>
-  all.some((one) => one === name || one.endsWith(`.${name}`)) || legacyMetric(name, all) !== null;
+  all.some((one) => one === name || one.endsWith(`.${name}`));
 
 /** Reads metrics by the names given. A metric that is missing or has no value yet is NaN. */
 export function* readMetrics(world: World, wanted: readonly string[]): Resumable<Record<string, number>> {

@@ -2,8 +2,6 @@
 import { excessOf, graphSizeOf } from '../../engine/scenario/excess.ts';
 import { checkStateSize } from '../../engine/stateSize.ts';
 import type { Value } from '../../engine/contract/params.ts';
-import { legacyMetric } from '../../engine/scenario/legacyMetrics.ts';
-import { isLegacyParameter } from '../../engine/scenario/upgrade.ts';
 import { parsing } from '../../engine/scenario/parse.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
@@ -52,7 +50,7 @@ export function* planResumable(study: Study, maxAgents = Infinity, maxBytes = In
       const excess = excessOf(scenario, maxAgents);
       if (excess !== null) throw new RangeError(excess);
       if (maxBytes < Infinity) yield* checkStateSize(scenario, graphSizeOf(scenario), { bytes: maxBytes });
-      surveyMetrics(study, design, scenario, survey, notices);
+      surveyMetrics(study, design, scenario, survey);
       cells.set(key, cell);
     }
   const { measured, missing, shares } = survey;
@@ -65,13 +63,7 @@ export function* planResumable(study: Study, maxAgents = Infinity, maxBytes = In
 }
 
 /** Adds one cell to the survey. Every cell must have the first measure, and the metrics of the stop conditions. */
-function surveyMetrics(
-  study: Study,
-  design: string,
-  scenario: Scenario,
-  survey: MetricSurvey,
-  notices: Set<string>,
-): void {
+function surveyMetrics(study: Study, design: string, scenario: Scenario, survey: MetricSurvey): void {
   const metrics = studyMetricsOf(scenario);
   const available = [...metrics.keys()];
   if (study.reach) resolveMetricId(study.reach.measure, available);
@@ -87,8 +79,6 @@ function surveyMetrics(
         continue;
       }
       survey.measured.add(term);
-      const legacy = legacyMetric(term, available);
-      if (legacy) notices.add(legacy.notice);
       const isShare = metrics.get(resolveMetricId(term, available))?.unit === '%' && !measure.includes('/');
       if (!isShare) survey.shares = survey.shares.filter((share) => share !== measure);
     }
@@ -117,7 +107,7 @@ function* valuesForDesign(study: Study, point: ByPath, design: string, patch: By
   const scenario = yield* validatedScenario(study, design, { ...moduleIds, ...patch });
   return Object.fromEntries(
     Object.entries(point)
-      .filter(([path]) => valueAt(scenario, path) !== undefined || isLegacyParameter(scenario, path))
+      .filter(([path]) => valueAt(scenario, path) !== undefined)
       .map(([path, value]) => [path, patch[path] ?? value]),
   );
 }

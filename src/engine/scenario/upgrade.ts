@@ -109,12 +109,6 @@ function locateParameter(scenario: unknown, path: string): LocatedParameter | nu
   return module ? { family, module, owner, key } : null;
 }
 
-/** Whether a path names a parameter that one of the scenario's modules had in an earlier release. */
-export function isLegacyParameter(scenario: unknown, path: string): boolean {
-  const found = locateParameter(scenario, path);
-  return found !== null && Object.hasOwn(rulesFor(found.family, found.module.id), found.key);
-}
-
 /** Upgrades the `set` commands, and leaves the others as they are. */
 export function upgradeCommands(
   scenario: unknown,

@@ -13,6 +13,7 @@ import { type Part, partsOf, partsStudy } from '../../analysis/studies/findings/
 import { meansAt, type Ranges, settingsWithin } from '../../analysis/studies/findings/settings.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import type { ByPath, Row } from '../../analysis/studies/study.ts';
+import { rejectUnknownOptions } from './knownOptions.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
 import { study, type StudyOptions } from './study.ts';
@@ -63,6 +64,22 @@ const MIN_WALKS = 4;
 
 /** Compares two designs, attributes the difference to mechanisms by ablation, and optionally tests its sensitivity. */
 export async function compare(options: CompareOptions): Promise<Comparison> {
+  rejectUnknownOptions(options, {
+    scenario: true,
+    set: true,
+    designs: true,
+    measure: true,
+    better: true,
+    seeds: true,
+    within: true,
+    settings: true,
+    seconds: true,
+    maxEvents: true,
+    threads: true,
+    signal: true,
+    onProgress: true,
+    onWarning: true,
+  });
   const {
     scenario: source,
     designs,

@@ -17,6 +17,7 @@ import { executeRun } from '../../analysis/studies/executeRun.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { rejectValue } from '../../engine/contract/values.ts';
+import { rejectUnknownOptions } from './knownOptions.ts';
 import { checkMemory } from './memory.ts';
 import { finishWatched } from './sandbox.ts';
 import { loadSource } from './source.ts';
@@ -77,6 +78,7 @@ export function run(scenario: unknown, options: RunOptions = {}): Outcome {
 
 /** Like `run`, and also says what was run. */
 export function runWithReport(scenario: unknown, options: RunOptions): RunReport {
+  rejectUnknownOptions(options, { seed: true, seconds: true, commands: true, set: true, maxEvents: true });
   const { seconds, maxEvents } = options;
   if (seconds !== undefined && !(seconds >= 0)) rejectValue('seconds', seconds, 'a number of at least 0');
   if (maxEvents !== undefined && !(Number.isSafeInteger(maxEvents) && maxEvents > 0))

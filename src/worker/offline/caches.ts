@@ -1,21 +1,10 @@
 /** The service worker's caches: one for each release of each deployment. `scope` is the deployment's base URL. */
 export const cacheNameFor = (scope: string, version: string): string => `murmuration:${scope} ${version}`;
 
-/** Version 0.1 left the URL out of the name. Such a cache is ours if it holds our page and no other deployment's. */
-async function isOwnLegacyCache(name: string, scope: string): Promise<boolean> {
-  if (!name.startsWith('murmuration-')) return false;
-  const requests = await (await caches.open(name)).keys();
-  const pages = requests.filter(({ url }) => url.endsWith('/index.html'));
-  return pages.length === 1 && pages[0].url === `${scope}index.html`;
-}
-
 /** The caches of the deployment at `scope`, newest first. */
 async function listOwnCaches(scope: string): Promise<string[]> {
-  const names: string[] = [];
-  for (const name of await caches.keys())
-    if (name.startsWith(cacheNameFor(scope, '')) || (await isOwnLegacyCache(name, scope)))
-      names.unshift(name);
-  return names;
+  const names = await caches.keys();
+  return names.filter((name) => name.startsWith(cacheNameFor(scope, ''))).reverse();
 }
 
 export async function deleteOldCaches(scope: string, version: string): Promise<void> {

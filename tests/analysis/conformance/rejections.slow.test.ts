@@ -5,12 +5,12 @@ import { contract } from '../../../src/node/package/testing.ts';
 
 const common = { label: 'Shout', summary: 'Broadcasts each item.', source: 'A test', params: {} };
 const failedChecks = (module: Parameters<typeof contract>[0]): string[] =>
-  contract(module).flatMap(({ says, check }) => {
+  contract(module).flatMap(({ name, check }) => {
     try {
       check();
       return [];
     } catch {
-      return says;
+      return name;
     }
   });
 

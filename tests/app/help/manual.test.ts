@@ -21,7 +21,7 @@ it('the package exports every type that the pages for its users name', () => {
   const names = ['library', 'scaling', 'traces', 'upgrading'].flatMap((page) =>
     [...read(pathOf(page)).matchAll(/`((?:[A-Z][a-z]+)+)[`.]/g)].map(([, name]) => name),
   );
-  const exported = ['index', 'moduleTypes', 'formerNames'].flatMap(
+  const exported = ['index', 'moduleTypes'].flatMap(
     (file) => read(`src/node/package/${file}.ts`).match(/\w+/g) ?? [],
   );
   const notOurs = ['Math', 'None', 'Origin', 'RangeError'];

@@ -8,14 +8,12 @@ import { loadLink } from '../../../src/document/links/load.ts';
 import { packLesson } from '../../../src/teaching/lessons/links.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import { releasedLessons } from '../../../src/teaching/lessons/released.ts';
-import { add } from '../../../src/engine/catalog.ts';
-import { withCurrentHookNames } from '../../../src/node/package/formerHooks.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { flagsOf } from '../../helpers/command.ts';
 import { filesUnder, read } from '../../helpers/source.ts';
 import { BUILD_TIMEOUT_MS, expectModules, expectSavedResults, openRelease } from './releases.ts';
 
-const { pathTo, readJson, importProtocol } = openRelease('0.6');
+const { pathTo, readJson } = openRelease('0.6');
 const [names, links] = ['names', 'links'].map(readJson);
 
 describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
@@ -28,17 +26,6 @@ describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
   it('the titles that are stored in view.panel are still known', () => {
     const source = filesUnder('src', /\.ts$/).map(read).join('\n');
     expect(names.panels.filter((title: string) => !source.includes(`'${title}'`))).toEqual([]);
-  });
-
-  it('a module with the hook wake has its timers rescaled', async () => {
-    add('protocol', withCurrentHookNames('protocol', await importProtocol('alarm', 'mts')));
-    const scenario = { ...readJson('saved-locks').scenario, architecture: undefined };
-    const { measures } = library.run(
-      { ...scenario, protocol: { id: 'alarm' }, environment: { id: 'facts' } },
-      { seconds: 30, commands: [{ time: 4, do: 'set', path: 'protocol.wait', value: 20 }] },
-    );
-    // After 4 of 10 s the wait doubles, so the other 6 s take 12.
-    expect(measures).toMatchObject({ 'protocol.rang': 16, 'protocol.worked': 10, 'protocol.previous': 10 });
   });
 });
 

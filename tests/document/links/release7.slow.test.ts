@@ -6,7 +6,6 @@ import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import { add, catalog } from '../../../src/engine/catalog.ts';
-import { withCurrentHookNames } from '../../../src/node/package/formerHooks.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { BUILD_TIMEOUT_MS, expectModules, expectSavedResults, openRelease } from './releases.ts';
 
@@ -23,7 +22,7 @@ describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
       ['remedies', 'lenient'],
       ['learner', 'reader'],
     ] as const) {
-      add(family, withCurrentHookNames(family, modules[id]));
+      add(family, modules[id]);
       onTestFinished(() => void (catalog[family] as Map<string, unknown>).delete(id));
     }
     const { scenario, measures } = readJson('typed');

@@ -1,5 +1,5 @@
 /** What release 0.8 added must still be accepted. Its files are frozen in corpus/release-0.8. */
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
 import { progressKey } from '../../../src/app/lessons/store/progress.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
@@ -7,14 +7,10 @@ import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { loadLesson, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
-import { add, catalog } from '../../../src/engine/catalog.ts';
-import type { Entry } from '../../../src/engine/contract/entry.ts';
-import { familyOf } from '../../../src/node/package/define.ts';
-import { withCurrentHookNames } from '../../../src/node/package/formerHooks.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { BUILD_TIMEOUT_MS, expectModules, expectSavedResults, openRelease } from './releases.ts';
 
-const { pathTo, readJson, importModules } = openRelease('0.8');
+const { pathTo, readJson } = openRelease('0.8');
 const [links, storage] = ['links', 'storage'].map(readJson);
 
 describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
@@ -25,17 +21,6 @@ describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
         parts.map(([name, { defaults, measures }]) => [name, { params: Object.keys(defaults), measures }]),
       ),
     );
-  });
-
-  it('of members that are named like the hook, only the hook changes a timeout', async () => {
-    for (const module of Object.values<Entry>(await importModules('typed', 'mts'))) {
-      const family = familyOf(module);
-      if (!family) continue;
-      add(family, withCurrentHookNames(family, module));
-      onTestFinished(() => void (catalog[family] as Map<string, unknown>).delete(module.id));
-    }
-    const { scenario, measures } = readJson('typed');
-    expect(library.run(scenario, { seconds: 5 }).measures).toMatchObject(measures);
   });
 
   it.each(Object.entries<object[]>(readJson('examples')))(

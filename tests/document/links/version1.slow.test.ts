@@ -1,4 +1,4 @@
-/** Links, files, parameters and metrics of release 29ea8d0. */
+/** Links, files and parameters of release 29ea8d0. */
 import { describe, expect, it } from 'vitest';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
@@ -12,17 +12,15 @@ import {
 } from '../../../src/engine/contract/scenario.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { completeScenario, parseScenario } from '../../../src/engine/scenario/parse.ts';
-import { hasMetric, metricsOf } from '../../../src/analysis/studies/metrics.ts';
-import { plan } from '../../../src/analysis/studies/plan.ts';
-import { study } from '../../../src/node/package/study.ts';
 import { gossip, readCorpus, team } from './fixtures.ts';
 
 /** `variants` are the compared scenarios as that release resolved them, titled with their labels. */
 const presets: { id: string; link: string; savedFile: { scenario: Scenario }; variants: Scenario[] }[] =
   JSON.parse(readCorpus('v1-presets'));
 /** `values` holds the default, every option and both ends of the range of each parameter. */
-const modules: { family: string; id: string; values: Record<string, unknown[]>; metrics: string[] }[] =
-  JSON.parse(readCorpus('v1-modules'));
+const modules: { family: string; id: string; values: Record<string, unknown[]> }[] = JSON.parse(
+  readCorpus('v1-modules'),
+);
 
 function valuesByPath(scenario: Scenario): Map<string, unknown> {
   const entries = (path: string, choice?: Choice) =>
@@ -55,24 +53,17 @@ it.each(presets)(
   },
 );
 
-it.each(modules)(
-  '$family $id accepts all its former values and metric names',
-  ({ family, id, values, metrics }) => {
-    const isList = several.some((name) => name === family);
-    const scenarioWith = (parameters: object) => ({
-      ...gossip,
-      [family]: isList ? [{ id, ...parameters }] : { id, ...parameters },
-    });
-    const refused = Object.entries(values)
-      .flatMap(([key, list]) => list.map((value) => parseScenario(scenarioWith({ [key]: value }))))
-      .filter(({ ok }) => !ok);
-    expect(refused).toEqual([]);
-    const available = [...metricsOf(completeScenario(scenarioWith({}))).keys()];
-    expect(
-      metrics.filter((metric) => !hasMetric(`${family}${isList ? '.0' : ''}.${metric}`, available)),
-    ).toEqual([]);
-  },
-);
+it.each(modules)('$family $id accepts all its former values', ({ family, id, values }) => {
+  const isList = several.some((name) => name === family);
+  const scenarioWith = (parameters: object) => ({
+    ...gossip,
+    [family]: isList ? [{ id, ...parameters }] : { id, ...parameters },
+  });
+  const refused = Object.entries(values)
+    .flatMap(([key, list]) => list.map((value) => parseScenario(scenarioWith({ [key]: value }))))
+    .filter(({ ok }) => !ok);
+  expect(refused).toEqual([]);
+});
 
 it('gives each variant the commands that apply to it, and keeps the view', () => {
   const commands = [
@@ -136,22 +127,5 @@ describe('former names', () => {
     const { document, notices } = loadJson({ scenario: { ...team, faults: [{ id: 'crash' }] }, commands });
     expect(document.commands).toEqual([{ ...commands[0], path: 'faults.0.lastsSeconds' }]);
     expect(notices).toContain('Commands that set architecture.notice during the run were removed.');
-  });
-
-  it('work in a study', async () => {
-    const options = {
-      scenario: team,
-      designs: { team: {} },
-      vary: { 'architecture.assigning': ['turn', 'contract'] },
-      measure: ['environment.success', 'allRight', 'gini'],
-      seeds: 1,
-    };
-    const { rows } = await study({ ...options, threads: 0 });
-    expect(rows).toHaveLength(2);
-    for (const { measures } of rows) {
-      expect(measures.allRight).not.toBeNaN();
-      expect(measures).toMatchObject({ 'environment.success': measures.allRight, gini: Number.NaN });
-    }
-    expect(plan(options).notices).toHaveLength(4);
   });
 });

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { catalog } from '../../../src/engine/catalog.ts';
 import { checkValue } from '../../../src/engine/contract/values.ts';
-import { migrate } from '../../../src/engine/scenario/migrate.ts';
 import { parseScenario } from '../../../src/engine/scenario/parse.ts';
 import { scenarioSchema } from '../../../src/node/generate/schema.ts';
 import { everyEntry } from '../../helpers/catalogEntries.ts';
@@ -88,13 +87,6 @@ test('a __proto__ key is rejected and does not pollute Object.prototype', () => 
   const json = JSON.parse('{"version":1,"__proto__":{"agents":5},"protocol":{"id":"constructor"}}');
   expect(listProblems(json).join('\n')).toMatch(/__proto__/);
   expect(({} as Record<string, unknown>).agents).toBeUndefined();
-});
-
-test('an old version is migrated step by step', () => {
-  const steps = {
-    0: (json: Record<string, unknown>) => ({ ...json, version: 1, agents: json.nodes, nodes: undefined }),
-  };
-  expect(migrate({ version: 0, nodes: 5 }, steps)).toMatchObject({ version: 1, agents: 5 });
 });
 
 test('the published schema matches the catalog (npm run generate rewrites it)', async () => {

@@ -21,7 +21,7 @@ it('studies a saved file and prints a summary', async () => {
       'gossip:',
       '--design',
       'tell everyone: protocol.id=flooding',
-      '--measure',
+      '--metric',
       'world.seconds,sent',
     ],
     ...['--seeds', '3'],
@@ -80,21 +80,21 @@ it('runs for the requested duration even after converging', async () => {
 });
 
 it.each([
-  ['a mistyped measure', ['--measure', 'snet'], 'measure: snet; unknown metric; expected one of'],
-  ['a measure of two layers', ['--measure', 'seconds'], 'expected one of environment.seconds, world.seconds'],
+  ['a mistyped measure', ['--metric', 'snet'], 'measure: snet; unknown metric; expected one of'],
+  ['a measure of two layers', ['--metric', 'seconds'], 'expected one of environment.seconds, world.seconds'],
   [
     'seeds as a thing to vary',
-    ['--measure', 'sent', '--vary', 'seed=1,2'],
+    ['--metric', 'sent', '--vary', 'seed=1,2'],
     'vary.seed: the seed cannot be varied',
   ],
   ['a path given twice', ['--vary', 'agents=1', '--vary', 'agents=2'], 'agents is given twice'],
   [
     'an unknown path',
-    ['--measure', 'sent', '--vary', 'agnets=1'],
+    ['--metric', 'sent', '--vary', 'agnets=1'],
     'vary.agnets: no design has it; expected one of',
   ],
-  ['an invalid shard', ['--measure', 'sent', '--shard', '9/8'], 'shard: 9/8; expected an index and a count'],
-  ['a table of no known kind', ['--measure', 'sent', '--out', file('runs.txt')], 'ends in .jsonl or .csv'],
+  ['an invalid shard', ['--metric', 'sent', '--shard', '9/8'], 'shard: 9/8; expected an index and a count'],
+  ['a table of no known kind', ['--metric', 'sent', '--out', file('runs.txt')], 'ends in .jsonl or .csv'],
   ['an unknown option', ['--sweep', 'agents=1'], "unknown option '--sweep'"],
 ])('rejects %s before the first run', async (_, options, words) => {
   const asked = options.includes('seconds') ? 'how-many' : scenario;

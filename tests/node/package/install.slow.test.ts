@@ -153,7 +153,6 @@ export const quiet = define.protocol({
   );
   file('tarball/released.mts', read('tests/document/links/corpus/release-0.4/typed.txt'));
   file('tarball/pictured.mts', read('tests/document/links/corpus/release-0.5/pictured.txt'));
-  file('tarball/alarm.mts', read('tests/document/links/corpus/release-0.6/alarm.txt'));
   file('tarball/jury.mts', read('tests/document/links/corpus/release-0.10/typed.txt'));
   file('tarball/quota.mts', read('tests/document/links/corpus/release-0.13/quota.txt'));
   const flags = ['--strict', '--declaration', '--module', 'nodenext', '--target', 'es2023', '--types', ''];
@@ -163,7 +162,6 @@ export const quiet = define.protocol({
     'own.ts',
     'released.mts',
     'pictured.mts',
-    'alarm.mts',
     'jury.mts',
     'quota.mts',
   ]);

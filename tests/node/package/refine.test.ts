@@ -29,7 +29,7 @@ test('refines where the best design changes, without repeating runs', async () =
 });
 
 test('refuses to refine into an output file, also under the alias', async () => {
-  await expect(study({ ...options, closer: 1, out: 'rows.csv' })).rejects.toThrow(
+  await expect(study({ ...options, refine: 1, out: 'rows.csv' })).rejects.toThrow(
     'refine cannot be combined with out',
   );
 });

@@ -11,7 +11,7 @@ const studyArguments = [
   scenario,
   '--vary',
   'agents=32,64,128',
-  '--measure',
+  '--metric',
   'world.seconds',
   '--seeds',
   '400',

@@ -9,7 +9,6 @@ function stubCaches(scopeByName: Map<string, string>): void {
   vi.stubGlobal('caches', {
     keys: async () => [...scopeByName.keys()],
     delete: async (name: string) => scopeByName.delete(name),
-    open: async (name: string) => ({ keys: async () => [{ url: `${scopeByName.get(name)}index.html` }] }),
     match: async (_: Request, { cacheName }: { cacheName: string }) => new Response(cacheName),
   });
 }
@@ -21,11 +20,10 @@ afterEach(() => {
 
 it("deletes its own old caches and keeps another deployment's", async () => {
   const kept: [string, string][] = [
-    ['murmuration-aaa', OTHER],
     [cacheNameFor(OTHER, '1'), OTHER],
     [cacheNameFor(OURS, '2'), OURS],
   ];
-  const stored = new Map([['murmuration-bbb', OURS], [cacheNameFor(OURS, '1'), OURS], ...kept]);
+  const stored = new Map([[cacheNameFor(OURS, '1'), OURS], ...kept]);
   stubCaches(stored);
   await deleteOldCaches(OURS, '2');
   expect([...stored]).toEqual(kept);

@@ -1,6 +1,6 @@
 /**
  * `npm run curves -- [--all] [example…]` computes the missing and stale points and lists that ship with the examples, or with
- * `--all` every one. `--changed` names the default. The id `lessons` stands for the curves of the lessons' steps.
+ * `--all` every one. The id `lessons` stands for the curves of the lessons' steps.
  */
 import { parseArgs } from 'node:util';
 import { examples } from '../../../content/examples/index.ts';
@@ -9,7 +9,7 @@ import { updateLists } from '../exampleLists.ts';
 import { selectById } from '../select.ts';
 
 const { values: options, positionals: ids } = parseArgs({
-  options: { all: { type: 'boolean' }, changed: { type: 'boolean' } },
+  options: { all: { type: 'boolean' } },
   allowPositionals: true,
 });
 
