@@ -95,6 +95,9 @@ export function writeInOtherTab(key: string, json: unknown): void {
   window.dispatchEvent(Object.assign(new Event('storage'), { key }));
 }
 
+export const saveInOtherTab = (kind: string, id: string, body: unknown): void =>
+  writeInOtherTab(`murmuration.work.${kind}.${id}`, { format: 1, updatedAt: Date.now(), revision: 1, body });
+
 export function withFullStorage(act: () => void): void {
   const refusal = vi.spyOn(FakeStorage.prototype, 'setItem').mockImplementation(() => {
     throw new Error('The quota has been exceeded.');

@@ -5,3 +5,11 @@ export function downloadFile(name: string, type: string, content: BlobPart): voi
   // The browser reads the URL after the click has been handled.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
+
+const MAX_FILE_NAME_LENGTH = 80;
+
+/** A title as the name of a file, without an extension: "Review queue (2)" gives "review-queue-2". */
+export const fileNameOf = (title: string): string =>
+  (title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['untitled'])
+    .join('-')
+    .slice(0, MAX_FILE_NAME_LENGTH);

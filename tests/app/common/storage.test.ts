@@ -48,7 +48,6 @@ describe('stored records', () => {
   it.each([
     { kind: 'lesson-draft', store: lessons.draftStore, valid: { title: '', steps: [] } },
     { kind: 'lesson-progress', store: progressStore, valid: { step: 0, answers: {}, solved: {} } },
-    { kind: 'program-draft', store: programs.draftStore, valid: { ...program, savedAt: 1 } },
   ])('of another tab are taken over only if complete: $kind', ({ kind, store, valid }) => {
     writeInOtherTab(`murmuration.${kind}.x`, valid);
     expect(store.getState().get('x')).toMatchObject(valid);
@@ -58,18 +57,18 @@ describe('stored records', () => {
     }
   });
 
-  it.each([
-    { id: 'lesson-progress', save: () => updateProgress('x', () => ({ step: 1 })) },
-    { id: 'program-draft', save: () => programs.saveDraft('exercise-x', program) },
-  ])('warn once of full storage: $id', ({ id, save }) => {
-    save();
-    expect(notices()).toEqual([]);
-    withFullStorage(save);
-    expect(notices()).toMatchObject([{ id }]);
-    clearNotices();
-    withFullStorage(save);
-    expect(notices()).toEqual([]);
-  });
+  it.each([{ id: 'lesson-progress', save: () => updateProgress('x', () => ({ step: 1 })) }])(
+    'warn once of full storage: $id',
+    ({ id, save }) => {
+      save();
+      expect(notices()).toEqual([]);
+      withFullStorage(save);
+      expect(notices()).toMatchObject([{ id }]);
+      clearNotices();
+      withFullStorage(save);
+      expect(notices()).toEqual([]);
+    },
+  );
 });
 
 describe('a draft of a lesson', () => {
@@ -108,16 +107,13 @@ describe('a draft of a lesson', () => {
   });
 });
 
-it('keeps the 20 newest programs and all exercises, and prefers the draft of this tab', () => {
+it('keeps every program, and prefers the draft of this tab', () => {
   programs.saveDraft('exercise-old', program);
   for (let id = 1; id <= 22; id++) {
     vi.advanceTimersByTime(1);
     programs.saveDraft(String(id), program);
   }
-  expect(['exercise-old', '2', '3'].filter((id) => programs.draftStore.getState().has(id))).toEqual([
-    'exercise-old',
-    '3',
-  ]);
+  expect(programs.draftStore.getState().size).toBe(23);
   expect(programs.findDraft('original')?.[0]).toBe('22');
   programs.rememberDraft('7', 'original');
   expect(programs.findDraft('original')?.[0]).toBe('7');

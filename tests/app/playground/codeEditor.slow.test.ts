@@ -3,13 +3,14 @@ import '../../../src/node/package/sandbox.ts';
 import { createCheckRunner } from '../../../src/programs/checks/runner.ts';
 import { flooding } from '../../../src/programs/sources/dissemination.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
-import { stubBrowser, writeInOtherTab } from '../fakeBrowser.ts';
+import { saveInOtherTab, stubBrowser } from '../fakeBrowser.ts';
 import { withProtocol } from '../../programs/helpers.ts';
 
 stubBrowser({ session: () => new SessionService(), checks: createCheckRunner });
 const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
 const { CodeEditor, getCodeEditor } = await import('../../../src/app/playground/code/store/codeEditor.ts');
 const { draftStore, findDraft } = await import('../../../src/app/playground/code/store/drafts.ts');
+const { itemStore } = await import('../../../src/app/common/store/work/items.ts');
 const { openProgramFile } = await import('../../../src/app/playground/code/store/programFile.ts');
 
 const edited = `${flooding}\n// Edited`;
@@ -21,7 +22,7 @@ const document = {
 };
 
 async function openEditor() {
-  draftStore.setState(new Map(), true);
+  itemStore.setState(new Map(), true);
   const controller = new PlaygroundController();
   onTestFinished(() => controller.close());
   await controller.open(document);
@@ -43,7 +44,7 @@ it('saves edits as a draft of the running program, which another editor finds', 
   expect(await editor.runEdits()).toBe(true);
   expect(scenario()).toMatchObject({ agents: 2, protocol: { source: edited } });
   const [id, draft] = findDraft(edited) ?? expect.unreachable();
-  writeInOtherTab(`murmuration.program-draft.${id}`, { ...draft, source: 'From another tab' });
+  saveInOtherTab('program', id, { ...draft, source: 'From another tab' });
   expect(editor.unrunSource).toBe('From another tab');
 });
 

@@ -1,7 +1,6 @@
 /** What the user has typed, saved on every keystroke and therefore before it runs. */
 import { isProgramFamily, type Program } from '../../../../engine/contract/program.ts';
-import { storedRecords } from '../../../common/store/storedRecords.ts';
-import { showNotice } from '../../../common/store/notices.ts';
+import { openCollection } from '../../../common/store/work/collection.ts';
 
 export interface Draft extends Program {
   /** The source from which the edits started, or which was last run. */
@@ -10,21 +9,24 @@ export interface Draft extends Program {
   savedAt: number;
 }
 
-/** Drafts of exercises are kept however old they are. */
+/** An exercise's draft has this before the id that its lesson gives it. Start from does not list such drafts. */
 export const EXERCISE_PREFIX = 'exercise-';
-const MAX_DRAFTS = 20;
 
-const records = storedRecords<Draft>(
-  'murmuration.program-draft.',
-  ({ family, source, base, savedAt }) =>
+/** Finds the program's declared name, as in `name: 'Gossip'`. */
+const nameOf = (source: string): string => /\bname: ?['"]([^'"]{1,40})/.exec(source)?.[1] ?? 'Program';
+
+export const programWork = openCollection<Draft>('program', {
+  isValid: ({ family, source, base, savedAt }) =>
     isProgramFamily(String(family)) &&
     typeof source === 'string' &&
     typeof base === 'string' &&
     Number.isFinite(savedAt),
-);
-let hasWarned = false;
+  summarize: ({ source }) => ({ title: nameOf(source) }),
+  linkOf: (id) => `playground?draft=${encodeURIComponent(id)}`,
+  toFile: ({ source }) => ({ extension: '.js', text: source }),
+});
 
-export const draftStore = records.store;
+export const draftStore = programWork.store;
 
 /** The Playground's drafts with their ids, newest first. */
 export const recentDrafts = (drafts: ReadonlyMap<string, Draft>): [string, Draft][] =>
@@ -56,13 +58,5 @@ export function findDraft(base: string): [string, Draft] | undefined {
   return drafts.find(([id]) => own === `${id} ${base}`) ?? drafts.find(([, draft]) => draft.base === base);
 }
 
-export function saveDraft(id: string, draft: Omit<Draft, 'savedAt'>): void {
-  const isSaved = records.write(id, { ...draft, savedAt: Date.now() });
-  for (const [old] of recentDrafts(draftStore.getState()).slice(MAX_DRAFTS)) records.write(old, null);
-  if (isSaved || hasWarned) return;
-  hasWarned = true;
-  showNotice({
-    id: 'program-draft',
-    text: 'This browser cannot store drafts, so a reload will lose edits that you have not run.',
-  });
-}
+export const saveDraft = (id: string, draft: Omit<Draft, 'savedAt'>): void =>
+  programWork.save(id, { ...draft, savedAt: Date.now() });

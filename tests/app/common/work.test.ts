@@ -1,0 +1,128 @@
+import { setMaxListeners } from 'node:events';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { saveInOtherTab, settle, stubBrowser, withFullStorage, writeInOtherTab } from '../fakeBrowser.ts';
+
+const database = vi.hoisted(() => new Map<string, unknown>());
+vi.mock('idb-keyval', () => ({
+  get: (key: string) => Promise.resolve(database.get(key)),
+  set: (key: string, value: unknown) => Promise.resolve(void database.set(key, value)),
+  del: (key: string) => Promise.resolve(void database.delete(key)),
+}));
+const downloadFile = vi.hoisted(() => vi.fn());
+vi.mock('../../../src/app/common/download.ts', async (original) => ({ ...(await original()), downloadFile }));
+
+stubBrowser();
+// Each `load` listens anew.
+setMaxListeners(0, window);
+
+/** Starts the page's stores on what the browser holds, as a reload does. */
+async function load() {
+  vi.resetModules();
+  const items = await import('../../../src/app/common/store/work/items.ts');
+  const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
+  const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
+  const { programWork } = await import('../../../src/app/playground/code/store/drafts.ts');
+  await Promise.all([items.bodiesLoaded, adoptFormerRecords()]);
+  return {
+    ...items,
+    work: programWork,
+    sourceOf: (id: string) => programWork.store.getState().get(id)?.source,
+    rows: () => [...items.itemStore.getState().values()].map((item) => programWork.describe(item)),
+    notices: () => noticeStore.getState().notices,
+  };
+}
+
+const draft = (source: string) => ({ family: 'protocol', source, base: '', savedAt: 5 }) as const;
+const large = 'x'.repeat(20_000);
+const KEY = 'murmuration.work.program.a';
+
+beforeEach(() => {
+  for (const key of Object.keys(localStorage)) localStorage.removeItem(key);
+  database.clear();
+  downloadFile.mockClear();
+});
+
+it('stores a large body at once, and then moves it to the database', async () => {
+  (await load()).work.save('a', draft(large));
+  expect(localStorage.getItem(KEY)).toContain(large);
+  await settle();
+  expect(localStorage.getItem(KEY)).not.toContain(large);
+  const { sourceOf, rows, eraseItem } = await load();
+  expect(sourceOf('a')).toBe(large);
+  await eraseItem(rows()[0].item);
+  expect([Object.keys(localStorage), database.size]).toEqual([[], 0]);
+});
+
+it('keeps the last of several quick changes, whatever their sizes', async () => {
+  const { work } = await load();
+  for (const source of [large, `${large}y`, 'small']) work.save('a', draft(source));
+  await settle();
+  expect((await load()).sourceOf('a')).toBe('small');
+});
+
+it('follows another tab, also when the body is in the database', async () => {
+  const { sourceOf } = await load();
+  saveInOtherTab('program', 'a', draft('theirs'));
+  expect(sourceOf('a')).toBe('theirs');
+  database.set('body', draft(large));
+  writeInOtherTab(KEY, { format: 1, revision: 2, bodyKey: 'body' });
+  expect(sourceOf('a')).toBe('theirs');
+  await settle();
+  expect(sourceOf('a')).toBe(large);
+});
+
+it('undoes a deletion, and keeps a deleted item when its id is used again', async () => {
+  const { work, sourceOf, rows, notices } = await load();
+  work.save('a', draft('first'));
+  work.remove('a');
+  expect(sourceOf('a')).toBeUndefined();
+  notices()[0].action?.run();
+  expect(sourceOf('a')).toBe('first');
+  work.remove('a');
+  work.save('a', draft('second'));
+  expect(rows().map(({ item }) => item)).toMatchObject([
+    { id: 'a', body: { source: 'second' } },
+    { deletedAt: expect.any(Number), body: { source: 'first' } },
+  ]);
+});
+
+it.each([
+  { damage: 'cut short', key: KEY, text: '{"format":1,"body":{"source":"mine' },
+  { damage: 'of a newer format', key: KEY, text: '{"format":2,"body":{"source":"mine"}}' },
+  { damage: 'incomplete', key: KEY, text: '{"format":1,"body":{"source":"mine"}}' },
+  { damage: 'cut short by an earlier release', key: 'murmuration.program-draft.a', text: '{"source":"mine' },
+])('lists an item that is $damage as damaged, and never overwrites it', async ({ key, text }) => {
+  localStorage.setItem(key, text);
+  (await load()).work.save('a', draft('new'));
+  const { work, rows, sourceOf } = await load();
+  const damaged = rows().filter(({ isDamaged }) => isDamaged);
+  expect([sourceOf('a'), damaged.length]).toEqual(['new', 1]);
+  await work.download(damaged[0].item);
+  expect(downloadFile.mock.calls[0][2]).toContain('"source":"mine');
+});
+
+it('says once that it cannot save, and offers the latest text as a file', async () => {
+  const { work, notices, hasUnstoredWork } = await load();
+  withFullStorage(() => work.save('a', draft('one')));
+  const [notice] = notices();
+  withFullStorage(() => work.save('a', draft('two')));
+  expect(notices()).toEqual([notice]);
+  expect(hasUnstoredWork()).toBe(true);
+  notice.action?.run();
+  await settle();
+  expect(downloadFile.mock.calls).toEqual([['program.js', expect.any(String), 'two']]);
+  work.save('a', draft('three'));
+  expect([notices(), hasUnstoredWork()]).toEqual([[], false]);
+});
+
+it('adopts a former record once, and keeps both if an earlier release writes it again', async () => {
+  const former = 'murmuration.program-draft.a';
+  const sourcesAfter = async (source: string) => {
+    localStorage.setItem(former, JSON.stringify(draft(source)));
+    return [...(await load()).work.store.getState().values()].map((one) => one.source).toSorted();
+  };
+  expect(await sourcesAfter('old')).toEqual(['old']);
+  expect(localStorage.getItem(former)).toBeNull();
+  expect(await sourcesAfter('old')).toEqual(['old']);
+  expect(await sourcesAfter('written again')).toEqual(['old', 'written again']);
+});
