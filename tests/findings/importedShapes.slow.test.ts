@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { measuredCurve } from '../../src/app/playground/scaling/measured.ts';
 import { examples } from '../../src/content/examples/index.ts';
-import { findingOf } from '../../src/findings/curves/facts.ts';
+import { findingOf } from '../../src/findings/general/readFacts.ts';
 import { readMeasuredFinding } from '../../src/findings/curves/measured.ts';
 import { simulatedCurves, subjectOf } from '../../src/findings/curves/reading.ts';
 import { readMeasurements } from '../../src/input/measurements/read.ts';

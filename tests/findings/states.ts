@@ -3,7 +3,7 @@ import { plainText } from '../../src/content/examples/finding.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../src/content/schema/document.ts';
 import { withEnoughSeeds } from '../../src/document/seeds.ts';
 import { settle } from '../../src/document/settle.ts';
-import { wordFinding } from '../../src/findings/curves/words.ts';
+import { wordFinding } from '../../src/findings/words.ts';
 import { simulatedCurves } from '../../src/findings/curves/reading.ts';
 import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';

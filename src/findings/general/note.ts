@@ -3,7 +3,7 @@ import { greatest } from 'd3';
 import { asClause } from '../../analysis/studies/sweep/format.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import { guaranteeOf, promisesLess } from '../../document/guarantee.ts';
-import { readFacts } from '../curves/facts.ts';
+import { readFacts } from './readFacts.ts';
 import { explainCurve, type SimulatedCurve } from '../curves/reading.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import type { Design } from './facts.ts';

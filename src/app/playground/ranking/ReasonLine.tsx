@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { say, type Wording } from '../../../content/examples/finding.ts';
 import { setUpReason } from '../../../findings/compare/reasons/setup.ts';
-import { hasGeneralWords } from '../../../findings/curves/words.ts';
+import { hasGeneralWords } from '../../../findings/words.ts';
 import { simulatedCurves } from '../../../findings/curves/reading.ts';
 import { wordNote } from '../../../findings/general/note.ts';
 import { hasCurve } from '../../../findings/points/setup.ts';

@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
-import { hasGeneralWords } from '../../../findings/curves/words.ts';
+import { hasGeneralWords } from '../../../findings/words.ts';
 import { simulatedCurves } from '../../../findings/curves/reading.ts';
 import { wordNote } from '../../../findings/general/note.ts';
 import { setUpTrials } from '../../../findings/why/scenarioTrials.ts';

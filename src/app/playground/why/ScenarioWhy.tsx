@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import type { Difference } from '../../../document/differences.ts';
-import { explainFinding, hasGeneralWords } from '../../../findings/curves/words.ts';
+import { explainFinding, hasGeneralWords } from '../../../findings/words.ts';
 import { withLaw } from '../../../findings/curves/reading.ts';
 import { hasCurve } from '../../../findings/points/setup.ts';
 import type { Causes } from '../../../findings/why/causes.ts';

@@ -3,7 +3,7 @@ import { roughen, type Subject } from '../../../../analysis/studies/scaling/find
 import { pointAt } from '../../../../content/examples/lines.ts';
 import { formatNumber } from '../../../common/format.ts';
 import type { Landmark } from '../draw/series.ts';
-import { findingOf } from '../../../../findings/curves/facts.ts';
+import { findingOf } from '../../../../findings/general/readFacts.ts';
 import { type SimulatedCurve, subjectOf } from '../../../../findings/curves/reading.ts';
 import type { ScalingSetup } from '../../../../findings/points/setup.ts';
 

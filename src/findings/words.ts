@@ -1,16 +1,16 @@
 /** Takes a document's final curves to its finding and its words. Run, Scaling, Compare and Present all show these. */
-import type { ExampleAnswer } from '../../content/examples/answer.ts';
-import { type CardFinding, type Evidence, namedSize, type Wording } from '../../content/examples/finding.ts';
-import { contrastOf } from '../../document/givenLabels.ts';
-import { lineupOf } from '../../document/lineup.ts';
-import { wordContest } from '../general/contestWords.ts';
-import { wordGeneral } from '../general/headline.ts';
-import type { ScalingSetup } from '../points/setup.ts';
-import { drawnAlternatives } from '../points/variants.ts';
-import { findingOf, readFacts } from './facts.ts';
-import { hasOutsideChanges, hasStrongChanges, listAddedFaults } from './outsideChanges.ts';
-import { meanAt, type SimulatedCurve } from './reading.ts';
-import { markSimulated } from './realTeams.ts';
+import type { ExampleAnswer } from '../content/examples/answer.ts';
+import { type CardFinding, type Evidence, namedSize, type Wording } from '../content/examples/finding.ts';
+import { contrastOf } from '../document/givenLabels.ts';
+import { lineupOf } from '../document/lineup.ts';
+import { wordContest } from './general/contestWords.ts';
+import { wordGeneral } from './general/headline.ts';
+import type { ScalingSetup } from './points/setup.ts';
+import { drawnAlternatives } from './points/variants.ts';
+import { findingOf, readFacts } from './general/readFacts.ts';
+import { hasOutsideChanges, hasStrongChanges, listAddedFaults } from './curves/outsideChanges.ts';
+import { meanAt, type SimulatedCurve } from './curves/reading.ts';
+import { markSimulated } from './curves/realTeams.ts';
 
 /** Whether the curves plot what the example does. The user may have chosen another measure, axis or workload. */
 function isOwnExperiment({ original, settings, measure, axis, variants }: ScalingSetup): boolean {

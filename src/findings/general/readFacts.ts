@@ -15,15 +15,15 @@ import { CURRENT, KEPT } from '../../document/shortNames.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
 import { type Line, readFinding } from '../finding.ts';
 import { formatPlotted } from '../../document/format.ts';
-import type { Design, Facts, Lack, Topic } from '../general/facts.ts';
-import { wordPlace } from '../general/names.ts';
+import type { Design, Facts, Lack, Topic } from './facts.ts';
+import { wordPlace } from './names.ts';
 import { isRunLength } from '../moment.ts';
 import { dropGlosses, wordMeasure } from '../phrases.ts';
 import { type PlannedVariant, type ScalingSetup, usualMeasureId } from '../points/setup.ts';
 import { costAxisOf } from '../points/studies.ts';
-import { isKept } from './quoted.ts';
-import { findQuotedSize, meanAt, rulesOf, type SimulatedCurve, subjectOf } from './reading.ts';
-import { explainUnrankedRun } from './unranked.ts';
+import { isKept } from '../curves/quoted.ts';
+import { findQuotedSize, meanAt, rulesOf, type SimulatedCurve, subjectOf } from '../curves/reading.ts';
+import { explainUnrankedRun } from '../curves/unranked.ts';
 
 const TRAFFIC = ['world.sent', 'world.bytes'];
 
